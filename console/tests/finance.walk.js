@@ -84,7 +84,7 @@ walk("under four eyes a month stays open until a second person approves, and can
   await ask("Waiting for approval. Nothing was changed yet");
   const [{ id, digest }] = (await cluster.must("GET", "/v1/ledgers/strict/approvals")).data;
   await cluster.must("POST", `/v1/ledgers/strict/approvals/${id}/decline`, { digest }, { as: "sue" });
-  await ask("An earlier request to close this period was declined.");
+  await sees(page, "Request declined.");
   await ask("Waiting for approval. Nothing was changed yet");
   assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data, []);
 

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { request } from "../door/calls";
-import { type Deed, useDeed } from "../door/deeds";
+import { type Deed, renewable, useDeed } from "../door/deeds";
 import { may } from "../door/session";
 import type { Schemas } from "../door/types";
 import { DeedNews } from "../parts/deed";
@@ -23,7 +23,7 @@ interface Props {
 }
 
 function change({ ledger, account: { id }, deed }: Props, what: string, body: Change): void {
-  deed.run({ what, whether: "the account was changed", request: request("patch", "/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, body) });
+  deed.run({ what, whether: "the account was changed", ...renewable(request("patch", "/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, body)) });
 }
 
 function FreezeForm(props: Props) {

@@ -69,8 +69,11 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
   const what = `${line ? "Book" : "Post"} ${amount ? amountText(amount, asset) : "adjustment"}`;
   const send = (sent: NonNullable<typeof fields>) =>
     deed.run(async () => {
-      const body = { id: (await findId()).id, ...sent, reference, metadata: { console_user: userName() } };
-      return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, body) };
+      const body = { id: (await findId()).id, ...sent, reference };
+      // Other metadata starts a new approval. The id must stay, or a colleague could post the same transfer under the old one.
+      const post = (declined?: string) =>
+        request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, { ...body, metadata: { console_user: userName(), ...(declined && { declined_approval: declined }) } });
+      return { what, whether: "money moved", request: post(), afterDecline: post };
     });
   const directions = normal_side === "credit" ? { credit: "Increase the balance (credit)", debit: "Decrease the balance (debit)" } : { debit: "Increase the balance (debit)", credit: "Decrease the balance (credit)" };
   const wrong = other === id ? "Enter a different account." : other !== "" && !isId(other) && "An account name has only letters, digits and . : @ _ -";

@@ -16,6 +16,8 @@ export interface Wish {
   /** A 202 says that a job was begun, not that the outcome is unknown. */
   beginsJob?: boolean;
   timeoutMs?: number;
+  /** The same request, changed so that it starts a new approval. The API repeats a declined approval for 24 hours otherwise. A reload drops it. */
+  afterDecline?: (approvalId: string) => Request;
 }
 
 export type Outcome<T> =
@@ -94,6 +96,18 @@ function isUnrecorded(outcome: Outcome<unknown>): boolean {
   return outcome.kind === "failed" && outcome.doubt && outcome.problem.code !== "proxy_response";
 }
 
+/** After a lost response, the declined approval may be this request's own, so nothing is renewed then. */
+function renewalOf(wish: Wish, outcome: Outcome<unknown>): Wish | undefined {
+  if (outcome.kind !== "failed" || outcome.doubt || outcome.problem.code !== "approval_decided" || !outcome.problem.approval) return undefined;
+  const request = wish.afterDecline?.(outcome.problem.approval.id);
+  return request && JSON.stringify(request) !== JSON.stringify(wish.request) ? { ...wish, request } : undefined;
+}
+
+/** For a request that may need approval and has no id of its own. */
+export function renewable(request: Request): Pick<Wish, "request" | "afterDecline"> {
+  return { request, afterDecline: (approvalId) => ({ ...request, headers: { ...request.headers, "Idempotency-Key": `after-${approvalId}` } }) };
+}
+
 async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: number): Promise<void> {
   for (let tries = 0, rejections = 0; ; tries++) {
     const wait = REPEAT_MS[tries] ?? 5000;
@@ -101,6 +115,8 @@ async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: nu
     if (session.value?.caller.name === entry.caller) {
       if (!unknownSince) note(place, { ...entry, outcome: { kind: "working" } });
       const said = await attempt(wish, unknownSince !== undefined).catch(() => "unknown" as const);
+      const renewed = said !== "unknown" && "kind" in said && renewalOf(wish, said);
+      if (renewed) return pursue(place, { ...entry, wish: renewed }, renewed);
       if (said === "unknown") unknownSince ??= Date.now();
       else if ("kind" in said && isUnrecorded(said) && ++rejections < REJECTIONS_MAX) unknownSince ??= Date.now();
       else if ("kind" in said) outcome = said;

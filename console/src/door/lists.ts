@@ -1,6 +1,6 @@
 import { allRows, get } from "./calls";
 import { absent, asProblem } from "./problem";
-import { may } from "./session";
+import { may, session } from "./session";
 import type { Schemas } from "./types";
 
 const PAGE = 1000;
@@ -33,6 +33,11 @@ export function searchOf(rules: Schemas["Ledger"] | undefined): Schemas["Ledger"
 /** All requests that wait for a second person. */
 export function readWaiting(ledger: string, signal: AbortSignal): Promise<Schemas["Approval"][]> {
   return allRows((cursor) => get("/v1/ledgers/{ledger}/approvals", { ledger, status: "pending", limit: PAGE, cursor }, { signal }));
+}
+
+/** Whether the signed-in person made the request, and so cannot approve it. */
+export function isMine(approval: Schemas["Approval"]): boolean {
+  return approval.asked.person === session.value?.caller.person;
 }
 
 /** The ledger that owns the id of an item in a list of `listed`. Lists include transfers of other ledgers that touch this one's accounts. */

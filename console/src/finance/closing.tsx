@@ -1,6 +1,6 @@
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { request } from "../door/calls";
-import { useDeed } from "../door/deeds";
+import { renewable, useDeed } from "../door/deeds";
 import { readFourEyes } from "../door/lists";
 import { useRead } from "../door/read";
 import { may } from "../door/session";
@@ -23,11 +23,6 @@ export function Closing({ ledger, through, closedThrough }: Props) {
   const deed = useDeed<Schemas["Period"]>("close", ledger);
   const closes = may("periods:close");
   const needsTwo = useRead(async (signal) => (closes ? readFourEyes(ledger, signal) : undefined), [ledger, closes]).data?.periods;
-  // The same request would meet the same no for a day; named after that no, it is a new one.
-  const [declined, setDeclined] = useState<string>();
-  useLayoutEffect(() => {
-    if (deed.outcome?.kind === "failed" && deed.outcome.problem.code === "approval_decided") setDeclined(deed.outcome.problem.approval?.id);
-  }, [deed.outcome]);
   // The day is fixed when the question is put, whatever the page reads meanwhile.
   const [asked, setAsked] = useState<string>();
   const [typed, setTyped] = useState("");
@@ -40,8 +35,8 @@ export function Closing({ ledger, through, closedThrough }: Props) {
   const close = (event: Event, day: string) => {
     event.preventDefault();
     if (!namesPeriod(typed, day)) return setTried(true);
-    const sent = request("post", "/v1/ledgers/{ledger}/periods", { ledger }, { through: day }, declined ? { "Idempotency-Key": `after-${declined}` } : undefined);
-    deed.run({ what: `Close ${periodName(day)}`, whether: `${periodName(day)} is closed`, request: sent });
+    const sent = request("post", "/v1/ledgers/{ledger}/periods", { ledger }, { through: day });
+    deed.run({ what: `Close ${periodName(day)}`, whether: `${periodName(day)} is closed`, ...renewable(sent) });
     ask(undefined);
   };
   return (
@@ -49,7 +44,6 @@ export function Closing({ ledger, through, closedThrough }: Props) {
       <DeedNews
         deed={deed}
         done={(period) => <>{periodName(period.through)} is closed. <a href={href(ledger, "period", period.through)}>View report</a></>}
-        refused={({ code }) => (code === "approval_decided" ? "An earlier request to close this period was declined. Close the period again to send a new request." : undefined)}
       />
       {through && (
         <div class="actions no-print">

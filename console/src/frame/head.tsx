@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { listLedgers, readWaiting } from "../door/lists";
+import { isMine, listLedgers, readWaiting } from "../door/lists";
 import { useRead } from "../door/read";
 import { may, signOut, userName } from "../door/session";
 import { Text } from "../parts/text";
@@ -45,7 +45,7 @@ function SearchBox({ at }: { at: Place }) {
 
 function WaitingLink({ ledger }: { ledger: string }) {
   const waiting = useRead((signal) => readWaiting(ledger, signal), [ledger], 30_000);
-  const count = waiting.problem ? 0 : (waiting.data?.length ?? 0);
+  const count = waiting.problem ? 0 : (waiting.data?.filter((one) => !isMine(one)).length ?? 0);
   return (
     <a href={href(ledger, "waiting")}>
       Approvals {count > 0 && <span class="badge wait">{count}</span>}

@@ -2,10 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { get, request } from "../door/calls";
 import { useDeed } from "../door/deeds";
-import { readWaiting } from "../door/lists";
+import { isMine, readWaiting } from "../door/lists";
 import { absent } from "../door/problem";
 import { useRead } from "../door/read";
-import { session } from "../door/session";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
@@ -28,10 +27,6 @@ type Status = Schemas["ApprovalStatus"];
 
 const PAST = { done: "Completed", approved: "Processing", failed: "Approved but failed", declined: "Declined", expired: "Expired" };
 const STATES: Record<Status, string> = { pending: "Pending", ...PAST };
-
-function isMine(approval: Approval): boolean {
-  return approval.asked.person === session.value?.caller.person;
-}
 
 function Requests({ caption, rows, zone, empty }: { caption: string; rows: Approval[]; zone: string; empty?: string }) {
   const time = (at: string) => <span class="nowrap">{timeText(at, zone)}</span>;
