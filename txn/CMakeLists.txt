@@ -56,7 +56,7 @@ paxledger_library(txn_shell
     index/words.cc ledger_names.cc node.cc
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
-    read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
+    read/last_change.cc read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
     write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP PLANTED
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc

@@ -54,6 +54,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       follow_ups_(node_, settler_, coordinator_, transaction_reader_, dry_run_),
       lister_(node_, settler_, follow_ups_, statement_reader_),
       trial_balancer_(node_, reader_),
+      last_change_(node_, settler_, trial_balancer_),
       journal_reader_(node_, cluster_.registrar()),
       digest_watch_(node_),
       digest_survey_(node_, digest_watch_),
@@ -80,7 +81,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       neighbours_(node_, cluster_.registrar()),
       host_({node_, opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
              follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_,
-             rules_, days_, searcher_, shard_balances_}) {
+             rules_, days_, searcher_, shard_balances_, last_change_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(

@@ -30,6 +30,7 @@
 #include "txn/orders/originals.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
+#include "txn/read/last_change.h"
 #include "txn/read/reader.h"
 #include "txn/read/statement_reader.h"
 #include "txn/read/transfer_lister.h"
@@ -191,6 +192,7 @@ class Node : public LedgerService {
   FollowUps follow_ups_;
   TransferLister lister_;
   TrialBalancer trial_balancer_;
+  LastChangeReader last_change_;
   JournalReader journal_reader_;
   DigestWatch digest_watch_;
   DigestSurvey digest_survey_;

@@ -258,6 +258,7 @@ auto Handle(NodeParts& to, LookupQuestion q, Deadline until) {
   return to.lister.FindHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, TrialBalanceQuestion q, Deadline until) {
+  if (q.wants_last_change) return to.last_change.ReadHere(std::move(q), until);
   return to.trial_balancer.SumHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, AuditPageRequest q, Deadline until) {

@@ -18,6 +18,7 @@
 #include "txn/index/searcher.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
+#include "txn/read/last_change.h"
 #include "txn/read/reader.h"
 #include "txn/read/statement_reader.h"
 #include "txn/read/transfer_lister.h"
@@ -52,6 +53,7 @@ struct NodeParts {
   DayBooks& days;
   Searcher& searcher;
   ShardBalances& balances;
+  LastChangeReader& last_change;
 };
 
 /// Answers the gateways of other nodes for the shards that are hosted here (ADR 0008): the other end of `RemoteShards`.

@@ -124,3 +124,5 @@ paxledger_simulation(Simulator.TwoNewReplicasOfAPrunedShard --level 12 --seed 27
 paxledger_simulation(Simulator.AnEmptiedFounderKnowsNobody --level 12 --seed 273292708001566 --seconds 15 --transfers 150 --archive)
 # A new node is rolled back to the release of level 1, and then joins shards that have a lost member.
 paxledger_simulation(Simulator.ANewNodeIsRolledBack --level 12 --seed 273292708002255 --seconds 15 --transfers 150 --archive)
+# A transfer is scheduled on a shard whose clock is ahead, and then a trial balance is read.
+paxledger_simulation(Simulator.ASnapshotIncludesAScheduledTransferAhead --level 12 --seed 1786302105000098 --profile days)

@@ -135,9 +135,8 @@ struct TrialBalanceQuestion {
   ShardId shard{};
   std::string ledger{};
   LogTime at{};
-  bool reached = false;  // see SnapshotTime
-  bool wants_last_change =
-      false;  // no sums, only the latest time at which an account of the ledger was opened or posted to
+  bool reached = false;            // see SnapshotTime
+  bool wants_last_change = false;  // no sums, only a time; see LastChangeReader
 };
 
 /// See LedgerService::ReadAuditPage; the question is its request.

@@ -41,24 +41,23 @@ Task<absl::StatusOr<LogTime>> LatestTime(NodeContext& node, std::string ledger, 
   const std::vector<ShardId> own = ShardsOfLedger(ledger, node.shards());
   LogTime latest;
   LogTime latest_ahead;
-  std::vector<ShardId> own_ahead;
   for (size_t i = 0; i < shards.size(); ++i) {
     const LogTime clock = (*clocks)[i];
     if (!node.IsAhead(clock)) {
       latest = std::max(latest, clock);
     } else if (std::ranges::find(own, shards[i]) != own.end()) {
       latest_ahead = std::max(latest_ahead, clock);
-      own_ahead.push_back(shards[i]);
     }
   }
-  if (own_ahead.empty()) co_return latest;
+  if (latest_ahead == LogTime{}) co_return latest;
   if (own.size() == 1) co_return latest_ahead;
-  // The ledger is spread. Its other shards are raised only as far as its own data on these shards requires.
+  // The ledger is spread. Its other shards are raised only as far as its own data requires. All of them are asked, because a transaction
+  // can get its commit time from a shard that is ahead, and have its event on one that is not.
   latest = std::max(latest, LogTime{node.wall_us()});
   TrialBalanceQuestion question{
       .ledger = std::move(ledger), .at = latest, .reached = true, .wants_last_change = true};
   const absl::StatusOr<std::vector<LogTime>> changes =
-      co_await AskTimes(node, std::move(own_ahead), std::move(question), deadline);
+      co_await AskTimes(node, own, std::move(question), deadline);
   if (!changes.ok()) co_return changes.status();
   co_return std::max(latest, std::ranges::max(*changes));
 }

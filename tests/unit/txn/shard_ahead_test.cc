@@ -86,6 +86,14 @@ class ShardAhead : public testing::TestWithParam<uint32_t> {
     ASSERT_TRUE(balance.ok()) << balance.status();
     EXPECT_GE(balance->at, held_at);
   }
+  /// Its accounts are on the shard that is ahead.
+  Transaction ScheduledTransfer(ShardId home) {
+    Transaction rent = Payment(IdAt(home, "rent"), AccountOn(kAhead, 0), AccountOn(kAhead, 1), 30);
+    rent.transfers.front().kind = TransferKind::kPlan;
+    rent.transfers.front().extras.Edit().execute_on = Calendar{}.DateOf(LogTime{sold_at_.value + 2 * kDayUs});
+    return rent;
+  }
+  LogTime SnapshotTimeOfMain() { return BalanceOf("main").value_or(TrialBalance{}).at; }
 
   static constexpr uint32_t kShards = ShellCluster::kShards;
   static constexpr ShardId kAhead{2};
@@ -138,6 +146,47 @@ TEST_P(ShardAhead, ASpreadLedgerMovesItsShardsOnlyOnceItHasDataAhead) {
 
 // Seed 1020975970000020.
 TEST_P(ShardAhead, ASnapshotOfASpreadLedgerIncludesAHoldAhead) { ExpectAHoldAheadInTheSnapshot(); }
+
+// Seed 1786302105000098.
+TEST_P(ShardAhead, ASnapshotIncludesAScheduledTransferAfterManyEventsOfAnotherLedger) {
+  for (int batch = 0; batch < 3; ++batch) {
+    std::vector<Transaction> sales;
+    for (int i = 0; i < 700; ++i)
+      sales.emplace_back(Payment(absl::StrCat("sale-", batch, "-", i), "bank", "till", 1)).ledger = shop_;
+    ASSERT_EQ(cluster_.Execute(1, std::move(sales)).back().state, TransactionState::kCommitted);
+    if (batch == 0) ASSERT_TRUE(BalanceOf("main").ok());
+  }
+  EXPECT_EQ(ShardsAhead(), 1u);
+  const LogTime scheduled_at = cluster_.Execute(1, {ScheduledTransfer(kAhead)}).front().committed_at;
+  ASSERT_GT(scheduled_at, sold_at_);
+  EXPECT_GE(SnapshotTimeOfMain(), scheduled_at);
+  EXPECT_GE(SnapshotTimeOfMain(), scheduled_at) << "the second read continues the first one's scan";
+}
+
+TEST_P(ShardAhead, ASnapshotIncludesAScheduledTransferThatItsHomeHasNotFinished) {
+  const ShardId home{1};
+  const Transaction rent = ScheduledTransfer(home);
+  HandTo(cluster_, {home, kAhead}, PrepareOf(rent, 1, sold_at_.value + kDayUs));
+  const Vote vote = cluster_.MachineOf(kAhead).FindVote(TryOf(rent, 1)).value_or(Vote{});
+  ASSERT_EQ(vote.kind, VoteKind::kPrepared);
+  ASSERT_GT(vote.at, sold_at_);
+  EXPECT_GE(SnapshotTimeOfMain(), vote.at);
+}
+
+TEST_P(ShardAhead, ASnapshotIncludesTheExpiryOfAnEarlierHold) {
+  const ShardId shard{1};
+  cluster_.Open(AccountOn(shard, 0), LimitRule::kNone);
+  cluster_.Open(AccountOn(shard, 1));
+  Transaction hold = Payment(IdAt(shard, "held"), AccountOn(shard, 0), AccountOn(shard, 1), 30);
+  hold.transfers.front().kind = TransferKind::kHold;
+  hold.transfers.front().timeout_us = 2'000'000;
+  const TransactionResult held = cluster_.Execute(1, {hold}).front();
+  ASSERT_EQ(held.state, TransactionState::kCommitted);
+  ASSERT_LT(held.committed_at, sold_at_);
+  HandTo(cluster_, {shard}, CloseCommand{sold_at_});
+  ASSERT_TRUE(cluster_.RunUntil([&] { return cluster_.Hits("txn.hold_expired") > 0 && cluster_.Settled(); }));
+  EXPECT_GT(SnapshotTimeOfMain(), sold_at_);
+}
 
 class ShardAheadAtLevel6 : public ShardAhead {
  protected:
