@@ -203,6 +203,9 @@ class Accounting(Business):
         self.ask(200, "PUT", "/chart", {"classes": [{"match": "shop", "type": "liability", "clears_within_hours": 0}]})
         self.pay("stuck", 42)
         self.add_key("tenant", scopes=["auditor"], ledgers=[self.ledger])
+        # That restart can come before a shard has posted the payment. An audit lists it as in flight until recovery or this read posts it.
+        for _ in self.cluster.names:
+            self.has(self.get("/trial-balance")["data"][0], debits_posted="100042", credits_posted="100042")
         self.assertEqual(self.call_as("tenant", "POST", "/v1/audit/reports", {})[0], 403)
         self.assertEqual(self.call_as("tenant", "POST", f"/v1/ledgers/{other}/audit/reports", {})[0], 404)
         reports = f"/v1/ledgers/{self.ledger}/audit/reports"
