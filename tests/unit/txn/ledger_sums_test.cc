@@ -84,11 +84,13 @@ TEST_F(LedgerSums, ATrialBalanceReadsEachAccountIfTheSumsAreUnusable) {
 TEST_F(LedgerSums, IncludeWhatWasBookedAfterARestartAndBeforeTheNextRead) {
   OpenWallets(120);
   CheckTrialBalance();
+  const uint64_t scans = CheckTrialBalance();
   cluster_.Kill(1);
   cluster_.StartNode(1);
   cluster_.RunFor(absl::Seconds(5));
   OpenWallets(5);
   CheckTrialBalance();
+  EXPECT_LE(CheckTrialBalance(), scans) << "it read each account instead of the sums";
 }
 
 }  // namespace
