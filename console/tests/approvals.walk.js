@@ -63,6 +63,26 @@ walk("a declined adjustment can be requested again, and a colleague cannot post 
   assert.equal((await cluster.must("GET", `${MAIN}/accounts/seller`)).balances.balance, "200000");
 });
 
+walk("a request after a decline starts one approval, even if its response is lost", async ({ cluster, open }) => {
+  const page = await open("carl", "#/main/account/wallet");
+  await fillOverdraft("5500")(page);
+  await submit(page);
+  await sees(page, "Waiting for approval.");
+  await decideOnlyRequest(cluster, "decline");
+  let renewals = 0;
+  await page.route("**/accounts/wallet", async (route) => {
+    if (!route.request().headers()["idempotency-key"] || renewals++ > 0) return route.fallback();
+    await route.fetch();
+    await route.abort();
+  });
+  await fillOverdraft("5500")(page);
+  await submit(page);
+  await sees(page, "One attempt got no response, and the next one required approval.");
+  await decideOnlyRequest(cluster, "approve");
+  await sees(page, "Request approved. The change was applied.");
+  assert.equal((await cluster.must("GET", `${MAIN}/accounts/wallet`)).overdraft, "550000");
+});
+
 walk("the badge counts only the requests that you can review", async ({ cluster, open }) => {
   for (const [as, overdraft] of [["carl", "600000"], ["cora", "700000"]])
     assert.equal((await cluster.call("PATCH", `${MAIN}/accounts/wallet`, { overdraft }, { as })).body.code, "approval_needed");
