@@ -600,8 +600,8 @@ paths:
         - name: types
           in: query
           description: |
-            `all`, or a comma-separated list of `EventType` values. By default, you get every committed transaction except the creation and voiding of
-            scheduled transfers
+            A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you get every committed
+            transaction except the creation and voiding of scheduled transfers
           schema: {type: string}
           example: refund,balance_low
         - name: account
@@ -3759,7 +3759,7 @@ components:
       in: query
       description: |
         Shows what would happen now, and changes nothing. Returns 200 with `"dry_run": true`, or the error. Other requests can change the outcome before you
-        send the real one. A dry run does not show whether approval is needed. On a batch, `true` returns 400.
+        send the real one. The result has `approval_needed` if the request would wait for approval. On a batch, `true` returns 400.
       schema: {type: boolean, default: false}
     consistency:
       name: consistency
@@ -4548,6 +4548,7 @@ components:
       required: [through, status]
       properties:
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
         ledger: {$ref: "#/components/schemas/Id"}
         from: {description: The first day. Null for the first period, $ref: "#/components/schemas/DateOrNull"}
         through: {$ref: "#/components/schemas/Date"}
@@ -4703,6 +4704,7 @@ components:
         subject: {$ref: "#/components/schemas/Subject"}
         personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
     AccountReceipt:
       description: |
         The response for a caller without read permission. After a creation, it repeats the fields of the request. After an update, it has only the id and
@@ -4723,6 +4725,7 @@ components:
         personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
         version: {type: integer, minimum: 1}
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
     Balances:
       description: |
         `balance` is the posted balance on the account's normal side. `available` subtracts outgoing amounts that are on hold or whose outcome is unknown.
@@ -5122,6 +5125,7 @@ components:
       required: [ledger, version, created_at, strict, classes]
       properties:
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
         ledger: {$ref: "#/components/schemas/Id"}
         version: {description: Counts from 1, type: integer}
         created_at: {type: [string, "null"], format: date-time}
@@ -5298,6 +5302,7 @@ components:
         concerns: {description: "For a correction, the day that it corrects", $ref: "#/components/schemas/Date"}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
+        type: {$ref: "#/components/schemas/TransferType"}
         original: {$ref: "#/components/schemas/Original"}
         debits_posted: {$ref: "#/components/schemas/Total"}
         credits_posted: {$ref: "#/components/schemas/Total"}
@@ -5325,11 +5330,12 @@ components:
     EventType:
       description: |
         `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void or an expiry.
-        The `plan` types concern scheduled transfers. `refused` is
-        a decline, and is emitted only if its details are stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your
-        filter.
+        A capture or an adjustment keeps its type if it also voids a leg. `refund_reversed` undoes a refund, and `refund` selects it too.
+        A transaction with both posted and held legs is a `payment`, unless your filter selects only its holds. The `plan` types concern scheduled
+        transfers. `refused` is a decline, and is emitted only if its details are stored (see `RefusalFigures`).
       type: string
-      enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted]
+      enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted,
+             refund_reversed, approval_requested, approval_finished]
     TypedEvent:
       description: |
         The fields depend on `type`.
@@ -5338,6 +5344,7 @@ components:
         * `hold_expiring` identifies the hold and has `expires_at`.
         * `plan_lapsed` identifies the scheduled transfer that expired, and has its last decline in `refusal`.
         * `period_closed` has `period`.
+        * `approval_requested` and `approval_finished` have `approval`.
         * All other types have `transaction`.
       type: object
       required: [id, type, shard, at]
@@ -5362,6 +5369,7 @@ components:
         expires_at: {type: string, format: date-time}
         refusal: {$ref: "#/components/schemas/RefusalOrNull"}
         period: {$ref: "#/components/schemas/Period"}
+        approval: {$ref: "#/components/schemas/ApprovalSummary"}
     EventPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -5436,7 +5444,7 @@ components:
       additionalProperties: false
       properties:
         account: {$ref: "#/components/schemas/LongId"}
-        max: {description: The most to take from this account, $ref: "#/components/schemas/AmountOrZero"}
+        max: {description: "The most to take from this account, also over later adjustments and captures", $ref: "#/components/schemas/AmountOrZero"}
     Original:
       description: The payment or hold that began a chain of captures, voids, adjustments and refunds
       type: object
@@ -5587,10 +5595,23 @@ components:
           required: [id]
           properties:
             id: {$ref: "#/components/schemas/LongId"}
-            capture: {description: The id of the hold to capture, type: string}
+            capture: {description: The id of the hold or held transaction to capture, type: string}
             post: {description: Another name for `capture`, type: string}
-            void: {description: The id of the hold to void. The item then takes no amount or date, type: string}
+            void: {description: The id of the hold or held transaction to void. The item then takes no amount or date, type: string}
       unevaluatedProperties: false
+    TransferType:
+      description: |
+        What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a `hold`, and its
+        capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that any of its legs has.
+      type: string
+      enum: [refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void]
+    Author:
+      description: Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it
+      type: object
+      required: [caller]
+      properties:
+        caller: {description: "The name of the API key, token or certificate", type: string}
+        person: {type: string}
     TransferStatus:
       type: string
       enum: [posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled]
@@ -5637,6 +5658,10 @@ components:
           enum: [hold, post, void, expire, reverse, plan, adjust]
         follows: {description: "The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund", type: string}
         original: {$ref: "#/components/schemas/Original"}
+        type: {$ref: "#/components/schemas/TransferType"}
+        author: {$ref: "#/components/schemas/Author"}
+        captured: {description: What this leg has moved. Present if its transaction is shown with `totals`, $ref: "#/components/schemas/Total"}
+        refunded: {description: "How much of `captured` was refunded, including pending refunds", $ref: "#/components/schemas/Total"}
         held_as_one: {description: "True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg", type: boolean}
         force: {type: boolean}
         over_capture: {type: boolean}
@@ -5664,6 +5689,7 @@ components:
         personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
         refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
     Transaction:
       type: object
       required: [id, status, refusal, transaction_id, committed_at, shards, refused_transfer, transfers]
@@ -5680,7 +5706,9 @@ components:
         shards: {type: array, items: {type: integer}}
         refused_transfer: {description: The id of the transfer that broke the rule, type: [string, "null"]}
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
-        reference: {description: Present if all legs have the same. Events omit this and the next five fields, type: string}
+        type: {$ref: "#/components/schemas/TransferType"}
+        author: {$ref: "#/components/schemas/Author"}
+        reference: {description: Present if all legs have the same, type: string}
         code: {description: Present if all legs have the same, type: string}
         metadata: {description: Present if all legs have the same, $ref: "#/components/schemas/Metadata"}
         follows: {description: "The transaction that this one captures, voids, adjusts or refunds", type: string}
@@ -5696,8 +5724,11 @@ components:
           items: {$ref: "#/components/schemas/RelatedTransaction"}
         refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
     TransactionTotals:
-      description: Each figure is the sum of what the net payers pay. Money that only passes through an account counts once
+      description: |
+        Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that paid more than they
+        received when the transaction was created. Money that only passes through an account counts once
       type: object
       required: [asset, total, held, captured, refunded, refundable]
       properties:
@@ -5713,6 +5744,7 @@ components:
       properties:
         id: {type: string}
         kind: {description: "`post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer", type: string, enum: [post, void, adjust, reverse, move]}
+        type: {$ref: "#/components/schemas/TransferType"}
         follows: {description: "The id of the transaction that this one captures, voids, adjusts or refunds", type: string}
         status: {$ref: "#/components/schemas/TransferStatus"}
         committed_at: {type: string, format: date-time}
@@ -5922,7 +5954,8 @@ components:
           type: boolean
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
         next_cursor: {description: "With `books_restored`, the cursor from which to continue", type: string}
-        approval: {description: Present with `approval_needed` and `approval_decided`, $ref: "#/components/schemas/ApprovalLink"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
+        approval: {description: "Present with `approval_needed` and `approval_decided`, and if an approved request failed", $ref: "#/components/schemas/ApprovalLink"}
     Totals:
       description: Checksums for comparing shards and replicas, computed modulo 2^128. For exact sums, use the trial balance
       type: object
@@ -6675,7 +6708,7 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Id"}
         url: {$ref: "#/components/schemas/WebhookUrl"}
-        types: {description: The event types to deliver. Defaults to all, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
+        types: {description: The event types to deliver. Defaults to all except those of approvals, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
         account: {description: Includes only events that involve this account, $ref: "#/components/schemas/LongId"}
         cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: [boolean, "null"]}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
@@ -6787,6 +6820,7 @@ components:
       required: [ledger, amounts, periods]
       properties:
         dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
         ledger: {$ref: "#/components/schemas/Id"}
         amounts: {type: object, additionalProperties: {$ref: "#/components/schemas/Total"}}
         periods: {type: boolean}
@@ -6805,6 +6839,46 @@ components:
         digest: {$ref: "#/components/schemas/Hash"}
         expires_at: {type: string, format: date-time}
         url: {type: string}
+    ApprovalAmount:
+      type: object
+      required: [ledger, asset, amount]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        asset: {$ref: "#/components/schemas/Asset"}
+        amount: {description: "What the accounts pay, less what each of them receives, in the transfers that touch this ledger", $ref: "#/components/schemas/Total"}
+        max_amount: {description: "For a hold, the most that a capture of only some legs could move. Present if that is more", $ref: "#/components/schemas/Total"}
+    ApprovalNeeded:
+      description: Present in the result of a dry run if the request would wait for approval
+      type: object
+      required: [ledger]
+      properties:
+        ledger: {description: The ledger that would have the approval, $ref: "#/components/schemas/Id"}
+        reason: {type: string}
+        amounts: {description: "What a refund or forced request moves, for each ledger and asset. It never moves more", type: array, items: {$ref: "#/components/schemas/ApprovalAmount"}}
+        has_more_amounts: {description: "The request has more assets than `amounts` can list. Their amounts are fixed too", type: boolean}
+    ApprovalSummary:
+      description: An approval as it was when its event was emitted
+      type: object
+      required: [id, ledger, status, digest, method, path, asked, expires_at]
+      properties:
+        id: {$ref: "#/components/schemas/Id"}
+        ledger: {$ref: "#/components/schemas/Id"}
+        status: {$ref: "#/components/schemas/ApprovalStatus"}
+        digest: {$ref: "#/components/schemas/Hash"}
+        method: {type: string}
+        path: {type: string}
+        asked: {$ref: "#/components/schemas/ApprovalAct"}
+        expires_at: {type: string, format: date-time}
+        decided: {$ref: "#/components/schemas/ApprovalAct"}
+        amounts: {description: "What a refund or forced request moves, for each ledger and asset. It never moves more", type: array, items: {$ref: "#/components/schemas/ApprovalAmount"}}
+        has_more_amounts: {description: "The request has more assets than `amounts` can list. Their amounts are fixed too", type: boolean}
+        replaced_by: {description: "The approval that asks again, because the request would have moved more than `amounts`", $ref: "#/components/schemas/Id"}
+        outcome:
+          type: object
+          required: [status]
+          properties:
+            status: {type: integer}
+            code: {$ref: "#/components/schemas/Code"}
     ApprovalAct:
       type: object
       required: [caller, person, at]
@@ -6828,6 +6902,9 @@ components:
         asked: {$ref: "#/components/schemas/ApprovalAct"}
         expires_at: {type: string, format: date-time}
         decided: {$ref: "#/components/schemas/ApprovalAct"}
+        amounts: {description: "What a refund or forced request moves, for each ledger and asset. It never moves more", type: array, items: {$ref: "#/components/schemas/ApprovalAmount"}}
+        has_more_amounts: {description: "The request has more assets than `amounts` can list. Their amounts are fixed too", type: boolean}
+        replaced_by: {description: "The approval that asks again, because the request would have moved more than `amounts`", $ref: "#/components/schemas/Id"}
         outcome:
           description: The response to the request, once the approval is `done` or `failed`
           type: object

@@ -5,7 +5,7 @@ target_link_libraries(audit_report PUBLIC base_core)
 # The independent auditor, with its own reader of the formats. It links nothing of ledger/, txn/ or replication/.
 paxledger_library(audit_core
   fold/auditor.cc fold/books.cc fold/calendar.cc fold/classes.cc fold/clearing.cc fold/decisions.cc fold/facts.cc fold/findings.cc fold/fold.cc
-  fold/holds.cc fold/in_flight.cc fold/journal_format.cc fold/periods.cc fold/plans.cc fold/post.cc fold/reversals.cc fold/rules.cc
+  fold/holds.cc fold/in_flight.cc fold/journal_format.cc fold/orders.cc fold/periods.cc fold/plans.cc fold/post.cc fold/reversals.cc fold/rules.cc
   fold/saved.cc fold/spending.cc)
 target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time)
 

@@ -5,7 +5,7 @@
 namespace paxledger {
 
 /// What is stored and sent has one number for all of its formats, the level (docs/formats.md#levels): the highest that this release knows.
-inline constexpr uint32_t kLevelMax = 12;
+inline constexpr uint32_t kLevelMax = 13;
 /// From which on ledgers may stay together (ADR 0021).
 inline constexpr uint32_t kLevelOfTogether = 3;
 /// From which on the directory holds settings and the records of drills (ADR 0025).
@@ -28,6 +28,8 @@ inline constexpr uint32_t kLevelOfOrderChecks = 10;
 inline constexpr uint32_t kLevelOfHistory = 11;
 /// From this level, history can move to an archive, events are kept permanently, and a new ledger can be on any shard (ADR 0045).
 inline constexpr uint32_t kLevelOfArchive = 12;
+/// From this level, an order keeps its shares and sources, transactions name their author, and approvals have events (ADR 0050).
+inline constexpr uint32_t kLevelOfOrderTerms = 13;
 
 /// Of a process: it speaks no level below the one that is in force in its cluster, and none above what its release knows. A release that
 /// says nothing of it knows level 1.

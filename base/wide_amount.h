@@ -22,6 +22,8 @@ struct WideAmount {
     high += other.high + (sum < low ? 1 : 0);
     low = sum;
   }
+  /// Of a difference: more was subtracted than there was.
+  constexpr bool is_negative() const { return high >> 63 != 0; }
   /// Decimal digits, without leading zeros.
   std::string Text() const;
 

@@ -69,6 +69,8 @@ WideAmount EarnedAtBest(const Account& account, const Interval& earned) {
 
 Side Other(Side side) { return side == Side::kDebit ? Side::kCredit : Side::kDebit; }
 
+}  // namespace
+
 bool Limits(LimitRule limit, Side side) {
   switch (limit) {
     case LimitRule::kNone:
@@ -80,8 +82,6 @@ bool Limits(LimitRule limit, Side side) {
   }
   return false;
 }
-
-}  // namespace
 
 bool IsFrozen(const Account& account, Side side) {
   switch (account.frozen) {
@@ -256,10 +256,10 @@ TransferJudgement JudgeTransfer(const LocalTransfer& t) {
       *in_doubt = true;
     }
   };
-  if (debit != nullptr && !t.skips_limits) {
+  if (debit != nullptr && !t.skips_limits && !t.debit.passes_on_net) {
     judge(JudgeLimit(*debit, t.debit.own, Side::kDebit), Outcome::kInsufficientFunds, &result.debit_in_doubt);
   }
-  if (credit != nullptr && !t.skips_limits) {
+  if (credit != nullptr && !t.skips_limits && !t.credit.passes_on_net) {
     judge(JudgeLimit(*credit, t.credit.own, Side::kCredit), Outcome::kCreditLimitExceeded,
           &result.credit_in_doubt);
   }

@@ -26,6 +26,8 @@ enum class Judgement : uint8_t {
   kFails,    // even in the best case
 };
 
+/// Whether `limit` holds back that side of an account.
+bool Limits(LimitRule limit, Side side);
 /// The limit of `account` as a debit or credit (`side`) meets it.
 Judgement JudgeLimit(const Account& account, const OwnLegs& own, Side side);
 /// That the totals of `account` stay below 2^128.
@@ -62,7 +64,8 @@ struct LocalSide {
   bool here = false;                 // the account's shard is this one
   const Account* account = nullptr;  // nullptr, and `here`: not found
   OwnLegs own;
-  bool kept = false;  // something in doubt needs the account as it is: nothing new holds meanwhile
+  bool kept = false;           // something in doubt needs the account as it is: nothing new holds meanwhile
+  bool passes_on_net = false;  // the account's limit allows the transaction as a whole (rule 8)
 };
 
 /// One transfer as one shard sees it.

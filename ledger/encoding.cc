@@ -14,6 +14,7 @@ namespace {
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kTransactionVersion = 1;
 constexpr uint8_t kDerivedVersion = 2;
+constexpr uint8_t kSubmissionVersion = 3;  // a submission, and then a transaction of another version
 
 // Which of a transfer's optional fields follow. A field that is there is not empty.
 constexpr uint8_t kHasId = 1;
@@ -165,6 +166,8 @@ bool AreOrderExtrasSound(const TransferView& t) {
   if (extras.as_one && (up_to || (t.kind != kHold && !ChangesHold(t.kind)))) return false;
   if (extras.min_balance.has_value() && !up_to) return false;
   if ((extras.expected.has_value() || extras.new_timeout_us.has_value()) && t.kind != kAdjust) return false;
+  const bool may_raise = t.amount != 0 && (t.kind == kAdjust || extras.over_capture);
+  if ((extras.reopens.has_value() || extras.source_max.has_value()) && !may_raise) return false;
   if (extras.payment.empty()) return true;
   if (t.kind == kAdjust) return t.amount == 0;
   return !up_to && !extras.over_capture && (t.kind == kHold || ResolvesHold(t.kind) || IsPart(t));
@@ -176,7 +179,7 @@ bool AreExtrasSound(const TransferView& t, bool alone) {
   const bool plans = t.kind == TransferKind::kPlan;
   if (extras.paid != 0 && t.kind != TransferKind::kReverse) return false;
   if (extras.effective_on.has_value() && t.effective_at_us != 0) return false;
-  if (extras.notice_us != 0 && !extras.new_timeout_us.has_value() &&
+  if (extras.notice_us != 0 && !extras.new_timeout_us.has_value() && !extras.reopens.has_value() &&
       (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us))
     return false;
   if (extras.execute_on.has_value() != plans) return false;
@@ -224,7 +227,7 @@ bool GoTogether(const TransactionView& body) {
   if (first.extras->as_one && !body.derived.any() &&
       (first.kind != TransferKind::kHold || transfers.size() == 1))
     return false;
-  if (transfers.size() == 1) return true;
+  if (transfers.size() == 1) return body.derived.any() || !first.extras->reopens.has_value();
   std::vector<std::string_view> followed;
   for (const TransferView& transfer : transfers) {
     if (transfer.extras->as_one != first.extras->as_one ||
@@ -245,6 +248,38 @@ ShardId ReadShard(ByteReader& in) {
   const uint64_t shard = in.Varint();
   if (shard >= limits::kShardsMax) in.Fail();
   return ShardId{static_cast<uint32_t>(shard)};
+}
+
+void WriteSubmission(ByteWriter& out, const Submission& submission) {
+  out.U8(kSubmissionVersion);
+  out.Bytes(submission.author.caller);
+  out.Bytes(submission.author.person);
+  out.U8(submission.max_amount.has_value() ? 1 : 0);
+  if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
+}
+
+Submission ReadSubmission(ByteReader& in) {
+  Submission submission;
+  for (std::string* name : {&submission.author.caller, &submission.author.person}) {
+    *name = in.Bytes();
+    if (name->size() > limits::kAuthorBytesMax) in.Fail();
+  }
+  const uint8_t has_max = in.U8();
+  if (has_max == 1) submission.max_amount = ReadAmount(in);
+  if (has_max > 1 || submission == Submission{}) in.Fail();
+  return submission;
+}
+
+void WriteDerivedHead(ByteWriter& out, const Transaction& transaction) {
+  const Derivation& derived = *transaction.derived;
+  out.U8(kDerivedVersion);
+  out.Bytes(transaction.ledger);
+  out.Bytes(transaction.id);
+  out.U8(static_cast<uint8_t>(derived.action));
+  if (derived.action != TransferKind::kMove) out.Bytes(derived.order);
+  out.Bytes(derived.request);
+  out.Varint(derived.shards.size());
+  for (ShardId shard : derived.shards) out.Varint(shard.value);
 }
 
 void WriteGuards(ByteWriter& out, const Derivation& derived) {
@@ -278,7 +313,7 @@ Derivation ReadDerivation(ByteReader& in) {
   for (uint64_t count = in.Varint(); count > 0 && in.ok(); --count) {
     Guard& guard = derived.guards.emplace_back();
     const uint8_t of = in.U8();
-    if (of > static_cast<uint8_t>(Guard::Of::kDeficit)) in.Fail();
+    if (of > static_cast<uint8_t>(Guard::Of::kExpiry)) in.Fail();
     if (in.ok()) guard.of = static_cast<Guard::Of>(of);
     guard.shard = ReadShard(in);
     guard.id = ReadPrintable(in, limits::kTransferIdBytesMax);
@@ -341,6 +376,11 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
   if (flags & kHasExtras) WriteTransferExtras(out, *t.extras);
 }
 
+void WriteTransfers(ByteWriter& out, const Transaction& transaction) {
+  out.Varint(transaction.transfers.size());
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) WriteTransfer(out, transaction, i);
+}
+
 void ReadTransfer(ByteReader& in, std::string_view derived_id, TransferView& t) {
   uint8_t flags = in.U8();
   t.debit_account = ReadId(in);
@@ -371,7 +411,7 @@ std::string DerivedTransferId(std::string_view transaction_id, size_t index, siz
 }
 
 Transaction TransactionView::Own() const {
-  Transaction owned{std::string(ledger), std::string(id), {}, derived};
+  Transaction owned{std::string(ledger), std::string(id), {}, derived, submission};
   owned.transfers.reserve(transfers.size());
   for (const TransferView& t : transfers) {
     Transfer& transfer = owned.transfers.emplace_back();
@@ -488,34 +528,27 @@ Account ReadAccount(ByteReader& in) {
   return account;
 }
 
-void WriteDerivedHead(ByteWriter& out, const Transaction& transaction) {
-  const Derivation& derived = *transaction.derived;
-  out.U8(kDerivedVersion);
+void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
+  if (transaction.derived.any()) return WriteDerivedHead(out, transaction);
+  out.U8(kTransactionVersion);
   out.Bytes(transaction.ledger);
   out.Bytes(transaction.id);
-  out.U8(static_cast<uint8_t>(derived.action));
-  if (derived.action != TransferKind::kMove) out.Bytes(derived.order);
-  out.Bytes(derived.request);
-  out.Varint(derived.shards.size());
-  for (ShardId shard : derived.shards) out.Varint(shard.value);
+  WriteTransfers(out, transaction);
 }
 
 void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
-  if (transaction.derived.any()) {
-    WriteDerivedHead(out, transaction);
-    WriteGuards(out, *transaction.derived);
-  } else {
-    out.U8(kTransactionVersion);
-    out.Bytes(transaction.ledger);
-    out.Bytes(transaction.id);
-  }
-  out.Varint(transaction.transfers.size());
-  for (size_t i = 0; i < transaction.transfers.size(); ++i) WriteTransfer(out, transaction, i);
+  if (transaction.submission.any()) WriteSubmission(out, *transaction.submission);
+  WriteDigestInput(out, transaction);
+  if (!transaction.derived.any()) return;
+  WriteGuards(out, *transaction.derived);
+  WriteTransfers(out, transaction);
 }
 
 void ReadTransaction(ByteReader& in, TransactionView* view) {
   view->transfers.clear();
-  const uint8_t version = in.U8();
+  uint8_t version = in.U8();
+  view->submission = version == kSubmissionVersion ? Boxed(ReadSubmission(in)) : Boxed<Submission>();
+  if (version == kSubmissionVersion) version = in.U8();
   if (version != kTransactionVersion && version != kDerivedVersion) in.Fail();
   size_t before = in.remaining();
   view->ledger = ReadLedger(in);

@@ -55,6 +55,7 @@ struct TransactionView {
   std::string_view id;
   std::vector<TransferView> transfers;
   Boxed<Derivation> derived{};
+  Boxed<Submission> submission{};
 
   Transaction Own() const;
 };
@@ -85,8 +86,8 @@ AccountSpec ReadAccountSpec(ByteReader& in);
 void WriteAccount(ByteWriter& out, const Account& account);
 Account ReadAccount(ByteReader& in);
 void WriteTransaction(ByteWriter& out, const Transaction& transaction);
-/// The beginning of a derived transaction's encoding, which is all that its digest covers.
-void WriteDerivedHead(ByteWriter& out, const Transaction& transaction);
+/// The part of that encoding that the digest covers: no submission, and only the request of a derived transaction.
+void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
 /// Reuses the room of `view`.
 void ReadTransaction(ByteReader& in, TransactionView* view);
 

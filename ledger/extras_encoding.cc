@@ -24,6 +24,9 @@ constexpr uint64_t kHasMinBalance = 1 << 11;
 constexpr uint64_t kHasExpected = 1 << 12;
 constexpr uint64_t kHasNewTimeout = 1 << 13;
 constexpr uint64_t kHasPayment = 1 << 14;
+// From level 13 on.
+constexpr uint64_t kReopens = 1 << 15;
+constexpr uint64_t kHasSourceMax = 1 << 16;
 constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
                                &TransferExtras::execute_on, &TransferExtras::retry_until};
 // Of an account four amounts come first.
@@ -53,12 +56,19 @@ Personal ReadPersonal(ByteReader& in) {
   return personal;
 }
 
+Reopening ReadReopening(ByteReader& in) {
+  Reopening reopening{LogTime{in.I64()}, std::string(in.Bytes())};
+  if (reopening.expires_at.value < 0 || reopening.drawn_for.size() > limits::kTransferIdBytesMax) in.Fail();
+  return reopening;
+}
+
 uint64_t OrderFlags(const TransferExtras& extras) {
   return (extras.force ? kIsForced : 0) | (extras.over_capture ? kMayExceedHold : 0) |
          (extras.as_one ? kIsHeldAsOne : 0) | (extras.min_balance.has_value() ? kHasMinBalance : 0) |
          (extras.expected.has_value() ? kHasExpected : 0) |
          (extras.new_timeout_us.has_value() ? kHasNewTimeout : 0) |
-         (extras.payment.empty() ? 0 : kHasPayment);
+         (extras.payment.empty() ? 0 : kHasPayment) | (extras.reopens.has_value() ? kReopens : 0) |
+         (extras.source_max.has_value() ? kHasSourceMax : 0);
 }
 
 void WriteOrderFields(ByteWriter& out, const TransferExtras& extras) {
@@ -108,12 +118,17 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   if (has & kHasNotice) out.Varint(static_cast<uint64_t>(extras.notice_us));
   if (has & kHasPersonal) WritePersonal(out, extras.personal);
   WriteOrderFields(out, extras);
+  if (extras.reopens.has_value()) {
+    out.I64(extras.reopens->expires_at.value);
+    out.Bytes(extras.reopens->drawn_for);
+  }
+  if (extras.source_max.has_value()) WriteAmount(out, *extras.source_max);
 }
 
 TransferExtras ReadTransferExtras(ByteReader& in) {
   TransferExtras extras;
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 2 * kHasPayment) in.Fail();
+  if (has == 0 || has >= 2 * kHasSourceMax) in.Fail();
   if (has & kHasPaid) {
     extras.paid = ReadBoundedAmount(in);
     if (extras.paid == 0) in.Fail();
@@ -134,6 +149,8 @@ TransferExtras ReadTransferExtras(ByteReader& in) {
   }
   if (has & kHasPersonal) extras.personal = ReadPersonal(in);
   ReadOrderFields(in, has, &extras);
+  if (has & kReopens) extras.reopens = ReadReopening(in);
+  if (has & kHasSourceMax) extras.source_max = ReadBoundedAmount(in);
   return extras;
 }
 

@@ -18,6 +18,7 @@ inline constexpr size_t kSearchedMembersMax = 8;       // of metadata, in one le
 inline constexpr int32_t kPlanDaysMax = 366;           // from `execute_on` to `retry_until`
 inline constexpr uint32_t kPlanTriesMax = 1 << 24;     // one an hour
 inline constexpr size_t kSealedBytesMax = 4 << 10;     // encrypted personal data in the journal
+inline constexpr size_t kAuthorBytesMax = 384;         // of a caller, and of a person
 inline constexpr size_t kChartClassesMax = 1000;
 inline constexpr size_t kChartBytesMax = 256 << 10;  // in the journal
 inline constexpr size_t kClassNameCharactersMax = 100;

@@ -34,8 +34,12 @@ class Circulation {
     return edges_at_.size() - 1;
   }
 
-  /// Adds an edge with the scaled amount. False: the amount or its share is too large.
+  /// Adds an edge with the scaled amount, which flows backwards if it is negative. False: the amount or its share is too large.
   bool AddEdge(size_t from, size_t to, WideAmount amount) {
+    if (amount.is_negative()) {
+      std::swap(from, to);
+      amount = WideAmount{} - amount;
+    }
     if (amount > WideAmount(kTransferAmountMax)) return false;
     Edge edge{from, to, 0, 0};
     // Long multiplication, since the product can have 254 bits.
@@ -133,12 +137,40 @@ WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset) {
   return TotalOf(legs, asset, PayersOf(legs));
 }
 
-WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers) {
-  WideAmount total;
-  for (const auto& [account, net] : NetsOf(legs)) {
-    if (net.asset == asset && net.out > net.in && payers.contains(account)) total.Add(net.out - net.in);
+WideAmount NetOutflow(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers) {
+  WideAmount net;
+  for (const FlowLeg& leg : legs) {
+    if (leg.asset != asset) continue;
+    if (payers.contains(leg.debit)) net.Add(leg.amount);
+    if (payers.contains(leg.credit)) net = net - leg.amount;
   }
-  return total;
+  return net;
+}
+
+WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers) {
+  const WideAmount net = NetOutflow(legs, asset, payers);
+  return net.is_negative() ? WideAmount{} : net;
+}
+
+WideAmount HighestTotalOf(const std::vector<FlowLeg>& legs) {
+  constexpr size_t kTriedAccountsMax = 10;
+  std::map<LedgerKey, unsigned> bits;  // of the accounts that can end up as payers or as payees
+  for (const auto& [account, net] : NetsOf(legs)) {
+    if (net.in != WideAmount{} && net.out != WideAmount{} && bits.size() < kTriedAccountsMax)
+      bits.emplace(account, 1U << bits.size());
+  }
+  const unsigned choices = 1U << bits.size();
+  std::map<std::pair<unsigned, unsigned>, WideAmount> between;
+  for (const FlowLeg& leg : legs) between[{bits[leg.debit], bits[leg.credit]}].Add(leg.amount);
+  WideAmount highest;
+  for (unsigned paying = 0; paying < choices; ++paying) {
+    WideAmount total;
+    for (const auto& [ends, amount] : between) {
+      if ((ends.first & ~paying) == 0 && (ends.second & paying) == 0) total.Add(amount);
+    }
+    highest = std::max(highest, total);
+  }
+  return highest;
 }
 
 std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole) {
@@ -166,10 +198,8 @@ std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, A
     if (!assets.contains(net.asset)) assets[net.asset] = {flow.AddNode(), flow.AddNode(), {}};
     Ends& ends = assets[net.asset];
     const bool counts = payers.contains(account);  // the sink feeds the others directly
-    if (net.out > net.in && counts) ends.total.Add(net.out - net.in);
-    fits = fits && (net.out > net.in
-                        ? flow.AddEdge(counts ? ends.source : ends.sink, nodes[account], net.out - net.in)
-                        : flow.AddEdge(nodes[account], ends.sink, net.in - net.out));
+    if (counts) ends.total.Add(net.out - net.in);
+    fits = fits && flow.AddEdge(counts ? ends.source : ends.sink, nodes[account], net.out - net.in);
   }
   for (const auto& [asset, ends] : assets) fits = fits && flow.AddEdge(ends.sink, ends.source, ends.total);
   if (!fits) return std::nullopt;

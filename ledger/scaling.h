@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,9 +33,22 @@ std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, A
 using Payers = std::set<LedgerKey>;
 Payers PayersOf(const std::vector<FlowLeg>& legs);
 
-/// As above, with totals that count only `payers`. What is left of a partly refunded order can have other net payers than the order had.
+/// What `payers` pay together in `asset`, less what they receive. It can be negative, and it adds up over the parts of an order.
+WideAmount NetOutflow(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers);
+
+/// As above, with the net outflow of `payers` as the total, or 0 if that is negative. A part of an order can have other net payers than
+/// the order has.
 WideAmount TotalOf(const std::vector<FlowLeg>& legs, std::string_view asset, const Payers& payers);
 std::optional<std::vector<Amount>> ScaleLegs(const std::vector<FlowLeg>& legs, Amount part, Amount whole,
                                              const Payers& payers);
+
+/// The highest total that any choice of these legs has. They are all in one asset. If money passes through more than ten accounts, the
+/// result is only an upper bound.
+WideAmount HighestTotalOf(const std::vector<FlowLeg>& legs);
+
+/// `sum`, or kTransferAmountMax if that is less.
+inline Amount CappedAmount(const WideAmount& sum) {
+  return std::min(sum, WideAmount(kTransferAmountMax)).low;
+}
 
 }  // namespace paxledger

@@ -59,6 +59,13 @@ struct Condition {
   friend bool operator==(const Condition&, const Condition&) = default;
 };
 
+/// Lets a capture or an adjustment raise a leg of an open order although that leg holds nothing (orders.md rule 10).
+struct Reopening {
+  LogTime expires_at;     // of the order's open legs; 0: never
+  std::string drawn_for;  // of a standby leg: a booked leg of the same share
+  friend bool operator==(const Reopening&, const Reopening&) = default;
+};
+
 /// What few transfers have.
 struct TransferExtras {
   Amount paid = 0;                   // of a kReverse that is a part: what the original moved
@@ -81,6 +88,11 @@ struct TransferExtras {
   /// gives back what it does not capture. A kReverse undoes a refund, and gives back its amount.
   std::string payment;
   Amount payment_amount = 0;  // what that payment moved
+  // From level 13 on.
+  std::optional<Reopening> reopens;
+  /// Of a request that may raise one hold that was drawn from a source: the most that the source pays in all. An increase also needs
+  /// its available balance.
+  std::optional<Amount> source_max;
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
@@ -127,6 +139,7 @@ struct Guard {
         0,  // `left` and `used` are `remaining` and `posted` of its follow-up row; `status` is 0 if it has none
     kAccount = 1,  // `left` is what the account has available, or `used` if that is less
     kDeficit = 2,  // `left` is how far the account's available balance is below zero
+    kExpiry = 3,   // `left` is the time at which the hold expires
   };
   Of of = Of::kTransfer;
   ShardId shard;
@@ -150,12 +163,28 @@ struct Derivation {
   friend bool operator==(const Derivation&, const Derivation&) = default;
 };
 
+/// Who sent a request.
+struct Author {
+  std::string caller;  // the name of the key or token; empty: unknown
+  std::string person;
+  friend bool operator==(const Author&, const Author&) = default;
+};
+
+/// What is stored with a transaction but is outside its digest, because a retry may differ in it. From level 13 on.
+struct Submission {
+  Author author;
+  std::optional<Amount>
+      max_amount{};  // a shard votes Blocked while a transfer would move more (orders.md rule 12)
+  friend bool operator==(const Submission&, const Submission&) = default;
+};
+
 /// A list of transfers that commits as a whole. Its canonical encoding is hashed into the idempotency digest.
 struct Transaction {
   std::string ledger;
   std::string id;
   std::vector<Transfer> transfers;
   Boxed<Derivation> derived{};
+  Boxed<Submission> submission{};
   friend bool operator==(const Transaction&, const Transaction&) = default;
 };
 

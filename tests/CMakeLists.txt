@@ -121,7 +121,7 @@ foreach(script ${scripts})
 endforeach()
 paxledger_add_test(ShellScripts lint COMMAND shellcheck --external-sources --source-path=${PROJECT_SOURCE_DIR}/ops ${shell_scripts})
 
-foreach(folder files sim unit integration model fuzz)
+foreach(folder files sim unit integration model properties fuzz)
   add_subdirectory(${folder})
 endforeach()
 add_subdirectory(${PROJECT_SOURCE_DIR}/console/tests console)

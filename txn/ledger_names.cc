@@ -436,6 +436,11 @@ void LedgerNames::ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRea
   Forward(&LedgerService::ReadOrder, LookupError::kAsItIs, deadline, std::move(done), std::move(key));
 }
 
+void LedgerNames::PreviewFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpPreview> done) {
+  Forward(&LedgerService::PreviewFollowUp, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
+}
+
 void LedgerNames::ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) {
   Forward(&LedgerService::ReadRelated, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));

@@ -70,7 +70,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       order_reader_(node_, follow_ups_, searcher_),
       order_writer_(node_,
                     {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
-      hold_batch_(node_, bulk_reader_, coordinator_, follow_ups_),
+      hold_batch_(node_, bulk_reader_, coordinator_, order_writer_),
       days_(node_, {reader_, statement_reader_, rules_, indexer_}),
       closer_(node_, rules_, days_, opener_),
       class_totals_(node_),
@@ -421,6 +421,10 @@ void Node::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRe
 
 void Node::ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
   Run(originals_.With(order_reader_.ReadWithTotals(std::move(key), deadline), deadline), std::move(done));
+}
+
+void Node::PreviewFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpPreview> done) {
+  Run(order_writer_.Preview(std::move(request), deadline), std::move(done));
 }
 
 void Node::ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) {

@@ -124,6 +124,7 @@ class Node : public LedgerService {
   void ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) override;
   void CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
+  void PreviewFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpPreview> done) override;
   void ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) override;
   void ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
                     DoneOr<HoldBatchResult> done) override;

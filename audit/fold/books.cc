@@ -179,6 +179,10 @@ FoldedAccount* ShardBooks::Post(const Place& place, const Posting& posting) {
   return account;
 }
 
+bool ShardBooks::IsBeyondLimit(const FoldedAccount& account) {
+  return !KeepsLimit(account.settings, account.totals);
+}
+
 void ShardBooks::PostNet(const Place& place, std::string_view key, std::string_view transaction,
                          const NetPosting& posting) {
   FoldedAccount& account = *Find(key);

@@ -88,6 +88,7 @@ class ShardBooks {
     Amount credits_pending = 0;
     bool forced = false;
   };
+  static bool IsBeyondLimit(const FoldedAccount& account);
   void PostNet(const Place& place, std::string_view key, std::string_view transaction,
                const NetPosting& posting);
   /// The other half of the double entry, where the other account is on `counterpart`.

@@ -16,6 +16,7 @@
 #include "audit/fold/holds.h"
 #include "audit/fold/ids.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/orders.h"
 #include "audit/fold/periods.h"
 #include "audit/fold/plans.h"
 #include "audit/fold/reversals.h"
@@ -84,7 +85,12 @@ class Fold {
  private:
   struct Shard {
     Shard(ShardId id, uint32_t shards, AssetNames& assets, Findings& findings)
-        : shard(id), books(id, assets, findings), holds(findings), rules(shards), spending(findings) {}
+        : shard(id),
+          books(id, assets, findings),
+          holds(findings),
+          orders(findings),
+          rules(shards),
+          spending(findings) {}
     /// No vote that is in doubt, or yet to come, is earlier.
     int64_t OldestVote() const;
     ShardId shard;
@@ -95,6 +101,7 @@ class Fold {
     uint64_t transfers = 0;
     ShardBooks books;
     OpenHolds holds;
+    OpenOrders orders;
     ShardRules rules;
     Spending spending;
     std::map<Digest, OpenTry> tries;
@@ -142,6 +149,8 @@ class Fold {
   void Post(Shard& shard, const Effect& effect);
   /// Posts legs that are held as one. Their accounts have only the net pending, and their limits hold for the whole.
   void PostAsOne(Shard& shard, const Effect& effect, size_t* claimed);
+  /// Posts other legs. The limit holds only for the whole if they are a refund, or if the account began beyond it.
+  void PostInOrder(Shard& shard, const Effect& effect, size_t* claimed);
   void PostTransfer(Shard& shard, const Effect& effect, uint32_t number, size_t* claimed);
   Moved Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here);
   /// One side of a transfer, as it was posted.
@@ -186,6 +195,8 @@ class Fold {
   EntryRow row_;
   std::vector<uint8_t> taken_;  // by transaction of the row
   size_t first_left_ = 0;
+  std::map<std::string, ShardBooks::NetPosting>
+      checked_on_net_;  // by PostInOrder, of the transaction that it posts
 };
 
 }  // namespace paxledger::audit

@@ -61,6 +61,10 @@ void OpenHolds::CheckChange(const Place& place, const Here& here, std::string_vi
 Moved OpenHolds::Change(const Place& place, const Here& here, std::string_view key,
                         const BodyTransfer& transfer, Amount decided) {
   const bool posts = transfer.kind == TransferKind::kPost;
+  if (transfer.reopens_until_us.has_value()) {
+    Open(place, here, key, transfer, 0);
+    open_.find(key)->second.expires_at_us = here.debit ? *transfer.reopens_until_us : 0;
+  }
   auto found = open_.find(key);
   if (found == open_.end()) {
     findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
@@ -102,6 +106,12 @@ OpenHolds::Flows OpenHolds::FlowsOf(std::string_view transaction) const {
     flows[at->second.credit_account].credits.Add(at->second.remaining);
   }
   return flows;
+}
+
+bool OpenHolds::HasLegOf(std::string_view transaction) const {
+  const std::string prefix = std::string(transaction) + '~';
+  const auto first = open_.lower_bound(prefix);
+  return open_.contains(transaction) || (first != open_.end() && first->first.starts_with(prefix));
 }
 
 int64_t OpenHolds::VotedAt(std::string_view key) const {

@@ -39,6 +39,7 @@ class OpenHolds {
   };
   using Flows = std::map<std::string, Flow>;  // by the account's key
   Flows FlowsOf(std::string_view transaction) const;
+  bool HasLegOf(std::string_view transaction) const;
   /// When this shard voted on the hold; 0: not known.
   int64_t VotedAt(std::string_view key) const;
   /// Adds the holds whose debit accounts are here, by age.

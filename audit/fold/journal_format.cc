@@ -14,6 +14,7 @@ constexpr uint8_t kCommandWithSender = 2;
 constexpr uint8_t kCommandWithDecline = 3;
 constexpr uint8_t kBodyVersion = 1;
 constexpr uint8_t kDerivedBodyVersion = 2;
+constexpr char kSubmissionVersion = 3;
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kRowVersion = 2;
 constexpr uint8_t kMachineOfNothing = 0;
@@ -86,7 +87,7 @@ void ReadSpecial(ByteReader& in, BodyTransfer* t) {
 
 void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 1 << 15) in.Fail();
+  if (has == 0 || has >= 1 << 17) in.Fail();
   if (has & 1) t->paid = ReadAmount(in);
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
@@ -109,26 +110,39 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     t->payment = in.Bytes();
     t->payment_amount = ReadAmount(in);
   }
+  if (has & 1 << 15) {
+    t->reopens_until_us = in.I64();
+    in.Bytes();  // the leg that it is drawn for
+  }
+  if (has & 1 << 16) ReadAmount(in);  // the source's maximum, which the auditor takes from the order
 }
 
 /// What the digest of a derived transaction covers, after its ledger and id.
-void SkipRequest(ByteReader& in) {
+void ReadRequest(ByteReader& in, Body* body) {
   if (in.U8() != 0) in.Bytes();  // the action, and the transaction that it acts on
-  in.Bytes();
+  body->request = in.Bytes();
   for (uint64_t shards = in.Varint(); shards > 0 && in.ok(); --shards) in.Varint();
 }
 
-void SkipGuards(ByteReader& in) {
+void ReadGuards(ByteReader& in, Body* body) {
   ReadAmount(in);
   ReadAmount(in);
   for (uint64_t guards = in.Varint(); guards > 0 && in.ok(); --guards) {
-    in.U8();
+    const bool is_of_row = in.U8() == 0;
     in.Varint();
-    in.Bytes();
+    RowGuard guard{in.Bytes()};
     in.U8();
-    ReadAmount(in);
-    ReadAmount(in);
+    guard.held = ReadAmount(in);
+    guard.captured = ReadAmount(in);
+    if (is_of_row) body->guards.push_back(guard);
   }
+}
+
+void SkipSubmission(ByteReader& in) {
+  in.U8();
+  in.Bytes();  // the caller
+  in.Bytes();  // the person
+  if (in.U8() != 0) ReadAmount(in);
 }
 
 void ReadTransfer(ByteReader& in, Body* body) {
@@ -420,7 +434,7 @@ bool ReadAccount(std::string_view bytes, AccountRow* row) {
 RowPosting ReadPosting(ByteReader& in) {
   RowPosting posting;
   const uint64_t head = in.Varint();
-  posting.transfer = head >> 2;
+  posting.transfer = head >> 2 & ~uint64_t{1024};  // without the mark of a deferred line
   posting.side = (head & 1) != 0 ? Side::kCredit : Side::kDebit;
   if ((head & 2) != 0) in.Varint();  // how much later an older line was committed
   posting.amount = ReadAmount(in);
@@ -522,15 +536,19 @@ bool ReadBody(std::string_view bytes, Body* body) {
   ByteReader in(bytes);
   body->bytes = bytes;
   body->transfers.clear();
+  body->request = {};
+  body->guards.clear();
+  body->has_author = bytes.starts_with(kSubmissionVersion);
+  if (body->has_author) SkipSubmission(in);
+  body->digested = bytes.substr(bytes.size() - in.remaining());
   const uint8_t version = in.U8();
   if (version != kBodyVersion && version != kDerivedBodyVersion) in.Fail();
   body->ledger = in.Bytes();
   body->id = in.Bytes();
-  body->digested = bytes;
   if (version == kDerivedBodyVersion) {
-    SkipRequest(in);
+    ReadRequest(in, body);
     body->digested.remove_suffix(in.remaining());
-    SkipGuards(in);
+    ReadGuards(in, body);
   }
   const uint64_t count = in.Varint();
   if (count == 0 || count > kTransfersMax) in.Fail();

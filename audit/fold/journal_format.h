@@ -174,10 +174,19 @@ struct BodyTransfer {
   std::optional<int64_t> new_timeout_us{};  // kAdjust
   std::string_view payment{};  // of a pending refund, of what resolves one, and of what undoes a refund
   Amount payment_amount = 0;
+  std::optional<int64_t>
+      reopens_until_us{};  // it raises a leg that holds nothing, which then expires at this time
 
   /// It gives back what is left of a payment, and does not say how much that is.
   bool TakesRest() const { return kind == TransferKind::kReverse && amount == 0; }
   bool IsAboutPlan() const { return kind == TransferKind::kPlan || kind == TransferKind::kCancel; }
+};
+
+/// A follow-up row as a derived transaction expects it. Its shard votes for the transaction only while that is so.
+struct RowGuard {
+  std::string_view id;
+  Amount held = 0;
+  Amount captured = 0;
 };
 
 struct Body {
@@ -187,6 +196,9 @@ struct Body {
   std::string_view ledger;
   std::string_view id;
   std::vector<BodyTransfer> transfers;
+  bool has_author = false;     // only a coordinator at level 13 or later names one
+  std::string_view request{};  // of a derived transaction, as JSON
+  std::vector<RowGuard> guards{};
 };
 
 enum class DecisionKind : uint8_t { kCommitted = 1, kRefused = 2, kConflict = 3, kAborted = 4 };

@@ -53,8 +53,9 @@ void Fold::Post(Shard& shard, const Effect& effect) {
   if (effect.body.transfers.front().as_one) {
     PostAsOne(shard, effect, &claimed);
   } else {
-    for (uint32_t i = 0; i < effect.body.transfers.size(); ++i) PostTransfer(shard, effect, i, &claimed);
+    PostInOrder(shard, effect, &claimed);
   }
+  shard.orders.Follow(place_, effect.key, effect.body, shard.holds, shard.books);
   if (effect.claim != nullptr && claimed != effect.claim->postings_end) {
     findings_.Add(
         Check::kTransactionsBalance, place_, effect.key,
@@ -62,6 +63,25 @@ void Fold::Post(Shard& shard, const Effect& effect) {
         absl::StrCat(claimed - effect.claim->first_posting),
         absl::StrCat(effect.claim->postings_end - effect.claim->first_posting));
   }
+}
+
+void Fold::PostInOrder(Shard& shard, const Effect& effect, size_t* claimed) {
+  const std::vector<BodyTransfer>& transfers = effect.body.transfers;
+  for (size_t i = 0; transfers.size() > 1 && i < transfers.size(); ++i) {
+    const BodyTransfer& transfer = transfers[i];
+    for (const std::string& key : {KeyOf(transfer.debit_ledger, transfer.debit_account),
+                                   KeyOf(transfer.credit_ledger, transfer.credit_account)}) {
+      const FoldedAccount* account = shard.books.Find(key);
+      if (account == nullptr ||
+          (transfer.kind != TransferKind::kReverse && !ShardBooks::IsBeyondLimit(*account)))
+        continue;
+      checked_on_net_[key].before = account->totals;
+      checked_on_net_[key].forced = checked_on_net_[key].forced || transfer.force;
+    }
+  }
+  for (uint32_t i = 0; i < transfers.size(); ++i) PostTransfer(shard, effect, i, claimed);
+  for (const auto& [key, posting] : checked_on_net_) shard.books.PostNet(place_, key, effect.key, posting);
+  checked_on_net_.clear();
 }
 
 void Fold::PostAsOne(Shard& shard, const Effect& effect, size_t* claimed) {
@@ -105,8 +125,9 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   const int64_t held_at_us = may_free ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
   const Moved moved = Carry(shard, effect, number, here);
   auto post = [&](Side side, const std::string& key, ShardId other) {
-    FoldedAccount* account =
-        shard.books.Post(place_, {key, effect.key, side, moved, transfer.force, transfer.as_one});
+    FoldedAccount* account = shard.books.Post(
+        place_,
+        {key, effect.key, side, moved, transfer.force || checked_on_net_.contains(key), transfer.as_one});
     if (account == nullptr) return;
     if (!transfer.asset.empty() && assets_.Name(account->asset) != transfer.asset) {
       findings_.Add(
@@ -237,8 +258,11 @@ Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const Ope
     case TransferKind::kAdjust:
     case TransferKind::kPost:
     case TransferKind::kVoid:
-    case TransferKind::kExpire:
-      return shard.holds.Change(place_, here, of, transfer, effect.decided);
+    case TransferKind::kExpire: {
+      const Moved moved = shard.holds.Change(place_, here, of, transfer, effect.decided);
+      if (here.debit) shard.orders.Count(of, moved);
+      return moved;
+    }
     case TransferKind::kReverse:
       return Moved{transfer.TakesRest() ? effect.decided : transfer.amount, 0, 0};
     case TransferKind::kPlan:

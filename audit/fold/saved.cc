@@ -11,7 +11,8 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 6;
+constexpr uint8_t kVersion = 7;
+constexpr uint8_t kVersionBeforeShares = 6;      // is still read
 constexpr uint8_t kVersionBeforeCharts = 5;      // is still read
 constexpr uint8_t kVersionBeforeOrders = 4;      // is still read
 constexpr uint8_t kVersionBeforeReferences = 3;  // is still read
@@ -549,6 +550,7 @@ std::string Fold::Save() const {
     }
     shard->rules.Write(out);
     shard->spending.Write(out);
+    shard->orders.Write(out);
   }
   decisions_.Write(out);
   reversals_.Write(out);
@@ -581,6 +583,7 @@ bool Fold::Load(std::string_view saved) {
     if (version == kVersionBeforeRules) continue;
     shard->rules.Read(in, version);
     shard->spending.Read(in);
+    if (version > kVersionBeforeShares) shard->orders.Read(in);
   }
   decisions_.Read(in);
   reversals_.Read(in);

@@ -260,7 +260,7 @@ class JsonParser {
   }
 
   bool Array(size_t depth) {
-    if (depth > limits::kJsonDepthMax) return Fail("the JSON is nested too deeply");
+    if (depth > document_.depth_max_) return Fail("the JSON is nested too deeply");
     uint32_t index = 0;
     if (!AddNode(JsonKind::kArray, &index)) return false;
     ++at_;
@@ -279,7 +279,7 @@ class JsonParser {
   }
 
   bool Object(size_t depth) {
-    if (depth > limits::kJsonDepthMax) return Fail("the JSON is nested too deeply");
+    if (depth > document_.depth_max_) return Fail("the JSON is nested too deeply");
     uint32_t index = 0;
     if (!AddNode(JsonKind::kObject, &index)) return false;
     const size_t names = names_.size();
@@ -333,7 +333,8 @@ class JsonParser {
   std::vector<std::string_view> names_;  // of the objects that are open
 };
 
-absl::Status JsonDocument::Parse(std::string_view text) {
+absl::Status JsonDocument::Parse(std::string_view text, size_t depth_max) {
+  depth_max_ = depth_max;
   text_ = text;
   nodes_.clear();
   pool_.clear();

@@ -9,6 +9,7 @@
 
 #include "absl/status/status.h"
 #include "base/json/json_string.h"
+#include "base/limits.h"
 
 namespace paxledger {
 
@@ -24,7 +25,7 @@ class JsonValue;
 class JsonDocument {
  public:
   /// Errors: kInvalidArgument  no JSON text, or against the rules above; the message names the place
-  [[nodiscard]] absl::Status Parse(std::string_view text);
+  [[nodiscard]] absl::Status Parse(std::string_view text, size_t depth_max = limits::kJsonDepthMax);
   /// After a Parse that succeeded.
   JsonValue root() const;
 
@@ -39,6 +40,7 @@ class JsonDocument {
     JsonKind kind = JsonKind::kNull;
   };
   std::string_view text_;
+  size_t depth_max_ = 0;
   std::vector<Node> nodes_;  // in order of the text; an object's children are name, value, name, value...
   std::string pool_;         // strings with escapes, decoded
   std::vector<std::pair<uint32_t, uint32_t>> decoded_;  // offset and length in `pool_`

@@ -126,6 +126,9 @@ type Account struct {
 
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 }
 
 // AccountBalances is part of a response.
@@ -300,6 +303,9 @@ type AccountResult struct {
 
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 }
 
 // AccountSpent is part of a response.
@@ -366,6 +372,15 @@ type Approval struct {
 
 	Decided *ApprovalAct `json:"decided,omitempty"`
 
+	// What a refund or forced request moves, for each ledger and asset. It never moves more.
+	Amounts []ApprovalAmount `json:"amounts,omitempty"`
+
+	// The request has more assets than `amounts` can list. Their amounts are fixed too.
+	HasMoreAmounts bool `json:"has_more_amounts,omitempty"`
+
+	// The approval that asks again, because the request would have moved more than `amounts`.
+	ReplacedBy string `json:"replaced_by,omitempty"`
+
 	// The response to the request, once the approval is `done` or `failed`.
 	Outcome *ApprovalOutcome `json:"outcome,omitempty"`
 
@@ -384,6 +399,20 @@ type ApprovalAct struct {
 	Remark string `json:"remark,omitempty"`
 }
 
+// ApprovalAmount is part of a response.
+type ApprovalAmount struct {
+	Ledger string `json:"ledger"`
+
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
+	Asset string `json:"asset"`
+
+	// What the accounts pay, less what each of them receives, in the transfers that touch this ledger.
+	Amount *Amount `json:"amount"`
+
+	// For a hold, the most that a capture of only some legs could move. Present if that is more.
+	MaxAmount *Amount `json:"max_amount,omitempty"`
+}
+
 // ApprovalLink is part of a response.
 type ApprovalLink struct {
 	ID string `json:"id"`
@@ -400,6 +429,21 @@ type ApprovalLink struct {
 	ExpiresAt time.Time `json:"expires_at"`
 
 	URL string `json:"url"`
+}
+
+// ApprovalNeeded is part of a response.
+// Present in the result of a dry run if the request would wait for approval.
+type ApprovalNeeded struct {
+	// The ledger that would have the approval.
+	Ledger string `json:"ledger"`
+
+	Reason string `json:"reason,omitempty"`
+
+	// What a refund or forced request moves, for each ledger and asset. It never moves more.
+	Amounts []ApprovalAmount `json:"amounts,omitempty"`
+
+	// The request has more assets than `amounts` can list. Their amounts are fixed too.
+	HasMoreAmounts bool `json:"has_more_amounts,omitempty"`
 }
 
 // ApprovalOutcome is part of a response.
@@ -438,6 +482,9 @@ type ApprovalRules struct {
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
+
 	Ledger string `json:"ledger"`
 
 	Amounts map[string]*Amount `json:"amounts"`
@@ -459,6 +506,52 @@ type ApprovalRulesRequest struct {
 
 	// Whether changing the chart of accounts needs approval.
 	Chart *bool `json:"chart,omitempty"`
+}
+
+// ApprovalSummary is part of a response.
+// An approval as it was when its event was emitted.
+type ApprovalSummary struct {
+	ID string `json:"id"`
+
+	Ledger string `json:"ledger"`
+
+	// `approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+	// rejected. One of: pending, approved, done, failed, declined, expired.
+	Status string `json:"status"`
+
+	// SHA-256 in hexadecimal.
+	Digest string `json:"digest"`
+
+	Method string `json:"method"`
+
+	Path string `json:"path"`
+
+	Asked ApprovalAct `json:"asked"`
+
+	ExpiresAt time.Time `json:"expires_at"`
+
+	Decided *ApprovalAct `json:"decided,omitempty"`
+
+	// What a refund or forced request moves, for each ledger and asset. It never moves more.
+	Amounts []ApprovalAmount `json:"amounts,omitempty"`
+
+	// The request has more assets than `amounts` can list. Their amounts are fixed too.
+	HasMoreAmounts bool `json:"has_more_amounts,omitempty"`
+
+	// The approval that asks again, because the request would have moved more than `amounts`.
+	ReplacedBy string `json:"replaced_by,omitempty"`
+
+	Outcome *ApprovalSummaryOutcome `json:"outcome,omitempty"`
+}
+
+// ApprovalSummaryOutcome is part of a response.
+type ApprovalSummaryOutcome struct {
+	Status int64 `json:"status"`
+
+	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+	// true, the attempt had no effect. See `docs/reference/errors.md`.
+	Code string `json:"code,omitempty"`
 }
 
 // ApproveRequest is part of a request.
@@ -585,6 +678,15 @@ type AuditStatusBooksRestoresItem struct {
 
 	// A random number that makes the ids of later events unique.
 	Tag int64 `json:"tag,omitempty"`
+}
+
+// Author is part of a response.
+// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+type Author struct {
+	// The name of the API key, token or certificate.
+	Caller string `json:"caller"`
+
+	Person string `json:"person,omitempty"`
 }
 
 // Backup is part of a response.
@@ -799,6 +901,9 @@ type Chart struct {
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
 
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
+
 	Ledger string `json:"ledger"`
 
 	// Counts from 1.
@@ -992,10 +1097,10 @@ type DeadLetter struct {
 	EventID string `json:"event_id"`
 
 	// `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
-	// or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
-	// stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
-	// hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
-	// hold_adjusted.
+	// or an expiry. A capture or an adjustment keeps its type if it also voids a leg. `refund_reversed` undoes a refund, and
+	// `refund` selects it too. A transaction with both posted and held legs is a `payment`, unless your filter selects only its
+	// holds. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are stored
+	// (see `RefusalFigures`).
 	Type string `json:"type"`
 
 	At time.Time `json:"at"`
@@ -1385,13 +1490,13 @@ type HoldItem struct {
 	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// The id of the hold to capture.
+	// The id of the hold or held transaction to capture.
 	Capture string `json:"capture,omitempty"`
 
 	// Another name for `capture`.
 	Post string `json:"post,omitempty"`
 
-	// The id of the hold to void. The item then takes no amount or date.
+	// The id of the hold or held transaction to void. The item then takes no amount or date.
 	Void string `json:"void,omitempty"`
 }
 
@@ -1788,6 +1893,9 @@ type LedgerEvent struct {
 
 	// An accounting period. While it is `closing`, only its ledger and last day are known.
 	Period *Period `json:"period,omitempty"`
+
+	// An approval as it was when its event was emitted.
+	Approval *ApprovalSummary `json:"approval,omitempty"`
 }
 
 // LedgerInfo is part of a response.
@@ -2202,7 +2310,7 @@ type NewWebhook struct {
 	// do not put a secret in it.
 	URL string `json:"url"`
 
-	// The event types to deliver. Defaults to all.
+	// The event types to deliver. Defaults to all except those of approvals.
 	Types []string `json:"types,omitempty"`
 
 	// Includes only events that involve this account.
@@ -2389,6 +2497,9 @@ type OurLine struct {
 type Period struct {
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 
 	Ledger string `json:"ledger,omitempty"`
 
@@ -2609,7 +2720,10 @@ type Problem struct {
 	// With `books_restored`, the cursor from which to continue.
 	NextCursor string `json:"next_cursor,omitempty"`
 
-	// Present with `approval_needed` and `approval_decided`.
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
+
+	// Present with `approval_needed` and `approval_decided`, and if an approved request failed.
 	Approval *ApprovalLink `json:"approval,omitempty"`
 }
 
@@ -2955,6 +3069,12 @@ type RelatedTransaction struct {
 	// `post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer. One of: post, void, adjust,
 	// reverse, move.
 	Kind string `json:"kind"`
+
+	// What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+	// `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+	// any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+	// scheduled_void.
+	Type string `json:"type,omitempty"`
 
 	// The id of the transaction that this one captures, voids, adjusts or refunds.
 	Follows string `json:"follows,omitempty"`
@@ -3359,7 +3479,7 @@ type ShortToken struct {
 type Source struct {
 	Account string `json:"account"`
 
-	// The most to take from this account.
+	// The most to take from this account, also over later adjustments and captures.
 	Max *Amount `json:"max,omitempty"`
 }
 
@@ -3425,6 +3545,12 @@ type StatementLine struct {
 	Code string `json:"code"`
 
 	Reference string `json:"reference"`
+
+	// What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+	// `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+	// any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+	// scheduled_void.
+	Type string `json:"type,omitempty"`
 
 	// The payment or hold that began a chain of captures, voids, adjustments and refunds.
 	Original *Original `json:"original,omitempty"`
@@ -3576,7 +3702,16 @@ type Transaction struct {
 
 	Transfers []Transfer `json:"transfers"`
 
-	// Present if all legs have the same. Events omit this and the next five fields.
+	// What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+	// `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+	// any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+	// scheduled_void.
+	Type string `json:"type,omitempty"`
+
+	// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+	Author *Author `json:"author,omitempty"`
+
+	// Present if all legs have the same.
 	Reference string `json:"reference,omitempty"`
 
 	// Present if all legs have the same.
@@ -3602,6 +3737,9 @@ type Transaction struct {
 
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 }
 
 // TransactionCapture is part of a request.
@@ -3700,7 +3838,8 @@ type TransactionRefund struct {
 }
 
 // TransactionTotals is part of a response.
-// Each figure is the sum of what the net payers pay. Money that only passes through an account counts once.
+// Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that
+// paid more than they received when the transaction was created. Money that only passes through an account counts once.
 type TransactionTotals struct {
 	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`
@@ -3786,6 +3925,21 @@ type Transfer struct {
 	// The payment or hold that began a chain of captures, voids, adjustments and refunds.
 	Original *Original `json:"original,omitempty"`
 
+	// What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+	// `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+	// any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+	// scheduled_void.
+	Type string `json:"type,omitempty"`
+
+	// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+	Author *Author `json:"author,omitempty"`
+
+	// What this leg has moved. Present if its transaction is shown with `totals`.
+	Captured *Amount `json:"captured,omitempty"`
+
+	// How much of `captured` was refunded, including pending refunds.
+	Refunded *Amount `json:"refunded,omitempty"`
+
 	// True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg.
 	HeldAsOne bool `json:"held_as_one,omitempty"`
 
@@ -3860,6 +4014,9 @@ type Transfer struct {
 
 	// Marks the result of a dry run. Nothing was changed.
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 }
 
 // TransferPage is part of a response.
@@ -4074,10 +4231,10 @@ type TypedEvent struct {
 	ID string `json:"id"`
 
 	// `payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
-	// or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
-	// stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
-	// hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
-	// hold_adjusted.
+	// or an expiry. A capture or an adjustment keeps its type if it also voids a leg. `refund_reversed` undoes a refund, and
+	// `refund` selects it too. A transaction with both posted and held legs is a `payment`, unless your filter selects only its
+	// holds. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are stored
+	// (see `RefusalFigures`).
 	Type string `json:"type"`
 
 	// The shard that emitted the event.
@@ -4122,6 +4279,9 @@ type TypedEvent struct {
 
 	// An accounting period. While it is `closing`, only its ledger and last day are known.
 	Period *Period `json:"period,omitempty"`
+
+	// An approval as it was when its event was emitted.
+	Approval *ApprovalSummary `json:"approval,omitempty"`
 }
 
 // UnclearedAccounts is part of a response.
@@ -4390,8 +4550,8 @@ type ListEventsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// `all`, or a comma-separated list of `EventType` values. By default, you get every committed transaction except the creation
-	// and voiding of scheduled transfers.
+	// A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you get every
+	// committed transaction except the creation and voiding of scheduled transfers.
 	Types string `query:"types"`
 
 	// Includes only events that involve this account.

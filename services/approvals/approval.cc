@@ -69,10 +69,11 @@ Approval::Act ReadAct(JsonValue approval, std::string_view name) {
 
 void AddShown(JsonFields& to, const Approval& approval, ApprovalStatus status) {
   to.Text("id", approval.id).Text("ledger", approval.ledger).Text("status", ApprovalStatusName(status));
-  to.Text("digest", approval.digest).Text("reason", Clipped(approval.reason, kReasonBytesMax));
+  to.Text("digest", approval.digest).TextIfAny("reason", Clipped(approval.reason, kReasonBytesMax));
   to.Text("method", approval.method).Text("path", approval.path);
   AddAct(to, "asked", approval.asked);
   AddAct(to, "decided", approval.decided);
+  to.TextIfAny("replaced_by", approval.replaced_by);
 }
 
 }  // namespace
@@ -157,12 +158,21 @@ std::string Approval::Encode() const {
   std::string json;
   {
     JsonFields to(&json);
+    if (event.has_value()) AddRowEvent(to, *event);
     AddShown(to, *this, status);
+    amounts.Encode(to);
+    if (reported) to.Flag("reported", true);
     to.Text("document", document).Number("fences", fences).Number("ended_with", ending.status);
     to.TextIfAny("code", ending.code).TextIfAny("title", ending.title).TextIfAny("detail", ending.detail);
     if (at_version.has_value()) to.Number("at_version", *at_version);
   }
-  return json;
+  if (json.size() <= limits::kMetadataBytesMax || (ending.detail.empty() && decided.remark.empty()))
+    return json;
+  // Only if every text is long and full of escapes.
+  Approval shorter = *this;
+  shorter.ending.detail = Clipped(ending.detail, ending.detail.size() / 2);
+  shorter.decided.remark = Clipped(decided.remark, decided.remark.size() / 2);
+  return shorter.Encode();
 }
 
 std::optional<Approval> Approval::Decode(std::string_view json) {
@@ -184,13 +194,19 @@ std::optional<Approval> Approval::Decode(std::string_view json) {
                   ReadAct(parsed.root(), "decided"),
                   ParseUint64(text("at_version")),
                   {static_cast<int>(*ended_with), text("code"), text("title"), text("detail")},
-                  ParseUint64(text("fences")).value_or(0)};
+                  ParseUint64(text("fences")).value_or(0),
+                  0,
+                  ApprovedAmounts::Decode(parsed.root()),
+                  text("replaced_by"),
+                  JsonMember(parsed.root(), "reported").has_value()};
 }
 
-void Approval::AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request) const {
+void Approval::AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request,
+                        const Permit& reader) const {
   JsonFields to(out);
   AddShown(to, *this, StatusAt(now_us));
   to.Text("expires_at", TimeText(expires_us()));
+  amounts.AddTo(to, [&reader](std::string_view one) { return reader.Covers(one); });
   if (ending.status != 0)
     JsonFields(to.Value("outcome")).Number("status", ending.status).TextIfAny("code", ending.code);
   if (request == nullptr) return;
@@ -199,6 +215,15 @@ void Approval::AppendTo(std::string* out, int64_t now_us, const WaitingRequest* 
   if (request->if_match.has_value())
     asked_for.List("if_match", *request->if_match,
                    [](uint64_t one, std::string* list) { AppendUint64(list, one); });
+}
+
+void Approval::AppendEvent(std::string* out) const {
+  Approval shown = *this;
+  shown.reason.clear();
+  Principal reader;
+  reader.ledgers = {ledger};
+  shown.AppendTo(out, asked.at_us, nullptr,
+                 {.principal = std::make_shared<const Principal>(std::move(reader))});
 }
 
 }  // namespace paxledger

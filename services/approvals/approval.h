@@ -8,7 +8,9 @@
 
 #include "base/digest.h"
 #include "base/limits.h"
+#include "services/approvals/approved_amounts.h"
 #include "services/auth/principal.h"
+#include "txn/shard/notice.h"
 
 /// A request that waits for a second person, and how that stands.
 /// Units:   times are of the doors' wall clocks, in microseconds since the Unix epoch.
@@ -75,6 +77,10 @@ struct Approval {
   Ending ending;
   uint64_t fences = 0;   // grows to make a write fail that somebody may still have under way
   uint64_t version = 0;  // of its row; not encoded
+  ApprovedAmounts amounts{};
+  std::string replaced_by{};  // the approval that asks again, because the request would have moved more
+  bool reported = false;      // the maker has been told how it ended, by repeating a request without an id
+  std::optional<RowEvent> event{};  // of the next write; not decoded
 
   /// Newer ones sort first.
   static std::string IdOf(int64_t asked_us, std::string_view digest);
@@ -86,7 +92,10 @@ struct Approval {
   std::string Encode() const;
   static std::optional<Approval> Decode(std::string_view json);
   /// `request`: null where it is not shown.
-  void AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request) const;
+  void AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request,
+                const Permit& reader = {}) const;
+  /// For the ledger's events. It has no reason, which can name an account's limits.
+  void AppendEvent(std::string* out) const;
 };
 
 }  // namespace paxledger

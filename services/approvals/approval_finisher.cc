@@ -1,5 +1,7 @@
 #include "services/approvals/approval_finisher.h"
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -15,10 +17,15 @@ Task<int64_t> ApprovalFinisher::RunOnce() {
   const absl::StatusOr<std::vector<DueApproval>> all =
       co_await store_.PeekDue(Deadline{node_.clock().MonotonicMicros() + kRoundUs});
   if (!all.ok()) co_return kRoundUs;
-  for (const DueApproval& due : *all) {
-    if (node_.clock().WallMicros() < due.since_us + kGraceUs) continue;
+  // A request that cannot end takes a whole timeout. Its ledger then waits for the next round, which begins at another request.
+  std::set<std::string> stalled;
+  ++rounds_;
+  for (size_t i = 0; i < all->size(); ++i) {
+    const DueApproval& due = (*all)[(rounds_ + i) % all->size()];
+    if (node_.clock().WallMicros() < due.since_us + kGraceUs || stalled.contains(due.key.ledger)) continue;
     const absl::Status finished = co_await Finish(due);
     if (absl::IsCancelled(finished)) break;
+    if (!finished.ok()) stalled.insert(due.key.ledger);
   }
   co_return kRoundUs;
 }
@@ -29,9 +36,9 @@ Task<absl::Status> ApprovalFinisher::Finish(DueApproval due) {
   if (!approval.ok()) co_return approval.status();
   if (approval->status == ApprovalStatus::kApproved) {
     const bool ended = co_await run_(&*approval, deadline);
-    if (ended)
-      Log(LogLevel::kInfo, "access", "this node completed an interrupted approved request")
-          .With("approval", approval->Url());
+    if (!ended) co_return absl::UnavailableError("its outcome is not known yet");
+    Log(LogLevel::kInfo, "access", "this node completed an interrupted approved request")
+        .With("approval", approval->Url());
     co_return absl::OkStatus();
   }
   if (approval->version == due.version) {

@@ -29,6 +29,7 @@ class ApprovalFinisher : public Worker {
   ApprovalStore& store_;
   const BooksOrigin& origin_;
   const RunRequest run_;
+  size_t rounds_ = 0;
 };
 
 }  // namespace paxledger

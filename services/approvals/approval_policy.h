@@ -19,6 +19,9 @@ struct ApprovalJudgement {
   std::string reason{};
   std::optional<uint64_t>
       version{};  // of the account or the rules that it was judged on: no other may be changed
+  std::optional<MovedAmounts>
+      moves{};              // what it would book: it may move no more. nullopt: no rule depends on that
+  bool is_running = false;  // an earlier attempt under its id may still be booked
 };
 
 /// Decides whether a request needs approval, by the rules as they are now. A request that will be rejected anyway does not.
@@ -28,10 +31,15 @@ struct ApprovalJudgement {
 class ApprovalPolicy {
  public:
   using Result = Task<absl::StatusOr<ApprovalJudgement>>;
+  enum class Purpose : uint8_t {
+    kRequest,
+    kTrial,     // a small refund is not counted
+    kApproved,  // likewise, and the result has `moves` whatever the rules are by now
+  };
   struct Requester {
     Permit permit;
     Deadline deadline;
-    bool dry_run = false;
+    Purpose purpose = Purpose::kRequest;
   };
   /// The settings that a request would give an account. nullopt: the request will be rejected.
   using NewSettings = std::function<std::optional<AccountSettings>(const Account&)>;
@@ -39,9 +47,8 @@ class ApprovalPolicy {
   ApprovalPolicy(NodeClient& node, ApprovalStore& store, AccessStore& keys, const LedgerCatalog& ledgers)
       : node_(node), store_(store), keys_(keys), ledgers_(ledgers) {}
 
-  /// Of a refund or a forced capture. `payment` is the transaction that it follows. A refund that needs no approval is counted, unless it is
-  /// a dry run.
-  Result OfFollowUp(FollowUpRequest request, std::string payment, Requester by);
+  /// Of a refund or a forced capture. A refund that needs no approval is counted.
+  Result OfFollowUp(FollowUpRequest request, Requester by);
   /// Of a new transaction with forced transfers.
   Result OfForce(Transaction transaction, Requester by);
   Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);

@@ -16,8 +16,9 @@ namespace {
 
 constexpr char kRules[] = "eyes:";
 constexpr char kDue[] = "ask:due";
-constexpr size_t kDueMax = 24;  // so many fit a row
+constexpr size_t kDueMax = 24;  // of one ledger, and in one row
 
+std::string DueRow(size_t number) { return number == 0 ? kDue : absl::StrCat(kDue, ":", number); }
 std::string ApprovalsOf(std::string_view ledger) { return HashedRowId("ask:a:", ledger) + ":"; }
 std::string LatestOf(std::string_view digest) { return HashedRowId("ask:r:", digest); }
 std::string PartsOf(const Approval& approval) { return absl::StrCat("ask:b:", approval.document, ":"); }
@@ -57,8 +58,9 @@ std::string EncodeDue(const std::vector<DueApproval>& all) {
 
 }  // namespace
 
-ApprovalStore::ApprovalStore(SystemRows& rows)
-    : rows_(rows),
+ApprovalStore::ApprovalStore(NodeClient& node, SystemRows& rows)
+    : node_(node),
+      rows_(rows),
       rules_(rows, EncodeFourEyes, DecodeFourEyes),
       refunds_(
           rows, [](const SmallRefunds& refunds) { return refunds.Encode(); }, SmallRefunds::Decode),
@@ -98,7 +100,7 @@ Task<absl::StatusOr<bool>> ApprovalStore::CountRefund(SmallRefund refund, Deadli
   SmallRefunds::Verdict verdict = SmallRefunds::Verdict::kWaits;
   const auto add = [&](SmallRefunds& refunds) {
     verdict = refunds.Add(refund.name, refund.amount, refund.from);
-    return verdict == SmallRefunds::Verdict::kCounted;
+    return verdict == SmallRefunds::Verdict::kCounted && !refund.is_trial;
   };
   const absl::Status updated = co_await refunds_.Update(HashedRowId("ask:s:", refund.payment), add, deadline);
   if (!updated.ok()) co_return updated;
@@ -113,9 +115,26 @@ Task<absl::StatusOr<Approval>> ApprovalStore::Read(LedgerKey key, Deadline deadl
   co_return ApprovalOf(*std::move(row));
 }
 
+Task<absl::StatusOr<std::optional<RowEvent>>> ApprovalStore::EventOf(const Approval& approval,
+                                                                     Deadline deadline) {
+  const bool ends = approval.status > ApprovalStatus::kApproved && !approval.reported;
+  if ((approval.version != 0 && !ends) || !node_.ClusterIsAt(kLevelOfOrderTerms)) co_return std::nullopt;
+  // Reading its entry tells this node the ledger's stored name.
+  const LedgerKey entry{std::string(kBookOfLedgers), approval.ledger};
+  const absl::StatusOr<AccountRead> read =
+      co_await node_.Ask(&LedgerService::ReadAccount, entry, ReadMode::kStrong, LogTime{}, deadline);
+  if (!read.ok()) co_return read.status();
+  co_return RowEvent{node_.service().AsRecorded({approval.ledger, {}, {}}).ledger,
+                     ends ? EventType::kApprovalFinished : EventType::kApprovalRequested};
+}
+
 Task<absl::StatusOr<bool>> ApprovalStore::Write(Approval* approval, Deadline deadline) {
-  absl::StatusOr<bool> written = co_await approvals_.Put(ApprovalsOf(approval->ledger) + approval->id,
-                                                         approval->version, *approval, deadline);
+  absl::StatusOr<std::optional<RowEvent>> event = co_await EventOf(*approval, deadline);
+  if (!event.ok()) co_return event.status();
+  Approval row = *approval;
+  row.event = *std::move(event);
+  absl::StatusOr<bool> written =
+      co_await approvals_.Put(ApprovalsOf(row.ledger) + row.id, row.version, row, deadline);
   if (written.value_or(false)) ++approval->version;
   co_return written;
 }
@@ -209,17 +228,32 @@ Task<absl::Status> ApprovalStore::RecordEnding(Approval* approval, Approval::End
 }
 
 Task<absl::StatusOr<bool>> ApprovalStore::AddDue(DueApproval due, Deadline deadline) {
+  const auto rows = co_await due_.ListAll(kDue, deadline);
+  if (!rows.ok()) co_return rows.status();
+  const auto is_same = [&due](const DueApproval& one) {
+    return one.key == due.key && one.version == due.version;
+  };
+  size_t of_ledger = 0;
+  for (const auto& row : *rows) {
+    for (const DueApproval& one : row.value.value_or(std::vector<DueApproval>())) {
+      if (is_same(one)) co_return true;
+      if (one.key.ledger == due.key.ledger) ++of_ledger;
+    }
+  }
+  if (of_ledger >= kDueMax) co_return false;
   bool is_listed = false;
   const auto add = [&](std::vector<DueApproval>& all) {
-    is_listed = std::ranges::any_of(
-        all, [&](const DueApproval& one) { return one.key == due.key && one.version == due.version; });
+    is_listed = std::ranges::any_of(all, is_same);
     if (is_listed || all.size() >= kDueMax) return false;
     all.push_back(due);
     is_listed = true;
     return true;
   };
-  const absl::Status updated = co_await due_.Update(kDue, add, deadline);
-  if (!updated.ok()) co_return updated;
+  // An older release reads only the first row.
+  for (size_t row = 0; !is_listed && (row == 0 || node_.ClusterIsAt(kLevelOfOrderTerms)); ++row) {
+    const absl::Status updated = co_await due_.Update(DueRow(row), add, deadline);
+    if (!updated.ok()) co_return updated;
+  }
   co_return is_listed;
 }
 
@@ -227,15 +261,27 @@ Task<absl::Status> ApprovalStore::RemoveDue(const Approval& approval, Deadline d
   Check(approval.status != ApprovalStatus::kApproved, "what is approved stays due until it has ended");
   const auto is_over = [key = LedgerKey{approval.ledger, approval.id}, version = approval.version](
                            const DueApproval& due) { return due.key == key && due.version < version; };
-  return due_.Update(
-      kDue, [is_over](std::vector<DueApproval>& all) { return std::erase_if(all, is_over) > 0; }, deadline);
+  const auto remove = [&is_over](std::vector<DueApproval>& all) { return std::erase_if(all, is_over) > 0; };
+  const auto rows = co_await due_.ListAll(kDue, deadline);
+  if (!rows.ok()) co_return rows.status();
+  for (const auto& row : *rows) {
+    if (!row.value.has_value() || std::ranges::none_of(*row.value, is_over)) continue;
+    const absl::Status updated = co_await due_.Update(row.id, remove, deadline);
+    if (!updated.ok()) co_return updated;
+  }
+  co_return absl::OkStatus();
 }
 
 Task<absl::StatusOr<std::vector<DueApproval>>> ApprovalStore::PeekDue(Deadline deadline) {
-  const absl::StatusOr<SystemRow<std::vector<DueApproval>>> row =
-      co_await due_.Get(kDue, deadline, ReadMode::kLocal);
-  if (!row.ok()) co_return row.status();
-  co_return row->value.value_or(std::vector<DueApproval>());
+  std::vector<DueApproval> all;
+  for (size_t number = 0;; ++number) {
+    const absl::StatusOr<SystemRow<std::vector<DueApproval>>> row =
+        co_await due_.Get(DueRow(number), deadline, ReadMode::kLocal);
+    if (!row.ok()) co_return row.status();
+    const std::optional<std::vector<DueApproval>>& listed = row->value;
+    if (!listed.has_value()) co_return all;
+    all.insert(all.end(), listed->begin(), listed->end());
+  }
 }
 
 }  // namespace paxledger

@@ -25,6 +25,7 @@ struct SmallRefund {
   std::string name;  // see SmallRefunds::Add
   Amount amount = 0;
   Amount from = 0;
+  bool is_trial = false;  // it is not stored
 };
 
 struct ApprovalPage {
@@ -38,7 +39,7 @@ struct LatestApproval {
   uint64_t version = 0;  // of the row that names it
 };
 
-/// Written before an approval is approved and removed when it has ended, so that one row says what there is to finish.
+/// Written before an approval is approved and removed when it has ended, so that a few rows say what there is to finish.
 struct DueApproval {
   LedgerKey key;
   uint64_t version = 0;  // that it had while it was pending
@@ -51,7 +52,7 @@ struct DueApproval {
 /// Threads: that of the rows.
 class ApprovalStore {
  public:
-  explicit ApprovalStore(SystemRows& rows);
+  ApprovalStore(NodeClient& node, SystemRows& rows);
 
   Task<absl::StatusOr<KeptFourEyes>> ReadRules(std::string ledger, Deadline deadline);
   /// False: they have another version.
@@ -78,7 +79,7 @@ class ApprovalStore {
   /// Ends an approved request, unless another node has. `approval` becomes what is stored.
   Task<absl::Status> RecordEnding(Approval* approval, Approval::Ending ending, Deadline deadline);
 
-  /// False: too many are due.
+  /// False: too many of its ledger are due. Before format level 13, all ledgers share that limit.
   Task<absl::StatusOr<bool>> AddDue(DueApproval due, Deadline deadline);
   /// Removes those that name an earlier version than the approval has. It must not be kApproved.
   Task<absl::Status> RemoveDue(const Approval& approval, Deadline deadline);
@@ -86,6 +87,10 @@ class ApprovalStore {
   Task<absl::StatusOr<std::vector<DueApproval>>> PeekDue(Deadline deadline);
 
  private:
+  /// The event that writing this state of the approval causes, if any.
+  Task<absl::StatusOr<std::optional<RowEvent>>> EventOf(const Approval& approval, Deadline deadline);
+
+  NodeClient& node_;
   SystemRows& rows_;
   SystemTable<FourEyes> rules_;
   SystemTable<SmallRefunds> refunds_;

@@ -10,11 +10,9 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "services/runtime/node_client.h"
+#include "txn/shard/notice.h"
 
 namespace paxledger {
-
-/// The ledger whose accounts are the rows. It is in shard 0, and no client can name it (ADR 0030).
-inline constexpr std::string_view kBookOfAccess = "!access!0000";
 
 template <class T>
 struct SystemRow {

@@ -32,6 +32,8 @@ std::string_view OutcomeName(const TransactionResult& result) {
       return "overloaded";
     case TransactionState::kCancelled:
       return "cancelled";
+    case TransactionState::kInvalid:
+      return "invalid";
   }
   return "";
 }

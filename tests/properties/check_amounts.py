@@ -45,11 +45,11 @@ def _amounts_moved(order, step):
     if step.kind == "adjust":
         if step.on_transfer and len(step.before.legs) > 1:
             return [int(leg["remaining_amount"]) for leg in step.after.legs if leg["id"] == step.path.split("/")[2]]
-        return [order.paid(step.after.held)]
+        return [order.held_total(step.after.held)]
     if step.on_transfer:
         return [step.flow.total()]
     if step.kind == "capture":
-        return [order.paid(step.flow)]
+        return [order.held_total(step.flow)]
     moved = [money.paid_by(payers, step.flow if step.kind == "undo" else money.backwards(step.flow)) for payers in _possible_payers(order)]
     if step.target:  # A capture or refund is also a transaction with payers of its own.
         flow = step.flow if step.kind == "confirm" else money.backwards(step.flow)
@@ -109,7 +109,7 @@ def _totals(tenant, order):
     wrong = money.differences(pending, money.gains(view.held + order.refunding))
     tenant.expect(not wrong, TOTALS, f"(pending balance, remaining amounts of the legs): {wrong}")
     flows = {"captured": order.captured, "refunded": order.refunded, "refundable": order.refundable}
-    expected = [{"total": order.total, "held": max(0, order.paid(view.held))}
+    expected = [{"total": order.total, "held": max(0, order.held_total(view.held))}
                 | {name: max(0, money.paid_by(payers, flow)) for name, flow in flows.items()} for payers in _possible_payers(order)]
     shown = {name: int(view.totals[name]) for name in expected[0]}
     tenant.expect(shown in expected, TOTALS, f"the totals are {shown}, and the balances say {expected[0]}")

@@ -20,6 +20,8 @@ def none_started(tenant, ledgers):
 
 
 def dry_run(tenant, step, response):
+    if step.key == "write-only" and response.status == 403:  # A dry run would reveal balances.
+        return
     announced = isinstance(response.body.get("approval_needed"), dict)
     tenant.expect(announced == (step.response.code == "approval_needed"), "a dry run says whether approval is needed",
                   f"the dry run is a {response} {'with' if announced else 'without'} `approval_needed`, and the request is a {step.response}")

@@ -71,7 +71,7 @@ def _decline(tenant, order, step):
         return
     problem = f"the {step.kind} is a {step.response}: {step.response.body.get('detail')}"
     if step.kind in ("capture", "adjust") and order.mode == "held as one" and order.in_proportion:
-        held = order.paid(step.before.held)
+        held = order.held_total(step.before.held)
         may_increase = step.kind == "adjust" or "over_capture" in step.body
         lacks_funds = step.response.code == "insufficient_funds"
         is_valid = held > 0 and (step.amount <= held or may_increase and not lacks_funds)

@@ -56,6 +56,6 @@ def check(tenant, order, step):
 def _decline(tenant, order, step, room):
     """The sources are the only payers here, so no other account can lack funds."""
     if order.mode == "held as one" and order.in_proportion and not step.by_leg:
-        needed = order.total if step.kind == "create" else step.amount - order.paid(step.before.held)
+        needed = order.total if step.kind == "create" else step.amount - order.held_total(step.before.held)
         tenant.expect(not 0 < needed <= room, "an affordable increase is not declined", f"it needs {needed}, and the sources can give {room}")
         tenant.reach("increase beyond the sources", needed > room)

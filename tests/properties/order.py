@@ -126,6 +126,14 @@ class Order:
     def paid(self, flow):
         return money.paid_by(self.payers, flow)
 
+    def held_total(self, flow):
+        """What is held or captured counts the payers of the held legs alone, if other legs were posted at once."""
+        if self.mode != "partly held":
+            return self.paid(flow)
+        holds = self.legs[::2]
+        payers = money.net_payers(sum((Counter({(leg.debits[-1], leg.credit): leg.amount}) for leg in holds), Counter()))
+        return money.paid_by(payers | {debit for leg in holds if leg.debits[-1] in payers for debit in leg.debits}, flow)
+
     @property
     def total(self):
         return self.paid(self.requested)

@@ -49,7 +49,7 @@ class Story:
 
     @property
     def held(self):
-        return max(0, self.order.paid(self.order.view.held))
+        return max(0, self.order.held_total(self.order.view.held))
 
     def part(self, whole):
         """An amount up to `whole`, often at an edge."""

@@ -44,6 +44,8 @@ std::string_view StateName(TransactionState state) {
       return "overloaded";
     case TransactionState::kCancelled:
       return "cancelled";
+    case TransactionState::kInvalid:
+      return "invalid";
   }
   return "?";
 }
@@ -349,6 +351,7 @@ void History::CheckOutcome(const Id& id, const Body& body, const std::optional<D
     case TransactionState::kContended:
     case TransactionState::kUnavailable:
     case TransactionState::kOverloaded:
+    case TransactionState::kInvalid:
     case TransactionState::kCancelled:
       break;
   }

@@ -283,6 +283,9 @@ Workload::Fate Workload::NoteResult(History::BodyId body, const TransactionResul
     case TransactionState::kInDoubt:
       *token = result.recovery_token;
       return Fate::kUndecided;
+    case TransactionState::kInvalid:
+      Check(false, "a node can encode every valid request");
+      return Fate::kEnded;
     case TransactionState::kContended:
     case TransactionState::kUnavailable:
     case TransactionState::kOverloaded:

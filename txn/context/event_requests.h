@@ -1,8 +1,11 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <ranges>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/clock.h"
@@ -22,7 +25,43 @@ struct EventFilter {
   std::string account;        // empty: any
   bool cross_ledger = false;  // also transactions of other ledgers on this one's accounts; from level 7 on
 
-  bool Has(EventType type) const { return (types >> static_cast<int>(type) & 1) != 0; }
+  /// What `all` means, and what a webhook gets by default. Approvals have events only for those who name them.
+  static constexpr uint32_t kAllTypes = (1U << static_cast<int>(EventType::kRefundReversed)) - 1;
+
+  /// Whoever follows refunds also learns that one was undone.
+  bool Has(EventType type) const {
+    return (types >> static_cast<int>(type) & 1) != 0 ||
+           (type == EventType::kRefundReversed && Has(EventType::kRefund));
+  }
+  bool HasApprovals() const {
+    return Has(EventType::kApprovalRequested) || Has(EventType::kApprovalFinished);
+  }
+
+  /// Whether the feed of `ledger` has the transfer, whatever its type. `owner` is the ledger of its transaction.
+  bool Concerns(const auto& transfer, std::string_view owner, std::string_view ledger) const {
+    const auto is_asked = [&](std::string_view its_ledger, std::string_view id) {
+      return (its_ledger.empty() ? owner : its_ledger) == ledger && (account.empty() || id == account);
+    };
+    return (account.empty() && owner == ledger) || is_asked(transfer.debit_ledger, transfer.debit_account) ||
+           is_asked(transfer.credit_ledger, transfer.credit_account);
+  }
+
+  /// The type with which the feed of `ledger` has a committed `Transaction`, or a view of one. nullopt: it does not have it.
+  std::optional<EventType> Select(const auto& transaction, std::string_view ledger) const {
+    const auto is_visible = [&](const auto& transfer) {
+      return EventFilter{}.Concerns(transfer, transaction.ledger, ledger);
+    };
+    const TransferType whole = TypeOfTransaction(transaction.transfers | std::views::filter(is_visible));
+    std::optional<TransferType> selected;
+    for (const auto& transfer : transaction.transfers) {
+      // Only a new hold beside a payment is an event in its own right.
+      const TransferType type = transfer.kind == TransferKind::kHold ? TransferType::kHold : whole;
+      const bool is_asked = types == 0 ? !IsAboutPlan(transfer.kind) : Has(EventTypeOf(type));
+      if (is_asked && Concerns(transfer, transaction.ledger, ledger))
+        selected = std::min(selected.value_or(type), type);
+    }
+    return selected.has_value() ? std::optional(EventTypeOf(*selected)) : std::nullopt;
+  }
 };
 
 /// Events by their time, over all shards (docs/webhooks.md): all that will ever have one above `after`, up to a time that the answer names.

@@ -48,6 +48,7 @@ class LedgerService {
                              DoneOr<ChangeAccountResult> done) = 0;
   /// Errors: kNotFound     there is no such transfer
   ///         kUnavailable  nothing happened
+  ///         kAborted      nothing happened: it would move more than its ceiling
   virtual void ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
                                DoneOr<FollowUpResult> done) = 0;
   /// What `Execute` would answer now, without doing it: nothing is written (`dry_run`). What would be committed has no time.
@@ -132,6 +133,8 @@ class LedgerService {
   virtual void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
     ReadTransaction(std::move(key), {}, deadline, std::move(done));
   }
+  /// Errors: as `ExecuteFollowUp`
+  virtual void PreviewFollowUp(FollowUpRequest, Deadline, DoneOr<FollowUpPreview> done) { done(NoOrders()); }
   /// Errors: as `Search`; kInvalidArgument  there are more than limits::kRelatedMax
   virtual void ReadRelated(RelatedRequest, Deadline, DoneOr<RelatedPage> done) { done(NoOrders()); }
   /// Independent items, as if sent at the same moment. After an error nothing happened.

@@ -139,8 +139,10 @@ class NodeContext {
   uint64_t peer_losses() const { return peer_losses_; }
 
   /// See Replica::Submit.
+  /// Errors: also kInvalidArgument  no shard could decode the command, so none would ever respond to it
   [[nodiscard]] absl::Status Submit(ShardId shard, const std::string& encoded, Urgency urgency,
                                     uint32_t attempt) {
+    if (absl::Status valid = CheckTxnCommand(encoded); !valid.ok()) return valid;
     return replica_.Submit(shard, MachineId::kTxn, encoded, urgency, attempt);
   }
   /// Read barriers of several hosted shards beside each other; ok when all are.

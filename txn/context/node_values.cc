@@ -20,9 +20,8 @@ constexpr uint64_t kLedgerFollows = uint64_t{1} << 21;
 /// What follows the id in a LineKey.
 void ReadRest(ByteReader& in, LineKey* key) {
   const uint64_t head = in.Varint();
-  const uint64_t transfer = head & ~(kVoteFollows | kLedgerFollows);
-  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
-  key->transfer = static_cast<uint32_t>(transfer);
+  key->set_rank(static_cast<uint32_t>(head & ~(kVoteFollows | kLedgerFollows)));
+  if (head > UINT32_MAX || key->transfer >= limits::kTransfersPerTransactionMax) in.Fail();
   if ((head & kVoteFollows) != 0) {
     key->vote = {LogIndex{in.Varint()}, in.U32()};
     if (key->vote.entry == LogIndex{}) in.Fail();  // a second encoding of none
@@ -77,7 +76,7 @@ void WriteLineKey(ByteWriter& out, const LineKey& key) {
   out.Varint(static_cast<uint64_t>(key.committed_at.value));
   out.Bytes(key.transaction);
   const bool has_vote = key.vote != VotePosition{};
-  out.Varint(key.transfer | (has_vote ? kVoteFollows : 0) | (key.ledger.empty() ? 0 : kLedgerFollows));
+  out.Varint(key.rank() | (has_vote ? kVoteFollows : 0) | (key.ledger.empty() ? 0 : kLedgerFollows));
   if (has_vote) {
     out.Varint(key.vote.entry.value);
     out.U32(key.vote.command);

@@ -8,6 +8,7 @@
 #include "base/strong_id.h"
 #include "base/wide_amount.h"
 #include "ledger/account.h"
+#include "ledger/transfer_type.h"
 #include "txn/context/write_requests.h"
 #include "txn/shard/state/shard_values.h"
 
@@ -56,6 +57,7 @@ struct StatementLine {
   std::string ledger{};   // that owns `transfer_id`; empty: a host of a release before level 7 did not say
   std::string follows{};  // see FollowedId
   Boxed<Original> original{};
+  TransferType type = TransferType::kPayment;  // set together with `original`
   std::optional<Date> concerns{};
 };
 

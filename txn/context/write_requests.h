@@ -4,10 +4,13 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/level.h"
 #include "base/strong_id.h"
 #include "base/wide_amount.h"
 #include "ledger/account.h"
@@ -57,6 +60,7 @@ enum class TransactionState : uint8_t {
   kUnavailable,  // nothing happened: no majority is heard, or disks are full
   kOverloaded,   // nothing happened: queues are full
   kCancelled,    // of a read: nothing happened under the id, and nothing will (rule 22)
+  kInvalid,      // nothing happened: no shard could decode the request
 };
 
 struct TransactionResult {
@@ -95,17 +99,34 @@ struct OrderTotals {
   WideAmount captured;
   WideAmount refunded;
   WideAmount refundable;
-  WideAmount
-      returnable{};  // what a refund of the rest would move: `refundable`, and what others than the payers would get back
 };
+
+/// What one leg of a transaction has moved, and how much of that was refunded or is pending as a refund.
+struct LegTotals {
+  Amount captured = 0;
+  Amount refunded = 0;
+};
+
+/// How much some transfers move in one ledger and asset (orders.md rule 12).
+struct MovedAmount {
+  Amount net = 0;  // the sum of the accounts' net outflows
+  Amount max = 0;  // the same, or more if a later request by leg could make it more
+  friend bool operator==(const MovedAmount&, const MovedAmount&) = default;
+};
+using MovedAmounts = std::map<std::pair<std::string, std::string>,
+                              MovedAmount>;  // by the clients' name of the ledger, and asset
+
+/// An approved request without an id is booked under this prefix and the approval's id.
+inline constexpr std::string_view kApprovedIdPrefix = "approval-";
 
 struct TransferRead {
   Transaction transaction;
   TransactionResult result;
   /// Of a committed transaction: what became of each of its transfers, as many as it has; nullopt: nothing, or not a hold.
   std::vector<std::optional<FollowUp>> follow_ups;
-  std::vector<Original> originals{};  // one for each transfer, or none if no transfer follows another
-  std::vector<OrderTotals> totals{};  // only from LedgerService::ReadOrder
+  std::vector<Original> originals{};    // one for each transfer, or none if no transfer follows another
+  std::vector<OrderTotals> totals{};    // only from LedgerService::ReadOrder
+  std::vector<LegTotals> leg_totals{};  // one for each transfer, if there are `totals`
 };
 
 /// Posts, voids or adjusts a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
@@ -137,6 +158,9 @@ struct FollowUpRequest {
   bool (*same_metadata)(std::string_view, std::string_view) = nullptr;
   std::optional<int64_t> timeout_us{};  // of a pending refund, or the new one of a kAdjust
   std::optional<Amount> expected{};     // kAdjust
+  Author author{};
+  std::optional<MovedAmounts> ceiling{};  // it has no effect while it would move more than this
+  uint32_t level = kLevelMax;             // the cluster's format level; the node sets it
 
   /// It needs an id of its own: done again it would be another one.
   bool refunds_in_part() const {
@@ -159,7 +183,15 @@ struct FollowUpResult {
   std::vector<Original> originals{};  // as in TransferRead, where they could be read
 };
 
-/// Captures and voids of single holds, each with an id.
+/// What a capture or refund would book now, if the balances allowed it.
+struct FollowUpPreview {
+  MovedAmounts moves;  // empty: it would be declined or replayed
+  std::string order;  // of a refund: the transaction that began the payment, which is not one of its captures
+  MovedAmounts paid;  // by that transaction, with what it still holds
+  bool is_open = false;  // it holds something, so it can still be raised
+};
+
+/// Captures and voids of holds or of held transactions, each with an id.
 struct HoldBatchRequest {
   std::string ledger;
   std::vector<FollowUpRequest> items;

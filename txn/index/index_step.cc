@@ -148,7 +148,7 @@ void IndexStep::AddLine(const PostedLine& line) {
   const PostedTransaction& of = line.transaction;
   const VotePosition vote =
       OrderingVote(node_.machine(shard_).strict_since(), of.committed_at, {of.body_at, of.command});
-  const LedgerLine kept{{of.committed_at, of.id, line.posting.transfer, vote},
+  const LedgerLine kept{{of.committed_at, of.id, line.posting.transfer, vote, {}, line.posting.deferred},
                         line.posting.side,
                         line.posting.amount,
                         0,

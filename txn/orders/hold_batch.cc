@@ -31,6 +31,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
   std::vector<LedgerKey> keys;
   for (FollowUpRequest& item : request.items) {
     item.ledger = request.ledger;
+    item.level = node_.level();
     keys.push_back({request.ledger, std::string(TransactionPart(item.of))});
   }
   const BulkReader::Reads holds = co_await reader_.Read(keys, deadline);
@@ -38,15 +39,20 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
   batch.items.resize(keys.size());
   std::vector<Transaction> transactions;
   std::vector<size_t> sent;
-  std::vector<size_t> alone;  // a batch cannot carry a decline, or date a refund
+  std::vector<size_t> alone;  // a batch cannot carry a decline, date a refund, or expand an order
   for (size_t i = 0; i < keys.size(); ++i) {
     if ((i + 1) % limits::kBegunPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
-    absl::StatusOr<FollowUpBody> body = ComposeItem(request.items[i], holds.at(keys[i]), node_.shards());
-    if (body.ok() && request.own_ledger_only && CrossesLedgers(holds.at(keys[i])->transaction))
+    FollowUpRequest& item = request.items[i];
+    const absl::StatusOr<TransferRead>& hold = holds.at(keys[i]);
+    item.of_transaction = hold.ok() && item.of == keys[i].id && hold->transaction.transfers.size() > 1 &&
+                          item.level >= kLevelOfOrders;
+    const bool is_order = item.of_transaction || (hold.ok() && HasSources(hold->transaction));
+    absl::StatusOr<FollowUpBody> body = is_order ? FollowUpBody{} : ComposeItem(item, hold, node_.shards());
+    if (body.ok() && request.own_ledger_only && CrossesLedgers(hold->transaction))
       body = absl::PermissionDeniedError("the hold has an account in another ledger");
     if (!body.ok()) {
       batch.items[i] = body.status();
-    } else if (body->decline.any() || CapturesRefund(request.items[i], holds.at(keys[i])->transaction)) {
+    } else if (is_order || body->decline.any() || CapturesRefund(item, hold->transaction)) {
       alone.push_back(i);
     } else {
       after = std::max(after, body->after);
@@ -72,7 +78,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
 
 Task<absl::Status> HoldBatch::RunAlone(FollowUpRequest item, LogTime after, Deadline deadline,
                                        absl::StatusOr<FollowUpResult>* result) {
-  *result = co_await follow_ups_.Run(std::move(item), Effect::kReal, after, deadline);
+  *result = co_await orders_.Run(std::move(item), Effect::kReal, after, deadline);
   co_return absl::OkStatus();
 }
 

@@ -3,8 +3,8 @@
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "txn/orders/bulk_reader.h"
+#include "txn/orders/order_writer.h"
 #include "txn/write/coordinator.h"
-#include "txn/write/follow_ups.h"
 
 namespace paxledger {
 
@@ -12,8 +12,8 @@ namespace paxledger {
 /// Threads: the node's strand.
 class HoldBatch {
  public:
-  HoldBatch(NodeContext& node, BulkReader& reader, Coordinator& coordinator, FollowUps& follow_ups)
-      : node_(node), reader_(reader), coordinator_(coordinator), follow_ups_(follow_ups) {}
+  HoldBatch(NodeContext& node, BulkReader& reader, Coordinator& coordinator, OrderWriter& orders)
+      : node_(node), reader_(reader), coordinator_(coordinator), orders_(orders) {}
 
   /// See LedgerService::ResolveHolds.
   Task<absl::StatusOr<HoldBatchResult>> Run(HoldBatchRequest request, LogTime after, Deadline deadline);
@@ -25,7 +25,7 @@ class HoldBatch {
   NodeContext& node_;
   BulkReader& reader_;
   Coordinator& coordinator_;
-  FollowUps& follow_ups_;
+  OrderWriter& orders_;
 };
 
 }  // namespace paxledger

@@ -11,12 +11,14 @@
 #include "base/planted.h"
 #include "ledger/encoding.h"
 #include "ledger/request_fields.h"
+#include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
 
-Amount Capped(const WideAmount& sum) { return std::min(sum, WideAmount(kTransferAmountMax)).low; }
+// A refund with more guards keeps only those of the holds, and of the captures that it takes from.
+constexpr size_t kRefundGuardsMax = 256;
 
 Amount SumOf(const std::vector<LegPayment>& payments, Amount LegPayment::* figure) {
   Amount sum = 0;
@@ -61,6 +63,7 @@ class OrderExpander {
     of_leg_.rest = false;
     of_leg_.expected.reset();
     body_.transaction = {request.ledger, request.id, {}};
+    if (request.level >= kLevelOfOrderTerms) body_.transaction.submission = Boxed(Submission{request.author});
     derived_.action = request.kind;
     derived_.order = order_.transaction.id;
     derived_.request = RequestText(request);
@@ -74,8 +77,15 @@ class OrderExpander {
 
   absl::StatusOr<Expansion> Run() {
     if (absl::Status fits = CheckRequest(); !fits.ok()) return fits;
-    absl::Status expanded = request_.kind == TransferKind::kReverse ? Refund() : ChangeHolds();
+    const bool refunds = request_.kind == TransferKind::kReverse;
+    absl::Status expanded;
+    if (order_.result.state != TransactionState::kCommitted) {
+      expanded = Declined(refunds ? Outcome::kNotPosted : Outcome::kNotPending, order_, 0);
+    } else {
+      expanded = refunds ? Refund(OrderFlow(order_)) : ChangeHolds(OrderFlow(order_));
+    }
     if (!expanded.ok()) return expanded;
+    if (refunds && derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards();
     NumberTransfers(request_.pending && !body_.decline.any() ? HeldAs::kOne : HeldAs::kTheyAre,
                     &body_.transaction);
     body_.transaction.derived = Boxed(std::move(derived_));
@@ -133,27 +143,13 @@ class OrderExpander {
     return absl::OkStatus();
   }
 
-  Payers PayersIn(const std::vector<FlowLeg>& flow) const {
-    return refunded_to_.has_value() ? *refunded_to_ : PayersOf(flow);
+  static absl::Status CannotScale() {
+    return InvalidField("amount",
+                        "cannot scale this transaction, because its total is 0 or the amounts are too large");
   }
 
-  /// The total of these amounts in the order's first asset.
-  WideAmount Total(const std::vector<Amount>& amounts) const {
-    const std::vector<FlowLeg> flow = FlowOf(order_, amounts);
-    return TotalOf(flow, flow.front().asset, PayersIn(flow));
-  }
-
-  /// What the request asks of each leg. `left` is what can be taken, and `full` what a leg gets that the request does not name.
-  absl::StatusOr<std::vector<Amount>> Asked(const std::vector<Amount>& left, std::vector<Amount> full) const {
-    if (request_.amount != 0) {
-      const WideAmount whole = Total(left);
-      const std::vector<FlowLeg> flow = FlowOf(order_, left);
-      std::optional<std::vector<Amount>> scaled =
-          whole.high == 0 ? ScaleLegs(flow, request_.amount, whole.low, PayersIn(flow)) : std::nullopt;
-      if (scaled.has_value()) return *std::move(scaled);
-      return InvalidField(
-          "amount", "cannot scale this transaction, because its total is 0 or the amounts are too large");
-    }
+  /// What a request without `amount` asks of each leg. `full` is what a leg gets that the request does not name.
+  std::vector<Amount> AskedByLeg(std::vector<Amount> full) const {
     for (size_t i = 0; i < legs_.size(); ++i) {
       const auto named = request_.amounts.find(legs_[i].id);
       if (named != request_.amounts.end() || request_.only_named)
@@ -162,40 +158,92 @@ class OrderExpander {
     return full;
   }
 
-  absl::Status ChangeHolds() {
-    std::vector<Amount> first(legs_.size());
-    std::vector<Amount> held(legs_.size());
-    std::optional<size_t> any_hold;
-    for (size_t i = 0; i < legs_.size() && order_.result.state == TransactionState::kCommitted; ++i) {
+  /// That amount of each hold's row, and 0 for the other legs.
+  std::vector<Amount> OfHolds(Amount FollowUp::* figure) const {
+    std::vector<Amount> amounts(legs_.size());
+    for (size_t i = 0; i < legs_.size(); ++i) {
       const FollowUp* row = RowOfTransfer(order_, i);
+      if (row != nullptr && legs_[i].kind == TransferKind::kHold) amounts[i] = row->*figure;
+    }
+    return amounts;
+  }
+
+  absl::Status ChangeHolds(const OrderFlow& flow) {
+    const std::vector<Amount> held = OfHolds(&FollowUp::remaining);
+    std::optional<size_t> any_hold;
+    for (size_t i = 0; i < legs_.size(); ++i) {
       if (legs_[i].kind != TransferKind::kHold) continue;
-      if (row == nullptr)
+      if (RowOfTransfer(order_, i) == nullptr && !IsStandby(legs_[i]))
         return absl::UnavailableError("the state of the transaction's holds is not known yet");
       AddGuard(order_, i);
-      first[i] = row->held;
-      held[i] = row->remaining;
       if (!any_hold.has_value() || (held[*any_hold] == 0 && held[i] != 0)) any_hold = i;
     }
     if (!any_hold.has_value()) return Declined(Outcome::kNotPending, order_, 0);
-    derived_.total = Capped(Total(first));
-    derived_.left = Capped(Total(held));
+    const WideAmount left = flow.Total(held, flow.hold_payers());
+    derived_.total = CappedAmount(flow.Total(OfHolds(&FollowUp::held), flow.hold_payers()));
+    derived_.left = CappedAmount(left);
     if (const std::optional<size_t> expired = ExpiredLeg(); expired.has_value())
       return Declined(Outcome::kPendingExpired, order_, *expired);
     if (held[*any_hold] == 0) {
       const bool expired = RowOfTransfer(order_, *any_hold)->status == FollowUpStatus::kExpired;
       return Declined(expired ? Outcome::kPendingExpired : Outcome::kAlreadyResolved, order_, *any_hold);
     }
-    if (request_.expected.has_value() && WideAmount(*request_.expected) != Total(held))
+    if (request_.expected.has_value() && WideAmount(*request_.expected) != left)
       return Declined(Outcome::kUnexpectedAmount, order_, *any_hold);
     const bool captures = request_.kind == TransferKind::kPost;
-    if (captures && !request_.over_capture && WideAmount(request_.amount) > Total(held))
+    if (captures && !request_.over_capture && WideAmount(request_.amount) > left)
       return Declined(Outcome::kAmountExceedsPending, order_, *any_hold);
-    const absl::StatusOr<std::vector<Amount>> asked = Asked(held, held);
+    const absl::StatusOr<SourceDraws::Result> asked = AskedOfHolds(flow, held);
     if (!asked.ok()) return asked.status();
-    if (captures && std::ranges::all_of(*asked, [](Amount amount) { return amount == 0; }))
+    if (const std::optional<size_t> leg = asked->short_leg)
+      return Declined(Outcome::kInsufficientFunds, order_, *leg);
+    if (captures && std::ranges::all_of(asked->legs, [](Amount amount) { return amount == 0; }))
       return InvalidField("transfers", "leaves nothing to capture: void the transaction instead");
-    for (size_t i = 0; i < legs_.size(); ++i) ChangeHold(i, held[i], (*asked)[i]);
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      ChangeHold(i, held[i], asked->legs[i]);
+      const bool raises = held[i] == 0 && asked->legs[i] != 0 && (!captures || request_.over_capture);
+      if (raises && CanReopen(order_, i, request_.level)) Reopen(i, *any_hold, flow.terms());
+    }
     return absl::OkStatus();
+  }
+
+  absl::StatusOr<SourceDraws::Result> AskedOfHolds(const OrderFlow& flow, const std::vector<Amount>& held) {
+    const std::vector<Amount> captured = OfHolds(&FollowUp::posted);
+    const SourceDraws draws(request_, state_, flow.terms(), captured, held);
+    SourceDraws::Result asked;
+    if (request_.amount == 0) {
+      asked = draws.Check(AskedByLeg(held));
+    } else {
+      const auto is_usable = [&](const OrderTerms::Part& part) {
+        return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
+      };
+      OrderShares shares = flow.Shares(captured, held);
+      for (size_t n = 0; n < shares.legs.size(); ++n) {
+        if (std::ranges::none_of(flow.terms().shares[n].parts, is_usable))
+          shares.legs[n].amount = shares.captured[n] = 0;
+      }
+      const std::optional<std::vector<Amount>> split = SplitByShares(shares, request_.amount);
+      if (!split.has_value()) return CannotScale();
+      asked = draws.Divide(*split);
+    }
+    draws.AddGuards(asked, derived_.shards.front(), &derived_.guards);
+    return asked;
+  }
+
+  /// Lets the body's last transfer raise `leg`, which then expires with `open_leg`.
+  void Reopen(size_t leg, size_t open_leg, const OrderTerms& terms) {
+    const FollowUp& open = *RowOfTransfer(order_, open_leg);
+    TransferExtras& extras = body_.transaction.transfers.back().extras.Edit();
+    Reopening& reopening = extras.reopens.emplace(Reopening{open.expires_at, ""});
+    extras.notice_us = legs_[leg].extras->notice_us;
+    for (const OrderTerms::Share& share : terms.shares) {
+      if (IsStandby(legs_[leg]) && std::ranges::count(share.parts, leg, &OrderTerms::Part::leg) != 0)
+        reopening.drawn_for = legs_[share.booked_leg].id;
+    }
+    if (derived_.guards.back().of == Guard::Of::kExpiry) return;
+    AddGuard(order_, open_leg);
+    derived_.guards.back().of = Guard::Of::kExpiry;
+    derived_.guards.back().left = static_cast<Amount>(open.expires_at.value);
   }
 
   /// A leg that was held on its own and has expired. Capturing the others would pay the seller and lose the fee.
@@ -219,14 +267,13 @@ class OrderExpander {
     if (!request_.keeps_rest) Append(TransferKind::kVoid, order_, i, 0);
   }
 
-  absl::Status Refund() {
+  absl::Status Refund(const OrderFlow& flow) {
     const std::vector<std::vector<LegPayment>> payments = PaymentsOf(state_);
     std::vector<Amount> paid;
     std::vector<Amount> left;
     const LegPayment* any = nullptr;
     for (size_t i = 0; i < legs_.size(); ++i) {
-      if (legs_[i].kind == TransferKind::kHold && order_.result.state == TransactionState::kCommitted)
-        AddGuard(order_, i);
+      if (legs_[i].kind == TransferKind::kHold) AddGuard(order_, i);
       for (const LegPayment& payment : payments[i]) {
         AddGuard(*payment.read, payment.number);
         if (any == nullptr) any = &payment;
@@ -235,31 +282,44 @@ class OrderExpander {
       left.push_back(SumOf(payments[i], &LegPayment::refundable));
     }
     if (any == nullptr) return Declined(Outcome::kNotPosted, order_, 0);
-    refunded_to_ = PayersOf(FlowOf(order_, paid));
-    derived_.total = Capped(Total(paid));
-    derived_.left = Capped(Total(left));
+    const Payers payers = flow.RefundedTo(paid, OfHolds(&FollowUp::remaining));
+    const WideAmount refundable = flow.Total(left, payers);
+    derived_.total = CappedAmount(flow.Total(paid, payers));
+    derived_.left = CappedAmount(refundable);
     if (request_.amount == 0 && std::ranges::all_of(left, [](Amount amount) { return amount == 0; }))
       return Declined(Outcome::kAlreadyReversed, *any->read, any->number);
-    if (WideAmount(request_.amount) > Total(left) && (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
+    if (WideAmount(request_.amount) > refundable && (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
       return Declined(Outcome::kRefundExceedsPayment, *any->read, any->number);
-    const absl::StatusOr<std::vector<Amount>> asked = Asked(left, request_.rest ? left : paid);
-    if (!asked.ok()) return asked.status();
-    for (size_t i = 0; i < legs_.size(); ++i) {
-      // A shard would decline this too, but with the figures of only one capture.
-      if (payments[i].size() < 2 || request_.amount != 0 || (*asked)[i] <= left[i]) continue;
-      derived_.total = Capped(paid[i]);
-      derived_.left = Capped(left[i]);
-      return Declined(left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
+    std::optional<std::vector<Amount>> asked = AskedByLeg(request_.rest ? left : paid);
+    if (request_.amount != 0) asked = ScaleLegs(flow.With(left), request_.amount, refundable.low, payers);
+    if (!asked.has_value() || (request_.amount != 0 && refundable.high != 0)) return CannotScale();
+    const std::vector<size_t> sequence = RefundSequence(order_.transaction);
+    for (const size_t i : sequence) {
+      if (request_.amount != 0 || (*asked)[i] <= left[i]) continue;
+      if (payments[i].empty()) return Declined(Outcome::kNotPosted, order_, i);
+      const bool by_leg = !request_.amounts.empty();  // otherwise the decline has the order's figures
+      if (by_leg) {
+        derived_.total = CappedAmount(paid[i]);
+        derived_.left = CappedAmount(left[i]);
+      }
+      return Declined(by_leg && left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
                       *payments[i].back().read, payments[i].back().number);
     }
-    for (const size_t i : RefundSequence(order_.transaction)) RefundLeg(i, payments[i], (*asked)[i]);
+    for (const size_t i : sequence) RefundLeg(payments[i], (*asked)[i]);
     return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
                                                : absl::OkStatus();
   }
 
-  /// Takes from the oldest payments first. The newest gets what they cannot give, and its shard declines that with the figures.
-  void RefundLeg(size_t i, const std::vector<LegPayment>& payments, Amount amount) {
-    if (payments.empty() && amount != 0) return Append(TransferKind::kReverse, order_, i, amount);
+  /// An order can have more captures than one body can guard. The shards still check each refund against its own capture.
+  void DropUnusedGuards() {
+    std::set<std::string_view> used;
+    for (const Transfer& leg : legs_) used.insert(leg.id);
+    for (const Transfer& refund : body_.transaction.transfers) used.insert(FollowedId(refund));
+    std::erase_if(derived_.guards, [&used](const Guard& guard) { return !used.contains(guard.id); });
+  }
+
+  /// Takes from the oldest payments first.
+  void RefundLeg(const std::vector<LegPayment>& payments, Amount amount) {
     for (const LegPayment& payment : payments) {
       const Amount part = &payment == &payments.back() ? amount : std::min(amount, payment.refundable);
       if (part != 0) Append(TransferKind::kReverse, *payment.read, payment.number, part);
@@ -276,7 +336,6 @@ class OrderExpander {
   FollowUpRequest of_leg_;  // the request, without what is about the whole
   FollowUpBody body_;
   Derivation derived_;
-  std::optional<Payers> refunded_to_;  // of a refund: its amount is what these accounts get back
 };
 
 }  // namespace

@@ -9,7 +9,9 @@
 #include "absl/strings/str_cat.h"
 #include "base/async/join.h"
 #include "base/mark.h"
+#include "ledger/order_terms.h"
 #include "txn/shard/limits.h"
+#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -63,6 +65,7 @@ absl::Status TooManyRelated() {
 Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, Deadline deadline) {
   absl::StatusOr<TransferRead> order = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
   if (!order.ok()) co_return order.status();
+  AddStandbyLegs(&*order);
   co_return OrderState{*std::move(order), {}};
 }
 
@@ -89,11 +92,12 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
 Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, Deadline deadline) {
   absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, deadline);
   if (state.ok()) {
-    state->order.totals = TotalsOf(*state);
+    AddTotals(&*state);
   } else if (absl::IsFailedPrecondition(state.status())) {
     state = co_await ReadHolds(std::move(key), deadline);
   }
   if (!state.ok()) co_return state.status();
+  DropUnusedStandbyLegs(&state->order);
   co_return std::move(state->order);
 }
 
@@ -132,23 +136,29 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
 Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const TransferRead* read,
                                                                           Deadline deadline) {
   std::set<std::string> ids;
-  SearchRequest request;
-  request.ledger = read->transaction.ledger;
-  (read->transaction.transfers.size() > 1 ? request.filters.follows_legs_of : request.filters.follows) =
-      read->transaction.id;
-  request.limit = limits::kPageItemsMax;
-  const auto followed = [](const std::optional<FollowUp>& row) {
-    return row.has_value() && !row->last.empty();
-  };
-  for (bool more = std::ranges::any_of(read->follow_ups, followed); more;) {
-    SearchPage page;
-    const absl::StatusOr<std::vector<SearchHit>> hits = co_await searcher_.FindHits(request, deadline, &page);
-    if (absl::IsOutOfRange(hits.status())) co_return absl::UnavailableError(hits.status().message());
-    if (!hits.ok()) co_return hits.status();
-    for (const SearchHit& hit : *hits) ids.insert(hit.id);
-    if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();
-    more = page.has_more;
-    request.place = std::move(page.next);
+  // The only booked leg has the transaction's id, and its standby legs have numbers.
+  std::set<bool> has_number;
+  for (size_t i = 0; i < read->follow_ups.size(); ++i) {
+    const FollowUp* row = RowOfTransfer(*read, i);
+    if (row != nullptr && !row->last.empty())
+      has_number.insert(LegId(read->transaction, i) != read->transaction.id);
+  }
+  for (const bool numbered : has_number) {
+    SearchRequest request;
+    request.ledger = read->transaction.ledger;
+    (numbered ? request.filters.follows_legs_of : request.filters.follows) = read->transaction.id;
+    request.limit = limits::kPageItemsMax;
+    for (bool more = true; more;) {
+      SearchPage page;
+      const absl::StatusOr<std::vector<SearchHit>> hits =
+          co_await searcher_.FindHits(request, deadline, &page);
+      if (absl::IsOutOfRange(hits.status())) co_return absl::UnavailableError(hits.status().message());
+      if (!hits.ok()) co_return hits.status();
+      for (const SearchHit& hit : *hits) ids.insert(hit.id);
+      if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();
+      more = page.has_more;
+      request.place = std::move(page.next);
+    }
   }
   co_return std::vector<std::string>(ids.begin(), ids.end());
 }

@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <map>
 
+#include "ledger/transfer_type.h"
 #include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
 namespace {
-
-bool MovesMoney(const Transfer& transfer) {
-  return transfer.kind == TransferKind::kMove || transfer.kind == TransferKind::kPost ||
-         transfer.kind == TransferKind::kReverse;
-}
 
 LegPayment PaymentAt(const TransferRead& read, size_t number) {
   const FollowUp* row = RowOfTransfer(read, number);
@@ -35,6 +31,14 @@ const FollowUp* RowOfTransfer(const TransferRead& read, size_t number) {
   return row.has_value() ? &*row : nullptr;
 }
 
+bool CanReopen(const TransferRead& order, size_t leg, uint32_t level) {
+  if (level < kLevelOfOrderTerms || order.transaction.transfers[leg].kind != TransferKind::kHold)
+    return false;
+  const FollowUp* row = RowOfTransfer(order, leg);
+  if (row == nullptr || row->status == FollowUpStatus::kPosted) return true;
+  return row->status == FollowUpStatus::kVoided && row->last != TransactionPart(row->last);
+}
+
 std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state) {
   const std::vector<Transfer>& legs = state.order.transaction.transfers;
   std::vector<std::vector<LegPayment>> payments(legs.size());
@@ -42,7 +46,7 @@ std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state) {
   std::map<std::string_view, size_t> numbers;
   for (size_t i = 0; i < legs.size(); ++i) {
     numbers.emplace(legs[i].id, i);
-    if (MovesMoney(legs[i])) payments[i].push_back(PaymentAt(state.order, i));
+    if (MovesMoney(TypeOfTransfer(legs[i]))) payments[i].push_back(PaymentAt(state.order, i));
   }
   for (const TransferRead& capture : state.captures) {
     for (size_t n = 0; n < capture.transaction.transfers.size(); ++n) {
@@ -67,52 +71,35 @@ bool HasAllCaptures(const OrderState& state) {
   return true;
 }
 
-std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>& amounts) {
-  const Transaction& transaction = order.transaction;
-  std::vector<FlowLeg> legs;
-  for (size_t i = 0; i < amounts.size(); ++i) {
-    const Transfer& leg = transaction.transfers[i];
-    const bool named = !leg.asset.empty() || i >= order.result.assets.size();
-    legs.push_back({DebitKey(transaction, leg), CreditKey(transaction, leg),
-                    named ? leg.asset : order.result.assets[i], amounts[i]});
-  }
-  return legs;
-}
-
-std::vector<OrderTotals> TotalsOf(const OrderState& state) {
-  const std::vector<Transfer>& legs = state.order.transaction.transfers;
-  const auto counts = [](const Transfer& leg) { return MovesMoney(leg) || leg.kind == TransferKind::kHold; };
-  if (state.order.result.state != TransactionState::kCommitted || std::ranges::none_of(legs, counts))
-    return {};
-  const std::vector<std::vector<LegPayment>> payments = PaymentsOf(state);
+void AddTotals(OrderState* state) {
+  TransferRead& order = state->order;
+  const std::vector<Transfer>& legs = order.transaction.transfers;
+  if (order.result.state != TransactionState::kCommitted || TypeOfTransaction(legs) > TransferType::kHold)
+    return;
+  const std::vector<std::vector<LegPayment>> payments = PaymentsOf(*state);
   const std::vector<Amount> zeros(legs.size());
-  std::vector<Amount> total = zeros, held = zeros, captured = zeros, refunded = zeros, refundable = zeros;
+  std::vector<Amount> held = zeros, captured = zeros, refunded = zeros, refundable = zeros;
   for (size_t i = 0; i < legs.size(); ++i) {
     for (const LegPayment& payment : payments[i]) {
       captured[i] += payment.paid;
       refundable[i] += payment.refundable;
     }
     refunded[i] = captured[i] - refundable[i];
-    total[i] = captured[i];
-    if (legs[i].kind != TransferKind::kHold) continue;
-    const FollowUp* row = RowOfTransfer(state.order, i);
-    total[i] = AmountOf(state.order, i);
-    held[i] = row == nullptr ? total[i] : row->remaining;
+    order.leg_totals.push_back({captured[i], refunded[i]});
+    const FollowUp* row = RowOfTransfer(order, i);
+    if (legs[i].kind == TransferKind::kHold) held[i] = row == nullptr ? AmountOf(order, i) : row->remaining;
   }
-  const std::vector<FlowLeg> flow = FlowOf(state.order, total);
-  // A fee that only returns to the seller refunds nothing of the order.
-  const Payers payers = PayersOf(FlowOf(state.order, captured));
-  std::vector<OrderTotals> totals;
-  for (const FlowLeg& leg : flow) {
-    if (std::ranges::find(totals, leg.asset, &OrderTotals::asset) != totals.end()) continue;
-    const auto sum = [&](const std::vector<Amount>& amounts) {
-      return TotalOf(FlowOf(state.order, amounts), leg.asset);
+  const OrderFlow flow(order);
+  const Payers refunded_to = flow.RefundedTo(captured, held);
+  for (const FlowLeg& leg : flow.legs()) {
+    if (std::ranges::find(order.totals, leg.asset, &OrderTotals::asset) != order.totals.end()) continue;
+    const auto paid = [&](const std::vector<Amount>& amounts) {
+      return TotalOf(flow.With(amounts), leg.asset, refunded_to);
     };
-    totals.push_back({leg.asset, TotalOf(flow, leg.asset), sum(held), sum(captured),
-                      TotalOf(FlowOf(state.order, refunded), leg.asset, payers),
-                      TotalOf(FlowOf(state.order, refundable), leg.asset, payers), sum(refundable)});
+    order.totals.push_back({leg.asset, TotalOf(flow.legs(), leg.asset, flow.payers()),
+                            TotalOf(flow.With(held), leg.asset, flow.hold_payers()), paid(captured),
+                            paid(refunded), paid(refundable)});
   }
-  return totals;
 }
 
 }  // namespace paxledger

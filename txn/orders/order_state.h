@@ -5,15 +5,17 @@
 #include <string>
 #include <vector>
 
-#include "ledger/scaling.h"
 #include "txn/context/write_requests.h"
+#include "txn/orders/order_flow.h"
+#include "txn/orders/source_bodies.h"
 
 namespace paxledger {
 
-/// A transaction and what became of it. The reads have their follow-up rows.
+/// A transaction and what became of it. The reads have their follow-up rows, and the order has all of its standby legs.
 struct OrderState {
   TransferRead order;
   std::vector<TransferRead> captures;  // transactions that captured holds of the order, oldest first
+  SourceBalances sources{};            // only for a request that depends on them
 };
 
 /// A transfer that moved money for a leg of an order: the leg itself, or a capture of it. Points into an OrderState.
@@ -27,17 +29,18 @@ struct LegPayment {
 /// The follow-up row of a transfer; null if it has none.
 const FollowUp* RowOfTransfer(const TransferRead& read, size_t number);
 
+/// Whether a leg that holds nothing can be raised with its order. One that was voided on its own, or has expired, cannot.
+bool CanReopen(const TransferRead& order, size_t leg, uint32_t level);
+
 /// For each leg of the order, its payments, oldest first.
 std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state);
 
 /// Whether the captures account for all that the order's holds say was captured.
 bool HasAllCaptures(const OrderState& state);
 
-/// The order's legs with these amounts, one for each leg.
-std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>& amounts);
-
-/// By asset, in the order of the legs. Empty unless the order is committed and moves or holds money.
-std::vector<OrderTotals> TotalsOf(const OrderState& state);
+/// Sets the order's totals, by asset in the order of the legs, and those of each leg. It has none unless it is committed and moves or holds
+/// money.
+void AddTotals(OrderState* state);
 
 /// It has holds, or it acts on legs that are held as one. Every request on it as a whole is derived.
 bool IsHeldOrCaptured(const TransferRead& read);

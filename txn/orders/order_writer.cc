@@ -1,14 +1,18 @@
 #include "txn/orders/order_writer.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
 
 #include "base/mark.h"
 #include "ledger/checks.h"
+#include "ledger/transfer_type.h"
+#include "txn/orders/moved_amounts.h"
 #include "txn/orders/order_bodies.h"
 #include "txn/orders/source_bodies.h"
+#include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -29,6 +33,54 @@ Derivation Describe(const SourcedRequest& request) {
   return {TransferKind::kMove, {}, RequestText(request), {}};
 }
 
+/// Whether the request is expanded from the state of `target`, which it names.
+bool Derives(const FollowUpRequest& request, const TransferRead& target) {
+  if (request.needs_derivation()) return true;
+  if (!request.of_transaction || request.level < kLevelOfOrders) return false;
+  const std::vector<Transfer>& legs = target.transaction.transfers;
+  // Before level 13, a retry can reach a node that refunds posted legs without a derivation. No node can do that with a leg of 0.
+  return IsHeldOrCaptured(target) ||
+         (legs.size() > 1 &&
+          (request.level >= kLevelOfOrderTerms || std::ranges::count(legs, 0U, &Transfer::amount) != 0));
+}
+
+absl::Status CheckReadable(const TransferRead& order) {
+  if (absl::Status decided = CheckDecided(order); !decided.ok()) return decided;
+  if (order.transaction.transfers.empty()) return absl::NotFoundError("the transaction has no transfers");
+  const std::vector<FlowLeg> flow = FlowOf(order, std::vector<Amount>(order.transaction.transfers.size()));
+  if (order.result.state == TransactionState::kCommitted &&
+      std::ranges::any_of(flow, &std::string::empty, &FlowLeg::asset))
+    return absl::UnavailableError("the assets of the transaction could not be read");
+  return absl::OkStatus();
+}
+
+/// Sets the amounts that a body without a derivation leaves to the shards. False: they would decline it for its amounts.
+bool SetOpenAmounts(const TransferRead& target, Transaction* body) {
+  std::map<std::string, Amount, std::less<>> left;
+  for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
+    const FollowUp* row = RowOfTransfer(target, i);
+    left[LegId(target.transaction, i)] = row == nullptr ? AmountOf(target, i) : row->remaining;
+  }
+  for (Transfer& transfer : body->transfers) {
+    const Amount rest = left[std::string(FollowedId(transfer))];
+    if (transfer.amount == 0) transfer.amount = rest;
+    if (rest == 0 || (transfer.amount > rest && !transfer.extras->over_capture)) return false;
+  }
+  return true;
+}
+
+void DescribePayment(const TransferRead& order, FollowUpPreview* preview) {
+  std::vector<Amount> paid(order.transaction.transfers.size());
+  for (size_t i = 0; i < paid.size(); ++i) {
+    const FollowUp* hold =
+        order.transaction.transfers[i].kind == TransferKind::kHold ? RowOfTransfer(order, i) : nullptr;
+    paid[i] = hold == nullptr ? AmountOf(order, i) : CappedAmount(WideAmount(hold->posted) + hold->remaining);
+    if (hold != nullptr && hold->remaining != 0) preview->is_open = true;
+  }
+  preview->order = order.transaction.id;
+  preview->paid = AmountsMovedBy(FlowOf(order, paid), order.transaction.ledger, Netting::kByLeg);
+}
+
 /// Nothing was sent when a read fails.
 absl::Status BeforeSending(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
@@ -38,22 +90,65 @@ absl::Status BeforeSending(const absl::Status& status) {
 
 Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, Effect effect, LogTime after,
                                                       Deadline deadline) {
+  request.level = node_.level();
   bool derives = request.needs_derivation();
   if (!derives && request.of_transaction && node_.level() >= kLevelOfOrders) {
     const absl::StatusOr<TransferRead> order =
         co_await parts_.transactions.Read({request.ledger, request.of}, {}, deadline);
     if (!order.ok()) co_return order.status();
     if (const absl::Status decided = CheckDecided(*order); !decided.ok()) co_return decided;
-    derives = IsHeldOrCaptured(*order);
+    derives = Derives(request, *order);
   }
   absl::StatusOr<FollowUpResult> done;
-  if (derives) done = co_await FollowUpOrder(request, effect, after, deadline);
-  // Before level 8 the refund of a transaction with holds was declined, and the id may have that outcome.
-  const bool may_be_older =
-      done.ok() && done->result.state == TransactionState::kConflict && !request.needs_derivation();
-  if (!derives || may_be_older)
-    done = co_await parts_.follow_ups.Run(std::move(request), effect, after, deadline);
-  co_return done;
+  if (derives) {
+    done = co_await FollowUpOrder(request, effect, after, deadline);
+    // At an earlier level the request had no derivation, and the id may belong to that body.
+    if (!done.ok() || done->result.state != TransactionState::kConflict || request.needs_derivation())
+      co_return done;
+    const absl::StatusOr<TransferRead> recorded =
+        co_await parts_.transactions.Read({request.ledger, request.id}, {}, deadline);
+    if (recorded.ok() && recorded->transaction.derived.any()) co_return done;
+    if (request.ceiling != MovedAmounts{}) request.ceiling.reset();  // that body states its amounts
+  }
+  absl::StatusOr<FollowUpResult> plain =
+      co_await parts_.follow_ups.Run(std::move(request), effect, after, deadline);
+  co_return derives&& plain.ok() && plain->result.state == TransactionState::kInvalid ? std::move(done)
+                                                                                      : std::move(plain);
+}
+
+Task<absl::StatusOr<FollowUpPreview>> OrderWriter::Preview(FollowUpRequest request, Deadline deadline) {
+  request.level = node_.level();
+  absl::StatusOr<OrderState> state =
+      co_await parts_.orders.ReadHolds({request.ledger, std::string(TransactionPart(request.of))}, deadline);
+  if (!state.ok()) co_return BeforeSending(state.status());
+  if (const absl::Status readable = CheckReadable(state->order); !readable.ok()) co_return readable;
+  const absl::StatusOr<Transaction> body = co_await ExpandOnly(request, &state->order, deadline);
+  if (!body.ok()) co_return body.status();
+  FollowUpPreview preview{AmountsMovedBy(*body, state->order), {}, {}};
+  if (preview.moves.empty() || request.kind != TransferKind::kReverse) co_return preview;
+  const Transaction& target = state->order.transaction;
+  if (std::ranges::count(target.transfers, TransferKind::kPost, &Transfer::kind) != 0) {
+    const LedgerKey order{request.ledger, std::string(FollowedTransaction(target))};
+    state = co_await parts_.orders.ReadHolds(order, deadline);
+    if (!state.ok()) co_return BeforeSending(state.status());
+    if (const absl::Status readable = CheckReadable(state->order); !readable.ok()) co_return readable;
+  }
+  DescribePayment(state->order, &preview);
+  co_return preview;
+}
+
+Task<absl::StatusOr<Transaction>> OrderWriter::ExpandOnly(FollowUpRequest request, const TransferRead* target,
+                                                          Deadline deadline) {
+  if (!Derives(request, *target)) {
+    absl::StatusOr<Transaction> body = co_await parts_.follow_ups.Preview(request, deadline);
+    if (body.ok() && !SetOpenAmounts(*target, &*body)) body->transfers.clear();
+    co_return body;
+  }
+  if (request.id.empty()) request.id = request.stem;
+  absl::StatusOr<Expansion> expansion = co_await ExpandFollowUp(request, LogTime{}, deadline);
+  if (!expansion.ok()) co_return expansion.status();
+  if (expansion->decline.any()) expansion->transaction.transfers.clear();
+  co_return std::move(expansion->transaction);
 }
 
 Task<absl::StatusOr<FollowUpResult>> OrderWriter::FollowUpOrder(FollowUpRequest request, Effect effect,
@@ -71,7 +166,7 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::FollowUpOrder(FollowUpRequest 
   };
   absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
   const bool refused = done.ok() && done->result.state == TransactionState::kRefused;
-  if (has_id && absl::IsInvalidArgument(done.status())) {
+  if (has_id && (absl::IsInvalidArgument(done.status()) || absl::IsAborted(done.status()))) {
     // It may have been valid in an earlier state.
     equal = co_await FindEqual({request.ledger, request.id}, Describe(request), deadline);
   } else if (!has_id && refused) {
@@ -89,16 +184,13 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   Task<absl::StatusOr<OrderState>> reading = request.kind == TransferKind::kReverse
                                                  ? parts_.orders.ReadWithCaptures(key, deadline)
                                                  : parts_.orders.ReadHolds(key, deadline);
-  const absl::StatusOr<OrderState> state = co_await std::move(reading);
+  absl::StatusOr<OrderState> state = co_await std::move(reading);
   if (!state.ok()) co_return BeforeSending(state.status());
-  if (const absl::Status decided = CheckDecided(state->order); !decided.ok()) co_return decided;
-  if (state->order.transaction.transfers.empty())
-    co_return absl::NotFoundError("the transaction has no transfers");
-  const std::vector<FlowLeg> flow =
-      FlowOf(state->order, std::vector<Amount>(state->order.transaction.transfers.size()));
-  if (state->order.result.state == TransactionState::kCommitted &&
-      std::ranges::any_of(flow, &std::string::empty, &FlowLeg::asset))
-    co_return absl::UnavailableError("the assets of the transaction could not be read");
+  if (const absl::Status readable = CheckReadable(state->order); !readable.ok()) co_return readable;
+  if (state->order.result.state == TransactionState::kCommitted)
+    state->sources = SourcesToRead(request, state->order.transaction);
+  const absl::Status sources = co_await ReadSources(request.ledger, &state->sources, deadline);
+  if (!sources.ok()) co_return sources;
   Transaction payments = state->order.transaction;
   LogTime committed_at = state->order.result.committed_at;
   for (const TransferRead& capture : state->captures) {
@@ -112,6 +204,10 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
   if (!expansion.ok()) co_return expansion;
   if (const absl::Status fits = CheckSize(expansion->transaction); !fits.ok()) co_return fits;
+  if (request.ceiling.has_value() && !expansion->decline.any() &&
+      !IsWithin(AmountsMovedBy(expansion->transaction, state->order), *request.ceiling))
+    co_return absl::AbortedError(
+        "the transaction changed while the request was checked against the approval rules");
   expansion->after = std::max(expansion->after, after);
   co_return expansion;
 }
@@ -175,20 +271,26 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, L
   co_return done;
 }
 
-Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
-                                                        Deadline deadline) {
-  SourceBalances balances;
-  for (const std::vector<FundingSource>& sources : request.sources) {
-    for (const FundingSource& source : sources) balances.try_emplace(source.account);
-  }
-  for (auto& [account, balance] : balances) {
-    const LedgerKey key{request.transaction.ledger, account};
+Task<absl::Status> OrderWriter::ReadSources(std::string ledger, SourceBalances* balances, Deadline deadline) {
+  for (auto& [account, balance] : *balances) {
+    const LedgerKey key{ledger, account};
     const absl::StatusOr<AccountRead> read =
         co_await parts_.accounts.ReadAccount(key, ReadMode::kSnapshot, LogTime{}, deadline);
     if (!read.ok()) co_return BeforeSending(read.status());
     if (const std::optional<Account>& found = read->account)
       balance = SourceBalance{AvailableToDebit(*found), DeficitOf(*found)};
   }
+  co_return absl::OkStatus();
+}
+
+Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
+                                                        Deadline deadline) {
+  SourceBalances balances;
+  for (const std::vector<FundingSource>& sources : request.sources) {
+    for (const FundingSource& source : sources) balances.try_emplace(source.account);
+  }
+  const absl::Status read = co_await ReadSources(request.transaction.ledger, &balances, deadline);
+  if (!read.ok()) co_return read;
   Expansion expansion = ExpandSources(request, balances, shard, node_.level());
   if (const absl::Status fits = CheckSize(expansion.transaction); !fits.ok()) co_return fits;
   expansion.after = after;
@@ -252,6 +354,7 @@ Task<void> OrderWriter::ExpireOrder(LedgerKey order) {
   request.of = order.id;
   request.of_transaction = true;
   request.kind = TransferKind::kExpire;
+  request.level = node_.level();
   request.id = "!" + order.id;  // no client can name it, and every node sends the same request
   const Deadline deadline{node_.now_us() + kOrderExpiryUs};
   const Expander expand = [this, request, deadline] { return ExpandFollowUp(request, LogTime{}, deadline); };

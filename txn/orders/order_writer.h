@@ -32,6 +32,8 @@ class OrderWriter {
   /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
                                            Deadline deadline);
+  /// See LedgerService::PreviewFollowUp.
+  Task<absl::StatusOr<FollowUpPreview>> Preview(FollowUpRequest request, Deadline deadline);
   /// See LedgerService::DrawFromSources.
   Task<absl::StatusOr<FollowUpResult>> Draw(SourcedRequest request, LogTime after, Deadline deadline);
   /// Ends the transactions that are held as one, have a debit account on the shard, and expired at least `delay_us` ago.
@@ -41,6 +43,10 @@ class OrderWriter {
   Task<absl::StatusOr<FollowUpResult>> FollowUpOrder(FollowUpRequest request, Effect effect, LogTime after,
                                                      Deadline deadline);
   Task<absl::StatusOr<Expansion>> ExpandFollowUp(FollowUpRequest request, LogTime after, Deadline deadline);
+  /// The transfers that the request would book, with their amounts. There are none if it would be declined or replayed.
+  Task<absl::StatusOr<Transaction>> ExpandOnly(FollowUpRequest request, const TransferRead* target,
+                                               Deadline deadline);
+  Task<absl::Status> ReadSources(std::string ledger, SourceBalances* balances, Deadline deadline);
   Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
                                              Deadline deadline);
   /// The outcome that `key` has, if it is that of the request that `asked` describes.

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/text/fields.h"
+#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -58,7 +59,8 @@ void Originals::Collect(EventsPage& page, std::vector<Wanted>* wanted) {
 
 void Originals::Collect(StatementPage& page, std::vector<Wanted>* wanted) {
   for (StatementLine& line : page.lines) {
-    if (!line.follows.empty()) wanted->push_back({{line.ledger, line.follows}, &line.original.Edit()});
+    if (!line.follows.empty())
+      wanted->push_back({{line.ledger, line.follows}, &line.original.Edit(), &line.type});
   }
 }
 
@@ -68,13 +70,17 @@ Task<absl::Status> Originals::Find(std::vector<Wanted> wanted, Deadline deadline
     keys.reserve(wanted.size());
     for (const Wanted& one : wanted)
       keys.push_back({one.followed.ledger, std::string(TransactionPart(one.followed.id))});
-    const BulkReader::Reads reads = co_await reader_.Read(keys, deadline);
+    BulkReader::Reads reads = co_await reader_.Read(keys, deadline);
+    for (auto& [key, read] : reads) {
+      if (read.ok()) AddStandbyLegs(&*read);
+    }
     std::vector<Wanted> further;
     for (size_t i = 0; i < wanted.size(); ++i) {
       const absl::StatusOr<TransferRead>& read = reads.at(keys[i]);
       if (!read.ok() && !absl::IsNotFound(read.status())) co_return read.status();
       const Transfer* transfer = read.ok() ? FindTransfer(read->transaction, wanted[i].followed.id) : nullptr;
       if (transfer == nullptr) continue;
+      if (wanted[i].type != nullptr) *wanted[i].type = TypeOfPostingAfter(*transfer);
       if (FollowedId(*transfer).empty()) {
         *wanted[i].original = {transfer->id, transfer->reference, transfer->code, transfer->metadata};
       } else {

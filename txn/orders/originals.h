@@ -40,6 +40,7 @@ class Originals {
   struct Wanted {
     LedgerKey followed;  // a transfer
     Original* original;
+    TransferType* type = nullptr;  // of a statement line
   };
 
   static void Collect(const Transaction& transaction, std::vector<Original>& originals,

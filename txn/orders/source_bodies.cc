@@ -40,7 +40,6 @@ void AppendRequest(const SourcedRequest& request, std::string* text) {
   });
 }
 
-/// The guards ask only for as much as the request could draw, so that other payments from a full account do not restart it.
 std::vector<Guard> GuardsOf(const SourcedRequest& request, const SourceBalances& balances, ShardId shard) {
   std::map<std::string, Amount> wanted;
   const auto want = [&](const std::string& account, Amount amount) {
@@ -53,25 +52,9 @@ std::vector<Guard> GuardsOf(const SourcedRequest& request, const SourceBalances&
       want(source.account, std::min(source.most, leg.amount));
   }
   std::vector<Guard> guards;
-  for (const auto& [account, balance] : balances) {
-    guards.push_back({Guard::Of::kAccount, shard, account, balance.has_value() ? uint8_t{1} : uint8_t{0},
-                      std::min(balance.value_or(SourceBalance{}).available, wanted[account]),
-                      wanted[account]});
-  }
+  for (const auto& source : balances) guards.push_back(GuardOfSource(source, shard, wanted[source.first]));
   return guards;
 }
-
-/// A source's balance after the legs so far.
-struct SourceFunds {
-  bool exists = false;
-  WideAmount credits;
-  WideAmount debits;
-
-  Amount UpTo(Amount wanted) const {
-    return credits > debits ? std::min(credits - debits, WideAmount(wanted)).low : 0;
-  }
-};
-using FundsBySource = std::map<std::string, SourceFunds>;
 
 void CountCredit(const Transfer& leg, FundsBySource* funds) {
   const auto source = leg.credit_ledger.empty() ? funds->find(leg.credit_account) : funds->end();
@@ -93,12 +76,16 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, FundsB
     if (transfers.size() > first + 1)
       part.conditions.clear();  // they are about the state before the transfer
   };
-  const auto decline = [&](const FundingSource& source, Outcome reason) {
-    transfers.resize(first);
-    append(source, leg.amount);
-    if (!expansion->decline.any()) expansion->decline = {reason, static_cast<uint32_t>(first)};
-  };
   Amount owed = leg.amount;
+  // The record shows what the earlier sources would pay, and what that leaves for this one.
+  const auto decline = [&](const FundingSource& source, Outcome reason) {
+    while (transfers.size() > first && (owed == 0 || transfers.back().debit_account == source.account)) {
+      owed += transfers.back().amount;
+      transfers.pop_back();
+    }
+    if (!expansion->decline.any()) expansion->decline = {reason, static_cast<uint32_t>(transfers.size())};
+    append(source, owed);
+  };
   for (const FundingSource& source : sources) {
     SourceFunds& left = funds->at(source.account);
     if (!left.exists) return decline(source, Outcome::kDebitAccountNotFound);
@@ -116,6 +103,16 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, FundsB
 }
 
 }  // namespace
+
+Guard GuardOfSource(const SourceBalances::value_type& source, ShardId shard, Amount wanted) {
+  const auto& [account, balance] = source;
+  return {Guard::Of::kAccount,
+          shard,
+          account,
+          balance.has_value() ? uint8_t{1} : uint8_t{0},
+          std::min(balance.value_or(SourceBalance{}).available, wanted),
+          wanted};
+}
 
 std::string RequestText(const SourcedRequest& request) {
   std::string text;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -18,6 +19,21 @@ struct SourceBalance {
 
 /// By account id. nullopt: the account does not exist.
 using SourceBalances = std::map<std::string, std::optional<SourceBalance>>;
+
+/// A source's balance after the legs so far.
+struct SourceFunds {
+  bool exists = false;
+  WideAmount credits;
+  WideAmount debits;
+
+  Amount UpTo(Amount wanted) const {
+    return credits > debits ? std::min(credits - debits, WideAmount(wanted)).low : 0;
+  }
+};
+using FundsBySource = std::map<std::string, SourceFunds>;
+
+/// Guards the available balance of a source up to `wanted`, so that other payments from a full account do not restart the request.
+Guard GuardOfSource(const SourceBalances::value_type& source, ShardId shard, Amount wanted);
 
 /// The request's body without its id, in a fixed spelling.
 std::string RequestText(const SourcedRequest& request);

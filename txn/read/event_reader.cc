@@ -38,9 +38,10 @@ Deadline Soon(NodeContext& node) { return Deadline{node.now_us() + limits::kRequ
 
 std::vector<ShardId> ShardsThatTell(std::string_view ledger, const EventFilter& filter, uint32_t shards) {
   std::vector<ShardId> telling = ShardsOfLedger(ledger, shards);
-  const ShardId of_periods = ShardOfAccount(kBookOfPeriods, "", shards);
-  if (filter.Has(EventType::kPeriodClosed) && std::ranges::find(telling, of_periods) == telling.end())
-    telling.push_back(of_periods);
+  const ShardId of_records = ShardOfAccount(kBookOfPeriods, "", shards);  // also of kBookOfAccess
+  if ((filter.Has(EventType::kPeriodClosed) || filter.HasApprovals()) &&
+      std::ranges::find(telling, of_records) == telling.end())
+    telling.push_back(of_records);
   return telling;
 }
 
@@ -111,21 +112,10 @@ bool MayBeWanted(const OutboxEvent& event, const OutboxQuestion& question) {
 }
 
 bool IsWanted(const OutboxEvent& event, const TransactionView& body, const EventFilter& filter) {
-  const bool foreign = body.ledger != event.ledger;
-  if (foreign && !filter.cross_ledger) return false;
-  const auto typed = [&](const TransferView& transfer) {
-    return filter.types == 0 ? !IsAboutPlan(transfer.kind) : filter.Has(EventTypeOfTransfer(transfer));
-  };
-  const auto touches = [&](const TransferView& transfer) {
-    const bool any = filter.account.empty();
-    return ((any || transfer.debit_account == filter.account) &&
-            DebitLedger(transfer, body.ledger) == event.ledger) ||
-           ((any || transfer.credit_account == filter.account) &&
-            CreditLedger(transfer, body.ledger) == event.ledger);
-  };
+  if (body.ledger != event.ledger && !filter.cross_ledger) return false;
+  if (!event.notice.any()) return filter.Select(body, event.ledger).has_value();
   return std::ranges::any_of(body.transfers, [&](const TransferView& transfer) {
-    return (event.notice.any() || typed(transfer)) &&
-           ((filter.account.empty() && !foreign) || touches(transfer));
+    return filter.Concerns(transfer, body.ledger, event.ledger);
   });
 }
 
@@ -410,7 +400,8 @@ bool EventReader::MovesSpanEnd(ShardId shard, const EventsRequest& request, cons
 
 // A period that is closed later has a gate after `until`, and raises the shard of periods to that gate before its entry is written.
 Task<absl::StatusOr<bool>> EventReader::MaySkipPeriods(const EventsRequest* request, LogTime until) {
-  if (!node_.IsAhead(until) || !request->filter.Has(EventType::kPeriodClosed)) co_return false;
+  if (!node_.IsAhead(until)) co_return false;
+  if (!request->filter.Has(EventType::kPeriodClosed)) co_return true;
   const ShardId shard = ShardOfRules(request->ledger, node_.shards());
   const absl::StatusOr<KeptRules> kept =
       co_await AskShard(node_, shard, RulesQuestion{shard, request->ledger}, Soon(node_));

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/async/join.h"
-#include "ledger/encoding.h"
+#include "ledger/order_terms.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -71,9 +71,7 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
     if (by_account && read.result.committed_at != found->places[i].committed_at) continue;
     size_t transfer = found->places[i].transfer;
     for (size_t n = 0; holds && n < read.transaction.transfers.size(); ++n) {
-      if (DerivedTransferId(read.transaction.id, n, read.transaction.transfers.size()) ==
-          found->places[i].transaction)
-        transfer = n;
+      if (LegId(read.transaction, n) == found->places[i].transaction) transfer = n;
     }
     if (Fits(request, read, transfer)) page.transfers.push_back({std::move(read), transfer});
   }

@@ -1,6 +1,7 @@
 #include "txn/shard/applier.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/check.h"
@@ -16,7 +17,6 @@
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
 #include "txn/shard/state/state_rows.h"
-#include "txn/shard/tables/closed_period.h"
 #include "txn/shard/tables/current_windows.h"
 #include "txn/shard/tables/line_key.h"
 
@@ -53,6 +53,22 @@ bool HasNettedLegInDoubt(const CachedAccount& account) {
     return std::ranges::any_of(
         open->legs, [&](const ReservedLeg& leg) { return leg.account == &account && leg.leg.netted; });
   });
+}
+
+/// The accounts whose limit was checked on the try's net, and which it takes from before it pays into them (rule 20).
+std::set<const CachedAccount*> AccountsPaidLate(const OpenTry& t) {
+  const bool refunds = !t.claims.empty() && t.claims.front().kind == TransferKind::kReverse;
+  std::set<const CachedAccount*> taken_from;
+  std::set<const CachedAccount*> paid_late;
+  for (const ReservedLeg& reserved : t.legs) {
+    if (reserved.leg.amount == 0 || !(refunds || reserved.leg.netted)) continue;
+    if (Limits(reserved.account->account.spec.limit, reserved.leg.side)) {
+      taken_from.insert(reserved.account);
+    } else if (taken_from.contains(reserved.account)) {
+      paid_late.insert(reserved.account);
+    }
+  }
+  return paid_late;
 }
 
 /// The claim of a hold or an adjustment, with what only the decision says.
@@ -163,11 +179,7 @@ void Applier::OpenAccount(const CommandView& command) {
     account.opened_at = at_;
     state_.accounts.Create(key_, std::move(account));
     state_.recent.Add(key_, at_, index_, {}, {});
-    const std::optional<ClosedPeriod> period =
-        command.ledger == kBookOfPeriods ? PeriodIn(command.spec.metadata) : std::nullopt;
-    if (period.has_value())
-      state_.outbox.AddNotice(period->ledger, at_,
-                              {.type = EventType::kPeriodClosed, .id = {}, .period = command.spec.metadata});
+    NoteRecord(command.ledger, command.spec.metadata);
   }
   observer_.OnOpened(state_.shard, SplitLedgerKey(key_), command.spec, status);
 }
@@ -200,6 +212,7 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
         account.windows = Boxed(windows.value_or(SpendingWindows{}));
       PutInForce(command.settings, &account, state_.strict() ? kLevelOfStrictOrder : 1);
       state_.fences.LiftPlanFence(cached.key);
+      NoteRecord(command.ledger, command.settings.metadata);
       state_.statements.Changed(command.position);
       break;
     case ChangeStatus::kInDoubt:
@@ -487,12 +500,17 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
     const Account& account = reserved.account->account;
     if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
   }
+  std::set<const CachedAccount*> paid_late;
+  if (!t.claims.empty() && state_.level >= kLevelOfOrderTerms) paid_late = AccountsPaidLate(t);
   for (const ReservedLeg& reserved : t.legs) {
     if (reserved.leg.at_most) {
       PostLeg(t, reserved, Decided(reserved.leg, decision.amount), decision.committed_at);
     } else {
       PostLeg(t, reserved, reserved.leg, decision.committed_at);
     }
+    if (paid_late.contains(reserved.account) && reserved.leg.amount != 0 &&
+        Limits(reserved.account->account.spec.limit, reserved.leg.side))
+      state_.statements.DeferLastLine();
   }
   for (const Claim& claim : t.claims) {
     const std::string transfer =

@@ -85,6 +85,8 @@ class Applier {
   /// A try of a plan counts as refused, whoever refused it (corrections.md rule 7).
   void NoteRefusedPlan(const OpenTry& t, const Decision& decision);
   /// Of a hold or a plan whose debit account is here.
+  /// Adds the event of a closed period or of a system row, which the cluster stores as the metadata of an account.
+  void NoteRecord(std::string_view ledger, const std::string& metadata);
   Notice NoticeOf(EventType type, std::string_view key);
   /// nullopt: the command gives the account its first limits on spending, and was made on another day.
   std::optional<SpendingWindows> WindowsAfter(const CachedAccount& cached, const CommandView& command) const;

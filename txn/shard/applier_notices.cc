@@ -7,6 +7,7 @@
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
 #include "txn/shard/applier.h"
+#include "txn/shard/tables/closed_period.h"
 
 namespace paxledger {
 
@@ -19,6 +20,17 @@ Notice Applier::NoticeOf(EventType type, std::string_view key) {
   if (const CachedAccount* debit = state_.accounts.Find(notice.debit_account))
     notice.asset = debit->account.spec.asset;
   return notice;
+}
+
+void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
+  if (ledger == kBookOfPeriods) {
+    if (const std::optional<ClosedPeriod> period = PeriodIn(metadata))
+      state_.outbox.AddNotice(period->ledger, at_,
+                              {.type = EventType::kPeriodClosed, .id = {}, .record = metadata});
+  } else if (ledger == kBookOfAccess) {
+    if (const std::optional<RowEvent> event = RowEventIn(metadata))
+      state_.outbox.AddNotice(event->ledger, at_, {.type = event->type, .id = {}, .record = metadata});
+  }
 }
 
 void Applier::EndEntry(LogTime before, LogTime at) {

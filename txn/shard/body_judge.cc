@@ -112,6 +112,7 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
     JudgeTransfers(command, &verdict);
   }
   if (verdict.kind != VoteKind::kRefused && first.extras->as_one) JudgeNets(command, &verdict);
+  if (verdict.kind == VoteKind::kPrepared) JudgeMaxAmount(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared && state_.strict()) JudgeLowBalances(command, &verdict);
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   if (command.body.derived.any() && command.body.transfers.size() > 1) {
@@ -179,6 +180,12 @@ void BodyJudge::JudgeOne(const CommandView& command, size_t i, Amount amount, Ve
   const bool holds = transfer.kind == TransferKind::kHold || transfer.kind == TransferKind::kAdjust;
   (holds ? local.debit.own.held_debits : local.debit.own.debits).Add(amount);
   (holds ? local.credit.own.held_credits : local.credit.own.credits).Add(amount);
+  if (located_.size() > 1 && !local.skips_limits && state_.level >= kLevelOfOrderTerms) {
+    local.debit.passes_on_net =
+        PassesOnNet(command, at.debit.account, local.debit.own, Side::kDebit, verdict);
+    local.credit.passes_on_net =
+        PassesOnNet(command, at.credit.account, local.credit.own, Side::kCredit, verdict);
+  }
   TransferJudgement judged = JudgeTransfer(local);
   // A true refusal, whatever becomes of an earlier transfer that is in doubt.
   if (judged.judgement == Judgement::kFails) return Refuse(command, i, judged.refusal, verdict);

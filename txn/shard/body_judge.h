@@ -42,9 +42,10 @@ struct Verdict {
     Amount released = 0;
   };
   std::vector<NetChange> nets;
-  std::vector<Claim> claims;          // of what is followed up, and of a plan; see OpenTry
-  Boxed<RefusalFigures> figures;      // kRefused
-  std::optional<SumsBySide> covered;  // BodyJudge::StillCovered, once a leg has needed it
+  std::vector<Claim> claims;                      // of what is followed up, and of a plan; see OpenTry
+  Boxed<RefusalFigures> figures;                  // kRefused
+  std::optional<SumsBySide> covered;              // BodyJudge::StillCovered, once a leg has needed it
+  std::map<const CachedAccount*, OwnLegs> whole;  // what all transfers do to each account, likewise
 
   /// `by`: null where waiting for nobody in particular may help.
   void Block(const OpenTry* by) {
@@ -118,6 +119,14 @@ class BodyJudge {
   std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
   /// Claims the payment that transfer `i` makes `amount` refundable again of.
   void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict);
+  /// False: the hold's source may not pay `increase` more.
+  bool JudgeSource(const CommandView& command, size_t i, const FollowUp& hold, Amount increase,
+                   Verdict* verdict);
+  /// A time in the business day of transfer `i`.
+  LogTime DatedAt(const CommandView& command, size_t i) const;
+  /// What a refund of `amount` takes of the payment's UndoneRefund::room. nullopt: it does not fit, and `verdict` says so.
+  std::optional<Amount> JudgeRefundDate(const CommandView& command, size_t i, Amount amount,
+                                        Verdict* verdict);
   void JudgeReversal(const CommandView& command, Verdict* verdict);
   /// What the part moves; nullopt: `verdict` says why there is no more to judge.
   std::optional<Amount> ClaimPart(const CommandView& command, size_t i, Verdict* verdict);
@@ -129,6 +138,11 @@ class BodyJudge {
   bool JudgeGuards(const CommandView& command, Verdict* verdict);
   /// Checks the balance limits of legs that are held as one, on each account's net.
   void JudgeNets(const CommandView& command, Verdict* verdict);
+  /// Whether a transfer that the limit on `side` does not allow with `own` is excused by the rest of its transaction (rule 8).
+  bool PassesOnNet(const CommandView& command, CachedAccount* account, const OwnLegs& own, Side side,
+                   Verdict* verdict);
+  /// Blocks a body that would move more than Submission::max_amount.
+  void JudgeMaxAmount(const CommandView& command, Verdict* verdict) const;
   struct AccountFlow;
   std::vector<AccountFlow> FlowsOf(const CommandView& command, const Verdict& verdict);
   void JudgeNet(const CommandView& command, const AccountFlow& flow, Side side, Verdict* verdict);

@@ -130,7 +130,9 @@ SumsBySide BodyJudge::StillCovered(const CommandView& command) const {
   if (!counts_whole_order) return covered;
   // The guards name the order's other legs, and have their current amounts even if this shard's row lags.
   for (const Guard& guard : command.body.derived->guards) {
-    if (changed.contains(guard.id)) continue;
+    if (changed.contains(guard.id) ||
+        (guard.of != Guard::Of::kTransfer && state_.level >= kLevelOfOrderTerms))
+      continue;
     if (const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, guard.id)))
       add(*hold, WideAmount(guard.left) + guard.used);
   }

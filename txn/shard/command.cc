@@ -135,6 +135,12 @@ std::string EncodeTxnCommand(const TxnCommand& command) {
   return std::string(buffer.view());
 }
 
+absl::Status CheckTxnCommand(std::string_view bytes) {
+  thread_local CommandView view;
+  if (view.Decode(bytes)) return absl::OkStatus();
+  return absl::InvalidArgumentError("the ledger cannot store this combination of fields");
+}
+
 absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
   CommandView view;
   if (!view.Decode(bytes))
@@ -168,11 +174,6 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
       return TxnCommand(FenceCommand{std::move(key), view.fence, view.gate_until});
   }
   return absl::InvalidArgumentError("unknown kind of command");
-}
-
-void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
-  if (transaction.derived.any()) return WriteDerivedHead(out, transaction);
-  WriteTransaction(out, transaction);
 }
 
 Digest TransactionDigest(const Transaction& transaction) {

@@ -138,10 +138,11 @@ std::string EncodeTxnCommand(const TxnCommand& command);
 /// kInvalidArgument: not a command of a known kind and version.
 absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes);
 
+/// kInvalidArgument: a shard would skip it. Allocates nothing for a plain transfer.
+absl::Status CheckTxnCommand(std::string_view bytes);
+
 /// The digest of the body that makes a replay a replay.
 Digest TransactionDigest(const Transaction& transaction);
-/// The bytes that it is the SHA-256 of.
-void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
 
 /// A reservation in doubt that stood in the way.
 struct Blocker {

@@ -15,6 +15,8 @@ constexpr unsigned kTermPayment = 2;
 constexpr unsigned kTermTimeout = 4;
 constexpr unsigned kTermRestores = 8;
 constexpr unsigned kTermNumbered = 16;
+constexpr unsigned kTermReopens = 32;  // from level 13 on
+constexpr unsigned kTermUndone = 64;   // likewise
 constexpr unsigned kDaysFollow = 128;  // of the outcome of the last try; from level 7 on
 
 bool HasTimes(const auto& of) {
@@ -50,7 +52,13 @@ void ReadTimes(ByteReader& in, auto* of) {
 void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
   out.U8(static_cast<uint8_t>((terms.as_one ? kTermAsOne : 0) | (terms.payment.empty() ? 0 : kTermPayment) |
                               (terms.timeout_us.has_value() ? kTermTimeout : 0) |
-                              (terms.restores ? kTermRestores : 0) | (terms.numbered ? kTermNumbered : 0)));
+                              (terms.restores ? kTermRestores : 0) | (terms.numbered ? kTermNumbered : 0) |
+                              (terms.reopens ? kTermReopens : 0) |
+                              (terms.undone == UndoneRefund{} ? 0 : kTermUndone)));
+  if (terms.undone != UndoneRefund{}) {
+    out.I64(terms.undone.at.value);
+    WriteAmount(out, terms.undone.room);
+  }
   if (!terms.payment.empty()) {
     out.Bytes(terms.payment);
     WriteAmount(out, terms.payment_amount);
@@ -68,6 +76,11 @@ Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
   terms.as_one = (flags & kTermAsOne) != 0;
   terms.restores = (flags & kTermRestores) != 0;
   terms.numbered = (flags & kTermNumbered) != 0;
+  terms.reopens = (flags & kTermReopens) != 0;
+  if ((flags & kTermUndone) != 0) {
+    terms.undone = {LogTime{in.I64()}, ReadAmount(in)};
+    if (terms.undone == UndoneRefund{}) in.Fail();
+  }
   if ((flags & kTermPayment) != 0) {
     terms.payment = ReadTransactionId(in);
     terms.payment_amount = ReadAmount(in);
@@ -81,7 +94,7 @@ Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
 }  // namespace
 
 void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
-  const bool has_terms = follow_up.as_one || !follow_up.payment.empty();
+  const bool has_terms = follow_up.as_one || !follow_up.payment.empty() || follow_up.undone.any();
   out.U8(static_cast<uint8_t>(static_cast<unsigned>(follow_up.status) | (has_terms ? kHasTerms : 0u)));
   WriteAmount(out, follow_up.held);
   WriteAmount(out, follow_up.remaining);
@@ -91,7 +104,15 @@ void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
   out.Bytes(follow_up.credit_account);
   out.Bytes(follow_up.last);
   if (has_terms)
-    WriteTerms(out, {follow_up.as_one, follow_up.payment, follow_up.payment_amount, {}, 0, false});
+    WriteTerms(out, {follow_up.as_one,
+                     follow_up.payment,
+                     follow_up.payment_amount,
+                     {},
+                     0,
+                     false,
+                     false,
+                     false,
+                     *follow_up.undone});
   if (HasTimes(follow_up)) WriteTimes(out, follow_up);
 }
 
@@ -113,7 +134,8 @@ FollowUp ReadFollowUp(ByteReader& in) {
   follow_up.credit_account = in.Bytes();
   follow_up.last = in.Bytes();
   if (head & kHasTerms) {
-    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment);
+    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone);
+    if (terms.undone != UndoneRefund{}) follow_up.undone = Boxed(terms.undone);
     follow_up.as_one = terms.as_one;
     follow_up.payment = std::move(terms.payment);
     follow_up.payment_amount = terms.payment_amount;
@@ -149,7 +171,7 @@ Claim ReadClaim(ByteReader& in) {
   claim.expires_at = LogTime{ReadTime(in)};
   claim.debit_account = in.Bytes();
   claim.credit_account = in.Bytes();
-  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermNumbered - 1));
+  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermUndone - 1));
   if (head & kClaimHasTimes) ReadTimes(in, &claim);
   return claim;
 }

@@ -1,12 +1,14 @@
 // Transfers that follow up an earlier one: a hold is posted, voided or expires, a posted transfer is reversed, whole or in parts
 // (transactions.md rules 12 and 13; corrections.md rule 2).
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <string>
 
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
 
 namespace paxledger {
@@ -54,6 +56,38 @@ Leg ChangeOf(const TransferView& transfer, const FollowUp& hold) {
   return change;
 }
 
+/// The hold of 0 that a transfer with `reopens` acts on. `ended` is the leg's row, if it has one.
+FollowUp ReopenedHold(const FollowUp* ended, const Claim& accounts, const TransferExtras& extras,
+                      LogTime at) {
+  FollowUp hold{FollowUpStatus::kHeld,
+                0,
+                0,
+                0,
+                extras.reopens.value_or(Reopening{}).expires_at,
+                accounts.debit_account,
+                accounts.credit_account,
+                {}};
+  hold.as_one = extras.as_one;
+  if (ended == nullptr) return hold;
+  // A leg that may have expired on its own stays ended, because the id of its expiry can be used only once.
+  if (!ended->as_one && ended->posted < ended->held && ended->expires_at != LogTime{} &&
+      at >= ended->expires_at)
+    hold.status = FollowUpStatus::kExpired;
+  return hold;
+}
+
+/// Makes the claim of a capture or an adjustment open `hold` first.
+void ClaimReopened(const FollowUp& hold, const TransferExtras& extras, bool is_arbiter, Claim* claim) {
+  claim->terms.Edit().reopens = true;
+  claim->terms.Edit().as_one = hold.as_one;
+  claim->debit_account = hold.debit_account;
+  claim->credit_account = hold.credit_account;
+  if (!is_arbiter || extras.new_timeout_us.has_value()) return;
+  claim->expires_at = std::min(hold.expires_at, LogTime{kLogTimeMaxUs});
+  if (extras.notice_us != 0 && hold.expires_at.value > extras.notice_us)
+    claim->notice_at = LogTime{claim->expires_at.value - extras.notice_us};
+}
+
 bool RestoresRefundable(const OpenTry* open, std::string_view payment) {
   return open != nullptr && std::ranges::any_of(open->claims, [payment](const Claim& claim) {
            return claim.terms->restores && claim.key == payment;
@@ -92,6 +126,13 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
       for (const OpenTry* t : *tries) verdict->Block(t);
       return std::nullopt;
     }
+  }
+  std::optional<FollowUp> reopened;
+  if (transfer.extras->reopens.has_value()) {
+    const bool has_ended =
+        hold == nullptr || hold->status == FollowUpStatus::kPosted || hold->status == FollowUpStatus::kVoided;
+    if (!has_ended || (hold != nullptr && hold->remaining != 0)) return blocked(nullptr);
+    hold = &reopened.emplace(ReopenedHold(hold, ClaimOfOwn(command, i), *transfer.extras, at_));
   }
   const bool arbiter = located_[i].debit.account != nullptr;
   if (!arbiter && (hold == nullptr || RefusalOf(transfer, *hold, LogTime{}) != Outcome::kCommitted)) {
@@ -149,11 +190,70 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   if (arbiter && transfer.extras->new_timeout_us.has_value())
     claim.terms =
         Boxed(Claim::Terms{false, {}, 0, transfer.extras->new_timeout_us, transfer.extras->notice_us, false});
+  if (transfer.extras->reopens.has_value()) {
+    ClaimReopened(*hold, *transfer.extras, arbiter, &claim);
+    if (Spends(transfer, at.debit.account, Side::kDebit) ||
+        Spends(transfer, at.credit.account, Side::kCredit))
+      claim.counted_at = at_;
+  }
   verdict->claims.push_back(std::move(claim));
   // An increase is checked like a new payment or hold.
   const Amount after = change.amount + change.held;
-  if (after > change.released) return JudgeOne(command, i, after - change.released, verdict);
+  if (after > change.released) {
+    if (JudgeSource(command, i, *hold, after - change.released, verdict))
+      JudgeOne(command, i, after - change.released, verdict);
+    return;
+  }
+  if (posts && !hold->payment.empty() && !JudgeRefundDate(command, i, change.amount, verdict).has_value())
+    return;
   ClaimRestored(command, i, change.released - after, verdict);
+}
+
+bool BodyJudge::JudgeSource(const CommandView& command, size_t i, const FollowUp& hold, Amount increase,
+                            Verdict* verdict) {
+  const TransferExtras& extras = *command.body.transfers[i].extras;
+  CachedAccount* source = located_[i].debit.account;
+  if (!extras.source_max.has_value() || source == nullptr) return true;
+  const bool within_max =
+      WideAmount(hold.posted) + hold.remaining + increase <= WideAmount(*extras.source_max);
+  if (within_max && extras.force) return true;
+  if (within_max && AnythingInDoubt(source->account)) {
+    verdict->BlockOn(source);
+    return false;
+  }
+  if (within_max && increase <= AvailableToDebit(source->account)) {
+    guarded_.push_back(source);
+    return true;
+  }
+  Refuse(command, i, Outcome::kInsufficientFunds, verdict);
+  // The account's own limit is not the cause.
+  if (verdict->figures.any())
+    verdict->figures = Boxed(RefusalFigures{at_, Side::kDebit, Bound::kNone, 0, 0, {}, {}});
+  return false;
+}
+
+LogTime BodyJudge::DatedAt(const CommandView& command, size_t i) const {
+  const TransferView& transfer = command.body.transfers[i];
+  if (const std::optional<Date>& day = transfer.extras->effective_on) {
+    // The middle of the day stays in that day under most changes of the calendar.
+    const Calendar& calendar = state_.rules.Of(command.ledger).rules.calendar;
+    return LogTime{std::midpoint(calendar.BeginOf(*day).value, calendar.EndOf(*day).value)};
+  }
+  return transfer.effective_at_us != 0 ? LogTime{transfer.effective_at_us} : at_;
+}
+
+std::optional<Amount> BodyJudge::JudgeRefundDate(const CommandView& command, size_t i, Amount amount,
+                                                 Verdict* verdict) {
+  const TransferView& refund = command.body.transfers[i];
+  if (TypeOfTransfer(refund) != TransferType::kRefund || !Here(located_[i].credit)) return 0;
+  const FollowUp* payment =
+      state_.follow_ups.Find(KeyOf(command.ledger, IsPart(refund) ? refund.of : refund.extras->payment));
+  if (payment == nullptr || !payment->undone.any()) return 0;
+  const Calendar& calendar = state_.rules.Of(command.ledger).rules.calendar;
+  if (calendar.DateOf(DatedAt(command, i)) >= calendar.DateOf(payment->undone->at)) return 0;
+  if (amount <= payment->undone->room) return amount;
+  Refuse(command, i, Outcome::kDatedBeforePayment, verdict);
+  return std::nullopt;
 }
 
 void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict) {
@@ -168,6 +268,9 @@ void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amoun
   Claim claim{
       TransferKind::kReverse, static_cast<uint32_t>(i), key, extras.payment_amount, amount, {}, {}, {}};
   claim.terms.Edit().restores = true;
+  // Only the shard of the payment's debit account checks the dates of its refunds.
+  if (IsPart(command.body.transfers[i]) && Here(located_[i].debit) && state_.level >= kLevelOfOrderTerms)
+    claim.terms.Edit().undone.at = DatedAt(command, i);
   verdict->claims.push_back(std::move(claim));
 }
 
@@ -222,8 +325,11 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
   if (!Bug("refund.not_claimed") && BlockByClaimantOrOwn(key, verdict)) return std::nullopt;
   if (transfer.amount == 0) verdict->amount = left;
   const Amount amount = transfer.amount == 0 ? left : transfer.amount;
+  const std::optional<Amount> backdated = JudgeRefundDate(command, i, amount, verdict);
+  if (!backdated.has_value()) return std::nullopt;
   verdict->claims.push_back(
       {TransferKind::kReverse, static_cast<uint32_t>(i), key, paid, amount, {}, {}, {}});
+  if (*backdated != 0) verdict->claims.back().terms.Edit().undone.room = *backdated;
   return amount;
 }
 

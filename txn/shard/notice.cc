@@ -1,5 +1,7 @@
 #include "txn/shard/notice.h"
 
+#include "base/json/json_member.h"
+#include "base/text/fields.h"
 #include "ledger/encoding.h"
 #include "txn/shard/command_view.h"
 
@@ -14,32 +16,48 @@ std::string ReadKeyOrNone(ByteReader& in) {
 
 }  // namespace
 
-EventType EventTypeOf(TransferKind kind) {
-  switch (kind) {
-    case TransferKind::kMove:
-    case TransferKind::kPost:
+EventType EventTypeOf(TransferType type) {
+  switch (type) {
+    case TransferType::kPayment:
+    case TransferType::kCapture:
       return EventType::kPayment;
-    case TransferKind::kHold:
+    case TransferType::kHold:
       return EventType::kHold;
-    case TransferKind::kVoid:
-    case TransferKind::kExpire:
+    case TransferType::kVoid:
+    case TransferType::kExpiry:
       return EventType::kHoldReleased;
-    case TransferKind::kReverse:
+    case TransferType::kRefund:
       return EventType::kRefund;
-    case TransferKind::kPlan:
+    case TransferType::kRefundReversal:
+      return EventType::kRefundReversed;
+    case TransferType::kScheduled:
       return EventType::kPlan;
-    case TransferKind::kCancel:
+    case TransferType::kScheduledVoid:
       return EventType::kPlanVoided;
-    case TransferKind::kAdjust:
+    case TransferType::kAdjustment:
       return EventType::kHoldAdjusted;
   }
   return EventType::kPayment;
 }
 
+void AddRowEvent(JsonFields& row, const RowEvent& event) {
+  row.Number("event_type", static_cast<int>(event.type)).Text("event_ledger", event.ledger);
+}
+
+std::optional<RowEvent> RowEventIn(std::string_view row) {
+  JsonDocument document;
+  if (!row.starts_with(R"({"event_type":)") || !document.Parse(row).ok()) return std::nullopt;
+  const uint64_t type = ParseUint64(JsonMemberText(document.root(), "event_type")).value_or(0);
+  if (type > static_cast<uint64_t>(kLastEventType)) return std::nullopt;
+  RowEvent event{std::string(JsonMemberText(document.root(), "event_ledger")), static_cast<EventType>(type)};
+  if (!IsAboutApproval(event.type) || event.ledger.empty()) return std::nullopt;
+  return event;
+}
+
 void WriteNotice(ByteWriter& out, const Notice& notice) {
   out.U8(static_cast<uint8_t>(notice.type));
   for (const std::string* text :
-       {&notice.id, &notice.debit_account, &notice.credit_account, &notice.asset, &notice.period})
+       {&notice.id, &notice.debit_account, &notice.credit_account, &notice.asset, &notice.record})
     out.Bytes(*text);
   for (Amount amount : {notice.amount, notice.totals.debits_posted, notice.totals.credits_posted})
     WriteAmount(out, amount);
@@ -49,17 +67,16 @@ void WriteNotice(ByteWriter& out, const Notice& notice) {
 }
 
 Notice ReadNotice(ByteReader& in) {
-  const uint8_t type = in.U8();
-  if (type < static_cast<uint8_t>(EventType::kRefused) ||
-      type > static_cast<uint8_t>(EventType::kPeriodClosed)) {
+  const auto type = static_cast<EventType>(in.U8());
+  if ((type < EventType::kRefused || type > EventType::kPeriodClosed) && !IsAboutApproval(type)) {
     in.Fail();
     return {};
   }
-  Notice notice{static_cast<EventType>(type), std::string(in.Bytes())};
+  Notice notice{type, std::string(in.Bytes())};
   notice.debit_account = ReadKeyOrNone(in);
   notice.credit_account = ReadKeyOrNone(in);
   notice.asset = in.Bytes();
-  notice.period = in.Bytes();
+  notice.record = in.Bytes();
   for (Amount* amount : {&notice.amount, &notice.totals.debits_posted, &notice.totals.credits_posted})
     *amount = ReadAmount(in);
   notice.expires_at = LogTime{ReadTime(in)};

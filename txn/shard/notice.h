@@ -1,11 +1,15 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "base/bytes.h"
+#include "base/json/json_fields.h"
 #include "base/strong_id.h"
 #include "ledger/account.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/command.h"
 
 namespace paxledger {
@@ -23,17 +27,31 @@ enum class EventType : uint8_t {
   kHoldExpiring = 8,
   kPlanLapsed = 9,
   kPeriodClosed = 10,
-  kHoldAdjusted = 11,  // a committed transaction, as the first six are
+  kHoldAdjusted = 11,    // a committed transaction, as the first six are
+  kRefundReversed = 12,  // likewise
+  kApprovalRequested = 13,
+  kApprovalFinished = 14,
 };
-inline constexpr EventType kLastEventType = EventType::kHoldAdjusted;
+inline constexpr EventType kLastEventType = EventType::kApprovalFinished;
 
-/// The event of a committed transfer.
-EventType EventTypeOf(TransferKind kind);
-/// The same of a `Transfer` or a view of one. The capture of a pending refund is a refund.
-EventType EventTypeOfTransfer(const auto& transfer) {
-  const bool refunds = transfer.kind == TransferKind::kPost && !transfer.extras->payment.empty();
-  return refunds ? EventType::kRefund : EventTypeOf(transfer.kind);
+inline bool IsAboutApproval(EventType type) {
+  return type == EventType::kApprovalRequested || type == EventType::kApprovalFinished;
 }
+
+/// The event of a committed transaction of that type.
+EventType EventTypeOf(TransferType type);
+
+/// The ledger whose accounts are the system rows. It is in shard 0, and no client can name it (ADR 0030).
+inline constexpr std::string_view kBookOfAccess = "!access!0000";
+
+/// An event that the write of a system row adds to a ledger's feed, in the same log entry. From level 13 on.
+struct RowEvent {
+  std::string ledger;  // its stored name
+  EventType type = EventType::kApprovalRequested;
+};
+/// It must be the row's first member.
+void AddRowEvent(JsonFields& row, const RowEvent& event);
+std::optional<RowEvent> RowEventIn(std::string_view row);
 
 /// An event that is no committed transaction. Fields that its type does not have are empty.
 /// Format:  docs/formats.md#outbox
@@ -48,7 +66,7 @@ struct Notice {  // NOLINT(clang-analyzer-optin.performance.Padding): few are in
   Totals totals{};       // kBalanceLow: the posted ones, with the side that they are read on
   Side normal_side = Side::kCredit;
   Decision decision{};   // kRefused, kPlanLapsed
-  std::string period{};  // kPeriodClosed: see `PeriodIn`
+  std::string record{};  // kPeriodClosed: see `PeriodIn`; of a RowEvent: the row
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 

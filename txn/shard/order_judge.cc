@@ -1,4 +1,4 @@
-// The guards of derived transactions, and the limits of legs that are held as one (orders.md rules 1 and 4).
+// The guards of derived transactions, and the limits that apply to a transaction's net (orders.md rules 1, 4 and 12).
 #include <algorithm>
 #include <array>
 #include <map>
@@ -10,6 +10,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
 
 namespace paxledger {
@@ -23,6 +24,7 @@ WideAmount Excess(const WideAmount& of, const WideAmount& over) {
 
 bool IsAsGuarded(const FollowUp* row, const Guard& guard) {
   if (row == nullptr) return guard.status == 0;
+  if (guard.of == Guard::Of::kExpiry) return guard.left == static_cast<Amount>(row->expires_at.value);
   return guard.status == static_cast<uint8_t>(row->status) && guard.left == row->remaining &&
          guard.used == row->posted;
 }
@@ -61,7 +63,7 @@ bool BodyJudge::JudgeGuards(const CommandView& command, Verdict* verdict) {
   for (const Guard& guard : command.body.derived->guards) {
     if (guard.shard != state_.shard) continue;
     const std::string key = KeyOf(command.ledger, guard.id);
-    if (guard.of == Guard::Of::kTransfer) {
+    if (guard.of == Guard::Of::kTransfer || guard.of == Guard::Of::kExpiry) {
       if (!BlockByClaimantOrOwn(key, verdict) && !IsAsGuarded(state_.follow_ups.Find(key), guard))
         verdict->Block(nullptr);
       continue;
@@ -79,6 +81,46 @@ bool BodyJudge::JudgeGuards(const CommandView& command, Verdict* verdict) {
   }
   if (verdict->kind == VoteKind::kBlocked) Mark("order.guard_failed");
   return verdict->kind != VoteKind::kBlocked;
+}
+
+void BodyJudge::JudgeMaxAmount(const CommandView& command, Verdict* verdict) const {
+  const std::optional<Amount>& max = command.body.submission->max_amount;
+  for (size_t i = 0; max.has_value() && i < located_.size(); ++i) {
+    const Leg leg = LegOf(command, i, *verdict);
+    if (leg.amount + leg.held > *max) return verdict->Block(nullptr);
+  }
+}
+
+bool BodyJudge::PassesOnNet(const CommandView& command, CachedAccount* account, const OwnLegs& own, Side side,
+                            Verdict* verdict) {
+  if (account == nullptr || JudgeLimit(account->account, own, side) == Judgement::kHolds) return false;
+  if (verdict->whole.empty()) {
+    for (size_t i = 0; i < located_.size(); ++i) {
+      const TransferView& transfer = command.body.transfers[i];
+      const bool posts = MovesMoney(TypeOfTransfer(transfer));
+      OwnLegs& debit = verdict->whole[located_[i].debit.account];
+      OwnLegs& credit = verdict->whole[located_[i].credit.account];
+      (posts ? debit.debits : debit.held_debits).Add(transfer.amount);
+      (posts ? credit.credits : credit.held_credits).Add(transfer.amount);
+    }
+  }
+  const OwnLegs& whole = verdict->whole[account];
+  const bool debit = side == Side::kDebit;
+  const WideAmount spent = debit ? whole.debits + whole.held_debits : whole.credits + whole.held_credits;
+  const WideAmount earned = debit ? whole.credits : whole.debits;
+  if (IsPart(command.body.transfers.front())) {
+    const Judgement net = spent <= earned ? Judgement::kHolds : JudgeLimit(account->account, whole, side);
+    if (net == Judgement::kInDoubt) verdict->BlockOn(account);
+    return net != Judgement::kFails;
+  }
+  if (spent >= earned || JudgeLimit(account->account, {}, side) == Judgement::kHolds) return false;
+  // The account must be beyond its limit when the transaction takes effect, which needs its exact balance.
+  if (AnythingInDoubt(account->account)) {
+    verdict->BlockOn(account);
+  } else if (std::ranges::count(guarded_, account) == 0) {
+    guarded_.push_back(account);
+  }
+  return true;
 }
 
 std::vector<BodyJudge::AccountFlow> BodyJudge::FlowsOf(const CommandView& command, const Verdict& verdict) {

@@ -9,6 +9,7 @@
 #include "base/mark.h"
 #include "base/metrics/turn_meter.h"
 #include "base/planted.h"
+#include "ledger/encoding.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/recovery_token.h"
@@ -48,6 +49,8 @@ std::string_view StateName(TransactionState state) {
       return "overloaded";
     case TransactionState::kCancelled:
       return "cancelled";
+    case TransactionState::kInvalid:
+      return "invalid";
   }
   return "";
 }
@@ -59,6 +62,7 @@ TransactionResult NothingHappened(TransactionState state) {
 }
 
 TransactionState StateOf(const absl::Status& not_submitted) {
+  if (absl::IsInvalidArgument(not_submitted)) return TransactionState::kInvalid;
   return not_submitted.code() == absl::StatusCode::kResourceExhausted ? TransactionState::kOverloaded
                                                                       : TransactionState::kUnavailable;
 }
@@ -141,7 +145,8 @@ Coordinator::Coordinator(NodeContext& node, Settler& settler)
       blocked_(node.counter("paxledger_transaction_blocked_total")),
       latency_(node.ports().metrics->latency("paxledger_transaction_latency")),
       waiting_gauge_(node.ports().metrics->gauge("paxledger_transactions_waiting")) {
-  for (uint8_t i = 0; i < 7; ++i) {
+  for (size_t i = 0; i < std::size(outcomes_); ++i) {
+    if (static_cast<TransactionState>(i) == TransactionState::kCancelled) continue;  // only reads report it
     std::string_view name = StateName(static_cast<TransactionState>(i));
     outcomes_[i] =
         &node.counter(absl::StrCat("paxledger_transactions_total{outcome=\"", ToAbsl(name), "\"}"));
@@ -578,7 +583,8 @@ Task<bool> Coordinator::GiveWay(Run& run) {
     blockers = BlockersHere(run);
   } while (!blockers.empty());
   if (run.expand != nullptr) {
-    co_await ExpandAgain(run);
+    const bool may_run = co_await ExpandAgain(run);
+    if (!may_run) co_return false;
   }
   // An account whose asset was not known may have been opened meanwhile.
   if (!run.alone()) {
@@ -587,15 +593,16 @@ Task<bool> Coordinator::GiveWay(Run& run) {
   co_return true;
 }
 
-Task<void> Coordinator::ExpandAgain(Run& run) {
+Task<bool> Coordinator::ExpandAgain(Run& run) {
   absl::StatusOr<Expansion> next = co_await (*run.expand)();
   // The old body is safe to send again, since its guards block it if the state has changed.
-  if (!next.ok()) co_return;
+  if (!next.ok()) co_return !absl::IsAborted(next.status());
   if (next->transaction != run.body) Mark("order.expanded_again");
   run.body = std::move(next->transaction);
   run.decline = next->decline;
   run.after = std::max(run.after, next->after);
   run.assets.clear();
+  co_return true;
 }
 
 Task<bool> Coordinator::BackOff(Run& run) {

@@ -68,7 +68,8 @@ class Coordinator : private Convoys::Owner {
   Task<Collected> Collect(Run& run);
   Task<void> FillAssets(Run& run);
   Task<bool> GiveWay(Run& run);
-  Task<void> ExpandAgain(Run& run);
+  /// False: the request may not run in the new state.
+  Task<bool> ExpandAgain(Run& run);
   /// False: the deadline comes before.
   Task<bool> BackOff(Run& run);
   /// No time is left for another attempt.
@@ -116,7 +117,7 @@ class Coordinator : private Convoys::Owner {
   size_t waiting_transactions_ = 0;
   bool starting_ = false;                           // `StartNext` runs, or will
   static constexpr uint32_t kAttemptsCounted = 16;  // more count as so many
-  Counter* outcomes_[7];
+  Counter* outcomes_[static_cast<size_t>(TransactionState::kInvalid) + 1] = {};
   Counter* attempts_needed_[kAttemptsCounted];
   RetryBudget again_;
   Counter& attempts_;

@@ -55,6 +55,11 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
   const ShardId home = ShardOfTransaction(transaction.ledger, transaction.id, node_.shards());
   prepare.body = std::move(transaction);
   TransactionResult result;
+  if (const absl::Status valid = CheckTxnCommand(EncodeTxnCommand(prepare)); !valid.ok()) {
+    result.state = TransactionState::kInvalid;
+    result.reason = ToStd(valid.message());
+    co_return result;
+  }
   for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us());) {
     co_await node_.remote().LearnAssets(UnknownAssets(node_, prepare.body), Freshness::kBarrier, deadline);
     // A shard cannot judge a transfer whose asset it does not know, and would name a later one.

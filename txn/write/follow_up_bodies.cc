@@ -8,6 +8,8 @@
 
 #include "absl/strings/cord.h"
 #include "ledger/encoding.h"
+#include "ledger/order_terms.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -32,12 +34,7 @@ void FollowHold(const FollowUpRequest& request, const Transfer& hold, Transfer* 
   if (extras != *next->extras) next->extras = Boxed(std::move(extras));
 }
 
-/// A refund, or the capture of a pending one.
-bool IsRefund(const Transfer& transfer) {
-  return transfer.kind == TransferKind::kReverse
-             ? transfer.extras->payment.empty()
-             : transfer.kind == TransferKind::kPost && !transfer.extras->payment.empty();
-}
+bool IsRefund(const Transfer& transfer) { return TypeOfTransfer(transfer) == TransferType::kRefund; }
 
 /// Makes `next`, which reverses `refund`, give the amount back to the payment.
 void Undo(const Transfer& refund, Amount paid, Transfer* next) {
@@ -63,7 +60,7 @@ Transfer Follow(const FollowUpRequest& request, const TransferRead& original, si
   Transfer next;
   next.kind = request.kind == TransferKind::kVoid && of.kind == TransferKind::kPlan ? TransferKind::kCancel
                                                                                     : request.kind;
-  next.of = DerivedTransferId(original.transaction.id, number, original.transaction.transfers.size());
+  next.of = LegId(original.transaction, number);
   next.debit_account = of.debit_account;
   next.credit_account = of.credit_account;
   next.debit_ledger = of.debit_ledger;
@@ -165,7 +162,7 @@ absl::StatusOr<std::vector<size_t>> Followed(const FollowUpRequest& request, con
   std::vector<size_t> numbers;
   size_t named = 0;
   for (size_t i = original.transfers.size(); i-- > 0;) {
-    const std::string id = DerivedTransferId(original.id, i, original.transfers.size());
+    const std::string id = LegId(original, i);
     const auto amount = request.amounts.find(id);
     named += amount == request.amounts.end() ? 0 : 1;
     if (request.of_transaction ? amount == request.amounts.end() || amount->second != 0 : id == request.of)
@@ -219,6 +216,16 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
     transaction.transfers.back().id =
         DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
   }
+  if (request.level < kLevelOfOrderTerms) return body;
+  Submission submission{request.author};
+  if (request.ceiling.has_value()) {
+    // From this level, such a body has one transfer, which moves the same in each of its ledgers.
+    submission.max_amount = request.ceiling->empty() ? 0 : request.ceiling->begin()->second.max;
+  }
+  transaction.submission = Boxed(std::move(submission));
+  if (request.amount != 0 && (request.kind == TransferKind::kAdjust || request.over_capture) &&
+      !body.decline.any())
+    transaction.transfers.front().extras.Edit().source_max = SourceMaxOf(original.transaction, request.of);
   return body;
 }
 

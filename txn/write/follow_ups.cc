@@ -11,7 +11,9 @@
 #include "base/mark.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
+#include "ledger/order_terms.h"
 #include "txn/shard/placement.h"
+#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -34,9 +36,11 @@ bool SameWords(const FollowUpRequest& request, const Transfer& before, const Tra
   const bool same_metadata =
       before.metadata == asked.metadata ||
       (request.same_metadata != nullptr && request.same_metadata(before.metadata, asked.metadata));
+  TransferExtras extras = *asked.extras;
+  extras.source_max = before.extras->source_max;  // it depends on the format level
   return before.kind == asked.kind && !before.keeps_rest && !asked.keeps_rest && before.code == asked.code &&
          before.reference == asked.reference && before.effective_at_us == asked.effective_at_us &&
-         before.extras == asked.extras && same_metadata;
+         *before.extras == extras && same_metadata;
 }
 
 /// The transaction that ends a hold whose time is over: the same whoever makes it, under an id that no client can name.
@@ -91,17 +95,21 @@ absl::Status CheckDecided(const TransferRead& original) {
 }
 
 absl::Status CheckSize(const Transaction& follow_up) {
+  const bool refunds = follow_up.derived->action == TransferKind::kReverse;
+  const char* advice =
+      refunds ? "refund a smaller amount first, or refund each capture by its own id" : "split it";
   if (follow_up.transfers.size() > limits::kTransfersPerTransactionMax)
-    return InvalidField("transfers",
-                        absl::StrCat("the request would book more than ", limits::kTransfersPerTransactionMax,
-                                     " transfers: split it"));
+    return InvalidField("transfers", absl::StrCat("the request would book ", follow_up.transfers.size(),
+                                                  " transfers, which is more than ",
+                                                  limits::kTransfersPerTransactionMax, ": ", advice));
   std::string bytes;
   ByteWriter out(&bytes);
   WriteTransaction(out, follow_up);
   if (bytes.size() <= limits::kTransactionBytesMax) return absl::OkStatus();
-  return InvalidField("transfers",
-                      "the request is too large for one transaction, because each leg repeats the reference "
-                      "and metadata: shorten them");
+  const auto has_notes = [](const Transfer& leg) { return !leg.reference.empty() || !leg.metadata.empty(); };
+  if (std::ranges::any_of(follow_up.transfers, has_notes))
+    advice = "each leg repeats the reference and metadata, so shorten them";
+  return InvalidField("transfers", absl::StrCat("the request is too large for one transaction: ", advice));
 }
 
 Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request, Transaction original,
@@ -135,6 +143,7 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
   if (!original.ok()) co_return original.status();
   if (const absl::Status decided = CheckDecided(*original); !decided.ok()) co_return decided;
+  if (!request.of_transaction) AddStandbyLegs(&*original);
   const absl::StatusOr<RefundDating> dating =
       co_await ReadDating(request, original->transaction, original->result.committed_at, deadline);
   if (!dating.ok()) co_return dating.status();
@@ -212,6 +221,15 @@ Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Eff
   co_return answer;
 }
 
+Task<absl::StatusOr<Transaction>> FollowUps::Preview(FollowUpRequest request, Deadline deadline) {
+  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
+  if (!body.ok()) co_return body.status();
+  const absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
+  if (!same.ok()) co_return same.status();
+  if (same->has_value() || body->decline.any()) body->transaction.transfers.clear();
+  co_return std::move(body->transaction);
+}
+
 Task<absl::StatusOr<TransactionResult>> FollowUps::Send(FollowUpBody body, Effect effect, LogTime after,
                                                         Deadline deadline) {
   absl::StatusOr<TransactionResult> result;
@@ -281,7 +299,8 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUp
   AdoptDates(last->transaction, &body);
   Transfer& asked = body.transaction.transfers.front();
   // An earlier attempt may have been booked as a part (MakePartIfRestored). Only its generated id tells it from a client's partial refund.
-  const bool has_generated_id = last->transaction.id.find('@') == request.stem.size();
+  const bool has_generated_id = last->transaction.id.find('@') == request.stem.size() ||
+                                last->transaction.id.starts_with(kApprovedIdPrefix);
   if (has_generated_id && asked.kind == TransferKind::kReverse && IsPart(last->transaction.transfers.front()))
     asked.extras.Edit().paid = asked.amount;
   if (!SameWords(request, last->transaction.transfers.front(), asked) ||
@@ -313,6 +332,7 @@ Task<absl::StatusOr<TransferRead>> FollowUps::Cancel(LedgerKey key, Deadline dea
 
 Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline) {
   const Transaction& transaction = read->transaction;
+  AddStandbyLegs(read);
   read->follow_ups.assign(transaction.transfers.size(), std::nullopt);
   std::map<ShardId, std::vector<size_t>> by_shard;
   for (size_t i = 0; i < transaction.transfers.size(); ++i) {
@@ -322,8 +342,7 @@ Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline
   for (const auto& [shard, transfers] : by_shard) {
     FollowUpsQuestion question{shard, {}};
     for (size_t i : transfers) {
-      question.transfers.push_back(
-          {transaction.ledger, DerivedTransferId(transaction.id, i, transaction.transfers.size())});
+      question.transfers.push_back({transaction.ledger, LegId(transaction, i)});
     }
     absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
     if (!answer.ok()) co_return answer.status();
@@ -332,6 +351,7 @@ Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline
     for (size_t k = 0; k < transfers.size(); ++k)
       read->follow_ups[transfers[k]] = std::move(answer->follow_ups[k]);
   }
+  DropUnusedStandbyLegs(read);
   const absl::Status named = co_await NameRefunds(read, deadline);
   co_return named;
 }

@@ -33,6 +33,8 @@ class FollowUps {
   /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. The request needs no derivation.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
                                            Deadline deadline);
+  /// The body that `Run` would send. It has no transfers if the request is a replay, or can never be booked.
+  Task<absl::StatusOr<Transaction>> Preview(FollowUpRequest request, Deadline deadline);
   /// What a refund of `original` is dated by.
   Task<absl::StatusOr<RefundDating>> ReadDating(FollowUpRequest request, Transaction original,
                                                 LogTime committed_at, Deadline deadline);

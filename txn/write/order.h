@@ -46,7 +46,7 @@ struct Expansion {
   Decline decline;  // where what was asked for cannot be done
   LogTime after;    // it is to be committed later than this
 };
-/// Computes a derived transaction from the current state (orders.md rule 4).
+/// Computes a derived transaction from the current state (orders.md rule 4). kAborted ends the request without a further attempt.
 using Expander = std::function<Task<absl::StatusOr<Expansion>>()>;
 
 /// A transaction that a gateway has taken on.

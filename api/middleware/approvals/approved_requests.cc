@@ -1,5 +1,6 @@
 #include "api/middleware/approvals/approved_requests.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -20,8 +21,8 @@ std::string MemberOfBody(ApiContext& context, const Call& call, std::string_view
 /// So that the call has one effect, however often it is done.
 void Fix(ApiContext& context, const Approval& approval, Call* call) {
   PinVersion(approval.at_version, call);
-  if (call->spec->Is(kPosts) && call->idempotency_key.empty() && MemberOfBody(context, *call, "id").empty())
-    call->idempotency_key = "approval-" + approval.id;
+  if (call->spec->Is(kPosts) && !HasRequestId(context, *call))
+    call->idempotency_key = std::string(kApprovedIdPrefix) + approval.id;
 }
 
 /// In the new books its ids name other things.
@@ -30,7 +31,54 @@ Task<HttpResponse> RefuseAsEmptied(ApiContext&, Call call) {
                       "the sandbox was emptied after this request was submitted for approval");
 }
 
+/// Starts the approval that follows `outgrown`, or finds it if another node was first.
+Task<absl::StatusOr<Approval>> AskAgain(ApiContext& context, const Approval& outgrown,
+                                        const WaitingRequest& request, Approval next, Deadline deadline) {
+  for (;;) {
+    const absl::StatusOr<LatestApproval> latest =
+        co_await context.approvals.FindLatest(next.digest, deadline);
+    if (!latest.ok()) co_return latest.status();
+    if (const std::optional<Approval>& found = latest->approval;
+        found.has_value() && found->id != outgrown.id)
+      co_return *found;
+    const absl::StatusOr<bool> begun = co_await context.approvals.Begin(next, request, *latest, deadline);
+    if (!begun.ok()) co_return begun.status();
+  }
+}
+
+/// Limits a capture or refund to what the checker saw. If it would move more, the approval fails, and the result is the maker's response.
+Task<std::optional<HttpResponse>> BindToAmounts(ApiContext& context, Approval* approval,
+                                                const WaitingRequest& request, Call* call) {
+  const absl::StatusOr<ApprovalJudgement> now =
+      co_await JudgeWaiting(context, *call, ApprovalPolicy::Purpose::kApproved);
+  if (!now.ok()) co_return InDoubtAt(approval->id, approval->Url());
+  call->ceiling = now->moves;
+  if (approval->amounts.Allow(now->moves.value_or(MovedAmounts{}), now->ledgers)) co_return std::nullopt;
+  if (now->is_running) co_return InDoubtAt(approval->id, approval->Url());
+  HttpResponse response = ProblemAt(
+      ApiCode::kPreconditionFailed, call->path,
+      "the request would now move more than the checker approved; nothing was booked. Send it again");
+  const Approval::Ending ending = EndingOf(response);
+  if (!now->ledgers.empty()) {
+    const int64_t now_us = std::max(context.clock.WallMicros(), approval->asked.at_us + 1);
+    const absl::StatusOr<Approval> next = co_await AskAgain(
+        context, *approval, request, NewApproval(*call, request, *now, now_us), call->deadline);
+    if (!next.ok()) co_return InDoubtAt(approval->id, approval->Url());
+    approval->replaced_by = next->id;
+    response = ApprovalNeeded(*next, call->path, now_us);
+  }
+  const absl::Status recorded = co_await context.approvals.RecordEnding(approval, ending, call->deadline);
+  recorded.IgnoreError();  // its status says whether it has ended
+  co_return approval->status == ApprovalStatus::kFailed ? std::move(response)
+                                                        : InDoubtAt(approval->id, approval->Url());
+}
+
 }  // namespace
+
+bool HasRequestId(ApiContext& context, const Call& call) {
+  return !call.idempotency_key.empty() ||
+         (call.spec->Is(kPosts) && !MemberOfBody(context, call, "id").empty());
+}
 
 bool IsFinal(const HttpResponse& response) {
   return response.status != 202 && response.status != 429 && response.status < 500;
@@ -50,6 +98,10 @@ Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline de
   call->deadline = deadline;
   call->request_id = approval->id;
   Fix(context, *approval, &*call);
+  if (FollowUpRouteOf(call->route).has_value() && !IsOfEmptiedBooks(context, *request)) {
+    std::optional<HttpResponse> stopped = co_await BindToAmounts(context, approval, *request, &*call);
+    if (stopped.has_value()) co_return *std::move(stopped);
+  }
   const Handler handler = IsOfEmptiedBooks(context, *request) ? RefuseAsEmptied : call->spec->handler;
   HttpResponse response = co_await handler(context, *std::move(call));
   if (!IsFinal(response)) co_return response;

@@ -8,6 +8,9 @@ namespace paxledger {
 /// Whether it is about books of a sandbox that was emptied since, as `LedgerCatalog::Exists` last found it.
 bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request);
 
+/// Whether the call has an id or an Idempotency-Key. Without one, a retry looks like a new request.
+bool HasRequestId(ApiContext& context, const Call& call);
+
 /// Whether a response says for good how an approved request ended.
 bool IsFinal(const HttpResponse& response);
 

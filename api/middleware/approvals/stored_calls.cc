@@ -83,7 +83,10 @@ LoggedRequest LoggedRequestOf(const Call& call, const Digest& body) {
 
 HttpResponse ApprovalProblem(const Approval& approval, ApiCode code, std::string detail,
                              std::string_view instance, int64_t now_us) {
-  Problem problem{KindOf(code), std::move(detail), std::string(instance), {}};
+  return ApprovalProblem(approval, {KindOf(code), std::move(detail), std::string(instance), {}}, now_us);
+}
+
+HttpResponse ApprovalProblem(const Approval& approval, Problem problem, int64_t now_us) {
   {
     JsonFields figures(&problem.figures);
     JsonFields to(figures.Value("approval"));
@@ -97,6 +100,29 @@ HttpResponse ApprovalProblem(const Approval& approval, ApiCode code, std::string
   HttpResponse response = RenderProblem(problem);
   response.AddHeader("Location", approval.Url());
   return response;
+}
+
+HttpResponse ApprovalNeeded(const Approval& approval, std::string_view instance, int64_t now_us) {
+  return ApprovalProblem(
+      approval, ApiCode::kApprovalNeeded,
+      absl::StrCat(
+          "nothing was changed yet: another person must approve this request (ledgerctl approval get ",
+          approval.id, " --ledger ", approval.ledger, "). Repeat the same request to get its outcome"),
+      instance, now_us);
+}
+
+Approval NewApproval(const Call& call, const WaitingRequest& request, const ApprovalJudgement& waiting,
+                     int64_t now_us) {
+  Approval approval;
+  approval.ledger = waiting.ledgers.front();
+  approval.digest = request.Meaning().hex();
+  approval.id = Approval::IdOf(now_us, approval.digest);
+  approval.reason = waiting.reason;
+  approval.method = request.method;
+  approval.path = request.Path();
+  approval.asked = Approval::Act::Of(call.permit, now_us, "");
+  approval.amounts = ApprovedAmounts(waiting.moves.value_or(MovedAmounts{}), waiting.ledgers);
+  return approval;
 }
 
 }  // namespace paxledger

@@ -85,13 +85,15 @@ std::optional<HttpResponse> RefuseToKeep(ApiContext& context, const Call& call) 
 }
 
 /// Whether the same request begins a new approval now.
-bool IsSpent(const Approval& approval, const ApprovalJudgement& waiting, int64_t now_us) {
+bool IsSpent(const Approval& approval, const ApprovalJudgement& waiting, bool is_new_follow_up,
+             int64_t now_us) {
+  if (approval.reported) return true;
   switch (approval.status) {
     case ApprovalStatus::kApproved:
       return false;
     case ApprovalStatus::kDone:
       // It waits, so it would change something: what it did was undone since.
-      if (waiting.version > approval.at_version) return true;
+      if (waiting.version > approval.at_version || is_new_follow_up) return true;
       break;
     case ApprovalStatus::kPending:
     case ApprovalStatus::kFailed:
@@ -102,18 +104,41 @@ bool IsSpent(const Approval& approval, const ApprovalJudgement& waiting, int64_t
   return now_us >= approval.expires_us();
 }
 
+/// Whether a capture or refund would book something, although the equal request of `done` has run. That may have ended only after the
+/// call was evaluated, so it is evaluated again.
+Task<absl::StatusOr<bool>> IsNewFollowUp(ApiContext& context, const Call& call,
+                                         const std::optional<Approval>& done) {
+  if (!done.has_value() || done->status != ApprovalStatus::kDone || !FollowUpRouteOf(call.route).has_value())
+    co_return false;
+  const absl::StatusOr<ApprovalJudgement> again =
+      co_await JudgeWaiting(context, call, ApprovalPolicy::Purpose::kTrial);
+  if (!again.ok()) co_return again.status();
+  co_return !again->ledgers.empty();
+}
+
+HttpResponse ApprovedButFailed(const Approval& approval, const Call& call, std::string_view advice,
+                               int64_t now_us) {
+  const Approval::Ending& ending = approval.ending;
+  std::string detail = absl::StrCat("this request was approved, and failed when it ran: ",
+                                    ending.detail.empty() ? ending.title : ending.detail,
+                                    ". To request approval again, ", ToAbsl(advice));
+  return ApprovalProblem(
+      approval, {{ending.code, ending.status, ending.title}, std::move(detail), call.path, {}}, now_us);
+}
+
 Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
   const int64_t now_us = context.clock.WallMicros();
-  const Approval::Ending& ending = approval.ending;
+  const bool has_id = HasRequestId(context, call);
   HttpResponse response;
   if (approval.status == ApprovalStatus::kApproved) {
     response = co_await CarryOut(context, &approval, call.deadline);
     // Any node will carry out an approved request later, so this failure does not mean that nothing happens.
     if (response.status == 503 || response.status == 429) response = UnknownOutcome(call.path);
   } else if (approval.status == ApprovalStatus::kDone) {
-    response = co_await AnswerAgain(context, approval, std::move(call));
+    response = co_await AnswerAgain(context, approval, call);
   } else if (approval.status == ApprovalStatus::kFailed) {
-    response = RenderProblem({{ending.code, ending.status, ending.title}, ending.detail, call.path, {}});
+    response = ApprovedButFailed(approval, call,
+                                 has_id ? "use a new id or Idempotency-Key" : "send it once more", now_us);
   } else if (approval.status == ApprovalStatus::kDeclined) {
     const std::string& remark = approval.decided.remark;
     response = ApprovalProblem(
@@ -122,27 +147,18 @@ Task<HttpResponse> AnswerBy(ApiContext& context, Approval approval, Call call) {
                      "; to request approval again, use a new id or Idempotency-Key"),
         call.path, now_us);
   } else {
-    response = ApprovalProblem(
-        approval, ApiCode::kApprovalNeeded,
-        absl::StrCat(
-            "nothing was changed yet: another person must approve this request (ledgerctl approval get ",
-            approval.id, " --ledger ", approval.ledger, "). Repeat the same request to get its outcome"),
-        call.path, now_us);
+    response = ApprovalNeeded(approval, call.path, now_us);
+  }
+  // Without an id, only the first repetition asks for the outcome. The next is a new request.
+  const bool can_recur = approval.status == ApprovalStatus::kFailed ||
+                         (approval.status == ApprovalStatus::kDone && call.spec->Is(kPosts) &&
+                          !FollowUpRouteOf(call.route).has_value());
+  if (can_recur && !has_id && IsFinal(response)) {
+    approval.reported = true;
+    const absl::StatusOr<bool> written = co_await context.approvals.Write(&approval, call.deadline);
+    written.IgnoreError();  // the outcome is then reported once more
   }
   co_return response;
-}
-
-Approval NewApproval(const Call& call, const WaitingRequest& request, const ApprovalJudgement& waiting,
-                     int64_t now_us) {
-  Approval approval;
-  approval.ledger = waiting.ledgers.front();
-  approval.digest = request.Meaning().hex();
-  approval.id = Approval::IdOf(now_us, approval.digest);
-  approval.reason = waiting.reason;
-  approval.method = request.method;
-  approval.path = request.Path();
-  approval.asked = Approval::Act::Of(call.permit, now_us, "");
-  return approval;
 }
 
 Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement waiting) {
@@ -161,7 +177,9 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
         co_await context.approvals.FindLatest(next.digest, call.deadline);
     if (!latest.ok()) co_return failed(latest.status());
     const std::optional<Approval>& found = latest->approval;
-    if (found.has_value() && !IsSpent(*found, waiting, next.asked.at_us)) {
+    const absl::StatusOr<bool> is_new = co_await IsNewFollowUp(context, call, found);
+    if (!is_new.ok()) co_return failed(is_new.status());
+    if (found.has_value() && !IsSpent(*found, waiting, *is_new, next.asked.at_us)) {
       HttpResponse response = co_await AnswerBy(context, *found, std::move(call));
       co_return response;
     }
@@ -190,7 +208,8 @@ bool MayWait(RouteId route) {
 
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
   for (int i = 0; i < kTries; ++i) {
-    absl::StatusOr<ApprovalJudgement> waiting = co_await JudgeWaiting(context, call);
+    absl::StatusOr<ApprovalJudgement> waiting =
+        co_await JudgeWaiting(context, call, ApprovalPolicy::Purpose::kRequest);
     if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
     if (!waiting->ledgers.empty()) {
       HttpResponse response = co_await LetWait(context, std::move(call), *std::move(waiting));
@@ -198,14 +217,41 @@ Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
     }
     Call pinned = call;
     PinVersion(waiting->version, &pinned);
+    pinned.ceiling = waiting->moves;
     HttpResponse response = co_await call.spec->handler(context, std::move(pinned));
     const bool is_outrun =
         response.status == 412 && waiting->version.has_value() && !call.if_match.has_value();
-    if (!is_outrun) co_return response;
+    const bool may_have_grown = waiting->moves.has_value() && FollowUpRouteOf(call.route).has_value() &&
+                                EndingOf(response).code == KindOf(ApiCode::kContended).code &&
+                                !call.deadline.Passed(context.clock.MonotonicMicros());
+    if (!is_outrun && !may_have_grown) co_return response;
   }
   co_return ProblemAt(
       ApiCode::kContended, call.path,
       "concurrent requests kept changing the same resource; this attempt had no effect. Retry the request");
+}
+
+/// The response of a dry run, which also says if the request would wait for approval.
+Task<HttpResponse> TryUnderRules(ApiContext& context, Call call) {
+  HttpResponse response = co_await call.spec->handler(context, call);
+  if (response.status >= 300 && response.status != 422) co_return response;
+  const absl::StatusOr<ApprovalJudgement> waiting =
+      co_await JudgeWaiting(context, call, ApprovalPolicy::Purpose::kTrial);
+  if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
+  if (waiting->ledgers.empty()) co_return response;
+  std::string members;
+  {
+    JsonFields outer(&members);
+    JsonFields to(outer.Value("approval_needed"));
+    to.Text("ledger", waiting->ledgers.front());
+    if (!waiting->moves.has_value() || call.permit.scopes().Has(Scope::kTransfersRead)) {
+      to.Text("reason", waiting->reason);
+      ApprovedAmounts(waiting->moves.value_or(MovedAmounts{}), waiting->ledgers)
+          .AddTo(to, [&call](std::string_view one) { return call.permit.Covers(one); });
+    }
+  }
+  AddMembers(&response.body, members);
+  co_return response;
 }
 
 }  // namespace
@@ -213,7 +259,7 @@ Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
 bool IsSupervised(const Call& call) {
   using enum RouteId;
   const RouteSpec& spec = *call.spec;
-  if (call.dry_run) return false;
+  if (call.dry_run && !MayWait(call.route)) return false;
   // Most payments are not parsed twice. The name can also be spelled with escapes.
   if (MayForce(call.route))
     return call.body.find("force") != std::string::npos || call.body.find("\\u00") != std::string::npos;
@@ -227,7 +273,10 @@ bool IsSupervised(const Call& call) {
 
 Task<HttpResponse> Supervise(ApiContext& context, Call call) {
   Handler handler = call.spec->handler;
-  if (context.access_log.is_enabled() && !IsHarmless(context, call)) {
+  const bool is_sensitive = context.access_log.is_enabled() && !IsHarmless(context, call);
+  if (is_sensitive && call.dry_run) {
+    handler = TryUnderRules;
+  } else if (is_sensitive) {
     // A short personal text could be guessed from its digest, also after its subject is forgotten.
     const Digest body = call.body.empty() || HasPersonalData(context, call) ? Digest() : Sha256(call.body);
     LoggedRequest logged = LoggedRequestOf(call, body);

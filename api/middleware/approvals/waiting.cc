@@ -17,30 +17,29 @@ namespace {
 
 ApprovalPolicy::Result NeedsNoApproval() { co_return ApprovalJudgement{}; }
 
-ApprovalPolicy::Requester RequesterOf(const Call& call) { return {call.permit, call.deadline, call.dry_run}; }
-
 bool MayNotForce(const Call& call) { return !call.permit.scopes().Has(Scope::kTransfersForce); }
 
-ApprovalPolicy::Result JudgeFollowUp(ApprovalPolicy& policy, const Call& call, FollowUpRoute route,
-                                     JsonValue body) {
+ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, FollowUpRoute route,
+                                     JsonValue body, const ApprovalPolicy::Requester& by) {
   ParsedFollowUp parsed = ParseFollowUp(body, route.kind, route.of);
   FollowUpRequest& request = parsed.request;
-  std::optional<std::string> payment = TransactionOfTransfer(call.id);
+  const bool names_payment =
+      route.of == FollowUpOf::kTransaction ? IsLongId(call.id) : TransactionOfTransfer(call.id).has_value();
   if (!parsed.errors.empty() || SettleId(call, &request.id).has_value() ||
-      (request.needs_id() && request.id.empty()) || !payment.has_value())
+      (request.needs_id() && request.id.empty()) || !names_payment)
     return NeedsNoApproval();
   if (request.force ? MayNotForce(call) : route.kind != TransferKind::kReverse) return NeedsNoApproval();
-  request.ledger = call.ledger;
-  request.of = call.id;
-  return policy.OfFollowUp(std::move(request), *std::move(payment), RequesterOf(call));
+  CompleteFollowUp(context, call, &request);
+  return context.approval_policy.OfFollowUp(std::move(request), by);
 }
 
-ApprovalPolicy::Result JudgePayment(ApprovalPolicy& policy, const Call& call, JsonValue body) {
+ApprovalPolicy::Result JudgePayment(ApprovalPolicy& policy, const Call& call, JsonValue body,
+                                    const ApprovalPolicy::Requester& by) {
   ParsedTransaction parsed = call.route == RouteId::kPostTransfer ? ParseTransfer(body, call.ledger)
                                                                   : ParseTransaction(body, call.ledger);
   if (!parsed.errors.empty() || SettleId(call, &parsed.transaction.id).has_value() || MayNotForce(call))
     return NeedsNoApproval();
-  return policy.OfForce(std::move(parsed.transaction), RequesterOf(call));
+  return policy.OfForce(std::move(parsed.transaction), by);
 }
 
 ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, JsonValue body) {
@@ -62,15 +61,17 @@ ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, Jso
 
 }  // namespace
 
-ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
+ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call, ApprovalPolicy::Purpose purpose) {
+  const ApprovalPolicy::Requester by{call.permit, call.deadline, purpose};
   using enum RouteId;
   ApprovalPolicy& policy = context.approval_policy;
   if (!context.json.Parse(call.body.empty() ? std::string_view("{}") : call.body).ok())
     return NeedsNoApproval();
   const JsonValue body = context.json.root();
   if (const std::optional<FollowUpRoute> route = FollowUpRouteOf(call.route))
-    return JudgeFollowUp(policy, call, *route, body);
-  if (call.route == kPostTransfer || call.route == kPostTransaction) return JudgePayment(policy, call, body);
+    return JudgeFollowUp(context, call, *route, body, by);
+  if (call.route == kPostTransfer || call.route == kPostTransaction)
+    return JudgePayment(policy, call, body, by);
   if (call.route == kChangeAccount) return JudgeLimits(policy, call, body);
   if (call.body.empty() && !call.spec->Is(kMayLackBody)) return NeedsNoApproval();
   std::vector<FieldError> errors;
@@ -86,10 +87,10 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call) {
     if (errors.empty()) return policy.OfChart(call.ledger, std::move(chart), call.if_match, call.deadline);
   } else if (call.route == kPostKey) {
     KeyRecord key = ParseNewKey(body, &errors);
-    if (errors.empty()) return policy.OfNewKey(std::move(key), RequesterOf(call));
+    if (errors.empty()) return policy.OfNewKey(std::move(key), by);
   } else if (call.route == kRotateKey) {
     ParseRotation(body, &errors);
-    if (errors.empty()) return policy.OfKeyRotation(call.id, RequesterOf(call));
+    if (errors.empty()) return policy.OfKeyRotation(call.id, by);
   }
   return NeedsNoApproval();
 }

@@ -11,7 +11,8 @@
 namespace paxledger {
 
 /// Whether the call needs approval: see ApprovalPolicy. A malformed call does not, since its handler rejects it.
-Task<absl::StatusOr<ApprovalJudgement>> JudgeWaiting(ApiContext& context, const Call& call);
+Task<absl::StatusOr<ApprovalJudgement>> JudgeWaiting(ApiContext& context, const Call& call,
+                                                     ApprovalPolicy::Purpose purpose);
 HttpResponse JudgementProblem(const absl::Status& status, const Call& call);
 
 /// From now on the call changes only what has this version, and only if its own If-Match allows that.

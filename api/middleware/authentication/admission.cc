@@ -110,6 +110,16 @@ bool IsJsonMediaType(RouteId route, std::string_view content_type) {
   return true;
 }
 
+std::string WhyNotAllowed(std::string_view method, std::string_view path, const std::string& allow) {
+  const bool edits = method == "PATCH" || method == "PUT" || method == "DELETE";
+  const bool is_booked = path.find("/transfers/") != std::string_view::npos ||
+                         path.find("/transactions/") != std::string_view::npos;
+  return absl::StrCat(edits && is_booked ? "a transfer never changes. To correct one, refund it and book "
+                                           "another; to change a hold, use /adjust or /void. Methods "
+                                         : "",
+                      "allowed: ", allow);
+}
+
 void ReadDryRun(const std::string& text, Call* call, std::vector<FieldError>* errors) {
   if (text != "true" && text != "false") {
     errors->push_back(Wrong(FieldPlace::kQuery, "dry_run", "must be true or false"));
@@ -358,7 +368,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   if (match.route == nullptr) {
     if (match.allow.empty()) return ProblemAt(ApiCode::kNotFound, path);
     HttpResponse response =
-        ProblemAt(ApiCode::kMethodNotAllowed, path, absl::StrCat("allowed: ", match.allow));
+        ProblemAt(ApiCode::kMethodNotAllowed, path, WhyNotAllowed(head.method, path, match.allow));
     response.AddHeader("Allow", match.allow);
     return response;
   }

@@ -15,6 +15,7 @@
 #include "base/strong_id.h"
 #include "services/auth/auth.h"
 #include "txn/context/read_requests.h"
+#include "txn/context/write_requests.h"
 
 namespace paxledger {
 
@@ -47,7 +48,8 @@ struct Call {
   std::string sandbox_outcome{};  // the header
   std::string accept_encoding{};  // the header, of a call for a file of the console
   std::string request_id{};
-  Trace* trace = nullptr;  // lives until the call is answered; null: none is made
+  Trace* trace = nullptr;                 // lives until the call is answered; null: none is made
+  std::optional<MovedAmounts> ceiling{};  // see FollowUpRequest; the approval rules set it
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;

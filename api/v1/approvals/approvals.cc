@@ -36,10 +36,10 @@ std::optional<HttpResponse> ReadRuling(ApiContext& context, const Call& call, Ru
   return invalid;
 }
 
-HttpResponse Show(const ApiContext& context, const Approval& approval,
+HttpResponse Show(const ApiContext& context, const Call& call, const Approval& approval,
                   const WaitingRequest* request = nullptr) {
   HttpResponse response;
-  approval.AppendTo(&response.body, context.clock.WallMicros(), request);
+  approval.AppendTo(&response.body, context.clock.WallMicros(), request, call.permit);
   return response;
 }
 
@@ -81,10 +81,11 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const absl::StatusOr<bool> known = co_await context.ledgers.Exists(request->ledger, call.deadline);
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
-  asked->dry_run = call.dry_run;
+
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
   absl::StatusOr<ApprovalJudgement> waiting = ApprovalJudgement{};
-  if (!IsOfEmptiedBooks(context, *request)) waiting = co_await JudgeWaiting(context, *asked);
+  if (!IsOfEmptiedBooks(context, *request))
+    waiting = co_await JudgeWaiting(context, *asked, ApprovalPolicy::Purpose::kTrial);
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {
     if (!call.permit.Covers(ledger))
@@ -97,9 +98,10 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const absl::StatusOr<bool> added = co_await context.approvals.AddDue(std::move(due), call.deadline);
   if (!added.ok()) co_return ReadProblem(added.status(), ApiCode::kApprovalNotFound, call.path);
   if (!*added)
-    co_return ProblemAt(ApiCode::kUnavailable, call.path,
-                        "too many approved requests are running; this attempt did not approve the request. "
-                        "Retry the same request");
+    co_return ProblemAt(
+        ApiCode::kUnavailable, call.path,
+        "too many approved requests of this ledger are running; this attempt did not approve the request. "
+        "Retry the same request");
   co_return std::nullopt;
 }
 
@@ -123,7 +125,7 @@ Task<HttpResponse> AnswerDecided(ApiContext& context, const Call& call, Approval
     const HttpResponse for_the_asker = co_await CarryOut(context, &approval, call.deadline);
     if (approval.status == ApprovalStatus::kApproved) co_return InDoubtAt(approval.id, approval.Url());
   }
-  co_return Show(context, approval);
+  co_return Show(context, call, approval);
 }
 
 /// nullopt: somebody else wrote the approval in between.
@@ -143,7 +145,7 @@ Task<std::optional<HttpResponse>> TryToDecide(ApiContext& context, const Call& c
     if (refused.has_value()) co_return refused;
     approval->status = approves ? ApprovalStatus::kApproved : ApprovalStatus::kDeclined;
     approval->decided = Approval::Act::Of(call.permit, now_us, ruling.remark);
-    if (call.dry_run) co_return Show(context, *approval);
+    if (call.dry_run) co_return Show(context, call, *approval);
     const absl::StatusOr<bool> written = co_await context.approvals.Write(&*approval, call.deadline);
     if (!written.ok()) co_return InDoubtAt(approval->id, approval->Url());
     if (!*written) co_return std::nullopt;
@@ -177,7 +179,7 @@ Task<HttpResponse> GetApprovals(ApiContext& context, Call call) {
   HttpResponse response;
   JsonFields(&response.body)
       .List("data", approvals,
-            [&](const Approval& one, std::string* out) { one.AppendTo(out, now_us, nullptr); })
+            [&](const Approval& one, std::string* out) { one.AppendTo(out, now_us, nullptr, call.permit); })
       .Flag("has_more", has_more)
       .TextOrNull("next_cursor", cursor);
   co_return response;
@@ -190,7 +192,7 @@ Task<HttpResponse> GetApproval(ApiContext& context, Call call) {
   const absl::StatusOr<WaitingRequest> request =
       co_await context.approvals.LoadRequest(*approval, call.deadline);
   if (!request.ok()) co_return ReadProblem(request.status(), ApiCode::kApprovalNotFound, call.path);
-  co_return Show(context, *approval, &*request);
+  co_return Show(context, call, *approval, &*request);
 }
 
 Task<HttpResponse> DecideApproval(ApiContext& context, Call call) {

@@ -82,7 +82,7 @@ struct ApiContext : ApiDependencies {
   TzdataGuard tzdata{node, system_rows};
   AccessStore access{system_rows, authenticator.keyring(), clock};
   AccessLog access_log{node, refusals, origin, ids};
-  ApprovalStore approvals{system_rows};
+  ApprovalStore approvals{node, system_rows};
   ApprovalPolicy approval_policy{node, approvals, access, ledgers};
   WebhookStore webhooks{system_rows};
   audit::JobTable errands{clock};  // see errands.h

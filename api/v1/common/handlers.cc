@@ -6,12 +6,15 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "base/bytes.h"
+#include "base/json/canonical_json.h"
 #include "base/json/json_fields.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "base/text/clipped.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
 #include "ledger/extras_encoding.h"
+#include "ledger/limits.h"
 
 namespace paxledger {
 
@@ -137,6 +140,21 @@ uint32_t LevelOf(const FollowUpRequest& request) {
   const bool is_dated =
       request.effective_at_us != 0 || request.effective_on.has_value() || request.concerns.has_value();
   return is_dated || request.refunds_in_part() ? kLevelOfCorrections : 1;
+}
+
+Author AuthorOf(const Call& call) {
+  const Principal* principal = call.permit.principal.get();
+  return {Clipped(call.permit.key_name, limits::kAuthorBytesMax),
+          principal == nullptr ? "" : Clipped(principal->person, limits::kAuthorBytesMax)};
+}
+
+void CompleteFollowUp(ApiContext& context, const Call& call, FollowUpRequest* request) {
+  request->ledger = call.ledger;
+  request->of = call.id;
+  request->same_metadata = &SameMetadata;
+  if (request->id.empty()) request->stem = context.ids.Uuid7(context.clock.WallMicros());
+  request->author = AuthorOf(call);
+  request->ceiling = call.ceiling;
 }
 
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path) {

@@ -33,6 +33,10 @@ std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const C
 std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call);
 /// Also where there is no cluster behind the service.
 bool IsAtLevel(uint32_t level, const ApiContext& context);
+/// Who sent the call.
+Author AuthorOf(const Call& call);
+/// Adds what the call says outside its body to a request whose id is settled.
+void CompleteFollowUp(ApiContext& context, const Call& call, FollowUpRequest* request);
 /// Gives a call that named no time limit the one of the cluster's settings. `account`: who pays, where that is known.
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call);
 

@@ -69,12 +69,13 @@ EventFilter ReadEventFilter(const Call& call, std::vector<FieldError>* errors) {
   const std::string* types = call.Parameter("types");
   if (types == nullptr) return filter;
   std::string known = "must be all, or a comma-separated list of these types:";
-  for (int type = 0; type <= static_cast<int>(kLastEventType); ++type) {
+  for (int type = 0; type <= static_cast<int>(kLastEventType); ++type)
     absl::StrAppend(&known, " ", ToAbsl(NameOf(static_cast<EventType>(type))));
-    if (*types == "all") filter.types |= 1U << type;
-  }
-  if (*types == "all") return filter;
   for (absl::string_view name : absl::StrSplit(*types, ',')) {
+    if (name == "all") {
+      filter.types |= EventFilter::kAllTypes;
+      continue;
+    }
     const std::optional<EventType> type = EventTypeNamed(ToStd(name));
     if (!type.has_value()) {
       errors->push_back(WrongParameter("types", known));
@@ -177,6 +178,10 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   EventsForm form{ReadEventFilter(call, &query.errors), call.permit.scopes(), context.origin.cuts};
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   form.filter.cross_ledger = query.cross_ledger.value_or(IsAtLevel(kLevelOfStrictOrder, context));
+  if (form.filter.types > EventFilter::kAllTypes) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrderTerms, context, call))
+      co_return *std::move(refused);
+  }
   // A cursor proves the level, though this node may not have heard of it yet.
   if (form.filter.cross_ledger && call.Parameter("cross_ledger") != nullptr) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfStrictOrder, context, call))

@@ -57,7 +57,7 @@ audit::ExportedTransfer ExportedLine(const BooksReader& books, const StatementLi
       line.effective_at_us != 0 ? LogTime{line.effective_at_us} : line.line.key.committed_at;
   transfer.business_day = line.effective_on.value_or(books.rules().calendar.DateOf(dated)).value;
   if (line.concerns.has_value()) transfer.concerns = line.concerns->value;
-  transfer.code = line.code;
+  transfer.code = line.code.empty() ? line.original->code : line.code;
   transfer.reference = line.reference;
   transfer.original_id = line.original->id;
   transfer.original_reference = line.original->reference;

@@ -6,6 +6,7 @@
 
 #include "api/v1/exports/day_journal.h"
 #include "api/v1/responses/render.h"
+#include "base/json/json_member.h"
 #include "base/text/csv.h"
 #include "txn/shard/limits.h"
 
@@ -49,9 +50,17 @@ constexpr auto kCsvColumns = std::to_array<std::string_view>({"id",
                                                               "timeout_seconds",
                                                               "refusal",
                                                               "shards",
-                                                              "sandbox"});
+                                                              "sandbox",
+                                                              "type",
+                                                              "author",
+                                                              "original_code",
+                                                              "original_reference"});
 
 constexpr int64_t kSilenceMaxUs = 2'000'000;
+
+size_t ColumnNamed(std::string_view name) {
+  return static_cast<size_t>(std::ranges::find(kCsvColumns, name) - kCsvColumns.begin());
+}
 
 std::string CsvHeader() {
   std::string line;
@@ -63,11 +72,15 @@ std::string CsvHeader() {
 absl::Status AppendCsvRow(JsonValue transfer, std::string* out) {
   std::array<std::string_view, kCsvColumns.size()> cells;
   for (auto member = transfer.begin(); member != transfer.end(); ++member) {
-    const auto* column = std::ranges::find(kCsvColumns, (*member).text());
-    if (column == kCsvColumns.end()) return absl::InternalError("a field of a transfer has no column");
+    const size_t column = ColumnNamed((*member).text());
+    if (column == cells.size()) return absl::InternalError("a field of a transfer has no column");
     const JsonValue value = *++member;
-    if (value.kind() != JsonKind::kNull)
-      cells[static_cast<size_t>(column - kCsvColumns.begin())] = value.text();
+    if (value.kind() != JsonKind::kNull) cells[column] = value.text();
+  }
+  // A spreadsheet cannot group by a member of `original`.
+  if (const std::optional<JsonValue> original = JsonMember(transfer, "original")) {
+    cells[ColumnNamed("original_code")] = JsonMemberText(*original, "code");
+    cells[ColumnNamed("original_reference")] = JsonMemberText(*original, "reference");
   }
   for (size_t i = 0; i < cells.size(); ++i) {
     if (i > 0) out->push_back(',');

@@ -12,6 +12,7 @@
 #include "base/text/fields.h"
 #include "cluster/limits.h"
 #include "ledger/encoding.h"
+#include "ledger/order_terms.h"
 #include "services/privacy/custody.h"
 #include "services/runtime/gather.h"
 
@@ -39,7 +40,7 @@ Task<absl::StatusOr<Personal>> OfTransfer(ApiContext& context, const Call& call)
   if (!read.ok()) co_return read.status();
   const std::vector<Transfer>& transfers = read->transaction.transfers;
   for (size_t n = 0; n < transfers.size(); ++n) {
-    if (DerivedTransferId(key.id, n, transfers.size()) == call.id) co_return transfers[n].extras->personal;
+    if (LegId(read->transaction, n) == call.id) co_return transfers[n].extras->personal;
   }
   co_return absl::NotFoundError("");
 }

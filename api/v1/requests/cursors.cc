@@ -76,7 +76,7 @@ std::string EncodeStatementCursor(const StatementCursor& cursor) {
   out.U8(static_cast<uint8_t>(cursor.order));
   out.I64(cursor.after.committed_at.value);
   out.Bytes(cursor.after.transaction);
-  out.U32(cursor.after.transfer);
+  out.U32(cursor.after.rank());
   WriteStrictPlace(out, cursor.after);
   return Seal(std::move(bytes));
 }
@@ -95,7 +95,7 @@ std::optional<StatementCursor> DecodeStatementCursor(std::string_view text) {
   cursor.order = static_cast<LineOrder>(order);
   cursor.after.committed_at = ReadLogTime(in);
   cursor.after.transaction = ReadId(in);
-  cursor.after.transfer = in.U32();
+  cursor.after.set_rank(in.U32());
   ReadStrictPlace(in, &cursor.after);
   if (cursor.after.transfer >= limits::kTransfersPerTransactionMax) in.Fail();
   if (!in.AtEnd()) return std::nullopt;
@@ -111,7 +111,7 @@ std::string EncodeTransfersCursor(const TransferListRequest& request) {
   out.U8(request.status.has_value() ? static_cast<uint8_t>(*request.status) : 0);
   out.I64(request.after.committed_at.value);
   out.Bytes(request.after.transaction);
-  out.U32(request.after.transfer);
+  out.U32(request.after.rank());
   WriteStrictPlace(out, request.after);
   return Seal(std::move(bytes));
 }
@@ -130,7 +130,7 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text) 
   if (status != 0) request.status = static_cast<FollowUpStatus>(status);
   request.after.committed_at = ReadLogTime(in);
   request.after.transaction = in.Bytes();
-  request.after.transfer = in.U32();
+  request.after.set_rank(in.U32());
   ReadStrictPlace(in, &request.after);
   if (request.after.transaction.size() > limits::kTransferIdBytesMax ||
       request.after.transfer >= limits::kTransfersPerTransactionMax) {

@@ -8,6 +8,7 @@
 #include "api/v1/responses/render.h"
 #include "base/text/fields.h"
 #include "ledger/request_fields.h"
+#include "services/approvals/approval.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -15,8 +16,21 @@ namespace {
 
 // By EventType and by Bound.
 constexpr std::array<std::string_view, static_cast<size_t>(kLastEventType) + 1> kEventTypes = {
-    "payment", "hold",        "hold_released", "refund",      "plan",          "plan_voided",
-    "refused", "balance_low", "hold_expiring", "plan_lapsed", "period_closed", "hold_adjusted"};
+    "payment",
+    "hold",
+    "hold_released",
+    "refund",
+    "plan",
+    "plan_voided",
+    "refused",
+    "balance_low",
+    "hold_expiring",
+    "plan_lapsed",
+    "period_closed",
+    "hold_adjusted",
+    "refund_reversed",
+    "approval_requested",
+    "approval_finished"};
 constexpr std::array<std::string_view, 5> kRules = {"", "overdraft", "payment", "day", "month"};
 
 void AddPersonal(JsonFields& to, const Personal& personal) {
@@ -153,9 +167,11 @@ std::optional<EventType> EventTypeNamed(std::string_view name) {
 }
 
 void AddNotice(JsonFields& to, const Notice& notice, std::string_view ledger) {
+  if (IsAboutApproval(notice.type))
+    return Approval::Decode(notice.record).value_or(Approval{}).AppendEvent(to.Value("approval"));
   if (notice.type == EventType::kPeriodClosed) {
     JsonFields period(to.Value("period"));
-    return AddPeriod(period, PeriodIn(notice.period).value_or(ClosedPeriod{}));
+    return AddPeriod(period, PeriodIn(notice.record).value_or(ClosedPeriod{}));
   }
   if (notice.type == EventType::kBalanceLow) {
     AddAccountKey(to, "account", "account_ledger", notice.debit_account, ledger);

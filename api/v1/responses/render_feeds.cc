@@ -4,6 +4,7 @@
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
+#include "api/v1/responses/render_orders.h"
 
 namespace paxledger {
 
@@ -25,6 +26,7 @@ void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   to.TextOrNull("code", line.code).TextOrNull("reference", line.reference);
   AddOriginal(to, *line.original);
   AddPostedTotals(to, normal_side, posting.debits_after, posting.credits_after);
+  to.Text("type", TypeName(line.type));
 }
 
 void AppendAsset(const AssetBalances& asset, std::string* out) {
@@ -42,16 +44,9 @@ void AppendAsset(const AssetBalances& asset, std::string* out) {
 std::string_view TypeOf(const CommittedEvent& event, std::string_view ledger, const EventFilter& filter) {
   if (filter.types == 0) return "transaction.committed";
   if (event.notice.any()) return NameOf(event.notice->type);
-  const auto is_asked = [&](const LedgerKey& account) {
-    return account.ledger == ledger && account.id == filter.account;
-  };
-  for (const Transfer& transfer : event.transaction.transfers) {
-    const bool touches = filter.account.empty() ? IsVisibleIn(ledger, event.transaction.ledger, transfer)
-                                                : is_asked(DebitKey(event.transaction, transfer)) ||
-                                                      is_asked(CreditKey(event.transaction, transfer));
-    if (filter.Has(EventTypeOfTransfer(transfer)) && touches) return NameOf(EventTypeOfTransfer(transfer));
-  }
-  return "";
+  const std::optional<EventType> type = filter.Select(event.transaction, ledger);
+  return type.has_value() ? NameOf(*type)
+                          : NameOf(EventTypeOf(TypeOfTransaction(event.transaction.transfers)));
 }
 
 void AppendEvent(const CommittedEvent& event, std::string_view ledger, const EventsForm& form,
@@ -76,7 +71,9 @@ void AppendEvent(const CommittedEvent& event, std::string_view ledger, const Eve
   result.shards = event.participants;
   Scopes may = form.may;
   may.Add({Scope::kTransfersRead});  // an event shows its transfers
-  AppendTransaction(to.Value("transaction"), event.transaction.id, record, may);
+  std::string* transaction = to.Value("transaction");
+  AppendTransaction(transaction, event.transaction.id, record, may);
+  AddOrderFields(transaction, record);
 }
 
 HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& balance) {

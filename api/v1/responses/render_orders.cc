@@ -4,6 +4,7 @@
 
 #include "api/v1/responses/render.h"
 #include "ledger/scaling.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -15,11 +16,6 @@ std::string_view SharedText(const std::vector<Transfer>& legs, std::string Trans
     return leg.*text == legs.front().*text;
   });
   return shared ? legs.front().*text : std::string_view();
-}
-
-std::string_view FollowedTransaction(const Transaction& transaction) {
-  if (transaction.derived.any() || transaction.transfers.empty()) return transaction.derived->order;
-  return TransactionPart(FollowedId(transaction.transfers.front()));
 }
 
 void AppendOrderTotals(const OrderTotals& totals, std::string* out) {
@@ -38,6 +34,7 @@ void AppendSummary(const TransferRead& read, std::string* out) {
   if (transaction.derived.any()) kind = transaction.derived->action;
   JsonFields to(out);
   to.Text("id", transaction.id).Text("kind", KindName(kind)).Text("status", TransactionStatus(read));
+  to.Text("type", TypeName(TypeOfTransaction(transaction.transfers)));
   to.TextIfAny("follows", FollowedTransaction(transaction));
   AddTime(to, "committed_at", read.result.committed_at.value);
   std::vector<FlowLeg> legs;

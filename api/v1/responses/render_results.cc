@@ -34,6 +34,8 @@ std::optional<ProblemKind> KindOf(const TransactionResult& result) {
       return KindOf(UnavailableCode(result.reason));
     case TransactionState::kOverloaded:
       return KindOf(ApiCode::kOverloaded);
+    case TransactionState::kInvalid:
+      return KindOf(ApiCode::kMalformedRequest);
     case TransactionState::kCancelled:
       return KindOf(ApiCode::kIdempotencyConflict);
   }
@@ -220,8 +222,9 @@ HttpResponse RenderPostedTransaction(const TransferRead& record, std::string_vie
                     {},    FiguresOf(record, may),  IsRecordedDecline(result)};
     if (result.state == TransactionState::kRefused && result.transfer < transfers.size()) {
       const std::string& id = transfers[result.transfer].id;
-      problem.detail = absl::StrCat("transfer ", id, " was declined: ", ToAbsl(kind->title), "; none of the ",
-                                    transfers.size(), " transfers was booked");
+      problem.detail = absl::StrCat(
+          "transfer ", id, " was declined: ", result.reason.empty() ? ToAbsl(kind->title) : result.reason,
+          "; none of the ", transfers.size(), " transfers was booked");
       problem.errors.push_back({.name = absl::StrCat("/transfers/", result.transfer),
                                 .reason = std::string(kind->title),
                                 .refusal = result.refusal,

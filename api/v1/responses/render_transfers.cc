@@ -1,7 +1,9 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/check.h"
+#include "ledger/order_terms.h"
 #include "ledger/request_fields.h"
+#include "ledger/transfer_type.h"
 
 namespace paxledger {
 
@@ -48,6 +50,19 @@ void AddOutcome(JsonFields& to, std::string_view status, std::string_view transa
   to.Text("transaction_id", transaction_id).TextIfAny("ledger", ledger);
   AddTime(to, "committed_at", result.state == TransactionState::kCommitted ? result.committed_at.value : 0);
   to.IdList("shards", result.shards);
+}
+
+void AddAuthor(JsonFields& to, const Transaction& transaction, Scopes may) {
+  const Author& author = transaction.submission->author;
+  if (!author.caller.empty() && may.Has(Scope::kTransfersRead))
+    JsonFields(to.Value("author")).Text("caller", author.caller).TextIfAny("person", author.person);
+}
+
+/// Whether the ledger computed the accounts or the amount of the transfer from something that the caller may not read.
+bool RevealsUnreadable(const Transaction& transaction, const Transfer& transfer, Scopes may) {
+  if (may.Has(Scope::kTransfersRead)) return false;
+  return FollowsUp(transfer.kind) || IsPendingRefund(transfer) ||
+         (HasSources(transaction) && !may.Has(Scope::kAccountsRead));
 }
 
 /// What a transfer has to do with others. A plain one that nothing followed up has nothing here.
@@ -111,6 +126,8 @@ std::string_view StatusName(TransactionState state) {
     case TransactionState::kUnavailable:
     case TransactionState::kOverloaded:
       return "aborted";
+    case TransactionState::kInvalid:
+      return "invalid";
     case TransactionState::kCancelled:
       return "cancelled";
   }
@@ -136,7 +153,7 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   const Transfer& transfer = transfers[n];
   JsonFields to(out);
   to.Text("id", transfer.id);
-  if ((FollowsUp(transfer.kind) || IsPendingRefund(transfer)) && !may.Has(Scope::kTransfersRead)) {
+  if (RevealsUnreadable(record.transaction, transfer, may)) {
     AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
     AddRelations(to, transfer, nullptr);
     return;
@@ -159,6 +176,10 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
   if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
     to.Json("refusal_figures", figures);
+  to.Text("type", TypeName(TypeOfTransfer(transfer)));
+  if (n < record.leg_totals.size())
+    to.Amount("captured", record.leg_totals[n].captured).Amount("refunded", record.leg_totals[n].refunded);
+  AddAuthor(to, record.transaction, may);
 }
 
 bool IsVisibleIn(std::string_view ledger, std::string_view owner, const Transfer& transfer) {
@@ -175,11 +196,13 @@ void KeepVisible(std::string_view ledger, TransferRead* record) {
     erase(transfers);
     erase(record->originals);
     erase(record->follow_ups);
+    erase(record->leg_totals);
   }
 }
 
 void ShowIn(std::string_view ledger, Transaction* transaction) {
   if (transaction->ledger == ledger || transaction->ledger.empty()) return;
+  transaction->submission = {};
   for (Transfer& transfer : transaction->transfers) {
     for (std::string* side : {&transfer.debit_ledger, &transfer.credit_ledger}) {
       if (side->empty()) *side = transaction->ledger;
@@ -206,6 +229,9 @@ void AppendTransaction(std::string* out, std::string_view id, const TransferRead
   size_t next = 0;
   to.List("transfers", transfers,
           [&](const Transfer&, std::string* one) { AppendTransfer(one, record, next++, may); });
+  if (!transfers.empty() && may.Has(Scope::kTransfersRead))
+    to.Text("type", TypeName(TypeOfTransaction(transfers)));
+  AddAuthor(to, record.transaction, may);
 }
 
 }  // namespace paxledger

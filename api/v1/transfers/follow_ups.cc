@@ -9,8 +9,8 @@
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render_extras.h"
+#include "api/v1/transfers/explanations.h"
 #include "api/v1/transfers/outcomes.h"
-#include "base/json/canonical_json.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
 #include "services/tracing/trace.h"
@@ -50,97 +50,9 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   if (std::optional<HttpResponse> differs = SettleId(call, &out->id)) return differs;
   if (out->needs_id() && out->id.empty()) return MissingId(*out, call);
   if (std::optional<HttpResponse> refused = out->force ? RefuseForce(call) : std::nullopt) return refused;
-  out->ledger = call.ledger;
-  out->of = call.id;
-  out->same_metadata = &SameMetadata;
-  if (out->id.empty()) out->stem = context.ids.Uuid7(context.clock.WallMicros());
+  CompleteFollowUp(context, call, out);
   const uint32_t level = LevelOf(*out);
   return level > 1 ? RefuseBelowLevel(level, context, call) : std::nullopt;
-}
-
-/// The id of the last capture of the transfer `hold`; empty: it is no hold, nothing of it was captured, or that cannot be read now.
-Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::string hold, Deadline deadline) {
-  const LedgerKey key{ledger, TransactionOfTransfer(hold).value_or("")};
-  const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), deadline);
-  LedgerKey last{ledger, ""};
-  for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
-    const std::optional<FollowUp>& row = read->follow_ups[i];
-    const Transfer& transfer = read->transaction.transfers[i];
-    if (transfer.id == hold && transfer.kind == TransferKind::kHold && row.has_value() && row->posted != 0)
-      last.id = TransactionPart(row->last);
-  }
-  if (last.id.empty()) co_return "";
-  const auto capture_in = [&hold](const Transaction& one) {
-    const auto found = std::ranges::find(one.transfers, hold, &Transfer::of);
-    return found != one.transfers.end() && found->kind == TransferKind::kPost ? found->id : "";
-  };
-  const absl::StatusOr<TransferRead> ended_by =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, last, std::string(), deadline);
-  if (std::string id = ended_by.ok() ? capture_in(ended_by->transaction) : ""; !id.empty()) co_return id;
-  // The rest was voided, or has expired.
-  SearchRequest follow_ups;
-  follow_ups.ledger = ledger;
-  follow_ups.filters.follows = hold;
-  follow_ups.limit = limits::kPageItemsDefault;
-  const absl::StatusOr<SearchPage> found =
-      co_await context.node.Ask(&LedgerService::Search, follow_ups, deadline);
-  for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
-    if (std::string id = capture_in(found->transfers[i].of.transaction); !id.empty()) co_return id;
-  }
-  co_return "";
-}
-
-/// What was held when the request for a whole transaction was declined: of its total, or of the declined leg.
-Amount HeldAtDecline(const TransferRead& record) {
-  const Derivation& derived = *record.transaction.derived;
-  const auto guard =
-      std::ranges::find(derived.guards, record.transaction.transfers[record.result.transfer].of, &Guard::id);
-  const bool by_leg = record.result.refusal == Outcome::kAmountExceedsPending &&
-                      derived.request.find(R"("transfers":{)") != std::string::npos;
-  return by_leg && guard != derived.guards.end() ? guard->left : derived.left;
-}
-
-/// What the hold has now; nullopt: that cannot be read.
-Task<std::optional<Amount>> HeldNow(ApiContext& context, const Call& call) {
-  const LedgerKey key{call.ledger, std::string(TransactionPart(call.id))};
-  const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
-  for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
-    const std::optional<FollowUp>& row = read->follow_ups[i];
-    if (read->transaction.transfers[i].id == call.id && row.has_value()) co_return row->remaining;
-  }
-  co_return std::nullopt;
-}
-
-/// Gives a decline its reason in words, and returns the members that its problem document has besides.
-Task<std::string> ExplainDecline(ApiContext& context, const Call& call, TransferRead* record) {
-  TransactionResult& result = record->result;
-  std::string members;
-  if (result.state != TransactionState::kRefused || result.transfer >= record->transaction.transfers.size())
-    co_return members;
-  const std::string hold = record->transaction.transfers[result.transfer].of;
-  if (result.refusal == Outcome::kHeldAsOne)
-    result.reason = absl::StrCat(hold, " is held as one with other legs: send the request to /transactions/",
-                                 ToAbsl(TransactionPart(hold)));
-  if (!call.permit.scopes().Has(Scope::kTransfersRead)) co_return members;
-  std::optional<Amount> held;
-  if (record->transaction.derived.any() &&
-      (result.refusal == Outcome::kUnexpectedAmount || result.refusal == Outcome::kAmountExceedsPending)) {
-    held = HeldAtDecline(*record);
-  } else if (result.refusal == Outcome::kUnexpectedAmount) {
-    held = co_await HeldNow(context, call);
-  } else if (result.refusal == Outcome::kNotPosted) {
-    const std::string capture = co_await LastCapture(context, call.ledger, hold, call.deadline);
-    if (capture.empty()) co_return members;
-    JsonFields(&members).Text("posted_by", capture);
-    result.reason = absl::StrCat(hold, " is a hold: refund its capture ", capture, " instead");
-  }
-  if (!held.has_value()) co_return members;
-  JsonFields(&members).Amount("held", *held);
-  result.reason =
-      absl::StrCat(ToAbsl(KindOf(result.refusal).title), " (", WideAmount(*held).Text(), " is held)");
-  co_return members;
 }
 
 HttpResponse RenderFollowUp(const Call& call, FollowUpOf of, const TransferRead& record) {
@@ -180,6 +92,10 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
   }
   std::optional<absl::StatusOr<FollowUpResult>> done = co_await answer;
   if (!done.has_value()) co_return AbandonedProblem(call.path);
+  if (absl::IsNotFound(done->status())) {
+    HttpResponse missing = co_await ExplainNotFound(context, call);
+    co_return missing;
+  }
   if (!done->ok()) co_return ExpansionProblem(done->status(), call);
   FollowUpResult& sent = **done;
   Executed executed;

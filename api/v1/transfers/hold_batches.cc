@@ -94,7 +94,11 @@ Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
   ParsedBatch<FollowUpRequest>& batch = read->batch;
   if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
   if (batch.items.empty()) co_return RenderPostedBatch({}, {}, batch.invalid, call.path);
-  for (FollowUpRequest& item : batch.items) item.same_metadata = &SameMetadata;
+  const Author author = AuthorOf(call);
+  for (FollowUpRequest& item : batch.items) {
+    item.same_metadata = &SameMetadata;
+    item.author = author;
+  }
   NoteHandover(call.trace);
   HoldOutcomes outcomes = co_await ResolvePermitted(context, call, batch.items);
   const std::vector<size_t> places = PlacesOf(batch.items.size(), batch.invalid);

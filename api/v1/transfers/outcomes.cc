@@ -41,6 +41,9 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsUnavailable(status))
     return ProblemAt(UnavailableCode(ToStd(status.message())), call.path,
                      absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
+  if (absl::IsAborted(status))
+    return ProblemAt(ApiCode::kContended, call.path,
+                     absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
   if (!absl::IsInvalidArgument(status)) return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
   const std::string field = FieldOf(status);
   return RenderFieldErrors(

@@ -16,6 +16,8 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
 #include "base/text/fields.h"
+#include "ledger/order_terms.h"
+#include "ledger/transfer_type.h"
 #include "services/runtime/gather.h"
 #include "txn/shard/limits.h"
 
@@ -58,21 +60,63 @@ struct FoundPage {
 };
 using FoundOrProblem = std::variant<FoundPage, HttpResponse>;
 
+/// The transactions that follow an order with captures. Its refunds are indexed only under those captures, so the page is cut from all
+/// that is related to it. Its place has no edition, and counts the related transactions that are older.
+Task<absl::StatusOr<SearchPage>> ListFollowers(ApiContext& context, const Call& call, SearchRequest query) {
+  const std::string order = std::exchange(query.filters.follows, {});
+  const RelatedRequest request{call.ledger, {order}, query};
+  absl::StatusOr<RelatedPage> related =
+      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+  if (!related.ok()) co_return related.status();
+  const auto matches = [&](const Transfer& leg) { return related->matches.contains(leg.id); };
+  SearchPage page;
+  const uint64_t below = query.place.below.empty() ? UINT64_MAX : query.place.below.front();
+  for (size_t i = std::min<uint64_t>(below, related->transactions.size()); i-- > 0;) {
+    TransferRead& read = related->transactions[i];
+    if (FollowedTransaction(read.transaction) != order ||
+        std::ranges::none_of(read.transaction.transfers, matches))
+      continue;
+    page.has_more = page.transfers.size() == query.limit;
+    if (page.has_more) break;
+    page.next.below = {i};
+    page.searched_to = read.result.committed_at;
+    page.transfers.emplace_back(std::move(read), 0);
+  }
+  co_return page;
+}
+
+bool HasCapturesOrStandby(const TransferRead& order) {
+  for (size_t i = 0; i < order.follow_ups.size(); ++i) {
+    const Transfer& leg = order.transaction.transfers[i];
+    if (IsStandby(leg) ||
+        (leg.kind == TransferKind::kHold && order.follow_ups[i].value_or(FollowUp{}).posted != 0))
+      return true;
+  }
+  return false;
+}
+
 Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
   if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
   std::vector<FieldError> errors;
   SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<SearchPage> page;
+  bool by_index = true;
   if (call.route == RouteId::kListTransactions && IsLongId(request.filters.follows)) {
     const LedgerKey key{call.ledger, request.filters.follows};
     const absl::StatusOr<TransferRead> followed =
         co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
     if (!followed.ok() && !absl::IsNotFound(followed.status()))
       co_return SearchProblem(followed.status(), call);
+    if (followed.ok() && HasCapturesOrStandby(*followed) && request.collection == Collection::kTransfers &&
+        request.place.edition == 0) {
+      page = co_await ListFollowers(context, call, request);
+      by_index = absl::IsInvalidArgument(page.status());  // it has too many
+    }
     if (followed.ok() && followed->transaction.transfers.size() > 1)
       std::swap(request.filters.follows, request.filters.follows_legs_of);
   }
-  absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
+  if (by_index) page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
   co_return FoundPage{std::move(page->transfers), page->has_more ? SearchCursor(call, page->next) : "",
                       request, page->has_more ? page->searched_to : LogTime{}};
@@ -136,7 +180,12 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
   };
   for (const TransferRead& read : related->transactions) {
     const std::vector<Transfer>& transfers = read.transaction.transfers;
-    if (whole && std::ranges::any_of(transfers, matches)) continue;
+    const SearchFilters& filters = page->query.filters;
+    const bool follows_order = !filters.follows.empty() || !filters.follows_legs_of.empty();
+    if (whole && (std::ranges::any_of(transfers, matches) ||
+                  (follows_order &&
+                   FollowedTransaction(read.transaction) == filters.follows + filters.follows_legs_of)))
+      continue;
     for (size_t n = 0; n < transfers.size(); ++n) {
       const Transfer& one = transfers[n];
       const bool follows = reached.contains(FollowedId(one)) || reached.contains(one.extras->plan);

@@ -9,6 +9,7 @@
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
+#include "api/v1/transfers/explanations.h"
 #include "base/level.h"
 #include "base/text/fields.h"
 
@@ -127,7 +128,7 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
     co_return response;
   }
   std::optional<size_t> n = FindTransfer(found.transaction, call.id);
-  if (!n.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!n.has_value()) co_return NoSuchLeg(call, found.transaction);
   AppendTransfer(&response.body, found, *n, call.permit.scopes());
   KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);

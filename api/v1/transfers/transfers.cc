@@ -13,6 +13,7 @@
 #include "api/v1/requests/parse.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
+#include "api/v1/transfers/explanations.h"
 #include "api/v1/transfers/outcomes.h"
 #include "base/bytes.h"
 #include "base/level.h"
@@ -93,10 +94,15 @@ std::optional<HttpResponse> RefuseGrown(const Transaction& transaction, const Ca
                    " bytes after its legs inherit its fields and its personal data is encrypted"));
 }
 
-HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, Executed executed) {
-  Check(executed.results.size() == 1, "every transaction has one result");
-  TransferRead record{std::move(executed.transactions.front()), std::move(executed.results.front()), {}};
+TransferRead OnlyRecordOf(Executed* executed) {
+  Check(executed->results.size() == 1, "every transaction has one result");
+  TransferRead record{std::move(executed->transactions.front()), std::move(executed->results.front()), {}};
   NameAssets(record.result, &record.transaction);
+  return record;
+}
+
+HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, const TransferRead& record,
+                         const Executed& executed) {
   std::string path = call.path;
   if (!call.dry_run)
     path = absl::StrCat("/v1/ledgers/", call.ledger, "/", ToAbsl(whole.resource), "/", record.transaction.id);
@@ -124,17 +130,16 @@ Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole w
                         "placement is together, and no account of another ledger");
   }
   if (!done.ok()) co_return ExpansionProblem(done.status(), call);
-  const Derivation& derived = *done->transaction.derived;
-  if (derived.total != 0 && done->result.refusal == Outcome::kInsufficientFunds &&
-      call.permit.scopes().Has(Scope::kAccountsRead))
-    done->result.reason = absl::StrCat("its sources can pay only ", WideAmount(derived.left).Text(), " of ",
-                                       WideAmount(derived.total).Text());
   Executed executed{{std::move(done->transaction)}, {std::move(done->result)}, {}};
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
   HideOutcome(context, call, settled->transactions.front(), &settled->results.front());
   NoteTries(call.trace, settled->transactions.front().id, settled->results.front());
-  co_return RenderWhole(call, whole, *std::move(settled));
+  TransferRead record = OnlyRecordOf(&*settled);
+  if (record.result.state == TransactionState::kRefused) {
+    co_await ExplainDecline(context, call, &record);
+  }
+  co_return RenderWhole(call, whole, record, *settled);
 }
 
 Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) {
@@ -154,7 +159,11 @@ Task<HttpResponse> PostWhole(ApiContext& context, Call call, PostedWhole whole) 
   if (refused.has_value()) co_return *std::move(refused);
   std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(transactions));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
-  co_return RenderWhole(call, whole, *std::move(executed));
+  TransferRead record = OnlyRecordOf(&*executed);
+  if (record.result.state == TransactionState::kRefused) {
+    co_await ExplainDecline(context, call, &record);
+  }
+  co_return RenderWhole(call, whole, record, *executed);
 }
 
 }  // namespace

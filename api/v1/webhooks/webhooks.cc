@@ -137,7 +137,8 @@ bool IsSameWish(const Subscription& a, const Subscription& b) {
   if (b.cross_ledger.has_value() && *b.cross_ledger != a.cross_ledger.value_or(false)) return false;
   // A webhook for all types that was created before `hold_adjusted` existed does not have that one.
   const auto has_all = [](const Subscription& one) {
-    return (~one.types & ((1U << static_cast<int>(EventType::kHoldAdjusted)) - 1)) == 0;
+    return one.types <= EventFilter::kAllTypes &&
+           (~one.types & ((1U << static_cast<int>(EventType::kHoldAdjusted)) - 1)) == 0;
   };
   return a.url == b.url && (a.types == b.types || (has_all(a) && has_all(b))) && a.account == b.account &&
          a.unordered == b.unordered && a.max_events == b.max_events && a.hold_for_s == b.hold_for_s;
@@ -336,6 +337,10 @@ Task<HttpResponse> PostWebhook(ApiContext& context, Call call) {
   Subscription made = ReadNewWebhook(context.json.root(), &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (std::optional<HttpResponse> refused = RefuseUrl(context, call, made.url)) co_return *std::move(refused);
+  if (made.types > EventFilter::kAllTypes) {
+    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrderTerms, context, call))
+      co_return *std::move(refused);
+  }
   made.ledger = call.ledger;
   made.may = call.permit.scopes().bits();
   made.door_key = context.door_key->id();

@@ -30,9 +30,9 @@ Subscription ReadNewWebhook(JsonValue body, std::vector<FieldError>* errors) {
                     .id = given.id.value_or(""),
                     .account = given.account.value_or(""),
                     .cross_ledger = given.cross_ledger};
+  if (!given.types.has_value()) made.types = EventFilter::kAllTypes;
   for (int type = 0; type < kTypes; ++type) {
-    if (!given.types.has_value() ||
-        std::ranges::count(*given.types, NameOf(static_cast<EventType>(type))) > 0)
+    if (given.types.has_value() && std::ranges::count(*given.types, NameOf(static_cast<EventType>(type))) > 0)
       made.types |= 1U << type;
   }
   ApplySettings(given, &made);

@@ -8,14 +8,13 @@
 #include "base/text/fields.h"
 #include "ledger/encoding.h"
 #include "ledger/request_fields.h"
+#include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::warehouse {
 namespace {
 
-// By TransferKind, Frozen and LimitRule.
-constexpr std::array<std::string_view, 9> kTypeNames = {
-    "payment", "hold", "capture", "void", "expiry", "refund", "scheduled", "scheduled_void", "adjustment"};
+// By Frozen and LimitRule.
 constexpr std::array<std::string_view, 4> kFrozenNames = {"none", "debits", "credits", "both"};
 constexpr std::array<std::string_view, 3> kLimitNames = {"none", "debits_must_not_exceed_credits",
                                                          "credits_must_not_exceed_debits"};
@@ -41,6 +40,8 @@ std::string OptionsOf(const Transfer& transfer) {
     if (extras.over_capture) to.Flag("over_capture", true);
     if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
     to.TextIfAny("plan", extras.plan);
+    if (!extras.payment.empty() && transfer.kind != TransferKind::kReverse) to.Flag("pending_refund", true);
+    if (extras.reopens.has_value()) to.TextIfAny("drawn_for", extras.reopens->drawn_for);
   }
   return json == "{}" ? "" : json;
 }
@@ -60,7 +61,7 @@ void WriteTransfer(const Booking& booking, uint32_t number, const TransferNames&
   RowWriter& row = window->rows[kTransfers];
   row.Integer(window->head.number).Integer(++window->head.position.transfers);
   row.Text(names.ledger).Text(transfer.id).Text(booking.transaction.id).Integer(number);
-  row.Plain(kTypeNames.at(static_cast<size_t>(transfer.kind))).Flag(booked.posted).Plain(names.committed_at);
+  row.Plain(TypeName(TypeOfTransfer(transfer))).Flag(booked.posted).Plain(names.committed_at);
   row.Text(names.debit_ledger)
       .Text(transfer.debit_account)
       .Text(names.credit_ledger)
@@ -115,14 +116,20 @@ std::string_view LedgerOr(const std::string& ledger, const Transaction& transact
 void WriteBooking(const Booking& booking, ShardId shard, Window* window) {
   const std::string committed_at = TimeText(booking.at);
   const Transaction& transaction = booking.transaction;
-  for (uint32_t number = 0; number < booking.transfers.size(); ++number) {
-    const Transfer& transfer = transaction.transfers[number];
-    const BookedTransfer& booked = booking.transfers[number];
-    const TransferNames names{ClientsName(transaction.ledger), LedgerOr(transfer.debit_ledger, transaction),
-                              LedgerOr(transfer.credit_ledger, transaction), committed_at};
-    if (booked.has_row) WriteTransfer(booking, number, names, shard, window);
-    if (booked.posted && booked.debit != nullptr) WriteLine(transfer, booked, Side::kDebit, names, window);
-    if (booked.posted && booked.credit != nullptr) WriteLine(transfer, booked, Side::kCredit, names, window);
+  for (const bool deferred : {false, true}) {
+    for (uint32_t number = 0; number < booking.transfers.size(); ++number) {
+      const Transfer& transfer = transaction.transfers[number];
+      const BookedTransfer& booked = booking.transfers[number];
+      const TransferNames names{ClientsName(transaction.ledger), LedgerOr(transfer.debit_ledger, transaction),
+                                LedgerOr(transfer.credit_ledger, transaction), committed_at};
+      if (booked.has_row && !deferred) WriteTransfer(booking, number, names, shard, window);
+      for (const Side side : {Side::kDebit, Side::kCredit}) {
+        const bool has_line =
+            booked.posted && (side == Side::kDebit ? booked.debit : booked.credit) != nullptr;
+        if (has_line && booked.deferred[static_cast<size_t>(side)] == deferred)
+          WriteLine(transfer, booked, side, names, window);
+      }
+    }
   }
 }
 

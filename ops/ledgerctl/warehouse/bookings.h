@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -34,8 +35,9 @@ struct BookedTransfer {
   const std::string* asset = nullptr;
   Amount amount = 0;
   bool posted = false;
-  bool has_row = false;          // this shard writes its row in `transfers`
-  std::optional<uint64_t> leaf;  // in this shard's Merkle tree
+  std::array<bool, 2> deferred{};  // by Side; see Posting
+  bool has_row = false;            // this shard writes its row in `transfers`
+  std::optional<uint64_t> leaf;    // in this shard's Merkle tree
 };
 
 /// A committed transaction that touches the exported ledger.

@@ -226,6 +226,7 @@ absl::Status ShardFollower::ApplyTransaction(const EntryRow& row, uint32_t numbe
     BookedTransfer& booked = booking.transfers[line.transfer];
     const bool debit = line.side == Side::kDebit;
     booked.posted = true;
+    booked.deferred[static_cast<size_t>(line.side)] = line.deferred;
     booked.amount = line.amount;
     if (debit) booked.leaf = (*leaf)++;
     AccountState* account = debit ? booked.debit : booked.credit;

@@ -108,6 +108,14 @@ bool IsBooked(const OrderStep& step) {
   return step.request.outcome.has_value() && step.request.outcome->status < 300;
 }
 
+std::string LegThatCredits(const OrderStep& step, std::string_view account) {
+  std::string id;
+  ForEachLeg(step, [&](JsonValue leg) {
+    if (JsonMemberText(leg, "credit_account") == account) id = JsonMemberText(leg, "id");
+  });
+  return id;
+}
+
 int64_t BuyersAmount(const OrderStep& step) {
   int64_t sum = 0;
   ForEachLeg(step, [&](JsonValue leg) {

@@ -33,7 +33,8 @@ struct OrderStep {
 /// A figure of a JSON object, found by the names of the members that lead to it. An array stands for its first item. 0: it has none.
 int64_t FigureOf(const std::string& json, const std::vector<std::string_view>& path);
 bool IsBooked(const OrderStep& step);
-/// What the account `buyer` paid or got back by a booked step.
+std::string LegThatCredits(const OrderStep& step, std::string_view account);
+/// What the accounts of the buyer paid or got back by a booked step.
 int64_t BuyersAmount(const OrderStep& step);
 
 /// Checks that the responses are those of the booked steps in the order of their commits, and that `order`, as it is read afterwards,

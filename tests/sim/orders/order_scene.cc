@@ -30,7 +30,7 @@ class OrderRaces {
 
   void Play() {
     for (const char* role : kRoles) {
-      const bool has_limit = role != kRoles[0];
+      const bool has_limit = role != kRoles[0] && role != kVoucher;
       Expect(201, clients_.Call("/accounts",
                                 absl::StrFormat(R"({"id":"%s","asset":"USD/2","limit":"%s"})", Named(role),
                                                 has_limit ? "debits_must_not_exceed_credits" : "none")));
@@ -44,7 +44,10 @@ class OrderRaces {
   }
 
  private:
-  static constexpr const char* kRoles[] = {"bank", "buyer", "clearing", "seller", "fees", "tax"};
+  static constexpr const char* kPromo = "buyer-promo";
+  static constexpr const char* kVoucher = "buyer-voucher";  // has no balance limit
+  static constexpr const char* kRoles[] = {"bank",     "buyer",  kPromo, kVoucher,
+                                           "clearing", "seller", "fees", "tax"};
 
   /// The seed decides which accounts share a shard.
   std::string Named(const char* role) const { return absl::StrCat(role, "-", seed_); }
@@ -79,19 +82,55 @@ class OrderRaces {
     return step;
   }
 
+  /// In a ledger that stays together, most orders are paid from three sources, of which the first has a max.
+  std::string BuyersLeg() {
+    promo_max_ = 0;
+    if (placement_ == LedgerPlacement::kSpread || random_.Chance(1, 4))
+      return Leg("buyer", "clearing", total_);
+    promo_max_ = random_.Between(1, total_ + total_ / 4);
+    for (const char* source : {kPromo, kVoucher}) {
+      if (random_.Chance(2, 3))
+        Run(Add(kOther, "/transfers", Leg("bank", source, random_.Between(1, 2 * total_))));
+    }
+    return absl::StrFormat(
+        R"("sources":[{"account":"%s","max":"%d"},{"account":"%s"},{"account":"%s"}],"credit_account":"%s","amount":"%d")",
+        Named(kPromo), promo_max_, Named(kVoucher), Named("buyer"), Named("clearing"), total_);
+  }
+
+  /// Changes the balance of a source while requests draw from it.
+  OrderStep* UseSource() {
+    const char* source = random_.Chance(1, 2) ? kPromo : kVoucher;
+    if (random_.Chance(1, 2)) return Add(kOther, "/transfers", Leg("bank", source, total_ / 4));
+    return Add(kOther, "/transfers",
+               Leg(source, "bank", total_) + R"(,"amount_mode":"up_to","min_balance":"0")");
+  }
+
+  void CheckTerms(const std::vector<const OrderStep*>& steps) const {
+    std::map<std::string, int64_t> captured;
+    int64_t total = 0;
+    for (const OrderStep* step : steps) {
+      if (step->kind != kCapture || !IsBooked(*step)) continue;
+      AddPostings(*step, &captured);
+      total += BuyersAmount(*step);
+    }
+    Check(-captured[Named(kPromo)] <= promo_max_, "a source pays no more than its max");
+    for (const auto& [role, own] : {std::pair("fees", total_ / 30), std::pair("tax", total_ / 12)})
+      Check(std::abs(captured[Named(role)] * total_ - own * total) < 3 * total_, "an order keeps its shares");
+  }
+
   void PlayOrder() {
     const size_t first = steps_.size();
     total_ = random_.Between(100, 9000);
     const int64_t tax = total_ / 12;
-    const std::string legs =
-        absl::StrFormat(R"("transfers":[{%s},{%s},{%s},{%s}])", Leg("buyer", "clearing", total_),
-                        Leg("clearing", "seller", total_ - tax), Leg("seller", "fees", total_ / 30),
-                        Leg("clearing", "tax", tax));
+    const std::string legs = absl::StrFormat(R"("transfers":[{%s},{%s},{%s},{%s}])", BuyersLeg(),
+                                             Leg("clearing", "seller", total_ - tax),
+                                             Leg("seller", "fees", total_ / 30), Leg("clearing", "tax", tax));
     const int64_t timeout_s = random_.Chance(1, 2) ? 1 : 0;
     const OrderStep* hold = Run(Add(
         kHold, "/transactions", absl::StrCat(R"("pending":true,"timeout_seconds":)", timeout_s, ",", legs)));
     if (!IsBooked(*hold)) return;  // the buyer has no money left
     order_ = hold->id;
+    fee_leg_ = LegThatCredits(*hold, Named("fees"));
     open_refunds_.clear();
     const int64_t late_wave = timeout_s == 0 ? kWaves : random_.Between(0, 2);  // meets the expiry
     for (int wave = 0; wave < kWaves; ++wave) {
@@ -111,6 +150,7 @@ class OrderRaces {
       read = clients_.Call("/transactions/" + order_);
     }
     CheckOrder(steps, read.body);
+    CheckTerms(steps);
   }
 
   OrderStep* Capture() {
@@ -126,7 +166,8 @@ class OrderRaces {
   }
 
   OrderStep* Adjust() {
-    const int64_t amount = random_.Chance(3, 4) ? random_.Between(1, 2 * total_) : 0;
+    const int64_t amount =
+        random_.Chance(3, 4) ? random_.Between(1, random_.Chance(1, 3) ? 20 : 2 * total_) : 0;
     const bool expects = random_.Chance(1, 4);
     const std::string timeout = amount == 0 || random_.Chance(1, 3)
                                     ? absl::StrCat(R"("timeout_seconds":)", random_.Between(0, 2))
@@ -161,7 +202,7 @@ class OrderRaces {
   OrderStep* RefundFee() {
     return AddToOrder(
         kOther, "refund", 0,
-        absl::StrFormat(R"("others":"none","transfers":{"%s~2":"%d"})", order_, random_.Between(1, 9)));
+        absl::StrFormat(R"("others":"none","transfers":{"%s":"%d"})", fee_leg_, random_.Between(1, 9)));
   }
 
   OrderStep* Forbidden() {
@@ -173,6 +214,7 @@ class OrderRaces {
   }
 
   OrderStep* AnyStep(int wave) {
+    if (promo_max_ != 0 && random_.Chance(1, 5)) return UseSource();
     const uint64_t choice = random_.Below(wave == 0 ? 8 : 18);
     if (choice < 4) return Capture();
     if (choice < 6) return Adjust();
@@ -276,10 +318,10 @@ class OrderRaces {
     Check(report.findings.empty() && report.not_checked.empty(), "the audit passes");
     absl::PrintF(
         "%d of %d requests booked; %d guards failed, %d expanded again, %d expiries, %d searches for "
-        "captures\n",
+        "captures, %d legs reopened\n",
         std::ranges::count_if(steps_, IsBooked), steps_.size(), cluster.Hits("order.guard_failed"),
         cluster.Hits("order.expanded_again"), cluster.Hits("order.expired"),
-        cluster.Hits("order.captures_searched"));
+        cluster.Hits("order.captures_searched"), cluster.Hits("order.leg_reopened"));
   }
 
   const uint64_t seed_;
@@ -288,7 +330,9 @@ class OrderRaces {
   std::deque<OrderStep> steps_;
   OrderClients clients_;
   std::string order_;
+  std::string fee_leg_;
   int64_t total_ = 0;
+  int64_t promo_max_ = 0;  // 0: the order has no sources
   std::vector<const OrderStep*> open_refunds_;
 };
 

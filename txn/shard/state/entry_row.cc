@@ -15,6 +15,10 @@ constexpr uint8_t kVersion = 2;
 constexpr uint64_t kCreditFlag = 1;
 constexpr uint64_t kLateFlag = 2;  // an older line was committed at its time or later
 
+constexpr uint64_t kDeferredFlag = uint64_t{LineKey::kDeferredRank}
+                                   << 2;  // above the number; from level 13 on
+static_assert(LineKey::kDeferredRank >= limits::kTransfersPerTransactionMax);
+
 void WritePlaceBefore(ByteWriter& out, LogIndex index, PostingPlace place) {
   if (place.index.value == 0) return out.Varint(0);
   out.Varint(index.value - place.index.value + 1);
@@ -33,7 +37,8 @@ PostingPlace ReadPlaceBefore(ByteReader& in, LogIndex index) {
 
 void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const Posting& posting) {
   bool late = posting.older_until >= committed_at;
-  uint64_t flags = (posting.side == Side::kCredit ? kCreditFlag : 0) | (late ? kLateFlag : 0);
+  uint64_t flags = (posting.side == Side::kCredit ? kCreditFlag : 0) | (late ? kLateFlag : 0) |
+                   (posting.deferred ? kDeferredFlag : 0);
   out.Varint(uint64_t{posting.transfer} << 2 | flags);
   if (late) out.Varint(static_cast<uint64_t>(posting.older_until.value - committed_at.value));
   WriteAmount(out, posting.amount);
@@ -45,6 +50,8 @@ void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const P
 Posting ReadPosting(ByteReader& in, LogIndex index, LogTime committed_at) {
   Posting posting;
   uint64_t head = in.Varint();
+  posting.deferred = (head & kDeferredFlag) != 0;
+  head &= ~kDeferredFlag;
   if (head >> 2 >= limits::kTransfersPerTransactionMax) in.Fail();
   posting.transfer = static_cast<uint32_t>(head >> 2);
   posting.side = (head & kCreditFlag) != 0 ? Side::kCredit : Side::kDebit;

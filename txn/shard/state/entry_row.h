@@ -35,6 +35,8 @@ struct Posting {
   PostingPlace previous;     // the account's line before this one, in the order of the log
   Amount debits_posted = 0;  // the account's totals with it, in the order of the log
   Amount credits_posted = 0;
+  bool deferred =
+      false;  // the statement lists it after the account's other lines of the transaction (transactions.md rule 20)
   friend bool operator==(const Posting&, const Posting&) = default;
 };
 

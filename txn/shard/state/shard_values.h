@@ -77,6 +77,13 @@ struct KeptRules {
   std::vector<ChartCommand> charts{};  // by version, from 1; only on the shard that gives out versions
 };
 
+/// A refund of a payment was undone. The days before that still have the refund (corrections.md rule 5).
+struct UndoneRefund {
+  LogTime at;       // in the latest business day on which one was undone; 0: none was
+  Amount room = 0;  // what refunds with an earlier date may still take
+  friend bool operator==(const UndoneRefund&, const UndoneRefund&) = default;
+};
+
 /// What became of a hold, a plan, or a transfer that was reversed, as the shard of one of its accounts knows it
 /// (transactions.md rules 12 and 13). Of a payment that was refunded in parts the amounts are: paid, refundable, refunded.
 struct FollowUp {
@@ -96,6 +103,7 @@ struct FollowUp {
   bool as_one = false;
   std::string payment{};
   Amount payment_amount = 0;
+  Boxed<UndoneRefund> undone{};  // of a payment, from level 13 on
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 
@@ -130,11 +138,20 @@ struct LineKey {
   std::string transaction;
   uint32_t transfer = 0;
   VotePosition vote{};
-  std::string ledger{};  // in a list: the ledger that owns the id, if that is not the listed one
+  std::string ledger{};   // in a list: the ledger that owns the id, if that is not the listed one
+  bool deferred = false;  // see Posting
+
+  /// `transfer` and `deferred` as one number that sorts as they do.
+  static constexpr uint32_t kDeferredRank = 1024;
+  uint32_t rank() const { return transfer | (deferred ? kDeferredRank : 0); }
+  void set_rank(uint32_t rank) {
+    transfer = rank & ~kDeferredRank;
+    deferred = (rank & kDeferredRank) != 0;
+  }
   friend bool operator==(const LineKey&, const LineKey&) = default;
   friend auto operator<=>(const LineKey& a, const LineKey& b) {
-    return std::tie(a.committed_at, a.vote, a.transaction, a.transfer, a.ledger) <=>
-           std::tie(b.committed_at, b.vote, b.transaction, b.transfer, b.ledger);
+    return std::tie(a.committed_at, a.vote, a.transaction, a.deferred, a.transfer, a.ledger) <=>
+           std::tie(b.committed_at, b.vote, b.transaction, b.deferred, b.transfer, b.ledger);
   }
 };
 

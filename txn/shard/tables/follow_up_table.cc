@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "base/bytes.h"
 #include "base/check.h"
@@ -68,6 +69,10 @@ void Restore(const Claim& claim, FollowUp* payment) {
   // A full refund leaves a row without amounts on one shard, and none on the other.
   if (payment->held == 0) payment->held = payment->posted = claim.held;
   payment->posted -= std::min(payment->posted, claim.posted);
+  if (claim.terms->undone.at == LogTime{}) return;
+  const Amount room =
+      payment->undone.any() ? std::min(payment->undone->room, payment->remaining) : payment->remaining;
+  payment->undone = Boxed(UndoneRefund{std::max(payment->undone->at, claim.terms->undone.at), room});
 }
 
 /// The entries of `FollowUpTable::foreign_` that a hold has: none unless it crosses ledgers.
@@ -121,6 +126,13 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
   FollowUp now;
   if (found != nullptr) now = *found;
   const FollowUp before = now;
+  if (claim.terms->reopens) {
+    Check(before.remaining == 0, "a leg is reopened only while it holds nothing");
+    now = Opened(claim, at);
+    now.held = now.posted = before.posted;
+    now.remaining = 0;
+  }
+  const bool is_open = claim.terms->reopens || (found != nullptr && found->status == FollowUpStatus::kHeld);
   now.last = by;
   switch (claim.kind) {
     case TransferKind::kHold:
@@ -134,6 +146,7 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
         Restore(claim, &now);
       } else {
         if (found == nullptr) now.held = claim.held;
+        if (now.undone.any()) now.undone.Edit().room -= std::min(now.undone->room, claim.terms->undone.room);
         now.posted += claim.posted;
       }
       now.remaining = now.held - std::min(now.held, now.posted);
@@ -147,15 +160,13 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
     case TransferKind::kPost:
     case TransferKind::kVoid:
     case TransferKind::kExpire:
-      Check(found != nullptr && found->status == FollowUpStatus::kHeld && found->remaining >= claim.held,
-            "a hold is resolved while it is open, at most in full");
+      Check(is_open && now.remaining >= claim.held, "a hold is resolved while it is open, at most in full");
       now.remaining -= claim.held;
       now.posted += claim.posted;
       if (now.remaining == 0) now.status = EndedBy(claim, now.posted);
       break;
     case TransferKind::kAdjust:
-      Check(found != nullptr && found->status == FollowUpStatus::kHeld,
-            "a hold is adjusted while it is open");
+      Check(is_open, "a hold is adjusted while it is open");
       Adjust(claim, at, &now);
       break;
   }
@@ -192,6 +203,12 @@ void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp n
   if (now.status == FollowUpStatus::kHeld) {
     changed_.insert(name);
     if (open == open_.end()) {
+      if (before != nullptr) {
+        Mark("order.leg_reopened");
+        ended_.erase(name);
+        closed_.erase(name);
+        reopened_.insert(name);
+      }
       const auto opened = open_.emplace(name, std::move(now)).first;
       return Enter(opened->first, opened->second);
     }
@@ -205,6 +222,7 @@ void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp n
     closed_.insert(name);
   }
   changed_.erase(name);
+  reopened_.erase(name);
   ended_[name] = std::move(now);
 }
 
@@ -338,6 +356,9 @@ void FollowUpTable::AppendRows(EngineBatch* batch) {
   Check(writing_.empty(), "one checkpoint at a time");
   for (const std::string& key : closed_) {
     batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, StateRow::kHold, key)});
+  }
+  for (const std::string& key : std::exchange(reopened_, {})) {
+    batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key)});
   }
   for (const std::string& key : changed_) {
     batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kHold, key),

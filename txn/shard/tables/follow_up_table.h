@@ -51,6 +51,10 @@ struct Claim {
     bool restores = false;  // kReverse: `posted` becomes refundable again
     bool numbered =
         false;  // of a derived body with several transfers: the row names the transfer, and not its transaction
+    // From level 13 on.
+    bool reopens = false;  // kPost, kAdjust: the claim first opens a hold of 0, as that of a kHold would
+    /// kReverse. With `restores`, `at` is the date of the undoing. Otherwise `room` is what the refund takes of FollowUp::undone.
+    UndoneRefund undone{};
     friend bool operator==(const Terms&, const Terms&) = default;
   };
   Boxed<Terms> terms{};
@@ -140,9 +144,10 @@ class FollowUpTable {
   StoredKeySet plans_by_account_;
   bool keeps_plans_by_account_ = false;
   std::set<std::array<std::string_view, 3>>
-      foreign_;                    // the account's ledger, id, the hold's ledger; point into `open_`
-  std::set<std::string> changed_;  // open holds whose row is older
-  std::set<std::string> closed_;   // holds that may have a row as open ones
+      foreign_;                     // the account's ledger, id, the hold's ledger; point into `open_`
+  std::set<std::string> changed_;   // open holds whose row is older
+  std::set<std::string> closed_;    // holds that may have a row as open ones
+  std::set<std::string> reopened_;  // open again, and may still have the row of an ended hold
   std::map<std::string, FollowUp, std::less<>> ended_;    // since the last checkpoint
   std::map<std::string, FollowUp, std::less<>> writing_;  // by the checkpoint under way
   FollowUp loaded_;                                       // the answer of `Find` where it came from disk

@@ -26,7 +26,7 @@ void AppendLineKey(std::string* row_key, const LineKey& line) {
     AppendBigEndian32(row_key, line.vote.command);
   }
   row_key->append(line.transaction).push_back('\0');
-  AppendBigEndian32(row_key, line.transfer);
+  AppendBigEndian32(row_key, line.rank());
   row_key->append(line.ledger);
 }
 
@@ -44,7 +44,7 @@ std::optional<LineKey> ParseLineKey(std::string_view bytes) {
   if (id_bytes == 0 || id_bytes == std::string_view::npos || bytes.size() < id_bytes + 1 + kNumberBytes)
     return std::nullopt;
   line.transaction = bytes.substr(0, id_bytes);
-  line.transfer = ReadBigEndian32(bytes.substr(id_bytes + 1));
+  line.set_rank(ReadBigEndian32(bytes.substr(id_bytes + 1)));
   line.ledger = bytes.substr(id_bytes + 1 + kNumberBytes);
   return line;
 }

@@ -89,8 +89,12 @@ absl::Status StatementScan::WalkOne(StatementTable& table) {
     if (!agree) return absl::DataLossError("a cell of the statements contradicts the line that it names");
   }
   LineKey key{
-      transaction.committed_at, transaction.id, posting.transfer,
-      OrderingVote(strict_since_, transaction.committed_at, {transaction.body_at, transaction.command})};
+      transaction.committed_at,
+      transaction.id,
+      posting.transfer,
+      OrderingVote(strict_since_, transaction.committed_at, {transaction.body_at, transaction.command}),
+      {},
+      posting.deferred};
   if (key >= piece_below_) {
     TakeOff(posting.side, posting.amount);
   } else if (key > above_) {

@@ -42,6 +42,8 @@ class StatementTable {
   void Changed(uint32_t command) { entry_.changes.push_back(command); }
   /// `leg` of transfer `transfer` was posted to `account`, by the entry at `index` and `at`.
   void Add(CachedAccount& account, uint32_t transfer, const Leg& leg, LogIndex index, LogTime at);
+  /// See Posting::deferred.
+  void DeferLastLine() { entry_.postings.back().deferred = true; }
   /// `transfers`: how many debit accounts of the shard, up to this entry.
   void EndEntry(LogIndex index, uint64_t transfers);
 

@@ -2059,8 +2059,8 @@ class LedgerOperations(SyncCaller):
 
         Args:
             cursor: For pagination, the `next_cursor` of the previous page.
-            types: `all`, or a comma-separated list of `EventType` values. By default, you get every committed transaction except
-            the creation and voiding of scheduled transfers.
+            types: A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you
+            get every committed transaction except the creation and voiding of scheduled transfers.
             account: Includes only events that involve this account.
             cross_ledger: `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a
             cursor keeps its original choice. Cursors from before format level 7 exclude them.
@@ -3994,7 +3994,7 @@ class LedgerOperations(SyncCaller):
         Args:
             url: An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the
             journal, so do not put a secret in it.
-            types: The event types to deliver. Defaults to all.
+            types: The event types to deliver. Defaults to all except those of approvals.
             account: Includes only events that involve this account.
             cross_ledger: `false` leaves out transactions that other ledgers own. True by default.
             unordered: Accounts whose events can be delivered out of order, such as a fee account.

@@ -96,6 +96,29 @@ class AccountSpent(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ApprovalAmount(Model):
+    ledger: str
+    asset: str
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
+    amount: Amount
+    """What the accounts pay, less what each of them receives, in the transfers that touch this ledger."""
+    max_amount: Amount | None = None
+    """For a hold, the most that a capture of only some legs could move. Present if that is more."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalNeeded(Model):
+    """Present in the result of a dry run if the request would wait for approval."""
+    ledger: str
+    """The ledger that would have the approval."""
+    reason: str | None = None
+    amounts: list[ApprovalAmount] | None = None
+    """What a refund or forced request moves, for each ledger and asset. It never moves more."""
+    has_more_amounts: bool | None = None
+    """The request has more assets than `amounts` can list. Their amounts are fixed too."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Account(Model):
     id: str
     asset: str
@@ -134,6 +157,8 @@ class Account(Model):
     """The encrypted form of `personal`, in base64url."""
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -184,6 +209,8 @@ class AccountResult(Model):
     """The encrypted form of `personal`, in base64url."""
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -253,6 +280,12 @@ class Approval(Model):
     asked: ApprovalAct
     expires_at: dt.datetime
     decided: ApprovalAct | None = None
+    amounts: list[ApprovalAmount] | None = None
+    """What a refund or forced request moves, for each ledger and asset. It never moves more."""
+    has_more_amounts: bool | None = None
+    """The request has more assets than `amounts` can list. Their amounts are fixed too."""
+    replaced_by: str | None = None
+    """The approval that asks again, because the request would have moved more than `amounts`."""
     outcome: ApprovalOutcome | None = None
     """The response to the request, once the approval is `done` or `failed`."""
     request: ApprovalRequest | None = None
@@ -270,6 +303,8 @@ class ApprovalPage(Model):
 class ApprovalRules(Model):
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
     ledger: str
     amounts: dict[str, Amount]
     periods: bool
@@ -626,6 +661,8 @@ class AccountClass(Model):
 class Chart(Model):
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
     ledger: str
     version: int
     """Counts from 1."""
@@ -799,10 +836,10 @@ class DeadLetter(Model):
     event_id: str
     type: str
     """`payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
-    or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
-    stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
-    hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
-    hold_adjusted.
+    or an expiry. A capture or an adjustment keeps its type if it also voids a leg. `refund_reversed` undoes a refund, and
+    `refund` selects it too. A transaction with both posted and held legs is a `payment`, unless your filter selects only its
+    holds. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are stored
+    (see `RefusalFigures`).
     """
     at: dt.datetime
     transaction_id: str | None = None
@@ -893,6 +930,14 @@ class Original(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class Author(Model):
+    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
+    caller: str
+    """The name of the API key, token or certificate."""
+    person: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class DeclineDetails(Model):
     """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
     `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
@@ -971,6 +1016,18 @@ class Transfer(Model):
     """The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund."""
     original: Original | None = None
     """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
+    type: str | None = None
+    """What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+    `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+    any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+    scheduled_void.
+    """
+    author: Author | None = None
+    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
+    captured: Amount | None = None
+    """What this leg has moved. Present if its transaction is shown with `totals`."""
+    refunded: Amount | None = None
+    """How much of `captured` was refunded, including pending refunds."""
     held_as_one: bool | None = None
     """True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg."""
     force: bool | None = None
@@ -1023,11 +1080,15 @@ class Transfer(Model):
     """
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class TransactionTotals(Model):
-    """Each figure is the sum of what the net payers pay. Money that only passes through an account counts once."""
+    """Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts
+    that paid more than they received when the transaction was created. Money that only passes through an account counts once.
+    """
     asset: str
     """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     total: Amount
@@ -1048,6 +1109,12 @@ class RelatedTransaction(Model):
     kind: str
     """`post` is a capture, `reverse` is a refund, and `move` is the payment of a scheduled transfer. One of: post, void, adjust,
     reverse, move.
+    """
+    type: str | None = None
+    """What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+    `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+    any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+    scheduled_void.
     """
     follows: str | None = None
     """The id of the transaction that this one captures, voids, adjusts or refunds."""
@@ -1074,8 +1141,16 @@ class Transaction(Model):
     refused_transfer: str | None = None
     """The id of the transfer that broke the rule."""
     transfers: list[Transfer]
+    type: str | None = None
+    """What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+    `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+    any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+    scheduled_void.
+    """
+    author: Author | None = None
+    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
     reference: str | None = None
-    """Present if all legs have the same. Events omit this and the next five fields."""
+    """Present if all legs have the same."""
     code: str | None = None
     """Present if all legs have the same."""
     metadata: dict[str, Any] | None = None
@@ -1095,6 +1170,8 @@ class Transaction(Model):
     """
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1116,6 +1193,8 @@ class Period(Model):
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
     dry_run: bool | None = None
     """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
     ledger: str | None = None
     from_: dt.date | None = None
     """The first day. Null for the first period."""
@@ -1131,6 +1210,41 @@ class Period(Model):
     """SHA-256 in hexadecimal."""
     signature: PeriodSignature | None = None
     """Present when you read a single period from a data centre that has a signing key."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalSummaryOutcome(Model):
+    status: int
+    code: str | None = None
+    """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
+    credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
+    true, the attempt had no effect. See `docs/reference/errors.md`.
+    """
+
+
+@dataclass(frozen=True, kw_only=True)
+class ApprovalSummary(Model):
+    """An approval as it was when its event was emitted."""
+    id: str
+    ledger: str
+    status: str
+    """`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or
+    rejected. One of: pending, approved, done, failed, declined, expired.
+    """
+    digest: str
+    """SHA-256 in hexadecimal."""
+    method: str
+    path: str
+    asked: ApprovalAct
+    expires_at: dt.datetime
+    decided: ApprovalAct | None = None
+    amounts: list[ApprovalAmount] | None = None
+    """What a refund or forced request moves, for each ledger and asset. It never moves more."""
+    has_more_amounts: bool | None = None
+    """The request has more assets than `amounts` can list. Their amounts are fixed too."""
+    replaced_by: str | None = None
+    """The approval that asks again, because the request would have moved more than `amounts`."""
+    outcome: ApprovalSummaryOutcome | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1164,6 +1278,8 @@ class LedgerEvent(Model):
     refusal: str | None = None
     period: Period | None = None
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
+    approval: ApprovalSummary | None = None
+    """An approval as it was when its event was emitted."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1861,8 +1977,10 @@ class Problem(Model):
     errors: list[FieldError]
     next_cursor: str | None = None
     """With `books_restored`, the cursor from which to continue."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
     approval: ApprovalLink | None = None
-    """Present with `approval_needed` and `approval_decided`."""
+    """Present with `approval_needed` and `approval_decided`, and if an approved request failed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2126,6 +2244,12 @@ class StatementLine(Model):
     """For a correction, the day that it corrects."""
     code: str | None = None
     reference: str | None = None
+    type: str | None = None
+    """What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
+    `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
+    any of its legs has. One of: refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled,
+    scheduled_void.
+    """
     original: Original | None = None
     """The payment or hold that began a chain of captures, voids, adjustments and refunds."""
     debits_posted: Amount
@@ -2365,10 +2489,10 @@ class TypedEvent(Model):
     """The event's id, made of its shard, journal index and position in that entry."""
     type: str
     """`payment` is an immediate transfer or a capture. `refund` includes the capture of a pending refund. `hold_released` is a void
-    or an expiry. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are
-    stored (see `RefusalFigures`). A transaction has the type of its first transfer that matches your filter. One of: payment,
-    hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed,
-    hold_adjusted.
+    or an expiry. A capture or an adjustment keeps its type if it also voids a leg. `refund_reversed` undoes a refund, and
+    `refund` selects it too. A transaction with both posted and held legs is a `payment`, unless your filter selects only its
+    holds. The `plan` types concern scheduled transfers. `refused` is a decline, and is emitted only if its details are stored
+    (see `RefusalFigures`).
     """
     shard: int
     """The shard that emitted the event."""
@@ -2395,6 +2519,8 @@ class TypedEvent(Model):
     refusal: str | None = None
     period: Period | None = None
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
+    approval: ApprovalSummary | None = None
+    """An approval as it was when its event was emitted."""
 
 
 @dataclass(frozen=True, kw_only=True)

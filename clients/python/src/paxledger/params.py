@@ -366,7 +366,7 @@ class ConditionParams(TypedDict, total=False):
 class Source(TypedDict, total=False):
     account: Required[str]
     max: Amount
-    """The most to take from this account."""
+    """The most to take from this account, also over later adjustments and captures."""
 
 
 class NewLeg(TypedDict, total=False):
@@ -497,7 +497,7 @@ class NewWebhook(TypedDict, total=False):
     do not put a secret in it.
     """
     types: Sequence[str]
-    """The event types to deliver. Defaults to all."""
+    """The event types to deliver. Defaults to all except those of approvals."""
     account: str
     """Includes only events that involve this account."""
     cross_ledger: bool | None
@@ -632,11 +632,11 @@ class HoldItem(TypedDict, total=False):
     and may need approval. Not supported in a batch.
     """
     capture: str
-    """The id of the hold to capture."""
+    """The id of the hold or held transaction to capture."""
     post: str
     """Another name for `capture`."""
     void: str
-    """The id of the hold to void. The item then takes no amount or date."""
+    """The id of the hold or held transaction to void. The item then takes no amount or date."""
 
 
 class ResolveHoldsRequest(TypedDict, total=False):

@@ -31,6 +31,7 @@ import java.util.Map;
  * and not a name. May be null.
  * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  */
 public record AccountResult(
     @JsonProperty("id") String id,
@@ -49,5 +50,6 @@ public record AccountResult(
     @JsonProperty("spent") AccountSpent spent,
     @JsonProperty("subject") String subject,
     @JsonProperty("personal_sealed") String personalSealed,
-    @JsonProperty("dry_run") Boolean dryRun) {
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
 }

@@ -3,6 +3,7 @@ package io.paxledger.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Part of a response.
@@ -12,6 +13,10 @@ import java.time.Instant;
  * @param digest A hash of the request and the requester.
  * @param reason A human-readable reason why approval is needed. Amounts are in minor units.
  * @param decided May be null.
+ * @param amounts What a refund or forced request moves, for each ledger and asset. It never moves more. May be null.
+ * @param hasMoreAmounts The request has more assets than <code>amounts</code> can list. Their amounts are fixed too. May be null.
+ * @param replacedBy The approval that asks again, because the request would have moved more than <code>amounts</code>. May be
+ * null.
  * @param outcome The response to the request, once the approval is <code>done</code> or <code>failed</code>. May be null.
  * @param request The original request. Present only when you read a single approval. May be null.
  */
@@ -27,6 +32,9 @@ public record Approval(
     @JsonProperty("asked") ApprovalAct asked,
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("decided") ApprovalAct decided,
+    @JsonProperty("amounts") List<ApprovalAmount> amounts,
+    @JsonProperty("has_more_amounts") Boolean hasMoreAmounts,
+    @JsonProperty("replaced_by") String replacedBy,
     @JsonProperty("outcome") ApprovalOutcome outcome,
     @JsonProperty("request") ApprovalRequest request) {
 }

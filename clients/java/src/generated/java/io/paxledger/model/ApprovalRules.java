@@ -8,10 +8,12 @@ import java.util.Map;
 /**
  * Part of a response.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param chart Present if true. May be null.
  */
 public record ApprovalRules(
     @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded,
     @JsonProperty("ledger") String ledger,
     @JsonProperty("amounts") Map<String, BigInteger> amounts,
     @JsonProperty("periods") boolean periods,

@@ -8,6 +8,7 @@ import java.util.List;
 /**
  * Part of a response.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param version Counts from 1.
  * @param createdAt May be null.
  * @param accountsWithoutClass In a dry run, up to 1,000 accounts that would have no class. May be null.
@@ -15,6 +16,7 @@ import java.util.List;
  */
 public record Chart(
     @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded,
     @JsonProperty("ledger") String ledger,
     @JsonProperty("version") long version,
     @JsonProperty("created_at") Instant createdAt,

@@ -8,10 +8,10 @@ import java.time.Instant;
  * Part of a response.
  * @param id The dead letter's id.
  * @param type <code>payment</code> is an immediate transfer or a capture. <code>refund</code> includes the capture of a pending
- * refund. <code>hold_released</code> is a void or an expiry. The <code>plan</code> types concern scheduled transfers.
- * <code>refused</code> is a decline, and is emitted only if its details are stored (see <code>RefusalFigures</code>). A
- * transaction has the type of its first transfer that matches your filter. One of: payment, hold, hold_released, refund, plan,
- * plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+ * refund. <code>hold_released</code> is a void or an expiry. A capture or an adjustment keeps its type if it also voids a leg.
+ * <code>refund_reversed</code> undoes a refund, and <code>refund</code> selects it too. A transaction with both posted and held
+ * legs is a <code>payment</code>, unless your filter selects only its holds. The <code>plan</code> types concern scheduled
+ * transfers. <code>refused</code> is a decline, and is emitted only if its details are stored (see <code>RefusalFigures</code>).
  * @param transactionId May be null.
  * @param status One of: dead, replaying, received.
  * @param trouble The receiver's last response. May be null.

@@ -80,7 +80,7 @@ public final class HoldItem extends RequestObject {
     return this;
   }
 
-  /** The id of the hold to capture. */
+  /** The id of the hold or held transaction to capture. */
   public HoldItem capture(String value) {
     set("capture", value);
     return this;
@@ -92,7 +92,7 @@ public final class HoldItem extends RequestObject {
     return this;
   }
 
-  /** The id of the hold to void. The item then takes no amount or date. */
+  /** The id of the hold or held transaction to void. The item then takes no amount or date. */
   public HoldItem voidHold(String value) {
     set("void", value);
     return this;

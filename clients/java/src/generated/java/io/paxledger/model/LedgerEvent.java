@@ -28,6 +28,7 @@ import java.time.Instant;
  * @param expiresAt May be null.
  * @param refusal May be null.
  * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
+ * @param approval An approval as it was when its event was emitted. May be null.
  */
 public record LedgerEvent(
     @JsonProperty("id") String id,
@@ -50,5 +51,6 @@ public record LedgerEvent(
     @JsonProperty("amount") BigInteger amount,
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("refusal") String refusal,
-    @JsonProperty("period") Period period) {
+    @JsonProperty("period") Period period,
+    @JsonProperty("approval") ApprovalSummary approval) {
 }

@@ -10,8 +10,8 @@ public final class ListEventsQuery extends RequestObject {
   }
 
   /**
-   * <code>all</code>, or a comma-separated list of <code>EventType</code> values. By default, you get every committed transaction
-   * except the creation and voiding of scheduled transfers.
+   * A comma-separated list of <code>EventType</code> values. <code>all</code> means every type except those of approvals. By
+   * default, you get every committed transaction except the creation and voiding of scheduled transfers.
    */
   public ListEventsQuery types(String value) {
     set("types", value);

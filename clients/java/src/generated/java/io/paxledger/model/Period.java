@@ -8,6 +8,7 @@ import java.time.LocalDate;
 /**
  * An accounting period. While it is <code>closing</code>, only its ledger and last day are known.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param ledger May be null.
  * @param from The first day. Null for the first period. May be null.
  * @param through A business day.
@@ -19,6 +20,7 @@ import java.time.LocalDate;
  */
 public record Period(
     @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded,
     @JsonProperty("ledger") String ledger,
     @JsonProperty("from") LocalDate from,
     @JsonProperty("through") LocalDate through,

@@ -33,7 +33,9 @@ import java.util.List;
  * @param recorded Present, and true, if the ledger stores this decline under the id: no request with that id was or will be
  * booked. A capture, void or refund without an id has it only if no attempt can ever be booked. May be null.
  * @param nextCursor With <code>books_restored</code>, the cursor from which to continue. May be null.
- * @param approval Present with <code>approval_needed</code> and <code>approval_decided</code>. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
+ * @param approval Present with <code>approval_needed</code> and <code>approval_decided</code>, and if an approved request failed.
+ * May be null.
  */
 public record Problem(
     @JsonProperty("refused_at") Instant refusedAt,
@@ -61,5 +63,6 @@ public record Problem(
     @JsonProperty("recorded") Boolean recorded,
     @JsonProperty("errors") List<FieldError> errors,
     @JsonProperty("next_cursor") String nextCursor,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded,
     @JsonProperty("approval") ApprovalLink approval) {
 }

@@ -9,6 +9,10 @@ import java.time.Instant;
  * Part of a response.
  * @param kind <code>post</code> is a capture, <code>reverse</code> is a refund, and <code>move</code> is the payment of a
  * scheduled transfer. One of: post, void, adjust, reverse, move.
+ * @param type What a transfer or a transaction did. <code>payment</code>, <code>capture</code>, <code>refund</code> and
+ * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
+ * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
+ * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
  * @param follows The id of the transaction that this one captures, voids, adjusts or refunds. May be null.
  * @param status One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
  * @param amount Its total in the first asset, or the new total of an adjustment. May be null.
@@ -17,6 +21,7 @@ import java.time.Instant;
 public record RelatedTransaction(
     @JsonProperty("id") String id,
     @JsonProperty("kind") String kind,
+    @JsonProperty("type") String type,
     @JsonProperty("follows") String follows,
     @JsonProperty("status") String status,
     @JsonProperty("committed_at") Instant committedAt,

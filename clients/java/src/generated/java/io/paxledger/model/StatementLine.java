@@ -20,6 +20,10 @@ import java.time.LocalDate;
  * @param concerns For a correction, the day that it corrects. May be null.
  * @param code May be null.
  * @param reference May be null.
+ * @param type What a transfer or a transaction did. <code>payment</code>, <code>capture</code>, <code>refund</code> and
+ * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
+ * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
+ * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
  * @param original The payment or hold that began a chain of captures, voids, adjustments and refunds. May be null.
  * @param debitsPosted A whole number of minor units from 0 to 2^128-1.
  * @param creditsPosted A whole number of minor units from 0 to 2^128-1.
@@ -39,6 +43,7 @@ public record StatementLine(
     @JsonProperty("concerns") LocalDate concerns,
     @JsonProperty("code") String code,
     @JsonProperty("reference") String reference,
+    @JsonProperty("type") String type,
     @JsonProperty("original") Original original,
     @JsonProperty("debits_posted") BigInteger debitsPosted,
     @JsonProperty("credits_posted") BigInteger creditsPosted,

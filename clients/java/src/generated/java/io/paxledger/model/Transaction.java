@@ -14,7 +14,13 @@ import java.util.Map;
  * @param ledger The ledger that owns the id. May be null.
  * @param committedAt May be null.
  * @param refusedTransfer The id of the transfer that broke the rule. May be null.
- * @param reference Present if all legs have the same. Events omit this and the next five fields. May be null.
+ * @param type What a transfer or a transaction did. <code>payment</code>, <code>capture</code>, <code>refund</code> and
+ * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
+ * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
+ * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
+ * @param author Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not
+ * see it. May be null.
+ * @param reference Present if all legs have the same. May be null.
  * @param code Present if all legs have the same. May be null.
  * @param metadata Present if all legs have the same. May be null.
  * @param follows The transaction that this one captures, voids, adjusts or refunds. May be null.
@@ -27,6 +33,7 @@ import java.util.Map;
  * <code>search.refused</code> stores them for all declines. You see <code>limit</code> and <code>left</code> only with the scope
  * <code>accounts:read</code>. May be null.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  */
 public record Transaction(
     @JsonProperty("id") String id,
@@ -38,6 +45,8 @@ public record Transaction(
     @JsonProperty("shards") List<Long> shards,
     @JsonProperty("refused_transfer") String refusedTransfer,
     @JsonProperty("transfers") List<Transfer> transfers,
+    @JsonProperty("type") String type,
+    @JsonProperty("author") Author author,
     @JsonProperty("reference") String reference,
     @JsonProperty("code") String code,
     @JsonProperty("metadata") Map<String, Object> metadata,
@@ -45,5 +54,6 @@ public record Transaction(
     @JsonProperty("totals") List<TransactionTotals> totals,
     @JsonProperty("related") List<RelatedTransaction> related,
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
-    @JsonProperty("dry_run") Boolean dryRun) {
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
 }

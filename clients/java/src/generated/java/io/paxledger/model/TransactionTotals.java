@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
 
 /**
- * Each figure is the sum of what the net payers pay. Money that only passes through an account counts once.
+ * Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that
+ * paid more than they received when the transaction was created. Money that only passes through an account counts once.
  * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
  * matters.
  * @param total As it was created.

@@ -36,6 +36,14 @@ import java.util.Map;
  * @param follows The transfer that this one captured, voided, adjusted or refunded. A hold that has it is a pending refund. May
  * be null.
  * @param original The payment or hold that began a chain of captures, voids, adjustments and refunds. May be null.
+ * @param type What a transfer or a transaction did. <code>payment</code>, <code>capture</code>, <code>refund</code> and
+ * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
+ * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
+ * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
+ * @param author Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not
+ * see it. May be null.
+ * @param captured What this leg has moved. Present if its transaction is shown with <code>totals</code>. May be null.
+ * @param refunded How much of <code>captured</code> was refunded, including pending refunds. May be null.
  * @param heldAsOne True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg. May
  * be null.
  * @param force May be null.
@@ -70,6 +78,7 @@ import java.util.Map;
  * <code>search.refused</code> stores them for all declines. You see <code>limit</code> and <code>left</code> only with the scope
  * <code>accounts:read</code>. May be null.
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
+ * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  */
 public record Transfer(
     @JsonProperty("id") String id,
@@ -96,6 +105,10 @@ public record Transfer(
     @JsonProperty("kind") String kind,
     @JsonProperty("follows") String follows,
     @JsonProperty("original") Original original,
+    @JsonProperty("type") String type,
+    @JsonProperty("author") Author author,
+    @JsonProperty("captured") BigInteger captured,
+    @JsonProperty("refunded") BigInteger refunded,
     @JsonProperty("held_as_one") Boolean heldAsOne,
     @JsonProperty("force") Boolean force,
     @JsonProperty("over_capture") Boolean overCapture,
@@ -120,5 +133,6 @@ public record Transfer(
     @JsonProperty("subject") String subject,
     @JsonProperty("personal_sealed") String personalSealed,
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
-    @JsonProperty("dry_run") Boolean dryRun) {
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
 }

@@ -9,10 +9,10 @@ import java.time.Instant;
  * The fields depend on <code>type</code>.
  * @param id The event's id, made of its shard, journal index and position in that entry.
  * @param type <code>payment</code> is an immediate transfer or a capture. <code>refund</code> includes the capture of a pending
- * refund. <code>hold_released</code> is a void or an expiry. The <code>plan</code> types concern scheduled transfers.
- * <code>refused</code> is a decline, and is emitted only if its details are stored (see <code>RefusalFigures</code>). A
- * transaction has the type of its first transfer that matches your filter. One of: payment, hold, hold_released, refund, plan,
- * plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted.
+ * refund. <code>hold_released</code> is a void or an expiry. A capture or an adjustment keeps its type if it also voids a leg.
+ * <code>refund_reversed</code> undoes a refund, and <code>refund</code> selects it too. A transaction with both posted and held
+ * legs is a <code>payment</code>, unless your filter selects only its holds. The <code>plan</code> types concern scheduled
+ * transfers. <code>refused</code> is a decline, and is emitted only if its details are stored (see <code>RefusalFigures</code>).
  * @param shard The shard that emitted the event.
  * @param transaction May be null.
  * @param account May be null.
@@ -30,6 +30,7 @@ import java.time.Instant;
  * @param expiresAt May be null.
  * @param refusal May be null.
  * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
+ * @param approval An approval as it was when its event was emitted. May be null.
  */
 public record TypedEvent(
     @JsonProperty("id") String id,
@@ -51,5 +52,6 @@ public record TypedEvent(
     @JsonProperty("amount") BigInteger amount,
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("refusal") String refusal,
-    @JsonProperty("period") Period period) {
+    @JsonProperty("period") Period period,
+    @JsonProperty("approval") ApprovalSummary approval) {
 }

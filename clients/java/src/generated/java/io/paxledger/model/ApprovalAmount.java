@@ -1,0 +1,19 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
+
+/**
+ * Part of a response.
+ * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
+ * matters.
+ * @param amount What the accounts pay, less what each of them receives, in the transfers that touch this ledger.
+ * @param maxAmount For a hold, the most that a capture of only some legs could move. Present if that is more. May be null.
+ */
+public record ApprovalAmount(
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("asset") String asset,
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("max_amount") BigInteger maxAmount) {
+}

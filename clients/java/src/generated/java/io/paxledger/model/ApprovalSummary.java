@@ -1,0 +1,34 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An approval as it was when its event was emitted.
+ * @param status <code>approved</code> means that the request is being carried out. <code>failed</code> means that it was
+ * approved, but was then declined or rejected. One of: pending, approved, done, failed, declined, expired.
+ * @param digest SHA-256 in hexadecimal.
+ * @param decided May be null.
+ * @param amounts What a refund or forced request moves, for each ledger and asset. It never moves more. May be null.
+ * @param hasMoreAmounts The request has more assets than <code>amounts</code> can list. Their amounts are fixed too. May be null.
+ * @param replacedBy The approval that asks again, because the request would have moved more than <code>amounts</code>. May be
+ * null.
+ * @param outcome May be null.
+ */
+public record ApprovalSummary(
+    @JsonProperty("id") String id,
+    @JsonProperty("ledger") String ledger,
+    @JsonProperty("status") String status,
+    @JsonProperty("digest") String digest,
+    @JsonProperty("method") String method,
+    @JsonProperty("path") String path,
+    @JsonProperty("asked") ApprovalAct asked,
+    @JsonProperty("expires_at") Instant expiresAt,
+    @JsonProperty("decided") ApprovalAct decided,
+    @JsonProperty("amounts") List<ApprovalAmount> amounts,
+    @JsonProperty("has_more_amounts") Boolean hasMoreAmounts,
+    @JsonProperty("replaced_by") String replacedBy,
+    @JsonProperty("outcome") ApprovalSummaryOutcome outcome) {
+}

@@ -1,0 +1,55 @@
+#include "txn/orders/moved_amounts.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+
+#include "ledger/transfer_type.h"
+#include "txn/orders/order_flow.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+
+MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting) {
+  std::map<MovedAmounts::key_type, std::vector<FlowLeg>> groups;
+  for (const FlowLeg& leg : legs) {
+    if (leg.amount == 0) continue;
+    for (const std::string_view ledger :
+         std::set{ClientsName(owner), ClientsName(leg.debit.ledger), ClientsName(leg.credit.ledger)})
+      groups[{std::string(ledger), leg.asset}].push_back(leg);
+  }
+  MovedAmounts amounts;
+  for (const auto& [key, group] : groups) {
+    WideAmount gross;
+    for (const FlowLeg& leg : group) gross.Add(leg.amount);
+    const WideAmount net = netting == Netting::kNone ? gross : TotalOf(group, key.second);
+    amounts[key] = {CappedAmount(net),
+                    CappedAmount(netting == Netting::kByLeg ? HighestTotalOf(group) : net)};
+  }
+  return amounts;
+}
+
+MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order) {
+  std::map<LedgerKey, std::string> assets;
+  for (const FlowLeg& leg : FlowOf(order, std::vector<Amount>(order.transaction.transfers.size())))
+    assets.insert({{leg.debit, leg.asset}, {leg.credit, leg.asset}});
+  std::vector<FlowLeg> legs;
+  legs.reserve(follow_up.transfers.size());
+  for (const Transfer& transfer : follow_up.transfers) {
+    const LedgerKey credit = CreditKey(follow_up, transfer);
+    legs.push_back({DebitKey(follow_up, transfer), credit, assets[credit], transfer.amount});
+  }
+  const bool is_pending = TypeOfTransaction(follow_up.transfers) == TransferType::kHold;
+  return AmountsMovedBy(legs, follow_up.ledger, is_pending ? Netting::kByLeg : Netting::kTogether);
+}
+
+bool IsWithin(const MovedAmounts& amounts, const MovedAmounts& ceiling) {
+  return std::ranges::all_of(amounts, [&ceiling](const auto& one) {
+    const auto limit = ceiling.find(one.first);
+    return limit != ceiling.end() && one.second.net <= limit->second.net &&
+           one.second.max <= limit->second.max;
+  });
+}
+
+}  // namespace paxledger

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "ledger/scaling.h"
+#include "txn/context/write_requests.h"
+
+/// The amounts that approval rules are compared with, and that bind an approved request (orders.md rule 12).
+namespace paxledger {
+
+enum class Netting : uint8_t {
+  kTogether,  // the legs are posted at once
+  kByLeg,     // later requests can act on any choice of them
+  kNone,      // other legs, which are not counted, can lead money away between them
+};
+
+/// `owner` is the ledger of the transaction, and counts all legs. Another ledger counts the legs that touch its accounts.
+MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting);
+
+/// Of transfers that follow up `order` or its captures, and that state their amounts.
+MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order);
+
+bool IsWithin(const MovedAmounts& amounts, const MovedAmounts& ceiling);
+
+}  // namespace paxledger

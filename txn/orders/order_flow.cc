@@ -1,0 +1,93 @@
+#include "txn/orders/order_flow.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+#include "txn/write/follow_up_bodies.h"
+
+namespace paxledger {
+
+std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>& amounts) {
+  const Transaction& transaction = order.transaction;
+  std::vector<FlowLeg> legs;
+  for (size_t i = 0; i < amounts.size(); ++i) {
+    const Transfer& leg = transaction.transfers[i];
+    const bool named = !leg.asset.empty() || i >= order.result.assets.size();
+    legs.push_back({DebitKey(transaction, leg), CreditKey(transaction, leg),
+                    named ? leg.asset : order.result.assets[i], amounts[i]});
+  }
+  return legs;
+}
+
+OrderFlow::OrderFlow(const TransferRead& order) : terms_(TermsOfOrder(order.transaction)) {
+  std::vector<Amount> own(order.transaction.transfers.size());
+  for (size_t i = 0; i < own.size(); ++i) own[i] = AmountOf(order, i);
+  legs_ = FlowOf(order, own);
+  for (const OrderTerms::Share& share : terms_.shares) {
+    for (const OrderTerms::Part& part : share.parts) {
+      // What a standby source receives from other legs was not set off when the order was created, and so never is.
+      if (part.leg >= terms_.booked) legs_[part.leg].debit = {"", order.transaction.transfers[part.leg].id};
+      LedgerKey source = PartyOf(legs_[part.leg].debit);
+      LedgerKey first = PartyOf(legs_[share.booked_leg].debit);
+      if (source != first) merged_into_.emplace(std::move(source), std::move(first));
+    }
+  }
+  payers_ = PayingParties(legs_);
+  for (size_t i = 0; i < own.size(); ++i) {
+    if (order.transaction.transfers[i].kind != TransferKind::kHold) own[i] = 0;
+  }
+  hold_payers_ = PayingParties(With(own));
+}
+
+Payers OrderFlow::PayingParties(std::vector<FlowLeg> legs) const {
+  for (FlowLeg& leg : legs) {
+    leg.debit = PartyOf(std::move(leg.debit));
+    leg.credit = PartyOf(std::move(leg.credit));
+  }
+  Payers payers = PayersOf(legs);
+  for (const auto& [source, into] : merged_into_) {
+    if (payers.contains(PartyOf(into))) payers.insert(source);
+  }
+  return payers;
+}
+
+LedgerKey OrderFlow::PartyOf(LedgerKey account) const {
+  for (auto into = merged_into_.find(account); into != merged_into_.end(); into = merged_into_.find(account))
+    account = into->second;
+  return account;
+}
+
+Payers OrderFlow::RefundedTo(const std::vector<Amount>& captured, const std::vector<Amount>& held) const {
+  return Total(captured, payers_) + Total(held, payers_) == WideAmount{} ? PayersOf(With(captured)) : payers_;
+}
+
+std::vector<FlowLeg> OrderFlow::With(const std::vector<Amount>& amounts) const {
+  std::vector<FlowLeg> legs = legs_;
+  for (size_t i = 0; i < legs.size(); ++i) legs[i].amount = amounts[i];
+  return legs;
+}
+
+WideAmount OrderFlow::Total(const std::vector<Amount>& amounts, const Payers& payers) const {
+  return TotalOf(With(amounts), legs_.front().asset, payers);
+}
+
+OrderShares OrderFlow::Shares(const std::vector<Amount>& captured, const std::vector<Amount>& held) const {
+  OrderShares shares{{}, hold_payers_, {}, {}};
+  std::vector<Amount> own(legs_.size());
+  std::ranges::transform(legs_, own.begin(), &FlowLeg::amount);
+  for (const OrderTerms::Share& share : terms_.shares) {
+    const auto sum = [&share](const std::vector<Amount>& amounts) {
+      WideAmount total;
+      for (const OrderTerms::Part& part : share.parts) total.Add(amounts[part.leg]);
+      return CappedAmount(total);
+    };
+    const FlowLeg& leg = legs_[share.booked_leg];
+    shares.legs.push_back({PartyOf(leg.debit), PartyOf(leg.credit), leg.asset, sum(own)});
+    shares.captured.push_back(sum(captured));
+    shares.held.push_back(sum(held));
+  }
+  return shares;
+}
+
+}  // namespace paxledger
