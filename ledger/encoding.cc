@@ -250,26 +250,6 @@ ShardId ReadShard(ByteReader& in) {
   return ShardId{static_cast<uint32_t>(shard)};
 }
 
-void WriteSubmission(ByteWriter& out, const Submission& submission) {
-  out.U8(kSubmissionVersion);
-  out.Bytes(submission.author.caller);
-  out.Bytes(submission.author.person);
-  out.U8(submission.max_amount.has_value() ? 1 : 0);
-  if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
-}
-
-Submission ReadSubmission(ByteReader& in) {
-  Submission submission;
-  for (std::string* name : {&submission.author.caller, &submission.author.person}) {
-    *name = in.Bytes();
-    if (name->size() > limits::kAuthorBytesMax) in.Fail();
-  }
-  const uint8_t has_max = in.U8();
-  if (has_max == 1) submission.max_amount = ReadAmount(in);
-  if (has_max > 1 || submission == Submission{}) in.Fail();
-  return submission;
-}
-
 void WriteDerivedHead(ByteWriter& out, const Transaction& transaction) {
   const Derivation& derived = *transaction.derived;
   out.U8(kDerivedVersion);
@@ -536,8 +516,33 @@ void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
   WriteTransfers(out, transaction);
 }
 
+void WriteSubmission(ByteWriter& out, const Submission& submission) {
+  out.U8(kSubmissionVersion);
+  out.Bytes(submission.author.caller);
+  out.Bytes(submission.author.person);
+  out.U8(submission.max_amount.has_value() ? 1 : 0);
+  if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
+}
+
+Submission ReadSubmission(ByteReader& in) {
+  Submission submission;
+  if (in.U8() != kSubmissionVersion) in.Fail();
+  for (std::string* name : {&submission.author.caller, &submission.author.person}) {
+    *name = in.Bytes();
+    if (name->size() > limits::kAuthorBytesMax) in.Fail();
+  }
+  const uint8_t has_max = in.U8();
+  if (has_max == 1) submission.max_amount = ReadAmount(in);
+  if (has_max > 1 || submission == Submission{}) in.Fail();
+  return submission;
+}
+
 void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
   if (transaction.submission.any()) WriteSubmission(out, *transaction.submission);
+  WriteWithoutSubmission(out, transaction);
+}
+
+void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction) {
   WriteDigestInput(out, transaction);
   if (!transaction.derived.any()) return;
   WriteGuards(out, *transaction.derived);
@@ -546,9 +551,9 @@ void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
 
 void ReadTransaction(ByteReader& in, TransactionView* view) {
   view->transfers.clear();
-  uint8_t version = in.U8();
-  view->submission = version == kSubmissionVersion ? Boxed(ReadSubmission(in)) : Boxed<Submission>();
-  if (version == kSubmissionVersion) version = in.U8();
+  view->submission = {};
+  if (ByteReader(in).U8() == kSubmissionVersion) view->submission = Boxed(ReadSubmission(in));
+  const uint8_t version = in.U8();
   if (version != kTransactionVersion && version != kDerivedVersion) in.Fail();
   size_t before = in.remaining();
   view->ledger = ReadLedger(in);

@@ -86,6 +86,10 @@ AccountSpec ReadAccountSpec(ByteReader& in);
 void WriteAccount(ByteWriter& out, const Account& account);
 Account ReadAccount(ByteReader& in);
 void WriteTransaction(ByteWriter& out, const Transaction& transaction);
+/// The two parts of that encoding, which a command keeps apart.
+void WriteSubmission(ByteWriter& out, const Submission& submission);
+Submission ReadSubmission(ByteReader& in);
+void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction);
 /// The part of that encoding that the digest covers: no submission, and only the request of a derived transaction.
 void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
 /// Reuses the room of `view`.

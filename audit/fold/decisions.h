@@ -25,6 +25,7 @@ struct OpenTry {
   std::string key;  // of the transaction
   uint64_t attempt = 0;
   bool has_vote = true;  // false: recovery came before the vote, so the try cannot commit
+  bool has_author = false;
   int64_t voted_at_us = 0;
   ByRules by_rules;
   LogIndex body_at;

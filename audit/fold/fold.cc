@@ -285,6 +285,7 @@ void Fold::Prepare(Shard& shard, const Command& command) {
   opened.command = command.number;
   opened.participants = command.participants;
   opened.body = command.body.bytes;
+  opened.has_author = command.body.has_author;
   tries_bytes_ += opened.Bytes();
   shard.tries.emplace(command.digest, std::move(opened));
 }
@@ -313,6 +314,7 @@ void Fold::Finish(Shard& shard, const Command& command) {
   const OpenTry open = Take(shard, found);
   decisions_.Finish(place_, key, command.digest, open, decision);
   Body body;
+  body.has_author = open.has_author;
   if (committed && (!open.has_vote || !ReadBody(open.body, &body))) {
     findings_.Add(Check::kOutcomesAgree, place_, key,
                   absl::StrCat("transaction ", NameOfKey(key), " was committed against the vote of shard ",

@@ -14,10 +14,10 @@ constexpr uint8_t kCommandWithSender = 2;
 constexpr uint8_t kCommandWithDecline = 3;
 constexpr uint8_t kBodyVersion = 1;
 constexpr uint8_t kDerivedBodyVersion = 2;
-constexpr char kSubmissionVersion = 3;
 constexpr uint8_t kAccountVersion = 1;
 constexpr uint8_t kRowVersion = 2;
 constexpr uint8_t kMachineOfNothing = 0;
+constexpr uint8_t kAttachment = 255;  // names the author of the next command
 constexpr uint8_t kMachineOfTransactions = 1;
 constexpr uint8_t kPeriodVersion = 1;
 constexpr uint64_t kTransfersMax = 1000;
@@ -136,13 +136,6 @@ void ReadGuards(ByteReader& in, Body* body) {
     guard.captured = ReadAmount(in);
     if (is_of_row) body->guards.push_back(guard);
   }
-}
-
-void SkipSubmission(ByteReader& in) {
-  in.U8();
-  in.Bytes();  // the caller
-  in.Bytes();  // the person
-  if (in.U8() != 0) ReadAmount(in);
 }
 
 void ReadTransfer(ByteReader& in, Body* body) {
@@ -434,7 +427,7 @@ bool ReadAccount(std::string_view bytes, AccountRow* row) {
 RowPosting ReadPosting(ByteReader& in) {
   RowPosting posting;
   const uint64_t head = in.Varint();
-  posting.transfer = head >> 2 & ~uint64_t{1024};  // without the mark of a deferred line
+  posting.transfer = head >> 2;
   posting.side = (head & 1) != 0 ? Side::kCredit : Side::kDebit;
   if ((head & 2) != 0) in.Varint();  // how much later an older line was committed
   posting.amount = ReadAmount(in);
@@ -538,9 +531,7 @@ bool ReadBody(std::string_view bytes, Body* body) {
   body->transfers.clear();
   body->request = {};
   body->guards.clear();
-  body->has_author = bytes.starts_with(kSubmissionVersion);
-  if (body->has_author) SkipSubmission(in);
-  body->digested = bytes.substr(bytes.size() - in.remaining());
+  body->digested = bytes;
   const uint8_t version = in.U8();
   if (version != kBodyVersion && version != kDerivedBodyVersion) in.Fail();
   body->ledger = in.Bytes();
@@ -570,14 +561,17 @@ bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
     in.U16();
   }
   const uint64_t count = in.Varint();
+  uint8_t machine = kMachineOfNothing;
   for (uint64_t i = 0; i < count && in.ok(); ++i) {
-    const uint8_t machine = in.U8();
+    const bool has_author = machine == kAttachment;
+    machine = in.U8();
     const std::string_view command = in.Bytes();
     if (i == 0 && machine == kMachineOfNothing && !command.empty())
       value->level = ByteReader(command).Varint();
     if (machine != kMachineOfTransactions) continue;
     Command& read = value->commands.emplace_back();
     read.number = static_cast<uint32_t>(i);
+    read.body.has_author = has_author;
     if (!ReadCommand(command, &read)) value->commands.pop_back();
   }
   return in.AtEnd();

@@ -76,7 +76,7 @@ Settings ReadSettings(ByteReader& in) {
 void WriteTry(ByteWriter& out, const OpenTry& open) {
   out.Bytes(open.key);
   out.Varint(open.attempt);
-  out.U8(open.has_vote ? 1 : 0);
+  out.U8(static_cast<uint8_t>((open.has_vote ? 1 : 0) | (open.has_author ? 2 : 0)));
   out.I64(open.voted_at_us);
   out.Varint(open.body_at.value);
   out.Varint(open.command);
@@ -99,7 +99,9 @@ OpenTry ReadTry(ByteReader& in, uint8_t version) {
   OpenTry open;
   open.key = in.Bytes();
   open.attempt = in.Varint();
-  open.has_vote = in.U8() != 0;
+  const unsigned marks = in.U8();
+  open.has_vote = (marks & 1) != 0;
+  open.has_author = (marks & 2) != 0;
   open.voted_at_us = in.I64();
   open.body_at = LogIndex{in.Varint()};
   open.command = static_cast<uint32_t>(in.Varint());
@@ -550,7 +552,6 @@ std::string Fold::Save() const {
     }
     shard->rules.Write(out);
     shard->spending.Write(out);
-    shard->orders.Write(out);
   }
   decisions_.Write(out);
   reversals_.Write(out);
@@ -558,6 +559,7 @@ std::string Fold::Save() const {
   periods_.Write(out);
   flows_.WriteReferences(out);
   flows_.WriteForced(out);
+  for (const std::unique_ptr<Shard>& shard : shards_) shard->orders.Write(out);
   flows_.WriteCarries(out);
   return bytes;
 }
@@ -583,7 +585,6 @@ bool Fold::Load(std::string_view saved) {
     if (version == kVersionBeforeRules) continue;
     shard->rules.Read(in, version);
     shard->spending.Read(in);
-    if (version > kVersionBeforeShares) shard->orders.Read(in);
   }
   decisions_.Read(in);
   reversals_.Read(in);
@@ -592,6 +593,7 @@ bool Fold::Load(std::string_view saved) {
   if (version > kVersionBeforeReferences) {
     flows_.ReadReferences(in);
     if (version > kVersionBeforeOrders) flows_.ReadForced(in, assets_.size());
+    for (size_t i = 0; version > kVersionBeforeShares && i < shards_.size(); ++i) shards_[i]->orders.Read(in);
     flows_.ReadCarries(in);
   }
   return in.AtEnd();

@@ -36,6 +36,8 @@ uint32_t LevelIn(MachineId machine, std::string_view bytes) {
   return reader.AtEnd() && level > 1 && level <= UINT32_MAX ? static_cast<uint32_t>(level) : 1;
 }
 
+bool HasAttachment(std::string_view bytes) { return !SplitAttachment(bytes).attachment.empty(); }
+
 uint32_t ReadLevel(ByteReader reader) {
   if (reader.Varint() == 0) return 1;
   const auto machine = static_cast<MachineId>(reader.U8());
@@ -44,7 +46,22 @@ uint32_t ReadLevel(ByteReader reader) {
 
 }  // namespace
 
+std::string WithAttachment(std::string_view command, std::string_view attachment) {
+  return EncodeCommand(MachineId::kAttachment, attachment) + EncodeCommand(MachineId::kTxn, command);
+}
+
+AttachedCommand SplitAttachment(std::string_view bytes) {
+  ByteReader reader(bytes);
+  if (static_cast<MachineId>(reader.U8()) != MachineId::kAttachment) return {{}, bytes};
+  const std::string_view attachment = reader.Bytes();
+  if (static_cast<MachineId>(reader.U8()) != MachineId::kTxn) reader.Fail();
+  const std::string_view command = reader.Bytes();
+  if (!reader.AtEnd() || attachment.empty()) return {{}, bytes};
+  return {attachment, command};
+}
+
 std::string EncodeCommand(MachineId machine, std::string_view bytes) {
+  if (machine == MachineId::kTxn && HasAttachment(bytes)) return std::string(bytes);
   std::string out;
   out.reserve(bytes.size() + 6);
   ByteWriter writer(&out);
@@ -62,7 +79,11 @@ std::string EncodeEnvelope(Owner owner, int64_t stamp_us, const std::vector<std:
     mark = EncodeCommand(MachineId::kNoop, bytes);
   }
   size_t size = 48;
-  for (std::string_view command : commands) size += command.size();
+  size_t count = mark.empty() ? 0 : 1;
+  for (std::string_view command : commands) {
+    size += command.size();
+    count += HasAttachment(command) ? 2U : 1U;
+  }
   std::string out;
   out.reserve(size);
   ByteWriter writer(&out);
@@ -71,7 +92,7 @@ std::string EncodeEnvelope(Owner owner, int64_t stamp_us, const std::vector<std:
   writer.U64(owner.incarnation.value);
   writer.I64(stamp_us);
   WriteChange(writer, change);
-  writer.Varint(commands.size() + (mark.empty() ? 0 : 1));
+  writer.Varint(count);
   writer.Raw(mark);
   for (std::string_view command : commands) writer.Raw(command);
   return out;
@@ -102,11 +123,18 @@ absl::StatusOr<Envelope> DecodeEnvelope(std::string_view value) {
   // Each command takes two bytes at least, so a forged count cannot make us reserve more than the value's own size.
   if (!reader.ok() || count > reader.remaining()) return absl::InvalidArgumentError("log value is cut short");
   entry.commands.reserve(count);
+  size_t previous = 0;  // where the command before this one begins
   for (uint64_t i = 0; i < count; ++i) {
+    const size_t begin = value.size() - reader.remaining();
     Command command;
     command.machine = static_cast<MachineId>(reader.U8());
     command.bytes = reader.Bytes();
+    if (i > 0 && entry.commands.back().machine == MachineId::kAttachment) {
+      const std::string_view both = value.substr(previous, value.size() - reader.remaining() - previous);
+      if (HasAttachment(both)) command.bytes = both;
+    }
     entry.commands.push_back(command);
+    previous = begin;
   }
   if (!reader.AtEnd()) return absl::InvalidArgumentError("log value is malformed");
   if (!entry.commands.empty())

@@ -13,7 +13,7 @@
 namespace paxledger {
 
 /// Names the state machine that a command is for.
-enum class MachineId : uint8_t { kNoop = 0, kTxn = 1, kCluster = 2, kArchive = 4 };
+enum class MachineId : uint8_t { kNoop = 0, kTxn = 1, kCluster = 2, kArchive = 4, kAttachment = 255 };
 
 /// When a command must leave.
 enum class Urgency : uint8_t {
@@ -37,6 +37,15 @@ struct Envelope {
   uint32_t level = 1;       // by whose rules it is judged, whenever it is replayed (docs/formats.md#levels)
   std::vector<Command> commands;
 };
+
+/// Adds data to a transaction command without hiding the command from older readers of the journal. The envelope stores the two as
+/// separate commands, and those readers skip the first. The result is submitted, and decoded, as the `bytes` of one command.
+std::string WithAttachment(std::string_view command, std::string_view attachment);
+struct AttachedCommand {
+  std::string_view attachment;  // empty: there is none
+  std::string_view command;
+};
+AttachedCommand SplitAttachment(std::string_view bytes);
 
 /// Encodes one command as it stands inside an envelope; what `ForwardedCommands` carries.
 std::string EncodeCommand(MachineId machine, std::string_view bytes);

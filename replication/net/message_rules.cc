@@ -40,6 +40,7 @@ bool IsRecord(const Record& record) {
 /// Exactly one: they are put into an entry as they are, and an entry that cannot be read would be chosen for ever.
 bool IsCommand(std::string_view bytes) {
   if (bytes.size() > limits::kEntryBytesMax) return false;
+  if (!SplitAttachment(bytes).attachment.empty()) return true;
   ByteReader in(bytes);
   in.U8();
   in.Bytes();

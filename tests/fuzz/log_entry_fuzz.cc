@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/bytes.h"
 #include "base/check.h"
 #include "replication/core/envelope.h"
 #include "replication/driver/log_row.h"
@@ -20,8 +21,18 @@ void TryValue(std::string_view bytes) {
   Check(head.owner == entry->owner && head.stamp_us == entry->stamp_us && head.change == entry->change,
         "the head alone says what the whole says");
   std::vector<std::string> commands;
-  for (const Command& command : entry->commands)
-    commands.push_back(EncodeCommand(command.machine, command.bytes));
+  const char* previous = nullptr;
+  for (const Command& command : entry->commands) {
+    const bool includes_previous = previous != nullptr && command.bytes.data() < previous;
+    previous = command.bytes.data();
+    if (includes_previous) {
+      commands.back() = EncodeCommand(command.machine, command.bytes);
+      continue;
+    }
+    ByteWriter out(&commands.emplace_back());
+    out.U8(static_cast<uint8_t>(command.machine));
+    out.Bytes(command.bytes);
+  }
   const std::vector<std::string_view> views(commands.begin(), commands.end());
   Check(EncodeEnvelope(entry->owner, entry->stamp_us, views, entry->change) == bytes,
         "a value has one encoding");

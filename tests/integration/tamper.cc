@@ -238,6 +238,7 @@ std::string WithMoreMoved(const std::string& value, const std::string& id) {
   std::vector<std::string> commands;
   bool altered = false;
   for (const Command& command : entry.commands) {
+    if (command.machine == MachineId::kAttachment) continue;  // the next command has it
     commands.push_back(EncodeCommand(command.machine, command.bytes));
     if (command.machine != MachineId::kTxn) continue;
     TxnCommand decoded = Must(DecodeTxnCommand(command.bytes));

@@ -7,6 +7,7 @@
 #include "base/planted.h"
 #include "ledger/encoding.h"
 #include "ledger/extras_encoding.h"
+#include "replication/core/envelope.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger {
@@ -18,14 +19,14 @@ constexpr uint8_t kVersionWithDecline = 3;
 
 class CommandEncoder {
  public:
-  explicit CommandEncoder(ByteBuffer* out) : out_(out) {}
+  CommandEncoder(ByteBuffer* out, std::string* attachment) : out_(out), attachment_(attachment) {}
 
   void operator()(const ExecuteCommand& c) {
     Head(CommandKind::kExecute, c.gateway, c.decline);
     CheckBody(c.of, c.body);
     OfTry(c.of);
     Time(c.after.value);
-    WriteTransaction(out_, c.body);
+    Body(c.body);
   }
 
   void operator()(const PrepareCommand& c) {
@@ -39,7 +40,7 @@ class CommandEncoder {
     WriteParticipants(out_, c.participants);
     out_.Varint(c.assets.size());
     for (const std::string& asset : c.assets) out_.Bytes(asset);
-    WriteTransaction(out_, c.body);
+    Body(c.body);
   }
 
   void operator()(const ResolveCommand& c) {
@@ -100,6 +101,12 @@ class CommandEncoder {
     out_.U8(static_cast<uint8_t>(decline.reason));
     out_.Varint(decline.transfer);
   }
+  void Body(const Transaction& body) {
+    WriteWithoutSubmission(out_, body);
+    if (!body.submission.any()) return;
+    ByteWriter attached(attachment_);
+    WriteSubmission(attached, *body.submission);
+  }
   void Key(const LedgerKey& key) {
     out_.Bytes(key.ledger);
     out_.Bytes(key.id);
@@ -119,6 +126,7 @@ class CommandEncoder {
   }
 
   ByteWriter out_;
+  std::string* attachment_;
 };
 
 /// The lowest wins. That a payment has nothing to give back comes before what a shard says that could not know it (corrections.md rule 2).
@@ -131,8 +139,9 @@ auto RankOf(uint32_t transfer, Outcome refusal, const Boxed<RefusalFigures>& fig
 std::string EncodeTxnCommand(const TxnCommand& command) {
   thread_local ByteBuffer buffer;
   buffer.Clear();
-  std::visit(CommandEncoder(&buffer), command);
-  return std::string(buffer.view());
+  std::string attachment;
+  std::visit(CommandEncoder(&buffer, &attachment), command);
+  return attachment.empty() ? std::string(buffer.view()) : WithAttachment(buffer.view(), attachment);
 }
 
 absl::Status CheckTxnCommand(std::string_view bytes) {

@@ -8,6 +8,7 @@
 #include "base/planted.h"
 #include "ledger/extras_encoding.h"
 #include "ledger/limits.h"
+#include "replication/core/envelope.h"
 #include "replication/core/limits.h"
 
 namespace paxledger {
@@ -69,10 +70,16 @@ Uint128 ExpansionHash(std::string_view body, Decline decline) {
   return hash | 1;  // 0 means none
 }
 
-/// The body ends `command`.
-void ReadBody(ByteReader& in, std::string_view command, CommandView* view) {
-  const std::string_view body = command.substr(command.size() - in.remaining());
+/// The body ends the command, and its submission is attached.
+void ReadBody(ByteReader& in, const AttachedCommand& parts, CommandView* view) {
+  const std::string_view body = parts.command.substr(parts.command.size() - in.remaining());
   ReadTransaction(in, &view->body);
+  if (view->body.submission.any()) in.Fail();
+  if (!parts.attachment.empty()) {
+    ByteReader attached(parts.attachment);
+    view->body.submission = Boxed(ReadSubmission(attached));
+    if (!attached.AtEnd()) in.Fail();
+  }
   view->expansion = view->body.derived.any() ? ExpansionHash(body, view->decline) : 0;
   view->ledger = view->body.ledger;
   view->id = view->body.id;
@@ -219,14 +226,15 @@ Decision ReadDecision(ByteReader& in) {
 
 bool CommandView::Decode(std::string_view bytes) {
   if (bytes.size() > limits::kCommandBytesMax) return false;
-  ByteReader in(bytes);
-  if (!ReadHead(in, this)) return false;
+  const AttachedCommand parts = SplitAttachment(bytes);
+  ByteReader in(parts.command);
+  if (!ReadHead(in, this) || (kind > CommandKind::kPrepare && !parts.attachment.empty())) return false;
   not_before_us = 0;
   switch (kind) {
     case CommandKind::kExecute:
       ReadTry(in, this);
       not_before_us = ReadTime(in) + 1;
-      ReadBody(in, bytes, this);
+      ReadBody(in, parts, this);
       break;
     case CommandKind::kPrepare:
       ReadTry(in, this);
@@ -235,7 +243,7 @@ bool CommandView::Decode(std::string_view bytes) {
       ReadParticipants(in, &participants);
       assets.clear();
       ReadAssets(in, &assets);
-      ReadBody(in, bytes, this);
+      ReadBody(in, parts, this);
       if (!assets.empty() && assets.size() != body.transfers.size()) in.Fail();
       break;
     case CommandKind::kResolve:

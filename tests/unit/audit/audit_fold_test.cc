@@ -101,7 +101,7 @@ TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
 
   // Version 3 is the same without the references at its end; the version stands behind the cluster's id.
   std::string older = saved;
-  older.pop_back();  // the count of forced transfers
+  older.resize(older.size() - 1 - kShards);  // the counts of forced transfers, and of each shard's orders
   for (const audit::LargeTransfer& transfer : first.largest)
     older.resize(older.size() - 1 - transfer.reference.size());
   // Nor has it the last 25 of an account's 119 bytes.

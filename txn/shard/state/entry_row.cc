@@ -15,8 +15,8 @@ constexpr uint8_t kVersion = 2;
 constexpr uint64_t kCreditFlag = 1;
 constexpr uint64_t kLateFlag = 2;  // an older line was committed at its time or later
 
-constexpr uint64_t kDeferredFlag = uint64_t{LineKey::kDeferredRank}
-                                   << 2;  // above the number; from level 13 on
+// From level 13 on, this is added to the lateness of a deferred line, which is -1 if it is not late. Older tools ignore that field.
+constexpr int64_t kDeferredMark = (int64_t{1} << 57) + 1;  // over 4,000 years
 static_assert(LineKey::kDeferredRank >= limits::kTransfersPerTransactionMax);
 
 void WritePlaceBefore(ByteWriter& out, LogIndex index, PostingPlace place) {
@@ -36,11 +36,11 @@ PostingPlace ReadPlaceBefore(ByteReader& in, LogIndex index) {
 }
 
 void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const Posting& posting) {
-  bool late = posting.older_until >= committed_at;
-  uint64_t flags = (posting.side == Side::kCredit ? kCreditFlag : 0) | (late ? kLateFlag : 0) |
-                   (posting.deferred ? kDeferredFlag : 0);
+  const int64_t late_us = std::max<int64_t>(posting.older_until.value - committed_at.value, -1) +
+                          (posting.deferred ? kDeferredMark : 0);
+  const uint64_t flags = (posting.side == Side::kCredit ? kCreditFlag : 0) | (late_us >= 0 ? kLateFlag : 0);
   out.Varint(uint64_t{posting.transfer} << 2 | flags);
-  if (late) out.Varint(static_cast<uint64_t>(posting.older_until.value - committed_at.value));
+  if (late_us >= 0) out.Varint(static_cast<uint64_t>(late_us));
   WriteAmount(out, posting.amount);
   WritePlaceBefore(out, index, posting.previous);
   WriteAmount(out, posting.debits_posted);
@@ -50,12 +50,12 @@ void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const P
 Posting ReadPosting(ByteReader& in, LogIndex index, LogTime committed_at) {
   Posting posting;
   uint64_t head = in.Varint();
-  posting.deferred = (head & kDeferredFlag) != 0;
-  head &= ~kDeferredFlag;
   if (head >> 2 >= limits::kTransfersPerTransactionMax) in.Fail();
   posting.transfer = static_cast<uint32_t>(head >> 2);
   posting.side = (head & kCreditFlag) != 0 ? Side::kCredit : Side::kDebit;
   int64_t late_us = (head & kLateFlag) != 0 ? ReadTime(in) : -1;
+  posting.deferred = late_us >= kDeferredMark - 1;
+  if (posting.deferred) late_us -= kDeferredMark;
   posting.amount = ReadAmount(in);
   posting.previous = ReadPlaceBefore(in, index);
   posting.debits_posted = ReadAmount(in);
