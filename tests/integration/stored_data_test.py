@@ -11,11 +11,12 @@ import unittest
 
 from books import MAIN, Books, missing
 from cluster import ROOT, Cluster
+from stored_orders import CHECKER, StoredOrders
 
 LASTING = ["/transfers/pay-1", "/transfers/hold-1", "/transfers/refused", "/transactions/both"]
 
 
-class StoredData(Books, unittest.TestCase):
+class StoredData(Books, StoredOrders, unittest.TestCase):
     def open(self, archive):
         """Its nodes listen elsewhere, and have certificates of today."""
         cluster = self.cluster
@@ -39,7 +40,7 @@ class StoredData(Books, unittest.TestCase):
         archives = glob.glob(os.path.join(ROOT, "tests", "fixtures", "*.tar.xz"))
         self.assertTrue(archives)
         for archive in archives:
-            with self.subTest(os.path.basename(archive)), Cluster() as self.cluster:
+            with self.subTest(os.path.basename(archive)), Cluster(extra_config={"api_keys": [CHECKER]}) as self.cluster:
                 before = self.open(archive)
                 self.settle()
                 for name in self.cluster.names:
@@ -55,6 +56,9 @@ class StoredData(Books, unittest.TestCase):
                 shop = int(before[MAIN + "/accounts?limit=1000"]["data"][1]["balances"]["balance"])
                 self.assertEqual(self.cluster.balance("dc2", "shop"), shop + len(last))
                 self.pay("dc3", "of-today")
+                if "orders" in before:
+                    self.cluster.ledgerctl("cluster", "upgrade", "finish")
+                    self.continue_orders(before["orders"])
                 self.cluster.ledgerctl("audit", "run")
 
 

@@ -132,6 +132,21 @@ class Webhooks(unittest.TestCase):
                 self.assertFalse([form for form in forms if form in content], os.path.join(folder, name))
         self.assertGreaterEqual(urls, 3, "the search does not see what the journal holds")
 
+    def test_approvals_reach_only_the_webhooks_that_ask_for_them(self):
+        self.begin(faster=1)
+        with Receiver() as checkers, Receiver() as others:
+            self.create("checkers", checkers, types=["approval_requested", "approval_finished"])
+            self.create("others", others)
+            self.pay("sale")
+            self.call("PUT", f"{LEDGER}/approval-rules", {"amounts": {"USD/2": "1"}})
+            approval = self.call("POST", f"{LEDGER}/transfers/sale/refund", {}, 409)["approval"]
+            self.call("POST", approval["url"] + "/decline", {})
+            self.pay("later")
+            until(lambda: len(checkers.events()) >= 2 and "later" in others.ids(), 30, "the events arrive")
+            self.assertEqual({(event["type"], event["approval"]["id"], event["approval"]["status"]) for event in checkers.events()},
+                             {("approval_requested", approval["id"], "pending"), ("approval_finished", approval["id"], "declined")})
+            self.assertEqual({event["type"] for event in others.events()}, {"payment"})
+
     def test_the_senders_data_centre_is_killed_while_the_receiver_fails_every_third_time(self):
         self.begin(faster=50)
         payers, each = 4, 150

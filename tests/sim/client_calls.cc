@@ -96,8 +96,12 @@ Task<absl::StatusOr<TransactionResult>> ClientCalls::FollowUp(uint32_t machine, 
   nothing.state = TransactionState::kUnavailable;
   if (absl::IsNotFound(answer->status())) nothing.reason = kNoSuchTransfer;
   if (!answer->ok()) co_return nothing;
-  if (!IsMadeOf((*answer)->transaction, transaction))
-    fail_(absl::StrCat("follow-up ", transaction.id, " was made another body than its client asked for"));
+  // The transfers of a derived transaction are known only with its outcome.
+  const bool is_unknown = request.of_transaction && (*answer)->result.state == TransactionState::kInDoubt;
+  if (!is_unknown && !IsMadeOf((*answer)->transaction, transaction))
+    fail_(absl::StrCat("follow-up ", transaction.id, " was made another body than its client asked for: ",
+                       (*answer)->transaction.transfers.size(), " transfers, ",
+                       ToAbsl(StateName((*answer)->result.state))));
   co_return (*answer)->result;
 }
 

@@ -24,7 +24,8 @@ struct Line {
 
   /// The product counts the positions of votes in another way.
   bool Is(std::optional<Date> other_date, const LineKey& other) const {
-    return date == other_date && key == LineKey{other.committed_at, other.transaction, other.transfer};
+    return date == other_date &&
+           key == LineKey{other.committed_at, other.transaction, other.transfer, {}, {}, other.deferred};
   }
   void AddTo(PostedSums* sums) const { (side == Side::kDebit ? sums->debits : sums->credits) += amount; }
 };
@@ -50,10 +51,13 @@ class DatedBooks {
     for (const std::string& account : fold.Accounts()) lines_[account];
     for (const auto& [id, carried] : fold.transfers()) {
       if (carried.moved.posted == 0) continue;
-      const LineKey key{carried.committed_at, carried.body->id, carried.number};
-      const Date date = fold.DateOf(carried);
-      lines_[carried.transfer().debit_account].push_back({date, key, Side::kDebit, carried.moved.posted});
-      lines_[carried.transfer().credit_account].push_back({date, key, Side::kCredit, carried.moved.posted});
+      for (const Side side : {Side::kDebit, Side::kCredit}) {
+        const Transfer& transfer = carried.transfer();
+        const std::string& account = side == Side::kDebit ? transfer.debit_account : transfer.credit_account;
+        LineKey key{carried.committed_at, carried.body->id, carried.number};
+        key.deferred = fold.DeferredSide(account, *carried.body) == side;
+        lines_[account].push_back({fold.DateOf(carried), key, side, carried.moved.posted});
+      }
     }
     for (auto& [account, lines] : lines_) {
       if (lines.empty()) continue;

@@ -51,6 +51,13 @@ std::string_view StateName(TransactionState state) {
 }
 
 bool IsMadeOf(Transaction made, const Transaction& asked) {
+  made.submission = {};
+  if (made.derived.any() && made.transfers.size() == 1) {
+    // It stands for a refund of several legs that was declined.
+    return made.id == asked.id && asked.transfers.size() > 1 &&
+           asked.transfers.front().of.starts_with(made.derived->order + "~");
+  }
+  made.derived = {};
   if (made.transfers.size() != asked.transfers.size()) return false;
   made.ledger = asked.ledger;  // the books may have another name for it
   for (size_t i = 0; i < made.transfers.size(); ++i) {

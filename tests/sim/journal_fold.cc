@@ -129,12 +129,27 @@ void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<
   }
   ShardBooks& books = books_[shard.value];
   books.clock = LogTime{at};
+  books.level = level;
   if (level >= kLevelOfStrictOrder) books.strict_since = std::min(books.strict_since, books.clock);
   books.entries.push_back({books.commands, books.clock});
 }
 
 int64_t JournalFold::OrderOf(const std::string& account, const Effect& effect) const {
   return IsStrict(ShardOf(account), committed_.at(effect.of).at) ? effect.voted : 0;
+}
+
+std::optional<Side> JournalFold::DeferredSide(const std::string& account, const Transaction& body) const {
+  const LimitRule limit = SpecOf(account).limit;
+  if (limit == LimitRule::kNone || !netted_refunds_.contains({body.id, ShardOf(account)}))
+    return std::nullopt;
+  const bool debits = limit == LimitRule::kDebitsMustNotExceedCredits;
+  bool has_paid = false;
+  for (const Transfer& leg : body.transfers) {
+    if (has_paid && (debits ? leg.credit_account : leg.debit_account) == account)
+      return debits ? Side::kDebit : Side::kCredit;
+    has_paid = has_paid || (debits ? leg.debit_account : leg.credit_account) == account;
+  }
+  return std::nullopt;
 }
 
 void JournalFold::Add(ShardId shard, LogIndex index, const TxnCommand& command, const Claim& claim) {
@@ -192,6 +207,7 @@ void JournalFold::Begin(ShardId shard, const Try& of, const Transaction& body) {
   ShardBooks& books = books_[shard.value];
   if (!books.prepared.try_emplace(number, Moment{books.commands, books.clock}).second) return;
   bodies_.try_emplace(number.first, body);
+  if (body.derived.any()) expansions_.try_emplace(number, body);
   // An earlier attempt of the same body ends by it (transactions.md rule 3).
   if (of.attempt > 1) Leave(shard, {number.first, of.attempt - 1});
   const Transfer& first = body.transfers.front();
@@ -252,6 +268,9 @@ void JournalFold::Finish(ShardId shard, LogIndex index, const FinishCommand& com
 
 void JournalFold::Note(LogIndex index, const Try& of, const Decision& decision) {
   auto [known, first] = decisions_.try_emplace({NumberOf(of), of.attempt}, decision);
+  const auto expansion = expansions_.find(known->first);
+  const bool ends = decision.kind == DecisionKind::kCommitted || decision.kind == DecisionKind::kRefused;
+  if (first && ends && expansion != expansions_.end()) bodies_[known->first.first] = expansion->second;
   if (first || known->second == decision) return;
   fail_(absl::StrCat("attempt ", of.attempt, " of transaction ", of.key.id, " was decided as ",
                      static_cast<int>(known->second.kind), " and, at index ", index.value, ", as ",
@@ -272,6 +291,9 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Momen
   const Transaction& body = bodies_.at(number);
   if (NeedsExactValues(body)) CheckExact(number, of.attempt, shard);
   CheckGate(shard, body, voted);
+  const bool on_net =
+      body.transfers.front().kind == TransferKind::kReverse && books.level >= kLevelOfOrderTerms;
+  if (on_net) netted_refunds_.emplace(body.id, shard);
   std::map<std::string, Sums> posted;
   for (size_t i = 0; i < body.transfers.size(); ++i) {
     const Transfer& transfer = body.transfers[i];
@@ -284,12 +306,15 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Momen
           decision.committed_at, moved});
     const Balance debits = OnSide(moved, Side::kDebit);
     const Balance credits = OnSide(moved, Side::kCredit);
-    if (debit == shard) PostTo(shard, index, transfer.debit_account, debits, transfer);
-    if (credit == shard) PostTo(shard, index, transfer.credit_account, credits, transfer);
+    if (debit == shard) PostTo(shard, transfer.debit_account, debits);
+    if (credit == shard) PostTo(shard, transfer.credit_account, credits);
     if (debit == shard) posted[transfer.debit_account].Add(debits.posted);
     if (credit == shard) posted[transfer.credit_account].Add(credits.posted);
     for (const std::string& account : {transfer.debit_account, transfer.credit_account}) {
       const AccountFacts& facts = accounts_.at(account);
+      // What resolves a hold was within the limit while it was held.
+      if (ShardOf(account) == shard && !on_net && !ResolvesHold(transfer.kind))
+        CheckLimit(shard, index, account);
       const bool plain = facts.settings.settled() && !facts.settings.now().extras->spending.any();
       if (ShardOf(account) == shard && (!plain || RoomOf(facts.settings.now(), facts.balance) == 0))
         at_a_limit_.insert(number);
@@ -300,8 +325,9 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Momen
     if (credit == shard) books.clearing[debit.value].Add(debits);
   }
   for (const std::string& account : AccountsOf(body)) {
-    if (ShardOf(account) == shard)
-      effects_[account].push_back({number, voted.position, books.commands, posted[account]});
+    if (ShardOf(account) != shard) continue;
+    if (on_net) CheckLimit(shard, index, account);
+    effects_[account].push_back({number, voted.position, books.commands, posted[account]});
   }
 }
 
@@ -371,8 +397,7 @@ void JournalFold::CheckConditions(ShardId shard, const std::string& by, const Tr
   }
 }
 
-void JournalFold::PostTo(ShardId shard, LogIndex index, const std::string& account, const Balance& moved,
-                         const Transfer& by) {
+void JournalFold::PostTo(ShardId shard, const std::string& account, const Balance& moved) {
   auto at = accounts_.find(account);
   if (at == accounts_.end()) {
     fail_(absl::StrCat("a transfer was posted to account ", account, ", which nobody opened"));
@@ -381,8 +406,11 @@ void JournalFold::PostTo(ShardId shard, LogIndex index, const std::string& accou
   AccountFacts& facts = at->second;
   facts.balance.Add(moved);
   books_[shard.value].all.Add(moved);
-  const bool resolves = ResolvesHold(by.kind);  // it was within the limit while it was held
-  if (!resolves && facts.settings.settled() && CrossesLimit(facts.settings.now(), facts.balance)) {
+}
+
+void JournalFold::CheckLimit(ShardId shard, LogIndex index, const std::string& account) const {
+  const AccountFacts& facts = accounts_.at(account);
+  if (facts.settings.settled() && CrossesLimit(facts.settings.now(), facts.balance)) {
     const Balance& now = facts.balance;
     fail_(absl::StrCat("account ", account, " crossed its limit at shard ", shard.value, ", index ",
                        index.value, ": debits ", ShowAmount(now.posted.debits), " and pending ",

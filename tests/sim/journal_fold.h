@@ -121,6 +121,8 @@ class JournalFold {
   /// What orders a line of the account among those of its commit time (transactions.md rule 20): the position of its vote, or 0 for a
   /// line from before level 7.
   int64_t OrderOf(const std::string& account, const Effect& effect) const;
+  /// The side whose lines a statement lists last, because the transaction would otherwise seem to pass the account's limit.
+  std::optional<Side> DeferredSide(const std::string& account, const Transaction& body) const;
   /// Whether the shard followed level 7 at that time.
   bool IsStrict(ShardId shard, LogTime at) const { return at >= books_[shard.value].strict_since; }
   bool any_strict() const {
@@ -170,6 +172,7 @@ class JournalFold {
     int64_t commands = 0;
     LogTime clock;
     LogTime strict_since{INT64_MAX};
+    uint32_t level = 1;
     std::vector<Moment> entries;  // each with the position before its first command
     std::map<TryNo, Moment> prepared;
     std::set<TryNo> resolved;            // before any Prepare
@@ -186,8 +189,8 @@ class JournalFold {
   void Post(ShardId shard, LogIndex index, const Try& of, const Moment& voted, const Decision& decision);
   /// What the transfer does, by the shard's own books.
   Moved Carry(ShardId shard, BodyNo number, size_t transfer, const Moment& voted, Amount decided);
-  void PostTo(ShardId shard, LogIndex index, const std::string& account, const Balance& moved,
-              const Transfer& by);
+  void PostTo(ShardId shard, const std::string& account, const Balance& moved);
+  void CheckLimit(ShardId shard, LogIndex index, const std::string& account) const;
   void CheckExact(BodyNo number, uint32_t attempt, ShardId shard);
   void CheckConditions(ShardId shard, const std::string& by, const Transfer& transfer);
   void Leave(ShardId shard, TryNo number);
@@ -233,6 +236,9 @@ class JournalFold {
   std::map<std::string, AccountFacts> accounts_;
   std::map<std::pair<std::string, Digest>, BodyNo> numbers_;
   std::map<BodyNo, Transaction> bodies_;
+  /// The attempts of a derived transaction can have different transfers. `bodies_` gets those of the attempt that ends it.
+  std::map<TryNo, Transaction> expansions_;
+  std::set<std::pair<std::string, ShardId>> netted_refunds_;
   std::map<TryNo, Decision> decisions_;
   std::map<std::pair<TryNo, std::string>, Sight> sights_;  // by try and account
   std::map<TryNo, FollowUpSight> follow_up_sights_;

@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "absl/strings/str_cat.h"
+#include "base/json/json_member.h"
+#include "base/text/fields.h"
 #include "tests/sim/amounts.h"
 #include "tests/sim/journal_fold.h"
 
@@ -126,6 +128,14 @@ bool JournalFold::RefundCanFail(TryNo number, const Transfer& refund, const Deci
   if (vote == nullptr || refund.kind != TransferKind::kReverse) return false;
   const Amount paid = RefundFold::Paid(refund);
   const Amount left = refunds_.Left(refund, ShardOf(refund.credit_account), vote->position);
+  const Transaction& body = bodies_.at(number.first);
+  JsonDocument request;
+  if (body.derived.any() && request.Parse(body.derived->request).ok()) {
+    // One transfer stands for the declined request, which names the legs that are not refunded in full.
+    const JsonValue named = JsonMember(request.root(), "transfers").value_or(request.root());
+    const Amount asked = ParseAmount(JsonMemberText(named, refund.of)).value_or(paid);
+    return decision.refusal == Outcome::kAlreadyReversed ? left == 0 : asked > left;
+  }
   const RefusalFigures& figures = *decision.figures;
   if (figures.bound == Bound::kRefund && (figures.limit != paid || figures.left != left)) return false;
   if (decision.refusal == Outcome::kRefundExceedsPayment) return left != 0 && refund.amount > left;

@@ -57,7 +57,7 @@ paxledger_test(txn_shell_test unit SOURCES
 paxledger_test(audit_test unit SOURCES
   ops/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc
   audit/audit_jobs_test.cc audit/audit_signing_test.cc audit/auditor_test.cc base/merkle_test.cc audit/reconcile_test.cc
-  audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
+  audit/audit_orders_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
 paxledger_test(backup_test unit SOURCES ops/backup_archive_test.cc ops/backup_aws_test.cc ops/backup_copier_test.cc ops/backup_cut_test.cc
@@ -75,7 +75,7 @@ paxledger_test(api_test unit SOURCES
   GROUP
     api/access_test.cc api/api_contract_test.cc api/api_core_test.cc api/api_exports_test.cc api/api_fields_test.cc api/api_intake_test.cc
     api/api_jobs_test.cc api/approvals_test.cc api/disclosure_test.cc api/reconciliation_csv_test.cc api/same_request_test.cc
-    api/unknown_outcome_test.cc api/changed_account_test.cc services/webhook_sender_test.cc
+    api/unknown_outcome_test.cc api/approved_amounts_test.cc api/changed_account_test.cc services/webhook_sender_test.cc
   LIBS services_guard api_handlers base_io txn_shell_cluster OpenSSL::SSL)
 
 paxledger_test(tools_test unit SOURCES ops/client_tools_test.cc ops/written_text_test.cc

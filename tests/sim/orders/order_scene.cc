@@ -314,8 +314,9 @@ class OrderRaces {
       books.Add(node.machine(shard), journal);
     }
     const audit::AuditReport report = books.Audit();
-    if (!report.findings.empty()) absl::PrintF("FAILED: the audit found: %s\n", report.findings.front().text);
-    Check(report.findings.empty() && report.not_checked.empty(), "the audit passes");
+    for (const audit::Finding& finding : report.findings)
+      Check(false, ("the audit passes, but it found: " + finding.text).c_str());
+    Check(report.not_checked.empty(), "the audit passes");
     absl::PrintF(
         "%d of %d requests booked; %d guards failed, %d expanded again, %d expiries, %d searches for "
         "captures, %d legs reopened\n",

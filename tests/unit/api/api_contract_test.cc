@@ -312,7 +312,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         PostedCase{
             "Committed", TransactionState::kCommitted, false, 201,
-            R"("status":"posted","refusal":null,"transaction_id":"pay-1","ledger":"main","committed_at":"2026-01-01T00:00:00.000001Z","shards":[3,7]})",
+            R"("status":"posted","refusal":null,"transaction_id":"pay-1","ledger":"main","committed_at":"2026-01-01T00:00:00.000001Z","shards":[3,7],"type":"payment"})",
             "Location: /v1/ledgers/main/transfers/pay-1\r\n"},
         PostedCase{"Replayed", TransactionState::kCommitted, true, 200, R"("status":"posted")", ""},
         PostedCase{"Refused", TransactionState::kRefused, false, 422, R"("code":"insufficient_funds")", ""},

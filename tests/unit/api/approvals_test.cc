@@ -12,20 +12,18 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/approvals/stored_calls.h"
 #include "api/v1/requests/approval_rules.h"
-#include "base/json/json_member.h"
-#include "base/level.h"
 #include "base/limits.h"
-#include "base/log.h"
 #include "services/access_log/refusal_sums.h"
 #include "services/approvals/approval.h"
 #include "services/approvals/four_eyes.h"
-#include "tests/unit/api/handler_door.h"
-#include "tests/unit/api/nodes_behind_doors.h"
-#include "txn/ledger_names.h"
+#include "tests/unit/api/approval_world.h"
 
 namespace paxledger {
 namespace {
 
+using approval_test::FinishApprovals;
+using approval_test::Member;
+using approval_test::World;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -106,132 +104,23 @@ TEST(FourEyes, TheLargestRecordsFitTheirRows) {
   approval.decided = Approval::Act::Of(call.permit, 1, quotes);
   approval.ending = EndingOf(RenderProblem({{"code", 422, quotes}, quotes, "/", {}}));
   approval.at_version = UINT64_MAX;
+  MovedAmounts moves;
+  for (int i = 0; i < 1000; ++i)
+    moves[{call.ledger, absl::StrCat(std::string(60, 'A'), i)}] = {kTransferAmountMax - 1,
+                                                                   kTransferAmountMax};
+  approval.amounts = ApprovedAmounts(moves, {call.ledger});
+  approval.replaced_by = call.ledger;
+  approval.event = RowEvent{call.ledger, EventType::kApprovalFinished};
+  EXPECT_LE(approval.Encode().size(), limits::kMetadataBytesMax);
+  approval.event.reset();
   EXPECT_LE(approval.Encode().size(), limits::kMetadataBytesMax);
   EXPECT_EQ(Approval::Decode(approval.Encode()).value_or(Approval{}).Encode(), approval.Encode());
 }
 
-/// A node's, whose wall clock a test may set forward without living through that time.
-class DoorClock : public Clock {
- public:
-  explicit DoorClock(Clock& node) : node_(node) {}
-  int64_t WallMicros() override { return node_.WallMicros() + ahead_us; }
-  int64_t MonotonicMicros() override { return node_.MonotonicMicros(); }
-  int64_t ahead_us = 0;
-
- private:
-  Clock& node_;
-};
-
-/// A member of the answer, or of an object in it.
-std::string Member(const HttpResponse& response, std::string_view name, std::string_view inner = "") {
-  JsonDocument document;
-  if (!document.Parse(response.body).ok()) return "";
-  if (inner.empty()) return std::string(JsonMemberText(document.root(), name));
-  return std::string(JsonMemberText(JsonMember(document.root(), name).value_or(document.root()), inner));
-}
-
-/// Alice has paid 5,000 to the shop as `pay`; from 1,000 on things wait. Each key is its own name.
-class World {
-  std::map<uint32_t, std::unique_ptr<LedgerNames>>
-      names_;  // first, since they must outlive the nodes' callbacks
-
- public:
-  static std::vector<ApiKey> Keys() {
-    return {{"ada", Sha256("ada"), {"*"}},
-            {"ada-2", Sha256("ada-2"), {"*"}, {}, "ada"},
-            {"bob", Sha256("bob"), {"corrector"}},
-            {"of-main", Sha256("of-main"), {"corrector"}, {"main"}}};
-  }
-
-  explicit World(uint64_t seed = 1) : cluster(seed) {
-    SetLogLevel(LogLevel::kError);
-    for (uint32_t id = 1; id <= 3; ++id) {
-      clocks[id] = std::make_unique<DoorClock>(cluster.clock(id));
-      names_[id] = std::make_unique<LedgerNames>(cluster.node(id), LedgerPlacement::kSpread);
-      doors[id] = std::make_unique<HandlerDoor>(*names_[id], *clocks[id], Keys());
-      doors[id]->context().ids = IdMaker(id);
-    }
-    cluster.RunFor(absl::Milliseconds(300));
-    EXPECT_EQ(
-        Ask("ada", "PUT", "/v1/cluster/level", absl::StrCat(R"({"level":)", kLevelOfAccess, "}")).status,
-        200);
-    cluster.RunFor(absl::Milliseconds(300));
-    cluster.Fund("alice", 9000);
-    cluster.Fund("shop", 0);
-    EXPECT_EQ(cluster.Pay(1, "pay", "alice", "shop", 5000).state, TransactionState::kCommitted);
-    EXPECT_EQ(Ask("ada", "PUT", "/four-eyes", R"({"amounts":{"USD/2":"1000"}})").status, 200);
-  }
-  ~World() {
-    doors.clear();
-    duties_.Abandon();
-  }
-
-  /// A path that does not begin with /v1 is one of the ledger main.
-  HandlerDoor::Awaited Send(const std::string& key, std::string method, const std::string& path,
-                            std::string body = "", uint32_t via = 1) {
-    HttpRequest request = HandlerDoor::Request(
-        std::move(method), path.starts_with("/v1") ? path : "/v1/ledgers/main" + path, std::move(body));
-    request.authorization = "Bearer " + key;
-    request.if_match = if_match;
-    return doors[via]->Send(std::move(request));
-  }
-  HttpResponse Await(const HandlerDoor::Awaited& answer) {
-    EXPECT_TRUE(RunUntil([&] { return answer->has_value(); }));
-    return answer->value_or(HttpResponse{.status = 0, .headers = "", .body = ""});
-  }
-  HttpResponse Ask(const std::string& key, std::string method, const std::string& path, std::string body = "",
-                   uint32_t via = 1) {
-    return Await(Send(key, std::move(method), path, std::move(body), via));
-  }
-  HandlerDoor::Awaited SendDecision(const std::string& key, const HttpResponse& waits,
-                                    const std::string& verb = "approve", uint32_t via = 1) {
-    return Send(key, "POST", absl::StrCat(Member(waits, "approval", "url"), "/", verb),
-                absl::StrCat(R"({"digest":")", Member(waits, "approval", "digest"), "\"}"), via);
-  }
-  HttpResponse Approve(const std::string& key, const HttpResponse& waits) {
-    return Await(SendDecision(key, waits));
-  }
-  HttpResponse Refund(std::string body, uint32_t via = 1) {
-    return Ask("ada", "POST", "/transfers/pay/reverse", std::move(body), via);
-  }
-
-  template <class Condition>
-  bool RunUntil(Condition condition, absl::Duration time = absl::Seconds(30)) {
-    const auto serve = [&] {
-      for (auto& [id, door] : doors) door->context().queue->Run();
-      return condition();
-    };
-    return cluster.RunUntil(serve, time);
-  }
-  /// One round at each of these doors, at once.
-  template <class Pick>
-  void Do(Pick worker, const std::vector<uint32_t>& via) {
-    for (const uint32_t id : via) duties_.Spawn(Round(worker(doors[id]->workers())));
-    EXPECT_TRUE(RunUntil([&] { return duties_.running() == 0; }));
-  }
-  void Kill(uint32_t id) {
-    doors.erase(id);
-    cluster.Kill(id);
-  }
-
-  NodesBehindDoors cluster;
-  std::map<uint32_t, std::unique_ptr<DoorClock>> clocks;
-  std::map<uint32_t, std::unique_ptr<HandlerDoor>> doors;
-  std::string if_match;
-
- private:
-  static Task<void> Round(Worker& worker) {
-    const int64_t next_us = co_await worker.RunOnce();
-    EXPECT_GT(next_us, 0);
-  }
-  TaskGroup duties_;
-};
-
-Worker& FinishApprovals(ApiWorkers& workers) { return workers.approvals; }
 Worker& WriteRefusalSums(ApiWorkers& workers) { return workers.access_log; }
 
 TEST(FourEyes, ARefundWaitsForAnotherPersonAndIsDoneOnce) {
-  World world;
+  World world(1, kLevelOfAccess);
   const HttpResponse waits = world.Refund(R"({"id":"r","amount":"1000"})");
   ASSERT_EQ(Member(waits, "code"), "approval_needed") << waits.body;
   EXPECT_EQ(Member(world.Refund(R"({ "amount":"1000", "id":"r" })", 2), "approval", "id"),

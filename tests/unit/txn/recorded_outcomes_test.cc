@@ -100,5 +100,13 @@ TEST_P(RecordedDeclines, ABookedRefundStaysBookedWhenItsPaymentMovesToALaterDay)
   EXPECT_EQ(Refund("another", payment_.id, today).refusal, Outcome::kDatedBeforePayment);
 }
 
+TEST(RecordedOutcomes, ACommandThatNoShardCouldDecodeIsRejected) {
+  ShellCluster cluster = ShellCluster::Newest();
+  cluster.Fund("alice", 10);
+  cluster.Open("shop");
+  EXPECT_EQ(cluster.Pay(1, "pay", "alice", "shop", 0).state, TransactionState::kInvalid);
+  EXPECT_EQ(cluster.Pay(1, "pay", "alice", "shop", 1).state, TransactionState::kCommitted);
+}
+
 }  // namespace
 }  // namespace paxledger

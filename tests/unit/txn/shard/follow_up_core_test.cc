@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "base/level.h"
 #include "base/mark.h"
 #include "tests/unit/txn/shard/test_shard.h"
 
@@ -105,6 +106,17 @@ TEST_F(FollowUpOnAShard, AForcedTransferDoesNotTakeWhatAnUndecidedOneWasPromised
   shard.Say(Finish(out, DecisionKind::kCommitted, LogTime{20'000}));
   EXPECT_EQ(shard.Say(forced("late")).finished.kind, DecisionKind::kCommitted);
   EXPECT_EQ(shard.Say(Execute(Homed("plain", rich, poor, 1))).finished.refusal, Outcome::kInsufficientFunds);
+}
+
+TEST_F(FollowUpOnAShard, ACeilingBlocksARequestWithoutUsingItsId) {
+  shard.level = kLevelMax;
+  const Transaction hold = Homed("hold", rich, poor, 40, TransferKind::kHold);
+  shard.Say(Execute(hold));
+  Transaction capture = Homed("capture", rich, poor, 0, TransferKind::kPost, hold.id);
+  capture.submission = Boxed(Submission{{"key", "person"}, 39});
+  EXPECT_EQ(shard.Say(Execute(capture)).kind, VoteKind::kBlocked);
+  capture.submission = Boxed(Submission{{"another key", ""}, 40});
+  EXPECT_EQ(shard.Say(Execute(capture, 2)).finished.kind, DecisionKind::kCommitted);
 }
 
 TEST_F(FollowUpOnAShard, AChangeWaitsForWhatIsInDoubtBehindAGate) {
