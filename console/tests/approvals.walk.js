@@ -56,6 +56,7 @@ walk("a declined adjustment can be requested again, and a colleague cannot post 
   await declineTwiceThenApprove(cluster, await open("carl", "#/main/account/seller"), async (page) => {
     await fillAdjustment(page);
     await page.getByLabel("Skip balance and spending limits").check();
+    await sees(page, /A second person must approve this\. It forces 2 000.00 EUR.*Request approval: Post 2 000.00 EUR/);
   });
   const colleague = await open("cora", "#/main/account/seller");
   await fillAdjustment(colleague);

@@ -172,7 +172,7 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   await submit(colleague).click();
   await sees(colleague, "Already completed, possibly by another user.");
   assert.equal(await refunded(cluster, "pay-1"), "400");
-  await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded \+4.00 EUR −4.00 EUR/);
+  await sees(page.getByRole("table"), /Paid −10.50 EUR \+10.50 EUR .* Refunded sam \+4.00 EUR −4.00 EUR/);
   await check(page, "payment");
   await page.setViewportSize({ width: 360, height: 720 });
   const step = await button(page, /^Refund up to/).boundingBox();
@@ -279,7 +279,7 @@ walk("an account shows its holds and the statement of any day, and the list turn
   await page.emulateMedia({ media: "screen" });
   const { name, text } = await downloaded(page, "Download statement");
   assert.equal(name, "main-alice-2025-12-03-2025-12-04.csv");
-  assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-3).join()), ["10.50,,12389.50", "12.50,,12377.00"]);
+  assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-4).join()), ['10.50,,12389.50,"payment"', '12.50,,12377.00,"payment"']);
   await visit(page, "#/main/account/alice?from=2025-11-02");
   await sees(page, "No activity on this day. The balance did not change.");
 

@@ -55,7 +55,7 @@ walk("a refund of an exchange returns both currencies, and one leg alone takes a
   await submitAsPreviewed(cluster, page, "The refund succeeded.");
   await sees(page.locator("h1"), "Refunded");
   assert.deepEqual([(await balancesOf(cluster, "user:ann:euros")).balance, (await balancesOf(cluster, "user:ann:cash")).balance], ["0", "1000000"]);
-  await sees(page, "Refunded sam (console) 91.54 EUR and 99.50 USD");
+  await sees(page, "Refunded sam 91.54 EUR and 99.50 USD");
   assert.equal(await page.evaluate(() => document.activeElement.tagName), "H1");
   await check(page, "exchange");
 });
@@ -90,7 +90,7 @@ walk("an order is adjusted, captured, voided and refunded by keyboard, and stays
   await check(page, "transaction-refund");
   await submitAsPreviewed(cluster, page, "Refunded 27.06 USD Left to refund 42.94 USD");
   assert.equal((await balancesOf(cluster, "clearing")).balance, "0");
-  await sees(page, "Refunded: torn sam (console) 27.06 USD");
+  await sees(page, "Refunded: torn sam 27.06 USD");
   assert.deepEqual((await cellsOf(page, "Timeline")).map((row) => row[1]), ["Placed on hold", "Hold adjusted", "Captured", "Hold voided", "Refunded: torn"]);
 
   await visit(page, "#/main/search?q=cart");
@@ -100,7 +100,7 @@ walk("an order is adjusted, captured, voided and refunded by keyboard, and stays
   assert.equal(await page.locator("main img").count(), 0);
 
   const auditor = await open("fiona", "#/main/transaction/order");
-  await sees(auditor, "sam (audit log)");
+  await sees(auditor, /Hold adjusted sam 120.*Captured sam 70.*Hold voided sam .*Refunded: torn sam 27/);
   await auditor.getByText("Proofs").click();
   assert.equal((await cellsOf(auditor, "A proof shows")).length, 6);
   await check(auditor, "transaction");
@@ -272,7 +272,8 @@ walk("a refund is not sent if the order has changed, and one that needs approval
   await sees(page, "Left to refund 490.00 USD");
   await button(page, "Refund …").click();
   await page.getByLabel("Amount in USD").fill("295");
-  await sees(page.locator(".preview"), "Together with earlier refunds, this may need approval.");
+  // The earlier refund came before the rules, so it does not count.
+  assert.doesNotMatch(await sees(page.locator("form.panel"), "+295.00 USD"), /approv/);
   await page.getByLabel("Amount in USD").fill("300");
   await button(page, /^Request approval: Refund 300.00/).click();
   await page.getByRole("link", { name: "View request" }).click();
@@ -294,7 +295,94 @@ walk("each refund has its own author, although others asked at the same time", a
   await refund("sam", { id: "by-sam", amount: "100" });
   assert.equal((await refund("fiona", { id: "too-much", amount: "5000" })).body.code, "refund_exceeds_payment");
   await refund("sue", { amount: "200" }, { "Idempotency-Key": "by-sue" });
-  await sees(await open("fiona", "#/main/transaction/busy"), /sam \(audit log\) 1.00 USD.*sue \(audit log\) 2.00 USD/);
+  await sees(await open("rita", "#/main/transaction/busy"), /Refunded sam 1.00 USD.*Refunded sue 2.00 USD/);
+
+  // Refunds from before format level 13 have no author.
+  await refund("sam", { id: "by-console", amount: "300", metadata: { console_user: "sammy" } });
+  const openAsOlder = async (person) => {
+    const page = await open(person, "#/main/accounts");
+    await page.route("**/transactions/by-*", async (route) => route.fulfill({ json: { ...(await (await route.fetch()).json()), author: undefined } }));
+    await visit(page, "#/main/transaction/busy");
+    return page;
+  };
+  await sees(await openAsOlder("rita"), "Refunded sammy (console) 3.00 USD");
+  await sees(await openAsOlder("fiona"), /sam \(audit log\) 1.00 USD.*sue \(audit log\) 2.00 USD/);
+});
+
+walk("an order shows what each leg holds, captured and refunded, also for a source that is first needed later", async ({ cluster, open }) => {
+  const act = (id, action, body) => cluster.must("POST", `${MAIN}/transactions/${id}/${action}`, body, { as: "sue" });
+  for (const id of ["promo", "driver"]) await cluster.must("POST", `${MAIN}/accounts`, { id, asset: "USD/2" });
+  await post(cluster, "voucher", [leg("bank", "promo", 5000)]);
+  const fare = { sources: [{ account: "promo", max: "500" }, { account: "user:ann:cash" }], credit_account: "driver", amount: "400", code: "fare" };
+  await post(cluster, "ride", [{ ...leg("driver", "fees", 40), code: "fee" }, fare], { pending: true, reference: "trip-7" });
+  const page = await open("sam", "#/main/transaction/ride");
+  await button(page, "Adjust hold …").click();
+  await page.keyboard.type("20");
+  await submitAsPreviewed(cluster, page, "On hold 20.00 USD");
+  await act("ride", "capture", { id: "first", amount: "1000", final: false });
+  await act("ride", "refund", { id: "sorry", amount: "200" });
+  await page.reload();
+  await sees(page, /\(paid and on hold, before refunds\) From \(debited\) promo 5.00 USD user:ann:cash 15.00 USD.*Captured sue.*Original amount On hold Captured Refunded/);
+  assert.deepEqual((await cellsOf(page, "Legs")).map((row) => [row[1], ...row.slice(-4).map(minor)]), [
+    ["driver", "40", "100", "100", "20"], ["promo", "400", "0", "500", "100"], ["user:ann:cash", "0", "1000", "500", "100"],
+  ]);
+  await check(page, "order-legs");
+  await visit(page, "#/main/payment/ride~2");
+  await sees(page, /The remaining 10.00 USD is on hold.*Listed as a source.*Hold adjusted sam.*Captured sue/);
+  await check(page, "later-source");
+
+  await act("ride", "capture", { id: "waived", transfers: { "ride~0": "0" } });
+  await act("sorry", "refund", { id: "not-sorry" });
+  await visit(page, "#/main/transaction/waived");
+  await sees(page, /10.00 USD Captured This is part of ride.*Captured sue 10.00 USD.*fees Voided fee/);
+  await check(page, "waived-leg");
+  await visit(page, "#/main/account/driver?view=book");
+  await sees(page, /not-sorry~\d Refund reversed promo fare trip-7.* sorry~\d Refund fees fee trip-7/);
+  await check(page, "statement-codes");
+  const lines = (await downloaded(page, "Download full statement")).text.trim().split("\r\n").slice(1).map((line) => line.replaceAll('"', "").split(","));
+  assert.deepEqual(new Set(lines.map((cells) => [cells[6], cells[7], cells.at(-1)].join())), new Set(["fare", "fee"].flatMap((code) => ["capture", "refund", "refund_reversal"].map((type) => `${code},trip-7,${type}`))));
+  await visit(page, "#/main/events?type=refund_reversed");
+  await sees(page, "Refund reversed not-sorry 2.00 USD");
+
+  await post(cluster, "short", [fare], { pending: true, reference: "around the corner" });
+  await act("short", "adjust", { id: "detour", amount: "900" });
+  await visit(page, "#/main/payment/short");
+  await sees(page, "This is one leg of the transaction short");
+  await visit(page, "#/main/search?q=corner");
+  await sees(page, "9.00 USD (originally 4.00 USD)");
+});
+
+walk("a refund that grows while it waits leads the checker and the maker to a new approval", async ({ cluster, open }) => {
+  await post(cluster, "growing", checkout(90_000), { pending: true });
+  await cluster.must("POST", `${MAIN}/transactions/growing/capture`, { id: "grown-1", amount: "40000", final: false });
+  await cluster.must("POST", `${MAIN}/transactions/growing/refund`, { id: "small", amount: "20000" });
+  const maker = await open("sam", "#/main/transaction/growing");
+  await button(maker, "Refund …").click();
+  await sees(maker.locator(".preview"), "A second person must approve this. It refunds 200.00 USD, in addition to earlier refunds");
+  await button(maker, /^Request approval: Refund 200.00/).click();
+  await sees(maker, "Waiting for approval.");
+  await cluster.must("POST", `${MAIN}/transactions/growing/capture`, { id: "grown-2" });
+
+  const checker = await open("sue", "#/main/waiting");
+  await checker.getByRole("link", { name: /^Refund transaction growing/ }).click();
+  await button(checker, /^Approve.*200.00/).click();
+  assert.doesNotMatch(await sees(checker, "Replaced: Refund transaction growing (200.00 USD) No money moved."), /Completed|was applied/);
+  await check(checker, "approval-replaced");
+  await sees(maker, "Waiting for approval. The amount grew");
+  assert.equal((await totalsOf(cluster, "growing")).refunded, "20000");
+  await checker.getByRole("link", { name: "View the new request" }).click();
+  await sees(checker, "Amount 700.00 USD");
+  await button(checker, /^Approve.*700.00/).click();
+  await sees(maker, /Refunded 900.00 USD.*Request approved/);
+  await visit(checker, "#/main/events?type=approval_finished");
+  await sees(checker, /\(replaced\) 200.00 USD.*\(done\) 700.00 USD/);
+  await check(checker, "approval-events");
+
+  await post(cluster, "trade", [leg("user:ann:cash", "fees", 50_000), leg("fees", "user:ann:cash", 45_000)]);
+  const { body } = await cluster.call("POST", `${MAIN}/transactions/trade/refund`, { id: "untrade", pending: true }, { as: "sam" });
+  await visit(checker, `#/main/waiting/${body.approval.id}`);
+  await sees(checker, /Refund transaction trade \(up to 500.00 USD\).*Amount 50.00 USD, or up to 500.00 USD/);
+  await check(checker, "approval-amounts");
 });
 
 walk("a refund pays once when its data centre is killed before the response arrives", async ({ cluster, open }) => {

@@ -6,6 +6,7 @@ const { amountText, decimalMark, parseAmount, plainAmount } = await source("word
 const { businessDay, isDay, timeText } = await source("words/days.ts");
 const { csvFile } = await source("words/csv.ts");
 const { parseQuestion, readingsOf } = await source("support/question.ts");
+const { EVENT_TYPES, eventTypesText } = await source("developers/words.ts");
 const { askedText, reasonText } = await source("support/asked.ts");
 
 const plain = (text) => text.replace(/\s/g, " ");
@@ -88,10 +89,20 @@ test("a search is taken for amount, day and words where it reads so", () => {
   assert.deepEqual(readings("12.50 USD", "EUR/2"), []);
 });
 
+test("a webhook's events include undone refunds with refunds, and approvals only by name", () => {
+  const all = Object.keys(EVENT_TYPES);
+  assert.equal(eventTypesText(all), "All");
+  assert.equal(eventTypesText(all.filter((type) => !/^approval|reversed/.test(type))), "All except approvals");
+  assert.equal(eventTypesText(["refund", "approval_requested"]), "Refund, Refund reversed, Approval requested");
+});
+
 test("a request for a second person names amounts as people write them", () => {
-  const refund = { method: "POST", path: "/v1/ledgers/main/transfers/7/reverse", reason: "it refunds 150000 of JPY/0" };
+  const refund = { method: "POST", path: "/v1/ledgers/main/transfers/7/reverse", reason: "it refunds 150000 of JPY/0", ledger: "main", amounts: [{ ledger: "main", asset: "JPY/0", amount: "150000" }] };
   assert.equal(plain(askedText(refund)), "Refund 150 000 JPY of payment 7");
   assert.equal(plain(reasonText(refund)), "It refunds 150 000 JPY.");
+  const amounts = [...refund.amounts, { ledger: "main", asset: "KRW/0", amount: "5", max_amount: "9" }, { ledger: "other", asset: "JPY/0", amount: "1" }];
+  assert.equal(plain(askedText({ ...refund, amounts, path: "/v1/ledgers/main/transactions" })), "Post a transaction that skips limits (150 000 JPY and up to 9 KRW)");
+  assert.equal(plain(askedText({ ...refund, has_more_amounts: true, path: "/v1/ledgers/main/transfers/7/post" })), "Capture 7 and skip limits (150 000 JPY and other assets)");
   assert.equal(askedText({ method: "PATCH", path: "/v1/ledgers/main/accounts/periods", reason: "" }), "Change the limits of periods");
   assert.equal(plain(askedText({ method: "POST", path: "/v1/ledgers/accounts/periods", reason: "", request: { body: { through: "2026-11-30" } } })), "Close the period ending 30 Nov 2026");
 });

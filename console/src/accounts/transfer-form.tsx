@@ -9,6 +9,7 @@ import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fiel
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
 import { Text } from "../parts/text";
+import { approvalNeededText } from "../support/asked";
 import { PaymentLink } from "../support/links";
 import { isId } from "../support/question";
 import { BalancePreview, readPreview } from "../transactions/balance-preview";
@@ -63,7 +64,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
     if (!found.isNew) return { earlier: found.id };
     if (!fields) return undefined;
     const run = await dryRun(call("post", "/v1/ledgers/{ledger}/transfers", { ledger, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal }));
-    return run.declined ? { declined: run.declined } : { preview: await readPreview(signal, ledger, [run.result]) };
+    return run.declined ? { declined: run.declined } : { waits: run.result.approval_needed, preview: await readPreview(signal, ledger, [run.result]) };
   }, [asked, isSettled]);
 
   const what = `${line ? "Book" : "Post"} ${amount ? amountText(amount, asset) : "adjustment"}`;
@@ -79,7 +80,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
   const wrong = other === id ? "Enter a different account." : other !== "" && !isId(other) && "An account name has only letters, digits and . : @ _ -";
   const isReady = fields && trial.data?.preview && (line ?? reference);
   return (
-    <Form title={line ? "Book this bank line" : "Manual adjustment"} button={what} deed={deed} onClose={onClose} onSubmit={isReady ? () => send(fields) : undefined}>
+    <Form title={line ? "Book this bank line" : "Manual adjustment"} button={trial.data?.waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={isReady ? () => send(fields) : undefined}>
       {line ? (
         <p>This {side}s <Text>{id}</Text> with {amountText(line.amount, asset)}.</p>
       ) : (
@@ -96,7 +97,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
         {isSettled && (
           <Shown read={trial} doing="Checking the request">
             {(said) => {
-              if (said?.preview) return <BalancePreview preview={said.preview} />;
+              if (said?.preview) return <><BalancePreview preview={said.preview} />{said.waits && <p>{approvalNeededText(said.waits, ledger)}</p>}</>;
               if (said?.declined) return <span class="bad">This request would be declined. {declineText(said.declined)}</span>;
               const next = line ? "It is matched when you compare a statement that includes the transfer's date." : "To post a second one, change the reason.";
               return said?.earlier && <span class="wait">This was <PaymentLink ledger={ledger} id={said.earlier}>already booked</PaymentLink>. {next}</span>;

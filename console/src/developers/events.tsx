@@ -2,9 +2,10 @@ import { useMemo, useState } from "preact/hooks";
 import { get } from "../door/calls";
 import { ledgerOf } from "../door/lists";
 import { useRead } from "../door/read";
+import { may } from "../door/session";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
-import { setQuery } from "../frame/router";
+import { href, setQuery } from "../frame/router";
 import { Copy } from "../parts/buttons";
 import { Dialog } from "../parts/dialog";
 import { Choice } from "../parts/fields";
@@ -12,10 +13,11 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Pager, Table } from "../parts/table";
 import { oneLine } from "../parts/text";
+import { movedText } from "../support/asked";
 import { AccountLink, TransactionLink } from "../support/links";
 import { Total } from "../transactions/table";
 import { timeText, zoneText } from "../words/days";
-import { EVENT_TYPES } from "./words";
+import { DEFAULT_EVENTS, EVENT_TYPES } from "./words";
 
 type Event = Schemas["TypedEvent"];
 type Props = PageProps & { types: string };
@@ -44,7 +46,8 @@ function Json({ event }: { event: Event }) {
 }
 
 function EventTable({ ledger, zone, caption, rows, empty }: PageProps & { caption: string; rows: Event[]; empty: string }) {
-  const subject = ({ transaction, transaction_id, account, account_ledger }: Event) => {
+  const subject = ({ transaction, transaction_id, account, account_ledger, approval }: Event) => {
+    if (approval) return <>{may("approvals:write") ? <a href={href(approval.ledger, "waiting", approval.id)}>{approval.id}</a> : approval.id} ({approval.replaced_by ? "replaced" : approval.status})</>;
     if (transaction) return <TransactionLink ledger={ledgerOf(transaction, ledger)} id={transaction.id} />;
     return account ? <AccountLink ledger={account_ledger ?? ledger} id={account} /> : transaction_id && <TransactionLink ledger={ledger} id={transaction_id} />;
   };
@@ -58,7 +61,7 @@ function EventTable({ ledger, zone, caption, rows, empty }: PageProps & { captio
         { head: "Time", cell: ({ at }) => <span class="nowrap">{timeText(at, zone, "seconds")}</span> },
         { head: "Event", cell: ({ type }) => EVENT_TYPES[type] ?? type },
         { head: "Subject", cell: subject },
-        { head: "Amount", figures: true, cell: ({ transaction }) => transaction && <Total ledger={ledger} transaction={transaction} /> },
+        { head: "Amount", figures: true, cell: ({ transaction, approval }) => (transaction ? <Total ledger={ledger} transaction={transaction} /> : approval && movedText(approval)) },
         { head: "Data", cell: (event) => <Json event={event} /> },
       ]}
     />
@@ -105,7 +108,7 @@ export default function Events(props: PageProps) {
       <Headline title={`Events of ${ledger}`}>These are the events that webhooks and the event feed deliver.</Headline>
       <div class="filters">
         <Choice label="Show" value={query.live ? "1" : ""} options={{ "": "All events, oldest first", 1: "New events, live" }} onChange={(live) => setQuery({ live })} />
-        <Choice label="Type" value={types} options={{ all: "All types", ...EVENT_TYPES }} onChange={(type) => setQuery({ type })} />
+        <Choice label="Type" value={types} options={{ all: DEFAULT_EVENTS, ...EVENT_TYPES }} onChange={(type) => setQuery({ type })} />
       </div>
       {query.live ? <Live {...props} types={types} /> : <FromTheStart {...props} types={types} />}
     </>

@@ -19,7 +19,7 @@ import { isId } from "../support/question";
 import { countText } from "../words/amounts";
 import { dayText, timeText, wallClock, zoneText } from "../words/days";
 import { Secret } from "./secret";
-import { deliveryErrorText, EVENT_TYPES, webhookStatus } from "./words";
+import { deliveryErrorText, EVENT_TYPES, eventTypesText, webhookStatus } from "./words";
 
 type Webhook = Schemas["Webhook"];
 
@@ -128,7 +128,7 @@ function Details(props: Props) {
       <Facts
         rows={[
           ["URL", <Text>{webhook.url}</Text>],
-          ["Events", webhook.types.length === Object.keys(EVENT_TYPES).length ? "All" : webhook.types.map((type) => EVENT_TYPES[type]).join(", ")],
+          ["Events", eventTypesText(webhook.types)],
           ["Account", webhook.account && <Text>{webhook.account}</Text>],
           ["Caught up to", time(delivery.delivered_until) ?? "Nothing yet"],
           ["Failing since", time(delivery.trouble_since)],

@@ -35,7 +35,7 @@ function CreateForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unkn
       <Field label="Webhook name" value={name} onInput={setName} maxLength={64} wrong={id !== "" && !isId(id) && "Use only letters, digits and . : @ _ -"} />
       <Field label="URL" value={typedUrl} onInput={setUrl} inputMode="url" hint="It starts with https://." />
       <fieldset>
-        <legend>Events (select none to get all)</legend>
+        <legend>Events (select none to get all except approvals)</legend>
         {(Object.keys(EVENT_TYPES) as EventType[]).map((type) => (
           <Checkbox key={type} checked={types.includes(type)} onChange={(isOn) => setTypes(isOn ? [...types, type] : types.filter((one) => one !== type))}>{EVENT_TYPES[type]}</Checkbox>
         ))}

@@ -8,13 +8,27 @@ export const EVENT_TYPES: Record<Schemas["EventType"], string> = {
   hold_released: "Hold released",
   hold_expiring: "Hold expiring",
   refund: "Refund",
+  refund_reversed: "Refund reversed",
   refused: "Decline",
   plan: "Transfer scheduled",
   plan_voided: "Scheduled transfer voided",
   plan_lapsed: "Scheduled transfer expired",
   balance_low: "Low balance",
   period_closed: "Period closed",
+  approval_requested: "Approval requested",
+  approval_finished: "Approval finished",
 };
+
+/** What `all` means, and what a webhook gets by default. */
+export const DEFAULT_EVENTS = "All except approvals";
+
+/** The events that a webhook gets. `refund` also selects `refund_reversed`. */
+export function eventTypesText(types: Schemas["EventType"][]): string {
+  const known = Object.keys(EVENT_TYPES) as Schemas["EventType"][];
+  const sent = known.filter((type) => types.includes(type) || (type === "refund_reversed" && types.includes("refund")));
+  if (sent.length === known.length) return "All";
+  return known.every((type) => sent.includes(type) !== type.startsWith("approval_")) ? DEFAULT_EVENTS : sent.map((type) => EVENT_TYPES[type]).join(", ");
+}
 
 const ERRORS: Record<string, string | undefined> = {
   not_allowed: "The node's configuration does not allow this address",

@@ -46,7 +46,7 @@ const DECIDED: Record<Schemas["ApprovalStatus"], [Tone | undefined, string, stri
 };
 
 /** It may be approved at any moment, so "nothing was changed" is said only while that can be read. */
-function Waits({ approval: { ledger, id }, doubt, wish }: { approval: Schemas["ApprovalLink"]; doubt: boolean; wish?: Wish }) {
+function Waits({ approval: { ledger, id }, doubt, wish, isRenewed }: { approval: { ledger: string; id: string }; doubt: boolean; wish?: Wish; isRenewed?: boolean }) {
   const follows = may("approvals:write");
   const [ended, setEnded] = useState(false);
   const read = useRead(async (signal) => (follows ? get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal }) : undefined), [ledger, id], follows && !ended ? 2000 : undefined);
@@ -56,6 +56,7 @@ function Waits({ approval: { ledger, id }, doubt, wish }: { approval: Schemas["A
     setEnded(true);
     deedsEnded.set(deedsEnded.value + 1);
   }, [status]);
+  if (read.data?.replaced_by) return <Waits approval={{ ledger, id: read.data.replaced_by }} doubt={doubt} wish={wish} isRenewed />;
   const [tone, state, sentence] =
     status && (ended || !read.problem) ? DECIDED[status] : (["wait", "Approval requested.", "The request is processed as soon as a second person approves it."] as const);
   const link = follows && <a href={href(ledger, "waiting", id)}>View request</a>;
@@ -67,7 +68,7 @@ function Waits({ approval: { ledger, id }, doubt, wish }: { approval: Schemas["A
     );
   return (
     <Notice tone={tone}>
-      <strong>{state}</strong> {sentence} {link}
+      <strong>{state}</strong> {isRenewed && "The amount grew while the request waited, so it needed a new approval. "}{sentence} {link}
     </Notice>
   );
 }

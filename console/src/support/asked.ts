@@ -11,26 +11,36 @@ export function refundedBy({ path }: Approval): { ledger: string; id: string; wh
 }
 
 /** The door's reason, with amounts as people write them where it names their asset. */
-export function reasonText({ reason }: Approval): string {
+export function reasonText({ reason }: Pick<Approval, "reason">): string {
   const asset = /\b[A-Za-z0-9][\w.]*\/\d+\b/.exec(reason)?.[0];
   const worded = asset ? reason.replace(` of ${asset}`, "").replace(`, in ${asset}`, "").replace(/(?<=\s)\d+(?=[\s,]|$)/g, (minor) => amountText(minor, asset)) : reason;
   return `${worded.charAt(0).toUpperCase()}${worded.slice(1)}.`;
 }
 
+/** For the preview of a request that is sent to the ledger `own`. */
+export function approvalNeededText({ ledger, reason }: Schemas["ApprovalNeeded"], own: string): string {
+  return `A second person must approve this${ledger === own ? "" : ` in ${ledger}`}.${reason ? ` ${reasonText({ reason })}` : ""}`;
+}
+
+/** What a request moves in the ledger of its approval, or "". The amounts of other ledgers can be the same money. */
+export function movedText({ ledger, amounts = [], has_more_amounts }: Pick<Approval, "ledger" | "amounts" | "has_more_amounts">): string {
+  const own = amounts.filter((one) => one.ledger === ledger).map(({ amount, max_amount, asset }) => `${max_amount ? "up to " : ""}${amountText(max_amount ?? amount, asset)}`);
+  return [...own, ...(has_more_amounts ? ["other assets"] : [])].join(" and ");
+}
+
 /** What a request would do, as on a button. */
 export function askedText(approval: Approval): string {
-  const { path, method, reason, request } = approval;
+  const { path, method, request } = approval;
   const refund = refundedBy(approval);
-  if (refund) {
-    const [, minor, asset] = /refunds (\d+) of (\S+\/\d+)/.exec(reason) ?? [];
-    // If the legs have several assets, the reason names only one.
-    if (refund.whole) return `Refund transaction ${refund.id}${minor && asset ? ` (${amountText(minor, asset)})` : ""}`;
-    return `Refund ${minor && asset ? `${amountText(minor, asset)} of ` : ""}payment ${refund.id}`;
-  }
+  const moved = movedText(approval);
+  const inBrackets = moved && ` (${moved})`;
+  if (refund) return refund.whole ? `Refund transaction ${refund.id}${inBrackets}` : `Refund ${moved && `${moved} of `}payment ${refund.id}`;
+  // A new transfer or a capture waits only if it is forced.
+  const [, posted, captured] = /^\/v1\/ledgers\/[^/]+\/(transfer|transaction)s(?:\/([^/]+)\/(?:post|capture))?$/.exec(path) ?? [];
+  if (posted) return `${captured ? `Capture ${decodeURIComponent(captured)} and skip` : `Post a ${posted} that skips`} limits${inBrackets}`;
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
   const body: Record<string, unknown> = request?.body ?? {};
   if (/^\/v1\/ledgers\/[^/]+\/accounts\//.test(path)) return `Change the limits of ${name}`;
-  if (path.endsWith("/transfers") && body.force) return "Post a transfer that skips limits";
   if (path.startsWith("/v1/access/keys")) return name ? `Rotate API key ${name}` : "Create an API key";
   if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the period ending ${dayText(body.through)}` : "Close a period";
   return path.endsWith("/four-eyes") ? "Change the approval policy" : `${method} ${path}`;

@@ -3,7 +3,6 @@ import { ledgerOf, searchOf } from "../door/lists";
 import { absent, asProblem, type Problem } from "../door/problem";
 import { reaches } from "../door/session";
 import type { Args, Schemas } from "../door/types";
-import { readFollowsRefund } from "../transactions/chain";
 import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
@@ -16,7 +15,7 @@ export interface Found {
   /** Those with several legs or a pending refund. Each has its `ledger`. */
   transactions: Schemas["Transaction"][];
   /** Exact hits first, then the newest. `ledger` owns the payment's id, and may not be the ledger that was searched. */
-  payments: { ledger: string; payment: Transfer; followsRefund?: boolean }[];
+  payments: { ledger: string; payment: Transfer }[];
   accounts: { ledger: string; account: Schemas["Account"] }[];
   /** Not all was looked through. */
   more: boolean;
@@ -70,20 +69,18 @@ class Finder {
       };
       if (!groups.has(`${ledger} ${id}`)) groups.set(`${ledger} ${id}`, read);
     }
-    for (const one of (await Promise.all([...groups.values()].map((read) => this.noted(read().then(async (row) => [await this.withPendingRefund(row)]))))).flat()) {
+    for (const one of (await Promise.all([...groups.values()].map((read) => this.noted(read().then(async (row) => [await this.orItsTransaction(row)]))))).flat()) {
       if ("transfers" in one) this.found.transactions.push(one);
       else this.found.payments.push({ ledger: ledgerOf(one, this.ledger), payment: one });
     }
-    const readable = this.found.payments.filter(({ ledger }) => reaches(ledger));
-    await this.noted(Promise.all(readable.map(async (hit) => (hit.followsRefund = await readFollowsRefund(hit.ledger, hit.payment, signal)))));
   }
 
-  /** A transfer counts a pending refund as refunded. Only its transaction tells them apart, so that is shown instead. */
-  private async withPendingRefund(row: Schemas["Transaction"] | Transfer): Promise<Schemas["Transaction"] | Transfer> {
+  /** A transfer counts a pending refund as refunded, and a hold does not show the legs of later sources. Its transaction is then shown instead. */
+  private async orItsTransaction(row: Schemas["Transaction"] | Transfer): Promise<Schemas["Transaction"] | Transfer> {
     const ledger = ledgerOf(row, this.ledger);
-    if ("transfers" in row || isLeg(row) || !reaches(ledger) || refundedOf(row) === 0n) return row;
+    if ("transfers" in row || isLeg(row) || !reaches(ledger) || (refundedOf(row) === 0n && row.kind !== "hold")) return row;
     const transaction = await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: row.transaction_id }, { signal: this.signal });
-    return hasPendingRefund(transaction) ? { ...transaction, ledger } : row;
+    return (row.kind === "hold" ? transaction.transfers.length > 1 : hasPendingRefund(transaction)) ? { ...transaction, ledger } : row;
   }
 
   private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {

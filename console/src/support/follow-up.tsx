@@ -1,7 +1,6 @@
 import { useState } from "preact/hooks";
 import { call, get, request } from "../door/calls";
 import type { Deed } from "../door/deeds";
-import { readFourEyes } from "../door/lists";
 import { Problem } from "../door/problem";
 import { useRead } from "../door/read";
 import { requestId } from "../door/request-id";
@@ -79,13 +78,8 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   const trial = useRead(async (signal) => {
     if (tried === undefined) return undefined;
     const body = { id: `trial-${crypto.randomUUID()}`, amount: part(tried) };
-    const [refusal, rules] = await Promise.all([
-      refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal })),
-      readFourEyes(ledger, signal),
-    ]);
-    // A smaller one may wait too, beside earlier ones; the button promises a second person only where that is sure.
-    const from = rules?.amounts[asset];
-    return { refusal, waits: from !== undefined && tried >= BigInt(from), mayWait: from !== undefined && tried + refundedOf(payment) >= BigInt(from) };
+    const run = await dryRun(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal }));
+    return run.declined ? { refusal: run.declined } : { waits: Boolean(run.result.approval_needed) };
   }, [String(tried)]);
 
   const sides = [story.debit.account?.normal_side, story.credit.account?.normal_side];
@@ -111,7 +105,7 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
               said?.refusal ? (
                 <span class="bad">This request would be declined. {refundRefusalText(said.refusal, story)}</span>
               ) : (
-                <>{waits ? "After a second person approves, " : said?.mayWait && "Together with earlier refunds, this may need approval. "}<RefundPreview story={story} asset={asset} amount={amount} /></>
+                <>{waits && "After a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
               )
             }
           </Shown>

@@ -23,7 +23,7 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
       columns={[
         { head: "Payment", cell: ({ ledger, payment }) => <PaymentLink ledger={ledger} id={payment.id}><Text>{payment.id}</Text></PaymentLink> },
         otherLedgers && { head: "Ledger", cell: ({ ledger }) => ledger },
-        { head: "Status", cell: ({ payment, followsRefund }) => <StatusBadge status={statusOfTransfer(payment, followsRefund)} /> },
+        { head: "Status", cell: ({ payment }) => <StatusBadge status={statusOfTransfer(payment)} /> },
         { head: "Date", cell: ({ payment }) => timeOf(payment) && <span class="nowrap">{timeText(timeOf(payment), zone)}</span> },
         rows.some(({ payment }) => payment.effective_date) && { head: "Effective date", cell: ({ payment }) => payment.effective_date && dayText(payment.effective_date) },
         { head: "Debit account", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },

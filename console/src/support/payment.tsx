@@ -14,7 +14,7 @@ import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
 import { heldRefundName, returnsMoney } from "../transactions/events";
-import { isLeg, originOf } from "../transactions/status";
+import { originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
 import { timeOf } from "./find";
@@ -60,7 +60,7 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
           ["Effective date", payment.effective_date && dayText(payment.effective_date)],
           ["Effective time (UTC)", payment.effective_at],
           ["Code", payment.code && <Text>{payment.code}</Text>],
-          ["API values", <code>{[payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
+          ["API values", <code>{[payment.type ?? payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
           ...metadata.map(([name, value]): [VNode, VNode] => [<Text>{name}</Text>, <Text>{typeof value === "string" ? value : JSON.stringify(value)}</Text>]),
         ]}
       />
@@ -88,8 +88,8 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     wasOpen.current = Boolean(form);
   }, [form]);
 
-  const refundable = story.followsRefund ? 0n : refundableOf(payment);
-  const leg = isLeg(payment);
+  const refundable = refundableOf(payment);
+  const leg = story.isLeg;
   const isOpen = (payment.status === "pending" && !payment.held_as_one) || payment.status === "planned";
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
@@ -142,9 +142,9 @@ function Told({ story, zone }: { story: Story; zone: string }) {
   const later = sequels.data ?? [];
   const posts = later.filter((one) => pays(one) && (one.follows ?? one.plan) === payment.id);
   const backOfPosts = posts.reduce((sum, post) => sum + refundedOf(post), 0n);
-  const isRefund = returnsMoney(payment, story.followsRefund);
+  const isRefund = returnsMoney(payment);
   const pendingRefund = later.filter((one) => one.status === "pending" && goesBack(story, one)).reduce((sum, hold) => sum + BigInt(hold.remaining_amount ?? hold.amount ?? 0), 0n);
-  const { words, tone } = pendingRefund > 0n ? ({ words: heldRefundName("pending", isRefund), tone: "wait" } as const) : standingOf(payment, story.followsRefund);
+  const { words, tone } = pendingRefund > 0n ? ({ words: heldRefundName("pending"), tone: "wait" } as const) : standingOf(payment);
   const sentence = useRef<HTMLSpanElement>(null);
   const summary = () => {
     const when = timeOf(payment) && `, ${timeText(timeOf(payment), zone)} (${zoneText(zone)})`;
@@ -156,10 +156,10 @@ function Told({ story, zone }: { story: Story; zone: string }) {
         <span ref={sentence}>
           <Sentence story={story} zone={zone} sequels={later.length < SEQUELS_MAX ? sequels.data : undefined} pendingRefund={pendingRefund} />
           {backOfPosts > pendingRefund && later.length < SEQUELS_MAX && <> <Money of={backOfPosts - pendingRefund} asset={asset} /> of the amount paid was {isRefund ? "later reversed" : "refunded"}.</>}
-          {pendingRefund > 0n && <> A {isRefund ? "reversal" : "refund"} of <Money of={pendingRefund} asset={asset} /> is still pending{!isRefund && ", and has not reached the payer"}.</>}
+          {pendingRefund > 0n && <> A refund of <Money of={pendingRefund} asset={asset} /> is still pending, and has not reached the payer.</>}
         </span>
       </Headline>
-      {isLeg(payment) && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={payment.id === payment.transaction_id ? originOf(payment) : payment.transaction_id} />, whose legs succeed or fail together.</p>}
+      {story.isLeg && <p>This is one leg of the transaction <TransactionLink ledger={ledger} id={payment.id === payment.transaction_id ? originOf(payment) : payment.transaction_id} />, whose legs succeed or fail together.</p>}
       <Steps story={story} posts={posts} summary={summary} />
       <Shown read={sequels} doing="Loading the timeline">
         {(all) => <Timeline story={story} sequels={all} zone={zone} />}

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../door/types";
 import { Text } from "../parts/text";
-import { returnsMoney, uncapturedOf } from "../transactions/events";
+import { returnsMoney, typeOf, uncapturedOf } from "../transactions/events";
 import type { Minor } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
 import { codeText } from "../words/problems";
@@ -121,7 +121,7 @@ function PlanSentence({ story, zone }: { story: Story; zone: string }) {
 
 /** Whether money moved, and the one thing more that explains it. */
 export function Sentence({ story, zone, sequels, pendingRefund = 0n }: SentenceProps) {
-  const { ledger, payment, asset, followsRefund } = story;
+  const { ledger, payment, asset } = story;
   const original = payment.follows && <PaymentLink ledger={ledger} id={payment.follows} />;
   if (payment.status === "in_doubt") return <>Checking whether money moved. The payment cannot be booked twice. This page updates automatically.</>;
   if (isCancelled(payment)) return <>No money moved. This ID was cancelled before anything was booked under it, and it cannot be used again.</>;
@@ -136,8 +136,9 @@ export function Sentence({ story, zone, sequels, pendingRefund = 0n }: SentenceP
     return <>No money moved. This changed {payment.amount === "0" ? <>the expiry of hold {original}</> : <>hold {original} to <Money of={payment.amount} asset={asset} /></>}.</>;
   const undone = refundedOf(payment) - pendingRefund;
   const part = String(undone) === payment.amount ? "The full amount" : <Money of={undone} asset={asset} />;
-  const back = undone > 0n && <> {part} was {returnsMoney(payment, followsRefund) ? "later reversed" : "refunded"}.</>;
-  const [reverses, captures] = followsRefund ? ["to reverse refund", "to complete refund"] : ["as a refund of", "as a capture of hold"];
+  const back = undone > 0n && <> {part} was {returnsMoney(payment) ? "later reversed" : "refunded"}.</>;
+  const reverses = typeOf(payment) === "refund_reversal" ? "to reverse refund" : "as a refund of";
+  const captures = returnsMoney(payment) ? "to complete refund" : "as a capture of hold";
   return (
     <>
       <Moved story={story} amount={payment.amount} />

@@ -1,6 +1,6 @@
 import type { Schemas } from "../door/types";
 import type { Tone } from "../parts/notice";
-import { eventName, heldRefundName, kindOf, returnsMoney } from "../transactions/events";
+import { changesHeldRefund, eventName, heldRefundName, isHeldRefund, returnsMoney, typeOf } from "../transactions/events";
 
 type Transfer = Schemas["Transfer"];
 
@@ -19,7 +19,7 @@ export function refundedOf(payment: Transfer): bigint {
 
 /** A hold is refunded by its posts, and a refund is not refunded but paid anew. */
 export function refundableOf(payment: Transfer): bigint {
-  const pays = payment.status === "posted" && (payment.kind === undefined || payment.kind === "post");
+  const pays = payment.status === "posted" && ["payment", "capture"].includes(typeOf(payment)) && !returnsMoney(payment);
   return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
 }
 
@@ -33,26 +33,25 @@ export function undoneRefundWords(undone: "all" | "part"): string {
   return undone === "all" ? "Refunded, later reversed" : "Refunded, later partly reversed";
 }
 
-function postedWords(payment: Transfer, followsRefund: boolean): string {
-  const kind = kindOf(payment);
-  if (returnsMoney(payment, followsRefund) && refundedOf(payment) > 0n) return undoneRefundWords(String(refundedOf(payment)) === payment.amount ? "all" : "part");
-  if (kind && (followsRefund || kind === "adjust")) return eventName(kind, followsRefund, false);
-  if (payment.kind === "reverse") return "Refund succeeded";
-  if (payment.kind === "void") return "Voided";
-  if (payment.kind === "expire") return "Hold expired";
-  if (payment.kind === "hold") return payment.posted_amount && BigInt(payment.posted_amount) < BigInt(payment.amount ?? 0) ? "Partially captured, remainder released" : "Captured";
+function postedWords(payment: Transfer): string {
+  const type = typeOf(payment);
+  if (returnsMoney(payment) && refundedOf(payment) > 0n) return undoneRefundWords(String(refundedOf(payment)) === payment.amount ? "all" : "part");
+  if (changesHeldRefund(payment) || type === "refund_reversal" || type === "adjustment" || type === "expiry") return eventName(payment);
+  if (type === "refund") return "Refund succeeded";
+  if (type === "void" || type === "scheduled_void") return "Voided";
+  if (type === "hold") return payment.posted_amount && BigInt(payment.posted_amount) < BigInt(payment.amount ?? 0) ? "Partially captured, remainder released" : "Captured";
   if (refundedOf(payment) === 0n) return "Paid";
   return refundableOf(payment) > 0n ? "Partially refunded" : "Refunded";
 }
 
-/** How a payment stands, in a few words. `followsRefund` is the result of `readFollowsRefund`. */
-export function standingOf(payment: Transfer, followsRefund = false): { words: string; tone?: Tone } {
+/** How a payment stands, in a few words. */
+export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
   const partly = BigInt(payment.posted_amount ?? 0) > 0n;
   const status = statusOf(payment);
-  if (payment.kind === "hold" && payment.follows && payment.committed_at) return { words: heldRefundName(status, followsRefund), tone: status === "pending" ? "wait" : undefined };
+  if (isHeldRefund(payment) && payment.committed_at) return { words: heldRefundName(status), tone: status === "pending" ? "wait" : undefined };
   switch (status) {
     case "posted":
-      return { words: postedWords(payment, followsRefund) };
+      return { words: postedWords(payment) };
     case "pending":
       return { words: partly ? "Partially captured" : "Uncaptured", tone: "wait" };
     case "voided":
@@ -60,7 +59,7 @@ export function standingOf(payment: Transfer, followsRefund = false): { words: s
     case "expired":
       return { words: partly ? "Partially captured, remainder expired" : "Hold expired" };
     case "refused":
-      return { words: kindOf(payment) === "reverse" ? `${followsRefund ? "Reversal of refund" : "Refund"} declined` : "Declined", tone: "bad" };
+      return { words: typeOf(payment) === "refund_reversal" ? "Reversal of refund declined" : typeOf(payment) === "refund" || isHeldRefund(payment) ? "Refund declined" : "Declined", tone: "bad" };
     case "aborted":
       return { words: "Not processed" };
     case "in_doubt":

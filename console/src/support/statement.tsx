@@ -11,6 +11,7 @@ import { Choice, DayField } from "../parts/fields";
 import { Shown } from "../parts/shown";
 import { type Column, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
+import { noteOf } from "../transactions/events";
 import { codeOf, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { addDays, businessDay, dayText, isDay, timeText, zoneText } from "../words/days";
@@ -18,6 +19,9 @@ import { AccountLink, PaymentLink } from "./links";
 
 type Account = Schemas["Account"];
 type Line = Schemas["StatementLine"];
+
+/** These lines show the code and reference of the payment, and would look like another one. */
+const MARKS: Partial<Record<Schemas["TransferType"], string>> = { refund: "Refund", refund_reversal: "Refund reversed" };
 
 /** Business days, both included. */
 export interface Days {
@@ -45,10 +49,10 @@ async function statementFile(ledger: string, account: Account, days: Days | unde
   });
   const figure = (minor: string) => ({ figure: plainAmount(minor, asset) });
   return csvFile([
-    ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance"],
+    ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance", "type"],
     ...lines.map((line) => [
-      ledger, id, line.date ?? line.effective_date, line.committed_at, line.transfer_id, line.counterpart, line.code, line.reference, codeOf(asset),
-      line.side === "debit" ? figure(line.amount) : null, line.side === "credit" ? figure(line.amount) : null, figure(line.balance),
+      ledger, id, line.date ?? line.effective_date, line.committed_at, line.transfer_id, line.counterpart, noteOf(line, "code"), noteOf(line, "reference"), codeOf(asset),
+      line.side === "debit" ? figure(line.amount) : null, line.side === "credit" ? figure(line.amount) : null, figure(line.balance), line.type,
     ]),
   ]);
 }
@@ -56,6 +60,7 @@ async function statementFile(ledger: string, account: Account, days: Days | unde
 function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, hasDates: boolean): (Column<Line> | false)[] {
   const other = normal_side === "debit" ? "credit" : "debit";
   const side = (head: string, wanted: string): Column<Line> => ({ head, figures: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
+  const note = (line: Line, name: "code" | "reference") => noteOf(line, name) && <Text>{noteOf(line, name)}</Text>;
   const bookBalance = ({ debits_posted, credits_posted }: Line) => {
     const debit = BigInt(debits_posted) - BigInt(credits_posted);
     return <><Amount of={debit < 0n ? -debit : debit} asset={asset} bare />{debit !== 0n && (debit > 0n ? "\u00a0Dr" : "\u00a0Cr")}</>;
@@ -63,10 +68,10 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
   return [
     hasDates && { head: "Effective date", cell: ({ date, effective_date }) => (date ?? effective_date) && dayText(date ?? effective_date ?? "") },
     { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
-    { head: "Payment", cell: (line) => <PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} /> },
+    { head: "Payment", cell: (line) => <><PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} />{line.type && MARKS[line.type] && <div class="lesser">{MARKS[line.type]}</div>}</> },
     { head: "Counterparty", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
-    book && { head: "Code", cell: (line) => line.code && <Text>{line.code}</Text> },
-    { head: "Reference", cell: ({ reference, original }) => (reference ?? original?.reference) && <Text>{reference ?? original?.reference}</Text> },
+    book && { head: "Code", cell: (line) => note(line, "code") },
+    { head: "Reference", cell: (line) => note(line, "reference") },
     book ? side("Debit", "debit") : side("In", normal_side),
     book ? side("Credit", "credit") : side("Out", other),
     { head: "Balance", figures: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },

@@ -3,7 +3,7 @@ import { ledgerOf } from "../door/lists";
 import { absent, asProblem } from "../door/problem";
 import { may, reaches } from "../door/session";
 import type { Schemas } from "../door/types";
-import { readFollowsRefund } from "../transactions/chain";
+import { isLeg } from "../transactions/status";
 import { refundedOf } from "./standing";
 
 type Transfer = Schemas["Transfer"];
@@ -22,8 +22,8 @@ export interface Story {
   asset?: string;
   debit: Party;
   credit: Party;
-  /** What it acts on returns money to the payer. */
-  followsRefund: boolean;
+  /** It is, or captures, one of several legs that belong together. */
+  isLeg: boolean;
   /** If the payment was declined because of another leg of its transaction, that leg. */
   culprit?: Story;
 }
@@ -39,18 +39,25 @@ async function partyOf(ledger: string, id: string | undefined, signal: AbortSign
   return { ledger, id: id ?? "", account: readable ? await get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, { signal }).catch(unknown) : undefined };
 }
 
+/** An order that one source paid alone looks like a single hold, even after an increase has added the leg of another source. */
+async function readHasMoreLegs(ledger: string, payment: Transfer, signal: AbortSignal): Promise<boolean> {
+  if (payment.kind !== "hold" || payment.follows || isLeg(payment)) return false;
+  const order = await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: payment.id }, { signal }).catch(absent);
+  return (order?.transfers?.length ?? 0) > 1;
+}
+
 export async function readStory(ledger: string, id: string, signal: AbortSignal): Promise<Story | undefined> {
   const payment = await get("/v1/ledgers/{ledger}/transfers/{id}", { ledger, id }, { signal }).catch(absent);
   if (!payment) return undefined;
-  const [debit, credit, followsRefund] = await Promise.all([
+  const [debit, credit, hasMoreLegs] = await Promise.all([
     partyOf(payment.debit_ledger ?? ledger, payment.debit_account, signal),
     partyOf(payment.credit_ledger ?? ledger, payment.credit_account, signal),
-    readFollowsRefund(ledger, payment, signal),
+    readHasMoreLegs(ledger, payment, signal),
   ]);
   const isDeclinedLeg = payment.status === "refused" && payment.transaction_id !== id;
   const cause = isDeclinedLeg && (await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: payment.transaction_id }, { signal })).refused_transfer;
   const culprit = cause && cause !== id ? await readStory(ledger, cause, signal) : undefined;
-  return { ledger, payment, debit, credit, followsRefund, culprit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
+  return { ledger, payment, debit, credit, isLeg: isLeg(payment) || hasMoreLegs, culprit, asset: payment.asset ?? debit.account?.asset ?? credit.account?.asset };
 }
 
 /** The captures, voids and refunds of a payment, and whatever followed those, oldest first. */

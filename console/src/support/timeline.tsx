@@ -3,12 +3,13 @@ import type { Schemas } from "../door/types";
 import { Amount } from "../parts/amount";
 import { type Column, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { eventName, kindOf, returnsMoney } from "../transactions/events";
+import { recordedAuthor } from "../transactions/authors";
+import { changesHeldRefund, eventName, movesMoney, releases, returnsMoney } from "../transactions/events";
 import { timeText, zoneText } from "../words/days";
 import { timeOf } from "./find";
 import { Money, PaymentLink } from "./links";
 import { standingOf } from "./standing";
-import { changeOf, goesBack, type Party, pays, type Story } from "./story";
+import { changeOf, goesBack, type Party, type Story } from "./story";
 
 type Transfer = Schemas["Transfer"];
 
@@ -18,32 +19,29 @@ interface Step {
   /** What moved in the payment's direction; below zero where it went back. */
   moved?: bigint;
   note?: string | null;
+  by?: ComponentChildren;
 }
 
-function firstStep({ payment, asset, followsRefund, culprit }: Story): Step {
+function firstStep({ payment, asset, culprit }: Story): Step {
   const at = timeOf(culprit?.payment ?? payment);
   const money = <Money of={payment.amount} asset={asset} />;
-  const { words } = standingOf(payment, followsRefund);
+  const { words } = standingOf(payment);
   if (!payment.committed_at || payment.kind === "void" || payment.kind === "expire" || payment.kind === "adjust") return { at, what: words };
-  if (payment.kind === "hold") return { at, what: <>{money} placed on hold</> };
+  if (payment.kind === "hold") return { at, what: payment.amount === "0" ? "Listed as a source, with nothing on hold" : <>{money} placed on hold</> };
   if (payment.kind === "plan") return { at, what: <>{money} scheduled</> };
-  return { at, what: payment.kind === "reverse" || followsRefund ? words : "Paid", moved: BigInt(payment.amount ?? 0) };
+  return { at, what: payment.kind === "reverse" || returnsMoney(payment) ? words : "Paid", moved: BigInt(payment.amount ?? 0) };
 }
 
 function laterStep(story: Story, sequel: Transfer): Step {
-  const kind = kindOf(sequel) ?? "move";
-  const isBack = goesBack(story, sequel);
-  const isRefund = isBack !== returnsMoney(story.payment, story.followsRefund);
-  const followsRefund = isRefund !== (kind === "reverse");
-  const words = kind === "void" && !followsRefund ? "Voided" : eventName(kind, followsRefund, sequel.kind === "hold");
-  const moved = pays(sequel) || sequel.kind === "reverse" ? BigInt(sequel.amount ?? 0) * (isBack ? -1n : 1n) : undefined;
+  const words = releases(sequel) && !changesHeldRefund(sequel) ? "Voided" : eventName(sequel);
+  const moved = movesMoney(sequel) ? BigInt(sequel.amount ?? 0) * (goesBack(story, sequel) ? -1n : 1n) : undefined;
   const what = <PaymentLink ledger={story.ledger} id={sequel.id}>{words}{sequel.status === "expired" && ", and expired"}</PaymentLink>;
-  return { at: timeOf(sequel), what, moved, note: sequel.reference };
+  return { at: timeOf(sequel), what, moved, note: sequel.reference, by: recordedAuthor(sequel) };
 }
 
 export function Timeline({ story, sequels, zone }: { story: Story; sequels: Transfer[]; zone: string }) {
   const { payment, asset, debit, credit } = story;
-  const steps = [firstStep(story), ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(story, sequel))];
+  const steps: Step[] = [{ ...firstStep(story), by: recordedAuthor(payment) }, ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(story, sequel))];
   if (payment.kind === "hold" && (payment.status === "expired" || payment.resolved_by?.startsWith("!"))) steps.push({ at: payment.expires_at ?? "", what: "Hold expired" });
   steps.sort((one, other) => one.at.localeCompare(other.at));
   const moves = steps.some(({ moved }) => moved !== undefined);
@@ -60,6 +58,7 @@ export function Timeline({ story, sequels, zone }: { story: Story; sequels: Tran
       columns={[
         { head: "Time", cell: ({ at }) => (at ? <span class="nowrap">{timeText(at, zone)}</span> : "Not recorded") },
         { head: "Event", cell: ({ what, note }) => <>{what}{note && <>: <Text>{note}</Text></>}</> },
+        steps.some(({ by }) => by) && { head: "By", cell: ({ by }) => by },
         moves && sidesKnown && column(debit, "debit"),
         moves && sidesKnown && column(credit, "credit"),
         moves && !sidesKnown && { head: "Amount", figures: true, cell: ({ moved }) => moved !== undefined && <Money of={moved} asset={asset} /> },

@@ -8,6 +8,7 @@ import { useRead } from "../door/read";
 import type { Schemas } from "../door/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
+import { Amount } from "../parts/amount";
 import { DeedNews } from "../parts/deed";
 import { Choice, Field } from "../parts/fields";
 import { Headline } from "../parts/headline";
@@ -38,7 +39,7 @@ function Requests({ caption, rows, zone, empty }: { caption: string; rows: Appro
       rowKey={({ id }) => id}
       empty={empty}
       columns={[
-        { head: "Request", cell: (one) => <a href={href(one.ledger, "waiting", one.id)}>{askedText(one)}</a> },
+        { head: "Request", cell: (one) => <><a href={href(one.ledger, "waiting", one.id)}>{askedText(one)}</a>{one.replaced_by && <div class="lesser">Replaced by a new request</div>}</> },
         { head: "Requested by", cell: (one) => <Text>{one.asked.person}</Text> },
         { head: "Requested", cell: (one) => time(one.asked.at) },
         decided ? { head: "Reviewed by", cell: (one) => <Text>{one.decided?.person}</Text> } : { head: "Expires", cell: (one) => time(one.expires_at) },
@@ -92,6 +93,7 @@ function List(props: PageProps) {
 
 function standing(approval: Approval, zone: string): [Tone | undefined, ComponentChildren] {
   const by = <Text>{approval.decided?.person}</Text>;
+  if (approval.replaced_by) return ["wait", <>No money moved. {by} approved this amount, but the request would have moved more by then. It was replaced by a request for the new amount.</>];
   const sentences: Record<Status, [Tone | undefined, ComponentChildren]> = {
     pending: ["wait", `Nothing was changed yet. The request expires on ${timeText(approval.expires_at, zone)}.`],
     approved: ["wait", <>{by} approved the request. The outcome is still unknown. This page updates automatically.</>],
@@ -132,6 +134,21 @@ function Decision({ approval }: { approval: Approval }) {
   );
 }
 
+function Amounts({ approval: { ledger: own, amounts = [], has_more_amounts } }: { approval: Approval }) {
+  const hasOthers = amounts.some(({ ledger }) => ledger !== own);
+  return (
+    <>
+      {amounts.map(({ ledger, asset, amount, max_amount }) => (
+        <div key={`${ledger} ${asset}`}>
+          <Amount of={amount} asset={asset} />{hasOthers && ` in ${ledger}`}
+          {max_amount && <>, or up to <Amount of={max_amount} asset={asset} /> if only some legs are captured</>}
+        </div>
+      ))}
+      <div class="lesser">{has_more_amounts ? "The request also moves assets that are not listed. " : ""}This approval never moves more.</div>
+    </>
+  );
+}
+
 function One({ approval, zone }: { approval: Approval; zone: string }) {
   const [tone, sentence] = standing(approval, zone);
   const refund = refundedBy(approval);
@@ -139,9 +156,11 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
   const act = ({ person, at }: Schemas["ApprovalAct"]) => <><Text>{person}</Text>, {timeText(at, zone)} in {zoneText(zone)}</>;
   return (
     <>
-      <Headline about="Approval request" title={`${STATES[approval.status]}: ${askedText(approval)}`} tone={tone}>{sentence}</Headline>
+      <Headline about="Approval request" title={`${approval.replaced_by ? "Replaced" : STATES[approval.status]}: ${askedText(approval)}`} tone={tone}>{sentence}</Headline>
+      {approval.replaced_by && <div class="actions no-print"><a class="button primary" href={href(approval.ledger, "waiting", approval.replaced_by)}>View the new request</a></div>}
       <Facts
         rows={[
+          ["Amount", Boolean(approval.amounts?.length) && <Amounts approval={approval} />],
           ["Requested by", act(approval.asked)],
           ["Why approval is needed", <Text>{reasonText(approval)}</Text>],
           ["Payment", refund && (refund.whole ? <TransactionLink {...refund} /> : <PaymentLink {...refund} />)],

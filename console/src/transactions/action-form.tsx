@@ -2,7 +2,6 @@
 import { useState } from "preact/hooks";
 import { call, get, request } from "../door/calls";
 import type { Deed } from "../door/deeds";
-import { readFourEyes } from "../door/lists";
 import { Problem } from "../door/problem";
 import { useRead } from "../door/read";
 import { requestId } from "../door/request-id";
@@ -11,11 +10,11 @@ import type { Schemas } from "../door/types";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
+import { approvalNeededText } from "../support/asked";
 import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { declineText } from "./decline";
-import { netTotals } from "./movements";
 import { hasExpiredLeg, isFollowUp } from "./status";
 
 type Transaction = Schemas["Transaction"];
@@ -29,8 +28,8 @@ interface Labels {
 }
 
 const ACTIONS: Record<Action, Labels> = {
-  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg on hold is captured in the same proportion." },
-  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg on hold is scaled in the same proportion." },
+  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg on hold keeps its share, and any sources pay in their order." },
+  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg keeps its share, and any sources pay in their order." },
   void: { title: "Void hold", whether: "it was voided", done: "The hold was voided. No money moved.", note: "No money moves. Everything that is still on hold is released." },
   refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. You cannot undo a refund in the console." },
 };
@@ -99,17 +98,9 @@ export function ActionForm(props: Props) {
   const isSettled = useSettled(asked) === asked && fields !== undefined;
   const trial = useRead(async (signal) => {
     if (!isSettled) return undefined;
-    const [run, rules] = await Promise.all([
-      dryRun(call("post", route, { ledger, id, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal })),
-      action === "refund" ? readFourEyes(ledger, signal) : undefined,
-    ]);
+    const run = await dryRun(call("post", route, { ledger, id, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal }));
     if (run.declined) return { declined: run.declined };
-    const sums = netTotals(ledger, run.result.transfers);
-    // A smaller refund can need approval too, because of earlier ones. The button promises it only where it is certain.
-    const isLarge = (sum: bigint, of = "") => rules?.amounts[of] !== undefined && sum >= BigInt(rules.amounts[of]);
-    const waits = sums.some((sum) => isLarge(sum.total, sum.asset));
-    const mayWait = sums.some((sum) => isLarge(sum.total + BigInt(transaction.totals?.find((one) => one.asset === sum.asset)?.refunded ?? 0), sum.asset));
-    return { waits, mayWait, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
+    return { waits: run.result.approval_needed, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
   }, [asked, isSettled]);
 
   const { title, whether, note } = labelsOf(action, transaction);
@@ -137,7 +128,7 @@ export function ActionForm(props: Props) {
                 <>
                   <BalancePreview preview={said.preview} />
                   <p>
-                    {said.waits ? "A second person must approve this. " : said.mayWait && "Together with earlier refunds, this may need approval. "}
+                    {said.waits && `${approvalNeededText(said.waits, ledger)} `}
                     {legs.length > 1 && !isFixed ? note : note.replace(/Every leg[^.]*\. ?/, "")}
                   </p>
                 </>

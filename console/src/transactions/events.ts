@@ -1,24 +1,53 @@
-// Names for what follows a transaction. The API calls both a refund and its reversal `reverse`, so the name depends on what came before.
+// What a transfer or a transaction did, and its name.
 import type { Schemas } from "../door/types";
 
-type Related = Schemas["RelatedTransaction"];
+type Transaction = Schemas["Transaction"];
 type Transfer = Schemas["Transfer"];
+type Type = Schemas["TransferType"];
+type Typed = Transfer | Schemas["RelatedTransaction"];
 
-/** A pending refund is a hold that follows a payment. */
-export function kindOf(leg: Transfer | undefined): Related["kind"] | undefined {
-  if (!leg?.follows || leg.kind === "plan") return undefined;
-  return leg.kind === "hold" ? "reverse" : leg.kind === "expire" ? "void" : leg.kind;
+const TYPES_OF_KINDS = { move: "payment", hold: "hold", post: "capture", void: "void", expire: "expiry", reverse: "refund", adjust: "adjustment", plan: "scheduled" } as const;
+
+/** During an upgrade, the console can fail over to a node that sends no `type`. */
+export function typeOf({ type, kind = "move" }: Typed): Type {
+  return type ?? TYPES_OF_KINDS[kind];
 }
 
-/** Whether the leg is, or completes, a refund to the original payer. */
-export function returnsMoney(leg: Transfer | undefined, followsRefund: boolean): boolean {
-  return followsRefund !== (kindOf(leg) === "reverse");
+export function movesMoney(item: Typed): boolean {
+  return ["payment", "capture", "refund", "refund_reversal"].includes(typeOf(item));
 }
 
-/** How a refund stands that was made as a hold. */
-export function heldRefundName(status: Transfer["status"], followsRefund: boolean): string {
-  const ending = { pending: "pending", posted: "completed", expired: "expired" }[status as string] ?? "cancelled";
-  return `${followsRefund ? "Reversal of refund" : "Refund"} ${ending}`;
+export function releases(item: Typed): boolean {
+  return ["void", "expiry", "scheduled_void"].includes(typeOf(item));
+}
+
+/** A leg that did what the transaction did. Other legs of a capture or an adjustment can be voids. */
+export function mainLeg({ type, transfers }: Transaction): Transfer | undefined {
+  return transfers.find((leg) => leg.type === type) ?? transfers[0];
+}
+
+/** Whether it is a refund that was made as a hold, whatever its status is now. */
+export function isHeldRefund(item: Typed): boolean {
+  return typeOf(item) === "hold" && Boolean(item.follows);
+}
+
+/** Whether it captures, voids or adjusts a pending refund. Any other hold is the `original` of what follows it. */
+export function changesHeldRefund({ kind, follows, original }: Transfer): boolean {
+  return kind !== "hold" && kind !== "reverse" && original !== undefined && follows !== original.id;
+}
+
+/** Whether it returns money to the original payer, or holds money for that. */
+export function returnsMoney(leg: Transfer): boolean {
+  return typeOf(leg) === "refund" || isHeldRefund(leg) || changesHeldRefund(leg);
+}
+
+/** A capture or refund without a code or reference has that of its hold or payment. */
+export function noteOf(item: Transfer | Schemas["StatementLine"], name: "code" | "reference"): string | undefined {
+  return item[name] ?? item.original?.[name] ?? undefined;
+}
+
+export function heldRefundName(status: Transfer["status"]): string {
+  return `Refund ${{ pending: "pending", posted: "completed", expired: "expired" }[status as string] ?? "cancelled"}`;
 }
 
 /** What is left of a hold of `first` after its adjustments and captures, which are oldest first. An adjustment of only the timeout has no amount. */
@@ -26,23 +55,24 @@ export function uncapturedOf(first: bigint, events: { kind?: string; amount?: st
   return events.reduce((held, { kind, amount = "0" }) => (kind === "post" ? held - BigInt(amount) : kind === "adjust" && amount !== "0" ? BigInt(amount) : held), first);
 }
 
-/** `followsRefund`: what it acts on returns money to the payer. `isHeld`: it is a refund that was made as a hold. */
-export function eventName(kind: Related["kind"], followsRefund: boolean, isHeld: boolean): string {
-  if (kind === "reverse") return followsRefund ? (isHeld ? "Reversal of refund requested" : "Refund reversed") : isHeld ? "Refund requested" : "Refunded";
-  if (kind === "move") return "Paid";
-  return (followsRefund ? { post: "Refund completed", void: "Refund cancelled", adjust: "Refund adjusted" } : { post: "Captured", void: "Hold voided", adjust: "Hold adjusted" })[kind];
+const NAMES: Record<Type, string> = {
+  payment: "Paid", capture: "Captured", refund: "Refunded", refund_reversal: "Refund reversed", hold: "Placed on hold", adjustment: "Hold adjusted",
+  void: "Hold voided", expiry: "Hold expired", scheduled: "Scheduled", scheduled_void: "Scheduled transfer voided",
+};
+const OF_HELD_REFUND: Partial<Record<Type, string>> = { adjustment: "Refund adjusted", void: "Refund cancelled", expiry: "Refund expired" };
+
+function nameOf(item: Typed, isOfHeldRefund: boolean): string {
+  if (isHeldRefund(item)) return "Refund requested";
+  return isOfHeldRefund ? (OF_HELD_REFUND[typeOf(item)] ?? "Refund completed") : NAMES[typeOf(item)];
 }
 
-/** By id. `related` is oldest first. `isRefund` says whether the transaction that they belong to returns money to the payer. */
-export function eventNames(related: Related[], isRefund: boolean): Map<string, string> {
-  const resolved = new Set(related.filter(({ kind }) => kind !== "reverse").map(({ follows }) => follows));
-  const refunds = new Map<string | undefined, boolean>();
-  return new Map(
-    related.map(({ id, kind, follows, status }) => {
-      const followsRefund = refunds.get(follows) ?? isRefund;
-      refunds.set(id, followsRefund !== (kind === "reverse"));
-      const name = eventName(kind, followsRefund, status !== "posted" || resolved.has(id));
-      return [id, status === "expired" ? `${name}, and expired` : name];
-    }),
-  );
+export function eventName(leg: Transfer): string {
+  return nameOf(leg, changesHeldRefund(leg));
+}
+
+/** By id, the names of the transaction's `related`. */
+export function eventNames({ id, transfers, related = [] }: Transaction): Map<string, string> {
+  const heldRefunds = new Set<string | undefined>(related.filter(isHeldRefund).map((one) => one.id));
+  if (transfers.some(isHeldRefund)) heldRefunds.add(id);
+  return new Map(related.map((one) => [one.id, nameOf(one, one.kind !== "reverse" && heldRefunds.has(one.follows)) + (one.status === "expired" ? ", and expired" : "")]));
 }

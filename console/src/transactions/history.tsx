@@ -8,8 +8,8 @@ import { Text } from "../parts/text";
 import { Money, TransactionLink } from "../support/links";
 import { counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
-import { readAuthors, statedAuthor } from "./authors";
-import { eventName, eventNames, kindOf, returnsMoney, uncapturedOf } from "./events";
+import { authorOf, readAuthors } from "./authors";
+import { eventName, eventNames, mainLeg, releases, typeOf, uncapturedOf } from "./events";
 import { has, timeOfTransaction } from "./status";
 import { Total } from "./table";
 
@@ -30,19 +30,16 @@ interface Props {
   ledger: string;
   zone: string;
   transaction: Transaction;
-  /** What it acts on returns money to the payer. */
-  followsRefund: boolean;
 }
 
 /** Legs can have `pending` of their own, so a transaction can both pay and hold. */
-function firstSteps({ ledger, transaction, followsRefund }: Props): Step[] {
-  const [first] = transaction.transfers;
-  const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: first?.effective_date, what, amount: <Total ledger={ledger} transaction={part} />, by: statedAuthor(transaction) });
-  const kind = kindOf(first);
+function firstSteps({ ledger, transaction }: Props): Step[] {
+  const main = mainLeg(transaction);
+  const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: main?.effective_date, what, amount: <Total ledger={ledger} transaction={part} />, by: authorOf(transaction) });
   if (transaction.status === "refused") return [step("Declined", transaction)];
-  if (kind) return [step(eventName(kind, followsRefund, first?.kind === "hold"), transaction)];
-  return ([[undefined, "Paid"], ["hold", "Placed on hold"], ["plan", "Scheduled"]] as const).flatMap(([wanted, what]) => {
-    const transfers = transaction.transfers.filter((leg) => leg.kind === wanted);
+  if (main?.follows) return [step(eventName(main), transaction)];
+  return ([["payment", "Paid"], ["hold", "Placed on hold"], ["scheduled", "Scheduled"]] as const).flatMap(([wanted, what]) => {
+    const transfers = transaction.transfers.filter((leg) => typeOf(leg) === wanted);
     return transfers.length === 0 ? [] : [step(what, transfers.length === transaction.transfers.length ? transaction : { ...transaction, transfers, totals: undefined })];
   });
 }
@@ -59,16 +56,16 @@ function releaseSteps(transaction: Transaction): Step[] {
 }
 
 export function History(props: Props) {
-  const { ledger, transaction, zone, followsRefund } = props;
+  const { ledger, transaction, zone } = props;
   const related = transaction.related ?? [];
   const latest = related.slice(-DETAILS_MAX);
   const details = useRead(async (signal) => {
     const read = async ({ id }: Related) => [id, await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal })] as const;
-    const [wholes, authors] = await Promise.all([Promise.all(latest.filter(({ id }) => !id.startsWith("!")).map(read)), readAuthors(ledger, transaction, latest, signal)]);
-    return { wholes: new Map(wholes), authors };
+    const wholes = new Map(await Promise.all(latest.filter(({ id }) => !id.startsWith("!")).map(read)));
+    return { wholes, authors: await readAuthors(ledger, transaction, [...wholes.values()], signal) };
   }, [ledger, latest]);
 
-  const names = eventNames(related, returnsMoney(transaction.transfers[0], followsRefund));
+  const names = eventNames(transaction);
   const hasSeveralAssets = (transaction.totals?.length ?? 0) > 1;
   const later = related.map((one): Step => {
     const whole = details.data?.wholes.get(one.id);
@@ -76,10 +73,10 @@ export function History(props: Props) {
     const event = `${names.get(one.id)}${leg ? `, only leg ${Number(leg) + 1}` : ""}`;
     return {
       at: one.committed_at,
-      day: whole?.transfers[0]?.effective_date,
+      day: whole && mainLeg(whole)?.effective_date,
       what: <><TransactionLink ledger={ledger} id={one.id}>{event}</TransactionLink>{whole?.reference && <>: <Text>{whole.reference}</Text></>}</>,
-      amount: one.kind !== "void" && one.amount && (whole && hasSeveralAssets ? <Total ledger={ledger} transaction={whole} /> : <Money of={one.amount} asset={one.asset} />),
-      by: details.data?.authors.get(one.id) ?? statedAuthor(whole),
+      amount: !releases(one) && one.amount && (whole && hasSeveralAssets ? <Total ledger={ledger} transaction={whole} /> : <Money of={one.amount} asset={one.asset} />),
+      by: details.data?.authors.get(one.id),
     };
   });
   const expiry = transaction.transfers.find(({ status, resolved_by }) => status === "expired" || resolved_by?.startsWith("!"))?.expires_at;

@@ -1,5 +1,6 @@
 // What the legs of a transaction do to each account.
 import type { Schemas } from "../door/types";
+import { movesMoney } from "./events";
 
 type Transfer = Schemas["Transfer"];
 
@@ -47,6 +48,16 @@ export function netTotals(ledger: string, legs: Transfer[]): { asset?: string; t
   return [...totals].map(([asset, total]) => ({ asset, total }));
 }
 
+export function heldBy({ status, remaining_amount, amount }: Transfer): bigint {
+  return status === "pending" ? BigInt(remaining_amount ?? amount ?? 0) : 0n;
+}
+
+/** The legs that have paid or hold something, with that sum as their `amount`. Undefined if there are none, or if the API does not say. */
+export function currentLegs(legs: Transfer[]): Transfer[] | undefined {
+  const current = legs.map((leg) => ({ ...leg, amount: String(heldBy(leg) + BigInt(leg.captured ?? 0)) })).filter(({ amount }) => amount !== "0");
+  return current.length > 0 && legs.every(({ captured }) => captured !== undefined) ? current : undefined;
+}
+
 export interface Effect {
   balance: bigint;
   available: bigint;
@@ -58,17 +69,18 @@ export interface Effect {
  */
 export function effectsOf(ledger: string, request: Transfer[], holds: Transfer[], endsHolds: boolean): (account: AccountRef, side: "debit" | "credit") => Effect {
   const amount = (leg: Transfer) => BigInt(leg.amount ?? 0);
-  const posted = movementsOf(ledger, request.filter(({ kind }) => kind === undefined || kind === "post" || kind === "reverse"));
+  const posted = movementsOf(ledger, request.filter(movesMoney));
   const open = holds.filter(({ status }) => status === "pending");
   const followers = new Map(request.map((leg) => [leg.follows, leg]));
-  const heldBefore = (leg: Transfer) => BigInt(leg.remaining_amount ?? leg.amount ?? 0);
+  // An increase can use a leg that holds nothing, or that the order does not list yet.
+  const reopened = request.filter(({ kind, follows }) => kind === "adjust" && !open.some(({ id }) => id === follows)).map((leg) => ({ ...leg, id: leg.follows ?? "" }));
   const heldAfter = (leg: Transfer) => {
     const follower = followers.get(leg.id);
     if (endsHolds || follower?.kind === "void") return 0n;
     if (follower?.kind === "adjust") return amount(follower);
-    return heldBefore(leg) - (follower?.kind === "post" ? amount(follower) : 0n);
+    return heldBy(leg) - (follower?.kind === "post" ? amount(follower) : 0n);
   };
-  const [before, after] = [movementsOf(ledger, open, heldBefore), movementsOf(ledger, open, heldAfter)];
+  const [before, after] = [movementsOf(ledger, open, heldBy), movementsOf(ledger, [...open, ...reopened], heldAfter)];
   return (account, side) => {
     const outAndIn = (of: Map<string, Movement>): [bigint, bigint] => {
       const { debits = 0n, credits = 0n } = of.get(keyOf(account)) ?? {};

@@ -7,7 +7,7 @@ import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Money, PaymentLink } from "../support/links";
 import { countText } from "../words/amounts";
-import { eventName, eventNames, kindOf, returnsMoney } from "./events";
+import { eventName, movesMoney } from "./events";
 
 type Transaction = Schemas["Transaction"];
 
@@ -16,24 +16,21 @@ const PROOFS_MAX = 20;
 
 /** A hold posts nothing, so its captures stand for it. */
 async function postedLegs(ledger: string, transaction: Transaction, signal: AbortSignal): Promise<Schemas["Transfer"][]> {
-  const moved = (transaction.related ?? []).filter(({ kind, status }) => status === "posted" && kind !== "void" && kind !== "adjust").slice(0, PROOFS_MAX);
+  const moved = (transaction.related ?? []).filter((one) => one.status === "posted" && movesMoney(one)).slice(0, PROOFS_MAX);
   const later = await Promise.all(moved.map(({ id }) => get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }, { signal })));
-  const posts = ({ status, kind, amount }: Schemas["Transfer"]) => status === "posted" && amount !== "0" && (kind === undefined || kind === "post" || kind === "reverse");
+  const posts = (leg: Schemas["Transfer"]) => leg.status === "posted" && leg.amount !== "0" && movesMoney(leg);
   return [transaction, ...later].flatMap(({ transfers }) => transfers.filter(posts));
 }
 
 interface Props {
   ledger: string;
   transaction: Transaction;
-  followsRefund: boolean;
 }
 
-function Proofs({ ledger, transaction, followsRefund }: Props) {
-  const [first] = transaction.transfers;
-  const names = eventNames(transaction.related ?? [], returnsMoney(first, followsRefund)).set(transaction.id, eventName(kindOf(first) ?? "move", followsRefund, false));
+function Proofs({ ledger, transaction }: Props) {
   const read = useRead(async (signal) => {
     const legs = await postedLegs(ledger, transaction, signal);
-    return { hasMore: legs.length > PROOFS_MAX, rows: await Promise.all(legs.slice(0, PROOFS_MAX).map(async ({ id, transaction_id }) => ({ id, event: names.get(transaction_id), ...(await get(ROUTE, { ledger, id }, { signal })) }))) };
+    return { hasMore: legs.length > PROOFS_MAX, rows: await Promise.all(legs.slice(0, PROOFS_MAX).map(async (leg) => ({ id: leg.id, event: eventName(leg), ...(await get(ROUTE, { ledger, id: leg.id }, { signal })) }))) };
   }, [ledger, transaction.id, transaction.related]);
   return (
     <Shown read={read} doing="Loading proofs">

@@ -1,7 +1,7 @@
 import type { Schemas } from "../door/types";
 import type { Tone } from "../parts/notice";
 import { refundedOf, standingOf } from "../support/standing";
-import { kindOf, returnsMoney } from "./events";
+import { mainLeg, releases, returnsMoney, typeOf } from "./events";
 
 type Transaction = Schemas["Transaction"];
 type Transfer = Schemas["Transfer"];
@@ -33,7 +33,7 @@ export function hasExpiredLeg({ transfers }: Transaction): boolean {
 
 /** Whether it captures, voids, adjusts or refunds another transaction. */
 export function isFollowUp({ transfers }: Transaction): boolean {
-  return Boolean(transfers[0]?.follows);
+  return transfers.some(({ follows }) => follows);
 }
 
 /** The id of a leg's transaction. */
@@ -56,18 +56,19 @@ const KINDS: Record<Transaction["status"], StatusKind> = {
   lapsed: "declined", refused: "declined", planned: "scheduled", in_doubt: "unknown",
 };
 
-export function statusOfTransfer(transfer: Transfer, followsRefund = false): Status {
-  const { words } = standingOf(transfer, followsRefund);
+export function statusOfTransfer(transfer: Transfer): Status {
+  const { words } = standingOf(transfer);
   if (transfer.status !== "posted") return { kind: KINDS[transfer.status], words };
-  if (transfer.kind === "adjust") return { kind: "uncaptured", words };
-  if (kindOf(transfer) === "void") return { kind: "released", words };
-  return { kind: refundedOf(transfer) > 0n || returnsMoney(transfer, followsRefund) ? "refunded" : "paid", words };
+  if (typeOf(transfer) === "adjustment") return { kind: "uncaptured", words };
+  if (releases(transfer)) return { kind: "released", words };
+  return { kind: refundedOf(transfer) > 0n || returnsMoney(transfer) ? "refunded" : "paid", words };
 }
 
 export function statusOf(transaction: Transaction): Status {
-  const { status, transfers: [first] } = transaction;
+  const { status } = transaction;
+  const main = mainLeg(transaction);
   if (status === "refused") return { kind: "declined", words: "Declined" };
-  if (!first || !transaction.totals || isFollowUp(transaction) || first.kind === "plan") return statusOfTransfer({ ...(first ?? transaction), status });
+  if (!main || !transaction.totals || isFollowUp(transaction) || typeOf(main) === "scheduled") return statusOfTransfer({ ...(main ?? transaction), status });
   if (has(transaction, "held")) {
     const paid = transaction.transfers.every(({ kind }) => kind === "hold") ? "Partially captured" : "Partially paid";
     return { kind: "uncaptured", words: has(transaction, "refunded") ? `${paid}, with a refund` : has(transaction, "captured") ? paid : "Uncaptured" };

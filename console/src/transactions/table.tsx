@@ -7,7 +7,7 @@ import { Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { AccountName, Money, TransactionLink } from "../support/links";
 import { businessDay, dayText, timeText, wallClock, zoneText } from "../words/days";
-import { type Movement, movementsOf, netTotals, rolesOf } from "./movements";
+import { currentLegs, type Movement, movementsOf, netTotals, rolesOf } from "./movements";
 import { type Status, statusOf, timeOfTransaction, TONES } from "./status";
 
 type Transaction = Schemas["Transaction"];
@@ -56,7 +56,7 @@ interface Props {
 
 export function TransactionTable({ caption, rows, rules, zone, empty }: Props) {
   const { ledger } = place.value;
-  const roles = ({ transfers }: Transaction) => rolesOf([...movementsOf(ledger, transfers).values()]);
+  const roles = ({ transfers }: Transaction) => rolesOf([...movementsOf(ledger, currentLegs(transfers) ?? transfers).values()]);
   const when = (row: Transaction) => {
     const day = row.transfers[0]?.effective_date ?? row.transfers[0]?.execute_on;
     const at = timeOfTransaction(row);

@@ -14,7 +14,7 @@ import { DeedNews } from "../parts/deed";
 import { useOpenForm } from "../parts/form";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
-import { Facts, Table } from "../parts/table";
+import { type Column, Facts, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { AccountLink, Money, PaymentLink, TransactionLink } from "../support/links";
 import Payment from "../support/payment";
@@ -23,13 +23,14 @@ import { Sentence } from "../support/sentences";
 import { undoneRefundWords } from "../support/standing";
 import { readStory, type Story } from "../support/story";
 import { WaitingRefunds } from "../support/waiting-refunds";
+import type { Minor } from "../words/amounts";
 import { timeText } from "../words/days";
 import { type Action, ActionForm, labelsOf } from "./action-form";
-import { readFollowsRefund } from "./chain";
 import { declineText } from "./decline";
-import { eventName, heldRefundName, kindOf, returnsMoney } from "./events";
+import { eventName, heldRefundName, isHeldRefund, mainLeg, noteOf, releases, returnsMoney, typeOf } from "./events";
 import { Flow } from "./flow";
 import { History } from "./history";
+import { currentLegs, heldBy } from "./movements";
 import { Proof } from "./proof";
 import { has, hasExpiredLeg, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
 import { CurrentTotal, StatusBadge } from "./table";
@@ -42,14 +43,12 @@ interface Props {
   transaction: Transaction;
   /** The leg that explains a transaction without totals, such as the one that caused a decline. */
   story?: Story;
-  /** What it acts on returns money to the payer. */
-  followsRefund: boolean;
 }
 
-function Summary({ ledger, zone, transaction, story, followsRefund }: Props) {
+function Summary({ ledger, zone, transaction, story }: Props) {
   const [first] = transaction.transfers;
   if (first && isFollowUp(transaction) && transaction.status !== "refused") {
-    const takesBack = followsRefund && kindOf(first) === "reverse";
+    const takesBack = transaction.type === "refund_reversal";
     return <>This is part of <TransactionLink ledger={ledger} id={originOf(first)} />.{takesBack && " It takes a refund back from the payer."}</>;
   }
   if (first?.plan && !story) return <>This is the payment of the scheduled transfer <TransactionLink ledger={ledger} id={first.plan} />.</>;
@@ -60,18 +59,20 @@ function Summary({ ledger, zone, transaction, story, followsRefund }: Props) {
   return <>{!moved && "No money moved. "}{has(transaction, "held") && (expiry ? `The hold expires on ${timeText(expiry, zone)}.` : "The hold does not expire.")}</>;
 }
 
-function headlineStatus({ transaction, followsRefund }: Props): Status {
-  const [first] = transaction.transfers;
-  const kind = kindOf(first);
-  if (!kind || transaction.status === "refused") return statusOf(transaction);
-  if (returnsMoney(first, followsRefund) && has(transaction, "refunded") && !has(transaction, "held"))
-    return { kind: "refunded", words: hasPendingRefund(transaction) ? heldRefundName("pending", true) : undoneRefundWords(has(transaction, "refundable") ? "part" : "all") };
-  const words = first?.kind === "hold" ? heldRefundName(transaction.status, followsRefund) : eventName(kind, followsRefund, false);
-  return { kind: statusOfTransfer({ ...(first ?? transaction), status: transaction.status }, followsRefund).kind, words };
+function headlineStatus({ transaction }: Props): Status {
+  const main = mainLeg(transaction);
+  if (!main?.follows || transaction.status === "refused") return statusOf(transaction);
+  if (returnsMoney(main) && has(transaction, "refunded") && !has(transaction, "held")) return { kind: "refunded", words: undoneRefundWords(has(transaction, "refundable") ? "part" : "all") };
+  return { kind: statusOf(transaction).kind, words: isHeldRefund(main) ? heldRefundName(transaction.status) : eventName(main) };
+}
+
+function refundedHead(transaction: Transaction): string {
+  if (transaction.transfers.some(returnsMoney)) return "Reversed";
+  return hasPendingRefund(transaction) ? "Refunded or pending" : "Refunded";
 }
 
 function Totals({ transaction }: Props) {
-  const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", hasPendingRefund(transaction) ? "Refunded or pending" : "Refunded"], ["refundable", "Left to refund"]] as const;
+  const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", refundedHead(transaction)], ["refundable", "Left to refund"]] as const;
   const shown = names.filter(([total]) => has(transaction, total === "refundable" ? "refunded" : total));
   if (isFollowUp(transaction) || shown.length === 0) return null;
   return (
@@ -115,22 +116,45 @@ function Actions({ ledger, transaction }: Props) {
   );
 }
 
-function Legs({ ledger, transaction: { transfers, refused_transfer, related }, followsRefund }: Props) {
+function Legs({ ledger, transaction }: Props) {
+  const { transfers, refused_transfer } = transaction;
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
+  const hasHolds = transfers.some((leg) => typeOf(leg) === "hold" && leg.committed_at);
+  const figure = (head: string, of: (leg: Schemas["Transfer"]) => Minor | undefined): Column<Schemas["Transfer"]> => ({
+    head,
+    figures: true,
+    cell: (leg) => !releases(leg) && of(leg) !== undefined && <Money of={of(leg)} asset={leg.asset} />,
+  });
   return (
     <Table
-      caption={<>Legs <span class="lesser">{related?.length ? "(as created)" : ""}</span></>}
+      caption="Legs"
       rows={transfers}
       rowKey={({ id }) => id}
       columns={[
         { head: "Leg", cell: ({ id }) => <><PaymentLink ledger={ledger} id={id}>{`Leg ${Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
         { head: "Debit account", cell: (leg) => account(leg.debit_account, leg.debit_ledger) },
         { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
-        new Set(transfers.map(({ status }) => status)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg, followsRefund)} /> },
-        transfers.some(({ code }) => code) && { head: "Code", cell: ({ code }) => code && <Text>{code}</Text> },
-        { head: "Amount", figures: true, cell: ({ amount, asset }) => <Money of={amount} asset={asset} /> },
+        new Set(transfers.map((leg) => `${typeOf(leg)} ${leg.status}`)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
+        transfers.some((leg) => noteOf(leg, "code")) && { head: "Code", cell: (leg) => <Text>{noteOf(leg, "code")}</Text> },
+        figure(hasHolds ? "Original amount" : "Amount", ({ amount }) => amount),
+        transfers.some(heldBy) && figure("On hold", heldBy),
+        hasHolds && figure("Captured", ({ captured, posted_amount }) => captured ?? posted_amount),
+        transfers.some(({ refunded = "0" }) => refunded !== "0") && figure(refundedHead(transaction), ({ refunded }) => refunded),
       ]}
     />
+  );
+}
+
+function FlowOfFunds({ ledger, transaction }: Props) {
+  const { status, transfers, related } = transaction;
+  const current = currentLegs(transfers);
+  const basis = current ? [has(transaction, "captured") && "paid", has(transaction, "held") && "on hold"].filter(Boolean).join(" and ") || "paid" : "as created";
+  const undone = current && has(transaction, "refunded") ? `, before ${transfers.some(returnsMoney) ? "reversals" : "refunds"}` : "";
+  return (
+    <>
+      <h2>Flow of funds <span class="lesser">{status === "refused" ? "(as requested)" : related?.length ? `(${basis}${undone})` : ""}</span></h2>
+      <Flow ledger={ledger} legs={current ?? transfers.filter(({ amount }) => amount !== "0")} />
+    </>
   );
 }
 
@@ -149,12 +173,7 @@ function Details(props: Props) {
       </Headline>
       <Totals {...props} />
       <Actions {...props} />
-      {hasAmounts && (
-        <>
-          <h2>Flow of funds <span class="lesser">{transaction.status === "refused" ? "(as requested)" : transaction.related?.length ? "(as created)" : ""}</span></h2>
-          <Flow ledger={ledger} legs={transfers} />
-        </>
-      )}
+      {hasAmounts && <FlowOfFunds {...props} />}
       {transaction.status !== "cancelled" && transfers.length > 0 && <History {...props} />}
       {hasAmounts && <Legs {...props} />}
       {metadata.length > 0 && (
@@ -174,8 +193,7 @@ async function readTransaction(ledger: string, id: string, signal: AbortSignal):
   // A cancelled id, or one whose outcome is unknown, has no legs.
   const transaction = { ...read, transfers: read.transfers ?? [] };
   const isOrdinary = transaction.totals && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
-  const followsRefund = await readFollowsRefund(ledger, transaction.transfers[0], signal);
-  return { transaction, followsRefund, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
+  return { transaction, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
 }
 
 export default function TransactionPage(props: PageProps) {
