@@ -47,25 +47,72 @@ WITH RECURSIVE chain AS (
   SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
   UNION ALL
   SELECT c.ledger, c.id, t.follows FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
+), standby AS (
+  -- The leg of a source that was first needed later has no row. It has the notes of the leg that it was drawn for.
+  SELECT DISTINCT ledger, follows AS id, (options->>'drawn_for') AS drawn_for
+  FROM transfers WHERE follows IS NOT NULL AND (options->>'drawn_for') IS NOT NULL
 )
 SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata
-FROM chain c JOIN transfers o ON o.ledger = c.ledger AND o.id = c.original_id
+FROM chain c
+LEFT JOIN standby s ON s.ledger = c.ledger AND s.id = c.original_id
+JOIN transfers o ON o.ledger = c.ledger AND o.id = coalesce(s.drawn_for, c.original_id)
 WHERE o.follows IS NULL;
 
+-- Before format level 13, the exporter wrote a confirmed refund as `capture`, and an undone one as `refund`.
+CREATE OR REPLACE TEMP VIEW typed_transfers AS
+SELECT t.*, CASE
+  WHEN t.type = 'capture' AND parent.follows IS NOT NULL THEN 'refund'
+  WHEN t.type = 'refund' AND (parent.type = 'refund' OR parent.type = 'capture' AND grandparent.follows IS NOT NULL) THEN 'refund_reversal'
+  ELSE t.type END AS effective_type
+FROM transfers t
+LEFT JOIN transfers parent ON parent.ledger = t.ledger AND parent.id = t.follows
+LEFT JOIN transfers grandparent ON grandparent.ledger = parent.ledger AND grandparent.id = parent.follows;
+
+CREATE OR REPLACE TEMP VIEW transactions AS
+SELECT ledger, transaction_id AS id, min(committed_at) AS committed_at, count(*) AS transfers, bool_or(posted) AS posted,
+  arg_min(effective_type, list_position(
+    ['refund_reversal', 'refund', 'capture', 'payment', 'hold', 'adjustment', 'expiry', 'void', 'scheduled', 'scheduled_void'],
+    effective_type)) AS type,
+  first(code ORDER BY leg) AS code, first(reference ORDER BY leg) AS reference
+FROM typed_transfers
+GROUP BY ledger, transaction_id;
+
+CREATE OR REPLACE TEMP VIEW posted_transfers AS
+SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS type, t.committed_at, t.effective_at, t.effective_date,
+  t.debit_ledger, t.debit_account, t.credit_ledger, t.credit_account, t.asset, t.amount,
+  CASE t.effective_type WHEN 'refund' THEN '-' || t.amount ELSE t.amount END AS net_amount,
+  coalesce(t.code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
+  o.original_id, o.original_code, o.original_reference
+FROM typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
+WHERE t.posted;
+
+-- In DuckDB 1.5.1, subtracting a BIGNUM of 256 or more from an equal one returns an arbitrary number.
+CREATE OR REPLACE TEMP MACRO difference(a, b) AS CASE WHEN a::BIGNUM = b::BIGNUM THEN 0::BIGNUM ELSE a::BIGNUM - b::BIGNUM END;
+
 CREATE OR REPLACE TEMP VIEW open_holds AS
-WITH adjusted AS (
+WITH legs AS (
+  SELECT ledger, id, transaction_id, committed_at, debit_ledger, debit_account, credit_ledger, credit_account, held_as_one, asset, amount
+  FROM transfers WHERE type = 'hold'
+  UNION ALL
+  -- The leg of a source that was first needed later has no row.
+  SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
+    a.credit_account, booked.held_as_one, a.asset, '0'
+  FROM transfers a JOIN transfers booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
+  WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
+), adjusted AS (
   SELECT ledger, follows, arg_max(amount, sequence) AS amount, max(sequence) AS sequence
   FROM transfers WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL
 ), resolved AS (
-  SELECT r.ledger, r.follows, bool_or(r.final) AS final, sum(r.amount::BIGNUM) FILTER (r.sequence > coalesce(a.sequence, 0)) AS amount
-  FROM transfers r LEFT JOIN adjusted a USING (ledger, follows) WHERE r.final IS NOT NULL GROUP BY ALL
+  -- Only what came after the last adjustment counts, because that can reopen a leg that has ended.
+  SELECT r.ledger, r.follows, bool_or(r.final) AS final, sum(r.amount::BIGNUM) AS amount
+  FROM transfers r LEFT JOIN adjusted a USING (ledger, follows)
+  WHERE r.final IS NOT NULL AND r.sequence > coalesce(a.sequence, 0) GROUP BY ALL
 ), holds AS (
-  SELECT h.ledger, h.id, h.transaction_id, h.committed_at, h.debit_ledger, h.debit_account, h.credit_ledger, h.credit_account,
-    h.held_as_one, h.asset, h.amount, coalesce(a.amount, h.amount)::BIGNUM - coalesce(r.amount, 0::BIGNUM) AS remaining_amount
-  FROM transfers h
+  SELECT h.*, difference(coalesce(a.amount, h.amount), coalesce(r.amount, 0::BIGNUM)) AS remaining_amount
+  FROM legs h
   LEFT JOIN adjusted a ON a.ledger = h.ledger AND a.follows = h.id
   LEFT JOIN resolved r ON r.ledger = h.ledger AND r.follows = h.id
-  WHERE h.type = 'hold' AND r.final IS NOT true
+  WHERE r.final IS NOT true
 )
 SELECT * REPLACE (remaining_amount::VARCHAR AS remaining_amount) FROM holds WHERE remaining_amount > 0::BIGNUM;
 
@@ -88,6 +135,6 @@ SELECT account, a.asset, a.normal_side,
   coalesce(l.debits_posted, '0') AS debits_posted, coalesce(l.credits_posted, '0') AS credits_posted,
   coalesce(p.debits::VARCHAR, '0') AS debits_pending, coalesce(p.credits::VARCHAR, '0') AS credits_pending,
   coalesce(l.balance, '0') AS balance,
-  (coalesce(l.balance, '0')::BIGNUM - coalesce(CASE a.normal_side WHEN 'credit' THEN p.debits ELSE p.credits END, 0::BIGNUM))::VARCHAR AS available
+  difference(coalesce(l.balance, '0'), coalesce(CASE a.normal_side WHEN 'credit' THEN p.debits ELSE p.credits END, 0::BIGNUM))::VARCHAR AS available
 FROM account_changes a LEFT JOIN posted l USING (account) LEFT JOIN pending p USING (account)
 WHERE a.version = 1;

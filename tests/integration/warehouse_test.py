@@ -161,9 +161,139 @@ class Values(Case):
         cells = {row["id"]: row for row in csv.DictReader(io.StringIO(text, newline=""))}
         for transfer, row in rows.items():
             self.assertEqual(row, self.cluster.call("dc1", "GET", f"/v1/ledgers/main/transfers/{transfer}")[1])
+            row |= {f"original_{name}": row.get("original", {}).get(name) for name in ("code", "reference")}
             self.assertEqual({name for name, cell in cells[transfer].items() if cell}, {name for name, value in row.items() if value is not None})
         self.assertEqual((cells["text"]["code"], cells["text"]["reference"][:5], cells["huge"]["amount"]), ("'@x", "'=1+1", str(HUGE)))
+        self.assertEqual(cells["refund"]["original_reference"], "cart")
         self.assertEqual(json.loads(cells["back"]["original"])["id"], "pay-5")
+
+
+@needs_duckdb
+class OrderViews(Case):
+    def open_accounts(self):
+        self.postgres = self.enterContext(Postgres())
+        self.book()
+        self.pay("voucher", 100_000, credit="source")
+        self.pay("salary", 100_000)
+
+    def order(self, name, legs=slice(2)):
+        """The first source pays the whole fare, so alice has no leg yet."""
+        fee = {"debit_account": "shop", "credit_account": "whale", "amount": "40", "code": "fee"}
+        fare = {"sources": [{"account": "source", "max": "500"}, {"account": "alice"}], "credit_account": "shop", "amount": "400", "code": "fare"}
+        self.post("/transactions", {"id": name, "pending": True, "reference": "trip", "metadata": {"n": name}, "transfers": [fee, fare][legs]})
+
+    def act(self, target, action, name, **fields):
+        self.post(f"/transactions/{target}/{action}", {"id": name, **fields})
+
+    def refund_in_every_way(self):
+        self.order("sale")
+        self.act("sale", "capture", "waived", transfers={"sale~0": "0"})
+        for payment in ("sale", "pay-5"):
+            self.act(payment, "refund", f"{payment}-back", amount="100")
+            self.act(f"{payment}-back", "refund", f"{payment}-won", amount="30")
+            self.act(payment, "refund", f"{payment}-wire", amount="50", pending=True)
+            self.act(f"{payment}-wire", "capture", f"{payment}-wired")
+            self.act(f"{payment}-wire", "refund", f"{payment}-bounced", amount="5")
+
+    def read(self, transaction):
+        return self.cluster.call("dc1", "GET", f"/v1/ledgers/main/transactions/{transaction}")[1]
+
+    def assert_rows(self, query, expected):
+        for rows in (self.postgres.rows(query), export_files.duckdb(self.folder, query)):
+            self.assertCountEqual([tuple(map(str, row.values())) for row in rows], [tuple(map(str, row)) for row in expected], query)
+
+    def assert_views_agree_with_the_api(self):
+        self.export(self.postgres.url)
+        self.export(self.folder)
+        self.assert_balances(self.postgres.rows("SELECT * FROM balances"))
+        self.assert_balances(export_files.duckdb(self.folder, "FROM balances"))
+        transactions = [self.read(name) for name in {row["transaction_id"] for row in export_files.rows(self.folder, "transfers")}]
+        legs = [leg for one in transactions for leg in one["transfers"]]
+        self.assert_rows("SELECT id, type FROM transactions", [(one["id"], one["type"]) for one in transactions])
+        columns = ("id", "transaction_id", "debit_account", "amount", "remaining_amount")
+        self.assert_rows(f"SELECT {', '.join(columns)} FROM open_holds", [[*map(leg.get, columns)] for leg in legs if leg["status"] == "pending"])
+        self.assert_rows("SELECT id, original_id, original_reference, original_code, original_metadata FROM originals", [
+            (leg["id"], *(leg["original"][name] or None for name in ("id", "reference", "code", "metadata"))) for leg in legs if "original" in leg])
+        self.assert_rows("SELECT id, type, amount, code, reference FROM posted_transfers", [
+            (leg["id"], leg["type"], leg["amount"], *(leg[note] or leg.get("original", {}).get(note) for note in ("code", "reference")))
+            for leg in legs if leg["type"] in ("payment", "capture", "refund", "refund_reversal")])
+
+    def assert_sums_of_the_guide(self, expected):
+        guide = pathlib.Path(ROOT, "docs/guides/warehouse.md").read_text(encoding="utf-8")
+        for_postgres, for_duckdb = re.findall(r"SELECT code, asset, sum[^;]*", guide)
+        for rows in (self.postgres.rows(for_postgres), export_files.duckdb(self.folder, for_duckdb)):
+            self.assertEqual({row["code"]: int(row["total"]) for row in rows if row["code"]}, expected)
+
+    def test_standby_and_reopened_legs(self):
+        self.start(names=("dc1",), shards=1)
+        self.open_accounts()
+        self.refund_in_every_way()
+        self.assert_views_agree_with_the_api()
+        self.assert_sums_of_the_guide({"fare": 285})
+        steps = [("adjust", {"amount": "2000"}), ("adjust", {"amount": "1"}), ("adjust", {"amount": "100"}),
+                 ("capture", {"amount": "50", "final": False}), ("adjust", {"amount": "900"}), ("adjust", {"timeout_seconds": 9000}),
+                 ("capture", {"amount": "600", "final": False}), ("refund", {"amount": "65", "code": "goodwill"}), ("void", {})]
+        for name, legs in (("with-fee", slice(2)), ("alone", slice(1, 2))):
+            for count in range(1, len(steps) + 1):
+                self.order(f"{name}-{count}", legs)
+                for number, (action, fields) in enumerate(steps[:count]):
+                    self.act(f"{name}-{count}", action, f"{name}-{count}.{number}", **fields)
+        self.order("tipped")
+        self.act("tipped", "capture", "tip", amount="3000", over_capture=True)
+        self.order("used-up")
+        self.act("used-up", "capture", "fee-first", transfers={"used-up~0": "40"}, others="none", final=False)
+        self.act("used-up", "adjust", "fee-again", amount="4000")
+        self.cluster.open_account("all-held")
+        self.pay("in", 70_000, credit="all-held")
+        self.pay("out", 70_000, "all-held", pending=True)
+        self.assert_views_agree_with_the_api()
+        self.assertEqual(self.verify(self.folder)["verdict"], "pass")
+        for view in ("posted_transfers", "transactions", "open_holds"):
+            query = f"SELECT * FROM {view} LIMIT 1"
+            self.assertEqual(list(self.postgres.rows(query)[0]), list(export_files.duckdb(self.folder, query)[0]))
+
+    @needs_release("2db4a0e")
+    def test_an_export_of_the_previous_release_gets_the_new_views(self):
+        old = unpack(self, "2db4a0e")
+        self.start(names=("dc1",), shards=1, ledgerd=os.path.join(old, "ledgerd"))
+        self.open_accounts()
+        postgres = self.postgres
+        self.refund_in_every_way()
+        self.order("open")
+        for url in (postgres.url, self.folder):
+            self.export(url, program=os.path.join(old, "ledgerctl"))
+        self.assert_rows("SELECT id, type FROM transfers WHERE id IN ('sale-wired', 'sale-won')", [("sale-wired", "capture"), ("sale-won", "refund")])
+        for view in ("accounts", "balances", "daily_balances", "open_holds", "originals", "transactions"):
+            postgres.run(f"CREATE VIEW public.my_{view} AS SELECT * FROM {view}")
+        postgres.run("CREATE ROLE writer LOGIN; GRANT USAGE ON SCHEMA paxledger TO writer; GRANT ALL ON ALL TABLES IN SCHEMA paxledger TO writer")
+        as_writer = postgres.url + "?user=writer"
+
+        self.assertIn("once as their owner", self.export(as_writer, check=False).stderr)
+        postgres.run("CREATE VIEW posted_transfers AS SELECT sequence FROM transfers")
+        self.assertIn('"posted_transfers" already exists', self.export(postgres.url, check=False).stderr)
+        postgres.run("ALTER VIEW posted_transfers RENAME TO mine")
+        session = self.enterContext(subprocess.Popen([postgres_program("psql"), "-q", postgres.url], stdin=subprocess.PIPE, text=True))
+        print("BEGIN; LOCK TABLE paxledger.balances IN ACCESS SHARE MODE;", file=session.stdin, flush=True)
+        until(lambda: postgres.rows("SELECT pid FROM pg_locks WHERE relation = 'balances'::regclass"), 60, "a query uses the view")
+        exporter = self.follow(postgres.url)
+        until(lambda: "has locked a table" in pathlib.Path(self.cluster.folder, "exporters.log").read_text(), 60, "the lock is reported")
+        session.communicate("COMMIT;")
+        until(lambda: postgres.rows("SELECT 1 FROM pg_views WHERE viewname = 'posted_transfers'"), 60, "the views are updated")
+        exporter.kill()
+        self.pay("by-the-old-exporter", 1)
+        self.export(postgres.url, program=os.path.join(old, "ledgerctl"))
+
+        self.cluster.stop("dc1")
+        self.cluster.releases["dc1"] = "ledgerd"
+        self.cluster.start()
+        self.cluster.wait_ready()
+        self.cluster.ledgerctl("cluster", "upgrade", "finish")
+        self.act("open", "adjust", "raised", amount="2000")
+        self.export(as_writer)
+        self.assert_views_agree_with_the_api()
+        self.assert_sums_of_the_guide({"fare": 285})
+        self.assert_balances(postgres.rows("SELECT * FROM public.my_balances"))
+        self.assertEqual(postgres.run("SET ROLE writer; SELECT type FROM transactions WHERE id = 'waived'"), "capture\n")
 
 
 class Verification(Case):

@@ -72,12 +72,14 @@ class PostgresDestination : public Destination {
           absl::StrCat("the database user lacks the USAGE privilege on the schema ", name.get()));
     // CREATE SCHEMA IF NOT EXISTS needs a privilege even if the schema exists.
     if (*PQgetvalue(found->get(), 0, 1) != 't') done = Run(absl::StrCat("CREATE SCHEMA ", name.get()));
-    if (done.ok() && *PQgetvalue(found->get(), 0, 0) != 't') done = Run(PostgresSchemaSql());
+    if (done.ok() && *PQgetvalue(found->get(), 0, 0) != 't')
+      done = Run(PostgresTablesSql() + PostgresViewsSql(ExistingViews::kFail));
     if (absl::IsFailedPrecondition(done)) {
       return absl::FailedPreconditionError(absl::StrCat("cannot set up the schema ", name.get(),
                                                         "; you can choose another with --schema. ",
                                                         done.message()));
     }
+    if (done.ok()) done = UpdateViews(name.get());
     return done.ok() ? Run("COMMIT") : done;
   }
 
@@ -136,7 +138,8 @@ class PostgresDestination : public Destination {
     const std::string message = OneLine(PQerrorMessage(connection_.get()));
     if (state != nullptr && std::string_view(state) == kLockTimeout)
       return absl::UnavailableError(
-          "PostgreSQL: another session, such as one that runs CREATE INDEX, has locked a table of the "
+          "PostgreSQL: another session, such as one that runs CREATE INDEX, has locked a table or view of "
+          "the "
           "export");
     return IsTransient(state == nullptr ? "" : state) ? absl::UnavailableError(message)
                                                       : absl::FailedPreconditionError(message);
@@ -152,6 +155,19 @@ class PostgresDestination : public Destination {
     for (const std::string& parameter : parameters) values.push_back(parameter.c_str());
     return Checked(PQexecParams(connection_.get(), sql, static_cast<int>(values.size()), nullptr,
                                 values.data(), nullptr, nullptr, 0));
+  }
+
+  /// Older views would compute wrong balances from new rows, so the export does not go on without this.
+  absl::Status UpdateViews(const char* schema) {
+    const absl::StatusOr<Result> current = Query(kFindCurrentViewsSql, {});
+    if (!current.ok() || PQntuples(current->get()) > 0) return current.status();
+    absl::Status done = Run(PostgresViewsSql(ExistingViews::kReplace));
+    if (!absl::IsFailedPrecondition(done)) return done;
+    return absl::FailedPreconditionError(
+        absl::StrCat("cannot update the views of the schema ", schema,
+                     "; nothing was changed. Run the exporter once as their owner, and rename any object of "
+                     "your own that is named posted_transfers. ",
+                     done.message()));
   }
 
   absl::Status Undo(uint64_t keeps_through) {

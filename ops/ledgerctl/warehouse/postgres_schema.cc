@@ -1,9 +1,13 @@
 #include "ops/ledgerctl/warehouse/postgres_schema.h"
 
 #include <array>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
+#include "absl/strings/str_replace.h"
 #include "base/bytes.h"
+#include "ledger/transfer_type.h"
 #include "ops/ledgerctl/warehouse/schema.h"
 
 namespace paxledger::warehouse {
@@ -13,7 +17,7 @@ namespace {
 constexpr std::array<absl::string_view, 7> kSqlTypes = {"text", "bigint",  "numeric(39)", "timestamptz",
                                                         "date", "boolean", "json"};
 
-constexpr char kOtherObjects[] = R"sql(
+constexpr char kOtherTables[] = R"sql(
 CREATE TABLE export_windows (
   window_number bigint PRIMARY KEY,
   ledger text NOT NULL,
@@ -26,49 +30,90 @@ CREATE TABLE undone_transfers (LIKE transfers);
 
 CREATE INDEX ON transfers (ledger, follows) WHERE follows IS NOT NULL;
 CREATE INDEX ON transfers (committed_at) WHERE type = 'hold';
+)sql";
 
-CREATE VIEW accounts AS
+// Before format level 13, the exporter wrote a confirmed refund as `capture`, and an undone one as `refund`.
+constexpr char kTypedTransfers[] = R"sql((
+  SELECT t.*, CASE
+    WHEN t.type = 'capture' AND parent.follows IS NOT NULL THEN 'refund'
+    WHEN t.type = 'refund' AND (parent.type = 'refund' OR parent.type = 'capture' AND grandparent.follows IS NOT NULL) THEN 'refund_reversal'
+    ELSE t.type END AS effective_type
+  FROM transfers t
+  LEFT JOIN transfers parent ON parent.ledger = t.ledger AND parent.id = t.follows
+  LEFT JOIN transfers grandparent ON grandparent.ledger = parent.ledger AND grandparent.id = parent.follows))sql";
+
+// Users' views depend on these, so a view may only gain columns at its end. `posted_transfers` must not replace a user's view of that name.
+constexpr char kViews[] = R"sql(
+CREATE OR REPLACE VIEW accounts AS
 SELECT DISTINCT ON (account)
   account, asset, normal_side, status, frozen, balance_limit, overdraft, spending_payment, spending_day, spending_month, low_balance,
   subject, metadata, version, min(changed_at) OVER (PARTITION BY account) AS created_at, changed_at
 FROM account_changes
 ORDER BY account, version DESC;
 
-CREATE VIEW transactions AS
+CREATE OR REPLACE VIEW transactions AS
 SELECT ledger, transaction_id AS id, min(committed_at) AS committed_at, count(*) AS transfers, bool_or(posted) AS posted,
-  (array_agg(type ORDER BY leg))[1] AS type,
+  (array_agg(effective_type ORDER BY array_position($types_by_precedence, effective_type)))[1] AS type,
   (array_agg(code ORDER BY leg))[1] AS code,
   (array_agg(reference ORDER BY leg))[1] AS reference
-FROM transfers
+FROM $typed_transfers t
 GROUP BY ledger, transaction_id;
 
-CREATE VIEW originals AS
+CREATE OR REPLACE VIEW originals AS
 WITH RECURSIVE chain AS (
   SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
   UNION ALL
   SELECT c.ledger, c.id, t.follows FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
+), standby AS (
+  -- The leg of a source that was first needed later has no row. It has the notes of the leg that it was drawn for.
+  SELECT DISTINCT ledger, follows AS id, (options->>'drawn_for') AS drawn_for
+  FROM transfers WHERE follows IS NOT NULL AND (options->>'drawn_for') IS NOT NULL
 )
 SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata
-FROM chain c JOIN transfers o ON o.ledger = c.ledger AND o.id = c.original_id
+FROM chain c
+LEFT JOIN standby s ON s.ledger = c.ledger AND s.id = c.original_id
+JOIN transfers o ON o.ledger = c.ledger AND o.id = coalesce(s.drawn_for, c.original_id)
 WHERE o.follows IS NULL;
 
-CREATE VIEW open_holds AS
+CREATE VIEW posted_transfers AS
+SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS type, t.committed_at, t.effective_at, t.effective_date,
+  t.debit_ledger, t.debit_account, t.credit_ledger, t.credit_account, t.asset, t.amount,
+  CASE t.effective_type WHEN 'refund' THEN -t.amount ELSE t.amount END AS net_amount,
+  coalesce(t.code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
+  o.original_id, o.original_code, o.original_reference
+FROM $typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
+WHERE t.posted;
+
+CREATE OR REPLACE VIEW open_holds AS
+WITH legs AS (
+  SELECT ledger, id, transaction_id, committed_at, debit_ledger, debit_account, credit_ledger, credit_account, held_as_one, asset, amount
+  FROM transfers WHERE type = 'hold'
+  UNION ALL
+  -- The leg of a source that was first needed later has no row.
+  SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
+    a.credit_account, booked.held_as_one, a.asset, 0::numeric(39)
+  FROM transfers a JOIN transfers booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
+  WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
+)
 SELECT * FROM (
-  SELECT h.ledger, h.id, h.transaction_id, h.committed_at, h.debit_ledger, h.debit_account, h.credit_ledger, h.credit_account,
-    h.held_as_one, h.asset, h.amount,
+  SELECT h.*,
     coalesce(adjusted.amount, h.amount) - (
       SELECT coalesce(sum(c.amount), 0) FROM transfers c
       WHERE c.ledger = h.ledger AND c.follows = h.id AND NOT c.final AND c.sequence > coalesce(adjusted.sequence, 0)) AS remaining_amount
-  FROM transfers h
+  FROM legs h
   LEFT JOIN LATERAL (
     SELECT a.amount, a.sequence FROM transfers a
     WHERE a.ledger = h.ledger AND a.follows = h.id AND a.type = 'adjustment' AND a.amount > 0
     ORDER BY a.sequence DESC LIMIT 1) adjusted ON true
-  WHERE h.type = 'hold' AND NOT EXISTS (SELECT FROM transfers f WHERE f.ledger = h.ledger AND f.follows = h.id AND f.final)
+  -- An adjustment can reopen a leg that has ended.
+  WHERE NOT EXISTS (
+    SELECT FROM transfers f
+    WHERE f.ledger = h.ledger AND f.follows = h.id AND f.final AND NOT EXISTS (
+      SELECT FROM transfers a WHERE a.ledger = f.ledger AND a.follows = f.follows AND a.type = 'adjustment' AND a.sequence > f.sequence))
 ) holds
 WHERE remaining_amount > 0;
 
-CREATE VIEW balances AS
+CREATE OR REPLACE VIEW balances AS
 WITH held AS (
   -- Legs that are held as one count only with their net effect on an account.
   SELECT side.account, sum(side.amount) AS net_debit
@@ -90,7 +135,7 @@ LEFT JOIN LATERAL (SELECT * FROM statement_lines WHERE account = a.account ORDER
 LEFT JOIN pending p ON p.account = a.account
 WHERE a.version = 1;
 
-CREATE VIEW daily_balances AS
+CREATE OR REPLACE VIEW daily_balances AS
 SELECT DISTINCT ON (account, day) account, asset, (committed_at AT TIME ZONE 'UTC')::date AS day, debits_posted, credits_posted, balance
 FROM statement_lines
 ORDER BY account, day, sequence DESC;
@@ -98,7 +143,7 @@ ORDER BY account, day, sequence DESC;
 
 }  // namespace
 
-std::string PostgresSchemaSql() {
+std::string PostgresTablesSql() {
   std::string sql;
   for (const TableSchema& table : Tables()) {
     if (table.primary_key.empty()) continue;
@@ -107,7 +152,17 @@ std::string PostgresSchemaSql() {
       absl::StrAppend(&sql, ToAbsl(column.name), " ", kSqlTypes.at(static_cast<size_t>(column.type)), ", ");
     absl::StrAppend(&sql, "PRIMARY KEY (", ToAbsl(table.primary_key), "));\n");
   }
-  return sql + kOtherObjects;
+  return sql + kOtherTables;
+}
+
+std::string PostgresViewsSql(ExistingViews existing) {
+  std::vector<std::string> types;
+  for (int type = 0; type <= static_cast<int>(TransferType::kScheduledVoid); ++type)
+    types.emplace_back(TypeName(static_cast<TransferType>(type)));
+  return absl::StrReplaceAll(
+      kViews, {{" OR REPLACE", existing == ExistingViews::kReplace ? " OR REPLACE" : ""},
+               {"$typed_transfers", kTypedTransfers},
+               {"$types_by_precedence", absl::StrCat("ARRAY['", absl::StrJoin(types, "', '"), "']")}});
 }
 
 }  // namespace paxledger::warehouse
