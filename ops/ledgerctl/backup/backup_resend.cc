@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -8,8 +9,11 @@
 
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
+#include "base/json/json_document.h"
 #include "base/json/json_fields.h"
+#include "base/json/json_member.h"
 #include "clients/cpp/src/requests.h"
+#include "ledger/order_terms.h"
 #include "ops/ledgerctl/backup/backup_books.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/backup/id_list.h"
@@ -119,10 +123,27 @@ absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec,
   return answer.http_status == 409 ? absl::OkStatus() : AnswerStatus(answer);
 }
 
+/// A source must exist even if it paid nothing, and then only the stored request names it.
+void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* accounts) {
+  JsonDocument request;
+  // The transaction's metadata is stored in each leg, two levels deeper than it was sent.
+  if (!HasSources(transaction) ||
+      !request.Parse(transaction.derived->request, limits::kJsonDepthMax + 2).ok())
+    return;
+  const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
+  if (!legs.has_value()) return;
+  for (const JsonValue leg : *legs) {
+    if (const std::optional<JsonValue> sources = JsonMember(leg, "sources")) {
+      for (const JsonValue source : *sources) accounts->emplace(JsonMemberText(source, "account"));
+    }
+  }
+}
+
 absl::Status OpenAccounts(Client& client, const backup::BuiltBooks& books,
                           const std::vector<Transaction>& transactions, Tally* tally) {
   std::map<std::string, std::set<std::string>> needed;  // by ledger
   for (const Transaction& transaction : transactions) {
+    AddSourceAccounts(transaction, &needed[transaction.ledger]);
     for (const Transfer& transfer : transaction.transfers) {
       for (const LedgerKey& key : {DebitKey(transaction, transfer), CreditKey(transaction, transfer)})
         needed[key.ledger].insert(key.id);
