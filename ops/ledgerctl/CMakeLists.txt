@@ -1,7 +1,7 @@
 # What all command groups and ledger-bench share: the command table, the connection, and output.
 paxledger_library(cli_core
-  cli/account_asset.cc cli/await_job.cc cli/change_words.cc cli/command_table.cc cli/connection.cc cli/consistency.cc cli/filters.cc
-  cli/json_read.cc cli/listing.cc cli/metadata_flag.cc cli/node_status.cc cli/pages.cc cli/personal.cc cli/progress.cc cli/qualified_id.cc
+  cli/account_asset.cc cli/approval_words.cc cli/await_job.cc cli/change_words.cc cli/command_table.cc cli/connection.cc cli/consistency.cc
+  cli/filters.cc cli/json_read.cc cli/listing.cc cli/metadata_flag.cc cli/node_status.cc cli/pages.cc cli/personal.cc cli/progress.cc cli/qualified_id.cc
   cli/read_file.cc cli/refusal_words.cc cli/spelling.cc cli/table.cc cli/terminal.cc cli/transfer_ids.cc)
 target_link_libraries(cli_core PUBLIC client_core audit_report Boost::json absl::flat_hash_map absl::str_format PRIVATE txn_core)
 
@@ -42,8 +42,8 @@ paxledger_library(ledgerctl_commands
     cluster/archive_command.cc cluster/archive_progress.cc cluster/archive_view.cc
     cluster/status_command.cc import/help_files.cc import/import_command.cc import/import_report.cc import/import_run.cc
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
-    payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/transaction_command.cc
-    payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
+    payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/payment_views.cc
+    payments/transaction_command.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
     help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
   GROUP COLD
     warehouse/export_command.cc warehouse/verifier.cc)

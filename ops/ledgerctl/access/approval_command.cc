@@ -1,16 +1,11 @@
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
-#include "absl/strings/str_join.h"
-#include "absl/strings/str_replace.h"
-#include "absl/strings/str_split.h"
-#include "absl/strings/strip.h"
 #include "base/json/json_fields.h"
 #include "base/text/decimal.h"
+#include "ops/ledgerctl/cli/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
@@ -46,32 +41,17 @@ std::string ActInWords(const boost::json::object& act) {
                       remark.empty() ? "" : ": ", remark);
 }
 
-/// The server states amounts in minor units, as in "it refunds 5000 of USD/2". This gives "it refunds 50.00 USD".
-std::string ReasonInWords(const boost::json::object& approval) {
-  std::string reason = JsonText(approval, "reason");
-  std::string asset;
-  for (const absl::string_view word : absl::StrSplit(reason, absl::ByAnyChar(" ,"))) {
-    if (IsAsset(ToStd(word))) asset = std::string(word);
-  }
-  if (asset.empty()) return reason;
-  absl::StrReplaceAll({{" of " + asset, ""}, {", in " + asset, ""}}, &reason);
-  std::vector<std::string> words = absl::StrSplit(reason, ' ');
-  for (std::string& word : words) {
-    const std::string digits(absl::StripSuffix(word, ","));
-    if (digits.empty() || !std::ranges::all_of(digits, absl::ascii_isdigit)) continue;
-    word = absl::StrCat(WithDecimalPoint(digits, AssetScale(asset).value_or(0)), " ",
-                        asset.substr(0, asset.find('/')), word.substr(digits.size()));
-  }
-  return absl::StrJoin(words, " ");
-}
-
 void PrintApproval(const boost::json::object& approval) {
   Table table({"approval", JsonText(approval, "id")});
   table.Add({"status", JsonText(approval, "status")});
+  if (const std::string next = JsonText(approval, "replaced_by"); !next.empty())
+    table.Add(
+        {"replaced by", next + " (the request would have moved more than was approved; nothing was booked)"});
   table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
   table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
   for (const auto& member : JsonObject(approval, "request"))
     table.Add({std::string(member.key()), boost::json::serialize(member.value())});
+  if (const std::string amounts = AmountsInWords(approval); !amounts.empty()) table.Add({"amounts", amounts});
   table.Add({"reason", ReasonInWords(approval)});
   table.Add({"digest", JsonText(approval, "digest")});
   if (approval.contains("decided")) {
@@ -82,6 +62,17 @@ void PrintApproval(const boost::json::object& approval) {
   if (const boost::json::object& outcome = JsonObject(approval, "outcome"); !outcome.empty())
     table.Add({"outcome", absl::StrCat(JsonInteger(outcome, "status"), " ", JsonText(outcome, "code"))});
   WriteTable(table);
+}
+
+void ExplainFailedApproval(const boost::json::object& approval) {
+  const std::string next = JsonText(approval, "replaced_by");
+  if (next.empty())
+    return Complain("%s: the request was approved, but failed with %s; nothing was changed\n", kName,
+                    JsonText(JsonObject(approval, "outcome"), "code"));
+  Complain(
+      "%s: nothing was booked, because the request would now move more than was approved\n"
+      "A new approval has the new amounts. To review it, run: ledgerctl approval get %s --ledger %s\n",
+      kName, next, JsonText(approval, "ledger"));
 }
 
 /// `print`: for people.
@@ -95,6 +86,7 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer,
     print(*object);
   }
   const bool has_failed = arguments.positional()[0] == "approve" && JsonText(*object, "status") == "failed";
+  if (has_failed) ExplainFailedApproval(*object);
   return has_failed ? ExitCode::kRefused : ExitCode::kOk;
 }
 
@@ -116,14 +108,16 @@ ExitCode List(const Arguments& arguments, Client& client) {
   const std::string& status = arguments.Get("status");
   const ListAddress list{LedgerPath(arguments) + "/approvals",
                          status == "any" ? "" : "&status=" + UrlEncode(status)};
-  Table table({"id", "status", "requested at", "person", "request", "reason"});
+  Table table({"id", "status", "requested at", "person", "request", "amounts", "reason"});
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& approval, const auto&) {
                     const boost::json::object& asked = JsonObject(approval, "asked");
-                    table.Add({JsonText(approval, "id"), JsonText(approval, "status"), JsonText(asked, "at"),
-                               JsonText(asked, "person"),
+                    const std::string next = JsonText(approval, "replaced_by");
+                    table.Add({JsonText(approval, "id"),
+                               JsonText(approval, "status") + (next.empty() ? "" : ", replaced by " + next),
+                               JsonText(asked, "at"), JsonText(asked, "person"),
                                absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path")),
-                               ReasonInWords(approval)});
+                               AmountsInWords(approval), ReasonInWords(approval)});
                   });
 }
 

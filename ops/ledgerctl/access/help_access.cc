@@ -81,7 +81,7 @@ Examples:
   ledgerctl approval list
   ledgerctl approval list --status any
 )"},
-    {"ledgerctl approval get", R"(Show a request, who made it, and its digest.
+    {"ledgerctl approval get", R"(Show a request, who made it, its amounts and its digest.
 
 Usage: ledgerctl approval get ID [flags]
 
@@ -95,6 +95,7 @@ Examples:
 Usage: ledgerctl approval approve ID --digest DIGEST [flags]
 
 The cluster then carries out the request, once. The digest makes sure that you approve exactly what you reviewed.
+If the request would now move more than the approval's amounts, nothing is booked. The command exits with 1, and names the new approval, if any.
 
 Examples:
   ledgerctl approval approve "$approval" --digest "$digest"

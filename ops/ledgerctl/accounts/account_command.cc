@@ -7,6 +7,7 @@
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/accounts/postings_command.h"
 #include "ops/ledgerctl/cli/account_asset.h"
+#include "ops/ledgerctl/cli/approval_words.h"
 #include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/consistency.h"
@@ -138,6 +139,7 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer) {
   const absl::StatusOr<boost::json::object> account = ParseJsonObject(answer.body);
   if (!account.ok()) return ReportFailure(kName, account.status());
   if (JsonTrue(*account, "dry_run")) Say("dry run: nothing was changed\n");
+  SayIfApprovalNeeded(*account);
   PrintAccount(*account);
   return ExitCode::kOk;
 }

@@ -42,6 +42,7 @@ Examples:
 Usage: ledgerctl account statement ID [flags]
 
 Select lines by commit time with --from and --until, or by business day with --on, --from-date and --until-date.
+A capture or refund without a code or reference shows that of its hold or payment. With --json, they are in `original`.
 Also accepted: `account postings`. See docs/guides/statements.md.
 
 Examples:

@@ -16,13 +16,17 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl account statement";
 
+std::string OwnOrOriginal(const boost::json::object& line, std::string_view name) {
+  return JsonText(JsonText(line, name).empty() ? JsonObject(line, "original") : line, name);
+}
+
 void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset, Table* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
-  std::vector<std::string> row(
-      {JsonText(line, "committed_at"), ids.Id("transfer_id"), ids.Counterpart(), debit ? amount : "",
-       debit ? "" : amount, JsonMoney(line, "balance", asset), JsonText(line, "code"),
-       JsonText(JsonText(line, "reference").empty() ? JsonObject(line, "original") : line, "reference")});
+  std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "type"), ids.Id("transfer_id"),
+                                ids.Counterpart(), debit ? amount : "", debit ? "" : amount,
+                                JsonMoney(line, "balance", asset), OwnOrOriginal(line, "code"),
+                                OwnOrOriginal(line, "reference")});
   if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
   table->Add(std::move(row));
 }
@@ -37,7 +41,7 @@ std::string FirstPage(const Arguments& arguments) {
 
 ExitCode PrintPostings(const Arguments& arguments, Client& client) {
   std::vector<std::string> header(
-      {"committed at", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
+      {"committed at", "type", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
   if (!QueryOf(arguments, {"on", "from-date", "until-date"}).empty()) header.insert(header.begin(), "date");
   Table table(std::move(header));
   const ListAddress list{

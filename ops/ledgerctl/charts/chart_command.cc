@@ -9,6 +9,7 @@
 #include "base/text/fields.h"
 #include "ops/ledgerctl/charts/chart_file.h"
 #include "ops/ledgerctl/charts/chart_templates.h"
+#include "ops/ledgerctl/cli/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -119,6 +120,7 @@ void PrintDryRunOfChart(const boost::json::object& chart) {
   for (const boost::json::value& id : ids) {
     if (id.is_string()) Say("  %s\n", std::string(id.get_string()));
   }
+  SayIfApprovalNeeded(chart);
 }
 
 ExitCode SetChart(const Arguments& arguments, Client& client) {

@@ -23,7 +23,7 @@ class QualifiedIds {
   std::string Credit() const { return Account("credit_account", "credit_ledger"); }
   /// Of a statement line or a hold.
   std::string Counterpart() const;
-  /// For a capture, void, expiry or refund, its kind and what it follows, as in "void of h1". Else "hold", "scheduled" or nothing.
+  /// What a transfer or transaction did and what it follows, as in "void of h1" or "hold". Empty for a plain payment.
   std::string Kind() const;
 
  private:

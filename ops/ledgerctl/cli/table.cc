@@ -1,6 +1,7 @@
 #include "ops/ledgerctl/cli/table.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -26,6 +27,19 @@ bool LooksNumeric(std::string_view cell) {
 void Table::Add(std::vector<std::string> row) {
   for (std::string& cell : row) cell = Shown(cell);
   rows_.push_back(std::move(row));
+}
+
+void Table::DropEmptyColumns() {
+  if (rows_.size() == 1) return;
+  for (size_t c = rows_.front().size(); c-- > 0;) {
+    const auto has_cell = [c](const std::vector<std::string>& row) {
+      return c < row.size() && !row[c].empty();
+    };
+    if (std::any_of(rows_.begin() + 1, rows_.end(), has_cell)) continue;
+    for (std::vector<std::string>& row : rows_) {
+      if (c < row.size()) row.erase(row.begin() + static_cast<std::ptrdiff_t>(c));
+    }
+  }
 }
 
 std::string Table::Render() const {

@@ -12,6 +12,8 @@ class Table {
  public:
   explicit Table(std::vector<std::string> header) { Add(std::move(header)); }
   void Add(std::vector<std::string> row);
+  /// Removes each column that has only its header. A table without rows stays as it is.
+  void DropEmptyColumns();
   std::string Render() const;
 
  private:

@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_document.h"
+#include "ops/ledgerctl/cli/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -23,8 +24,9 @@ Usage: ledgerctl events [flags]
 
 Each committed transaction is printed once, on one line, in order within its shard. An id of another ledger is shown as LEDGER/ID.
 The last line has a cursor. To continue from it, pass it to --cursor with the same --types and --account.
-The types are payment, hold, hold_adjusted, hold_released, refund, balance_low, hold_expiring, period_closed and `refused` (a decline),
-and for scheduled transfers `plan`, `plan_voided` and `plan_lapsed` (expired). See docs/guides/events.md.
+The types are payment, hold, hold_adjusted, hold_released, refund, refund_reversed, balance_low, hold_expiring, period_closed and
+`refused` (a decline), and for scheduled transfers `plan`, `plan_voided` and `plan_lapsed` (expired). `refund` also selects refund_reversed.
+`all` does not include approval_requested and approval_finished, so name them if you want them. See docs/guides/events.md.
 
 Examples:
   ledgerctl events --account alice --types all
@@ -57,8 +59,22 @@ std::string Money(const boost::json::object& object, std::string_view name) {
   return absl::StrCat(JsonMoney(object, name, asset), " ", asset.empty() ? "minor units" : asset);
 }
 
+std::string ApprovalEventInWords(const boost::json::object& approval) {
+  std::string words = absl::StrCat(JsonText(approval, "id"), "  ", JsonText(approval, "status"), "  ",
+                                   JsonText(approval, "method"), " ", JsonText(approval, "path"));
+  for (const auto& [label, text] :
+       {std::pair("", AmountsInWords(approval)),
+        std::pair("requested by ", JsonText(JsonObject(approval, "asked"), "person")),
+        std::pair("decided by ", JsonText(JsonObject(approval, "decided"), "person")),
+        std::pair("replaced by ", JsonText(approval, "replaced_by"))}) {
+    if (!text.empty()) absl::StrAppend(&words, "  ", label, text);
+  }
+  return words;
+}
+
 /// Of an event that is no transaction.
 std::string NoticeInWords(const boost::json::object& event, const QualifiedIds& ids) {
+  if (event.contains("approval")) return ApprovalEventInWords(JsonObject(event, "approval"));
   if (event.contains("period")) return "through " + JsonText(JsonObject(event, "period"), "through");
   if (event.contains("threshold"))
     return absl::StrCat(ids.Id("transaction_id"), "  ", ids.Account("account", "account_ledger"), " has ",

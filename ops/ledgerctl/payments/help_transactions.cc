@@ -33,7 +33,7 @@ Examples:
 
 Usage: ledgerctl transaction capture ID [TRANSFER=AMOUNT...] [flags]
 
---amount scales every leg. TRANSFER is the id of a leg, or its position counted from 0.
+With --amount, every leg keeps its share, and sources pay in their order. TRANSFER is the id of a leg, or its position counted from 0.
 A leg that you do not name is captured in full, unless you add --only-named. The rest is released, unless you add --keep-rest.
 With amounts, give --id as well, so that a retry cannot capture a second part. See docs/guides/orders.md.
 
@@ -62,7 +62,7 @@ Give --id, so that a retry cannot undo a later adjustment. See docs/guides/order
 Examples:
   ledgerctl transaction adjust order-1 --amount 120.00 --id order-1-more
 )",
-     {{{"amount", "the total to hold from now on; it scales every leg"},
+     {{{"amount", "the total to hold from now on; every leg keeps its share"},
        {"timeout", "expire the legs after this time from now, such as 3d"},
        {"id", "the id of the adjustment itself (default: a generated id)"}}}},
     {"ledgerctl transaction list",
@@ -85,6 +85,9 @@ Examples:
      R"(Show a transaction, its transfers and totals, and its captures and refunds.
 
 Usage: ledgerctl transaction get ID [flags]
+
+A leg's `amount` is what it was created with. `held`, `captured` and `refunded` show where its money is now.
+A capture, void, adjustment or refund also shows its author.
 
 Examples:
   ledgerctl transaction get sale-1

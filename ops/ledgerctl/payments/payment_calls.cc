@@ -3,90 +3,19 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/cli/approval_words.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
-#include "ops/ledgerctl/cli/qualified_id.h"
 #include "ops/ledgerctl/cli/refusal_words.h"
-#include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/payments/declined_account.h"
-#include "ops/ledgerctl/payments/payment_lists.h"
+#include "ops/ledgerctl/payments/payment_views.h"
 
 namespace paxledger {
 namespace {
-
-void PrintTransfer(const boost::json::object& transfer) {
-  Table table({"transfer", JsonText(transfer, "id")});
-  for (const char* name :
-       {"kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
-    if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
-  }
-  if (transfer.contains("amount") && !MovesNothing(transfer))
-    table.Add({"amount", DecimalAmount(transfer, "amount")});
-  for (const char* name : {"asset", "status", "refusal", "committed_at", "expires_at", "resolved_by",
-                           "reversed_by", "code", "reference", "effective_date", "concerns", "execute_on",
-                           "retry_until", "due_at", "last_refusal", "plan", "subject"}) {
-    if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
-  }
-  for (const char* name : {"posted_amount", "remaining_amount", "refunded_amount", "refundable_amount"}) {
-    if (transfer.if_contains(name) != nullptr) table.Add({name, DecimalAmount(transfer, name)});
-  }
-  for (const auto& [name, label] : {std::pair("force", "forced"), std::pair("held_as_one", "held_as_one")}) {
-    if (JsonTrue(transfer, name)) table.Add({label, "yes"});
-  }
-  const boost::json::object& original = JsonObject(transfer, "original");
-  for (const std::string name : {"id", "reference"}) {
-    if (const std::string text = JsonText(original, name); !text.empty())
-      table.Add({"original_" + name, text});
-  }
-  if (const int64_t tries = JsonInteger(transfer, "tries"); tries > 0)
-    table.Add({"tries", absl::StrCat(tries)});
-  if (const boost::json::object& figures = JsonObject(transfer, "refusal_figures"); !figures.empty()) {
-    table.Add({"refused_at", JsonText(figures, "refused_at")});
-    const std::string words = FiguresInWords(figures, JsonText(transfer, "asset"));
-    if (!words.empty()) table.Add({"reason", words});
-  }
-  WriteTable(table);
-}
-
-/// The totals of a transaction, and its captures, voids, adjustments and refunds.
-void PrintOrder(const boost::json::object& transaction) {
-  Table totals({"asset", "total", "held", "captured", "refunded", "refundable"});
-  for (const boost::json::object& of : JsonObjects(transaction, "totals")) {
-    totals.Add({JsonText(of, "asset"), DecimalAmount(of, "total"), DecimalAmount(of, "held"),
-                DecimalAmount(of, "captured"), DecimalAmount(of, "refunded"),
-                DecimalAmount(of, "refundable")});
-  }
-  if (!JsonArray(transaction, "totals").empty()) WriteTable(totals);
-  Table related({"committed at", "related", "kind", "amount", "asset", "status"});
-  for (const boost::json::object& one : JsonObjects(transaction, "related")) {
-    related.Add({JsonText(one, "committed_at"), JsonText(one, "id"), QualifiedIds(one, "").Kind(),
-                 one.contains("amount") ? DecimalAmount(one, "amount") : "", JsonText(one, "asset"),
-                 JsonText(one, "status")});
-  }
-  if (!JsonArray(transaction, "related").empty()) WriteTable(related);
-}
-
-void PrintTransaction(const boost::json::object& transaction, const std::string& ledger) {
-  Say("transaction %s: %s\n", JsonText(transaction, "id"), JsonText(transaction, "status"));
-  for (const char* name : {"refusal", "committed_at"}) {
-    if (const std::string text = JsonText(transaction, name); !text.empty()) Say("%s: %s\n", name, text);
-  }
-  Table table({"transfer", "debit", "credit", "amount", "asset", "status"});
-  const QualifiedIds of_transaction(transaction, ledger);
-  for (const boost::json::value& value : JsonArray(transaction, "transfers")) {
-    if (!value.is_object()) continue;
-    const boost::json::object& transfer = value.get_object();
-    const QualifiedIds ids = of_transaction.Of(transfer);
-    table.Add({ids.Id("id"), ids.Debit(), ids.Credit(), DecimalAmount(transfer, "amount"),
-               JsonText(transfer, "asset"), JsonText(transfer, "status")});
-  }
-  WriteTable(table);
-  PrintOrder(transaction);
-}
 
 ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer, std::string_view command) {
   if (absl::IsDeadlineExceeded(answer.failure)) {
@@ -101,6 +30,7 @@ ExitCode PrintAnswer(const Arguments& arguments, const ClientAnswer& answer, std
   const absl::StatusOr<boost::json::object> record = ParseJsonObject(answer.body);
   if (!record.ok()) return ReportFailure(command, record.status());
   if (JsonTrue(*record, "dry_run")) Say("dry run: nothing was changed\n");
+  SayIfApprovalNeeded(*record);
   if (JsonText(*record, "status") == "cancelled") {
     Say("%s is cancelled: nothing was booked under this id, and nothing will be\n", JsonText(*record, "id"));
   } else if (record->if_contains("transfers") != nullptr) {
@@ -116,6 +46,7 @@ void TellFigures(std::string_view command, const Arguments& arguments, Client& c
   std::string asset = write.asset;
   const boost::json::object problem = ParseJsonObject(answer.body).value_or(boost::json::object());
   const Words& given = arguments.positional();
+  if (!arguments.Given("json")) SayIfApprovalNeeded(problem);
   std::string known_by;
   if (problem.contains("limit"))
     known_by = absl::StrCat("/accounts/", UrlEncode(JsonText(problem, "account")), "?", kSnapshotParameter);

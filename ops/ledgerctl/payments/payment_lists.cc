@@ -65,7 +65,6 @@ std::vector<std::string> TransferRow(const boost::json::object& t, const std::st
 }
 
 std::vector<std::string> TransactionRow(const boost::json::object& transaction, const std::string& ledger) {
-  const std::vector<boost::json::object> legs = JsonObjects(transaction, "transfers");
   const std::vector<boost::json::object> totals = JsonObjects(transaction, "totals");
   const auto figure = [&](std::string_view name) {
     return absl::StrJoin(totals, " ", [&](std::string* out, const boost::json::object& of) {
@@ -74,25 +73,25 @@ std::vector<std::string> TransactionRow(const boost::json::object& transaction, 
   };
   const QualifiedIds ids(transaction, ledger);
   const std::string refusal = JsonText(transaction, "refusal");
-  const boost::json::object kind{{"kind", legs.empty() ? "" : JsonText(legs.front(), "kind")},
-                                 {"follows", JsonText(transaction, "follows")}};
   return {refusal.empty() ? JsonText(transaction, "committed_at")
                           : JsonText(JsonObject(transaction, "refusal_figures"), "refused_at"),
           ids.Id("id"),
           figure("total"),
           figure("held"),
+          figure("captured"),
           figure("refunded"),
           figure("asset"),
           refusal.empty() ? JsonText(transaction, "status") : refusal,
           JsonText(transaction, "reference"),
-          QualifiedIds(kind, ledger).Kind()};
+          ids.Kind()};
 }
 
 Table ListTable(std::string_view command, const Arguments& arguments) {
   const bool declined = arguments.Get("status") == "refused";
   const char* time = declined ? "declined at" : "committed at";
   if (command == kTransactionName)
-    return Table({time, "transaction", "total", "held", "refunded", "asset", "status", "reference", "kind"});
+    return Table({time, "transaction", "total", "held", "captured", "refunded", "asset", "status",
+                  "reference", "kind"});
   std::vector<std::string> header(
       {time, "transfer", "debit", "credit", "amount", "asset", "status", "reference", "kind"});
   if (declined) header.emplace_back("reason");

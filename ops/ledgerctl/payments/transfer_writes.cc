@@ -135,6 +135,8 @@ absl::StatusOr<std::vector<LegAmount>> LegAmountsOf(const std::vector<std::strin
     const size_t equals = part.find('=');
     auto leg = assets.find(part.substr(0, equals));
     if (leg == assets.end()) leg = assets.find(absl::StrCat(of, "~", part.substr(0, equals)));
+    // The only leg that an order began with has the id of the order.
+    if (leg == assets.end() && part.starts_with("0=")) leg = assets.find(of);
     if (equals == std::string::npos || leg == assets.end())
       return absl::InvalidArgumentError(
           absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,

@@ -38,7 +38,7 @@ Exit codes:
 std::vector<Flag> WebhookFlags() {
   return WithConnectionFlags({
       {"url", "URL", "", "the URL that receives the events"},
-      {"types", "A,B", "", "the event types to send, such as payment,refund (default: all)"},
+      {"types", "A,B", "", "the event types to send, such as payment,refund (default: all except approvals)"},
       {"account", "ID", "", "only events of this account"},
       {"unordered", "A,B", "", "accounts whose events may arrive in any order"},
       {"max-events", "N", "", "the most events in one message, up to 256 (initially 1)"},

@@ -1,0 +1,113 @@
+#include "ops/ledgerctl/payments/payment_views.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "absl/strings/str_cat.h"
+#include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/cli/qualified_id.h"
+#include "ops/ledgerctl/cli/refusal_words.h"
+#include "ops/ledgerctl/cli/table.h"
+#include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/payments/payment_lists.h"
+
+namespace paxledger {
+namespace {
+
+std::string AuthorInWords(const boost::json::object& item) {
+  const std::string caller = JsonText(JsonObject(item, "author"), "caller");
+  const std::string person = JsonText(JsonObject(item, "author"), "person");
+  return person.empty() || person == caller ? caller : absl::StrCat(person, " with ", caller);
+}
+
+void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_transaction) {
+  const std::vector<boost::json::object> legs = JsonObjects(transaction, "transfers");
+  const bool are_alike = std::ranges::all_of(legs, [&](const boost::json::object& leg) {
+    return JsonText(leg, "kind") == JsonText(legs.front(), "kind");
+  });
+  Table table(
+      {"transfer", "debit", "credit", "amount", "asset", "status", "held", "captured", "refunded", "kind"});
+  for (const boost::json::object& leg : legs) {
+    const QualifiedIds ids = of_transaction.Of(leg);
+    const std::string asset = JsonText(leg, "asset");
+    const auto money = [&](std::string_view name) {
+      return MovesNothing(leg) ? "" : JsonMoney(leg, name, asset);
+    };
+    table.Add({ids.Id("id"), ids.Debit(), ids.Credit(), money("amount"), asset, JsonText(leg, "status"),
+               money("remaining_amount"), money(leg.contains("captured") ? "captured" : "posted_amount"),
+               money("refunded"), are_alike ? "" : ids.Kind()});
+  }
+  table.DropEmptyColumns();
+  WriteTable(table);
+}
+
+/// The totals of a transaction, and its captures, voids, adjustments and refunds.
+void PrintOrder(const boost::json::object& transaction) {
+  Table totals({"asset", "total", "held", "captured", "refunded", "refundable"});
+  for (const boost::json::object& of : JsonObjects(transaction, "totals")) {
+    totals.Add({JsonText(of, "asset"), DecimalAmount(of, "total"), DecimalAmount(of, "held"),
+                DecimalAmount(of, "captured"), DecimalAmount(of, "refunded"),
+                DecimalAmount(of, "refundable")});
+  }
+  if (!JsonArray(transaction, "totals").empty()) WriteTable(totals);
+  Table related({"committed at", "related", "kind", "amount", "asset", "status"});
+  for (const boost::json::object& one : JsonObjects(transaction, "related")) {
+    related.Add({JsonText(one, "committed_at"), JsonText(one, "id"), QualifiedIds(one, "").Kind(),
+                 one.contains("amount") ? DecimalAmount(one, "amount") : "", JsonText(one, "asset"),
+                 JsonText(one, "status")});
+  }
+  if (!JsonArray(transaction, "related").empty()) WriteTable(related);
+}
+
+}  // namespace
+
+void PrintTransfer(const boost::json::object& transfer) {
+  Table table({"transfer", JsonText(transfer, "id")});
+  for (const char* name :
+       {"type", "kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
+    if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
+  }
+  if (transfer.contains("amount") && !MovesNothing(transfer))
+    table.Add({"amount", DecimalAmount(transfer, "amount")});
+  for (const char* name : {"asset", "status", "refusal", "committed_at", "expires_at", "resolved_by",
+                           "reversed_by", "code", "reference", "effective_date", "concerns", "execute_on",
+                           "retry_until", "due_at", "last_refusal", "plan", "subject"}) {
+    if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
+  }
+  for (const char* name : {"posted_amount", "remaining_amount", "refunded_amount", "refundable_amount"}) {
+    if (transfer.if_contains(name) != nullptr) table.Add({name, DecimalAmount(transfer, name)});
+  }
+  for (const auto& [name, label] : {std::pair("force", "forced"), std::pair("held_as_one", "held_as_one")}) {
+    if (JsonTrue(transfer, name)) table.Add({label, "yes"});
+  }
+  if (transfer.contains("author")) table.Add({"author", AuthorInWords(transfer)});
+  const boost::json::object& original = JsonObject(transfer, "original");
+  for (const std::string name : {"id", "code", "reference"}) {
+    if (const std::string text = JsonText(original, name); !text.empty())
+      table.Add({"original_" + name, text});
+  }
+  if (const int64_t tries = JsonInteger(transfer, "tries"); tries > 0)
+    table.Add({"tries", absl::StrCat(tries)});
+  if (const boost::json::object& figures = JsonObject(transfer, "refusal_figures"); !figures.empty()) {
+    table.Add({"refused_at", JsonText(figures, "refused_at")});
+    const std::string words = FiguresInWords(figures, JsonText(transfer, "asset"));
+    if (!words.empty()) table.Add({"reason", words});
+  }
+  WriteTable(table);
+}
+
+void PrintTransaction(const boost::json::object& transaction, const std::string& ledger) {
+  const QualifiedIds ids(transaction, ledger);
+  Say("transaction %s: %s\n", JsonText(transaction, "id"), JsonText(transaction, "status"));
+  for (const auto& [name, text] :
+       {std::pair("refusal", JsonText(transaction, "refusal")),
+        std::pair("committed_at", JsonText(transaction, "committed_at")), std::pair("kind", ids.Kind()),
+        std::pair("author", AuthorInWords(transaction))}) {
+    if (!text.empty()) Say("%s: %s\n", name, text);
+  }
+  PrintLegs(transaction, ids);
+  PrintOrder(transaction);
+}
+
+}  // namespace paxledger
