@@ -55,13 +55,33 @@ WRONG_RESPONSES = {
     "cursors": ("GET .*[?]cursor", '"code":"cursor_expired"', '"code":"not_found"'),
 }
 
+ORDER = [Request("POST", path, body) for path, body in (
+    ("", {"id": "one{run}"}),
+    ("/one{run}/accounts/batch", {"accounts": [{"id": name, "asset": "USD/2"} for name in ("bank", "promo", "cash", "shop")]}),
+    *(("/one{run}/transfers", {"id": name, "debit_account": "bank", "credit_account": name, "amount": "900"}) for name in ("promo", "cash")),
+    ("/one{run}/transactions", {"id": "order", "pending": True, "transfers": [
+        {"sources": [{"account": "promo", "max": "120"}, {"account": "cash"}], "credit_account": "shop", "amount": "100"},
+        {"debit_account": "shop", "credit_account": "bank", "amount": "10"}]}),
+    ("/one{run}/transactions/order/adjust", {"id": "more", "amount": "300"}),
+    ("/one{run}/transactions/order/post", {"id": "paid", "amount": "200"}))] + [Request(CHECK, "transfers")]
 
-def with_wrong_response(request_pattern, right, wrong):
+# For each member of an order: the request whose response is changed, and how.
+WRONG_ORDERS = [
+    ("transfers.amount", "POST .*/adjust", '"amount":"30"', '"amount":"31"'),
+    ("transfers.amount", "POST .*/post", '"amount":"20"', '"amount":"23"'),
+    ("transfers.debit_account", "POST .*/adjust", '"debit_account":"cash"', '"debit_account":"promo"'),
+    ("type", "POST .*/post", '"type":"capture"', '"type":"void"'),
+    ("author.caller", "POST .*/post", '"caller":"test"', '"caller":"other"'),
+    ("transfers.captured", "GET .*/transactions/order", '"captured":"80"', '"captured":"0"'),
+]
+
+
+def with_wrong_response(request_pattern, right, wrong, replayed=True):
     send = Client.send
 
     def altered(client, method, path, body=""):
         response = send(client, method, path, body)
-        if not re.match(request_pattern, f"{method} {path}") or (method == "POST" and not response.replayed):
+        if not re.match(request_pattern, f"{method} {path}") or (method == "POST" and response.replayed != replayed):
             return response
         text = response.text.replace(right, wrong)
         return dataclasses.replace(response, text=text, body=json.loads(text) if response.body else {})
@@ -86,6 +106,13 @@ class Detection(unittest.TestCase):
                     self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
                     with fault:
                         self.assertEqual({difference.view for difference in runner.replay(deployment, 0, steps).differences}, {view})
+
+    def test_a_wrong_order_is_detected(self):
+        with deploy(Options()) as deployment:
+            self.assertEqual(runner.replay(deployment, 0, ORDER).differences, [])
+            for member, *fault in WRONG_ORDERS:
+                with self.subTest(fault), with_wrong_response(*fault, replayed=False):
+                    self.assertIn(member, [difference.kind.rpartition(": ")[2] for difference in runner.replay(deployment, 0, ORDER).differences])
 
     def test_a_wrong_sum_of_an_audit_is_detected(self):
         with deploy(Options()) as deployment:

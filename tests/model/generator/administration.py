@@ -5,7 +5,7 @@ from generator.charts import WALLET_IDS, set_chart
 from generator.chooser import DAY_ENDS, METADATA_NAMES, TIME_ZONES, Chooser
 from protocol import Json, Request
 from reference.business_days import DAY
-from reference.events import TYPES
+from reference.events import OLD_TYPES, TYPES
 from reference.state import CREDIT_LIMIT, DEBIT_LIMIT, Ledger
 
 ACCOUNT_IDS = ("bank", "b2", "card", "card:eu", "shop", "till")
@@ -81,7 +81,7 @@ def empty_sandbox(choose: Chooser) -> Iterator[Request]:
 def create_webhook(choose: Chooser, ledger: Ledger | None = None) -> Iterator[Request]:
     ledger = ledger or choose.ledger()
     body: Json = {"id": f"hook{len(ledger.webhooks)}", "url": "{receiver}", "max_events": choose.pick((1, 4, 256))}
-    body |= {"types": choose.random.sample(TYPES, 6)} if choose.chance(0.3) else {}
+    body |= {"types": choose.random.sample(OLD_TYPES if choose.old_release else TYPES, 6)} if choose.chance(0.3) else {}
     body |= {"account": choose.pick(list(ledger.accounts) or ACCOUNT_IDS)} if choose.chance(0.25) else {}
     body |= {"cross_ledger": False} if choose.chance(0.3) and not choose.old_release else {}
     if sum(len(other.webhooks) for other in choose.world.ledgers.values()) < 3:

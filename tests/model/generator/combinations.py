@@ -3,8 +3,9 @@ from collections.abc import Iterator
 
 from generator import payments
 from generator.chooser import DAY_ENDS, TIME_ZONES, Chooser
-from protocol import Request
-from reference.business_days import Calendar
+from protocol import Json, Request
+from reference import rules
+from reference.business_days import DAY, Calendar
 from reference.state import Ledger
 
 
@@ -37,3 +38,45 @@ def calendar_change_under_spending_limit(choose: Chooser) -> Iterator[Request]:
         yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | payments.between(ledger, debit.key, credit.key, amount))
         if amount == 4:
             yield _change_of_date(choose, ledger)
+
+
+def sale_in_debt(choose: Chooser) -> Iterator[Request]:
+    """Forces an account beyond its limit. A transaction then lowers its debt, keeps it or raises it."""
+    ledger = choose.ledger()
+    limited = [(account.key, side, left) for account in choose.accounts(ledger) for side in ("debit", "credit")
+               if (left := rules.room(account.settings, account.totals, side)) is not None and left < 2**63]
+    if not limited:
+        return
+    key, side, left = choose.pick(limited)
+
+    def leg(amount: int, spends: bool) -> Json:
+        other = payments.some_account(choose, ledger, key)
+        debit, credit = (key, other) if spends == (side == "debit") else (other, key)
+        return payments.between(ledger, debit, credit, amount)
+
+    yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger), "force": True} | leg(max(0, left) + choose.pick((1, 18)), True))
+    legs = [leg(15, False), leg(choose.pick((2, 14, 15, 16)), True) | ({"pending": True} if choose.uses("holds", 0.2) else {})]
+    yield Request("POST", f"/{ledger.id}/transactions", {"id": choose.new_id(ledger), "transfers": choose.random.sample(legs, 2)})
+
+
+def refund_around_undoing(choose: Chooser) -> Iterator[Request]:
+    """Refunds a payment, undoes that on a later day, and dates further refunds around that day."""
+    ledger = choose.ledger()
+    path, undone_on = f"/{ledger.id}/transfers", choose.world.today(ledger.id) + choose.pick((-2, 0, 2)) * DAY
+
+    def dated(*offsets: int) -> Json:
+        offset = choose.pick(offsets)
+        dates = choose.dates(ledger, near=undone_on) if offset == 0 and choose.chance(0.5) else {"effective_date": str(undone_on + offset * DAY)}
+        return {"id": choose.new_id(ledger)} | dates
+
+    payer = payments.some_account(choose, ledger, None)
+    payment = dated(-4) | payments.between(ledger, payer, payments.some_account(choose, ledger, payer), 10)
+    yield Request("POST", path, payment)
+    refund = dated(-3) | {"amount": choose.pick(("6", "10"))}
+    yield Request("POST", f"{path}/{payment['id']}/reverse", refund)
+    yield Request("POST", f"{path}/{refund['id']}/reverse", dated(0))
+    for _ in range(2):
+        again = dated(-1, -1, 0) | {"amount": choose.pick(("2", "4", "5"))} | choose.pick(({}, {}, {"pending": True}))
+        yield Request("POST", f"/{ledger.id}/{choose.pick(('transfers', 'transactions'))}/{payment['id']}/reverse", again)
+        if "pending" in again:
+            yield Request("POST", f"{path}/{again['id']}/post", dated(-1, 0))

@@ -73,8 +73,8 @@ def adjustment(choose: Chooser, held: int) -> Json:
     return choose.pick((amount, amount, timeout, amount | timeout)) | expected
 
 
-def adjust(choose: Chooser) -> Iterator[Request]:
-    if hold := some_target(choose, lambda transfer: transfer.kind == "hold"):
+def adjust(choose: Chooser, hold: Transfer | None = None) -> Iterator[Request]:
+    if hold := hold or some_target(choose, lambda transfer: transfer.kind == "hold"):
         yield from _request(choose, hold, "adjust", adjustment(choose, hold.remaining), needs_id=True)
 
 

@@ -1,12 +1,11 @@
 """Actions on whole transactions: orders that are held as one, their captures and refunds, sources, and batches of holds."""
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 
 from generator import follow_ups
 from generator.chooser import Chooser
 from generator.payments import between, some_account
 from protocol import Json, Request
 from reference import flows, rules
-from reference.documents import payments_of
 from reference.state import Ledger, Transaction
 
 
@@ -33,9 +32,14 @@ def order(choose: Chooser) -> Iterator[Request]:
         choose.random.shuffle(legs)
     force, body = choose.force(), _shared(choose, ledger, 0.75)
     yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": [leg | force for leg in legs]})
-    for action in (choose.pick((capture, capture, adjust)), capture, refund, refund)[:choose.pick((0, 2, 4))]:
-        if body["id"] in ledger.transactions and ledger.transactions[body["id"]].transfers and not ledger.transactions[body["id"]].decline:
-            yield from action(choose, ledger.transactions[body["id"]])
+    yield from _act_on(choose, ledger, body["id"], choose.pick(_SEQUENCES))
+
+
+def _act_on(choose: Chooser, ledger: Ledger, name: str, actions: Sequence[Callable[[Chooser, Transaction], Iterator[Request]]]) -> Iterator[Request]:
+    target = ledger.transactions.get(name)
+    if target and target.transfers and not target.decline:
+        for action in actions:
+            yield from action(choose, target)
 
 
 def _some_order(choose: Chooser, *kinds: str) -> Transaction | None:
@@ -49,7 +53,12 @@ def _request(choose: Chooser, target: Transaction, verb: str, body: Json) -> Req
 
 
 def _total(choose: Chooser, amounts: flows.Amounts) -> int:
-    return flows.total(choose.world, amounts, flows.asset_of(choose.world, next(iter(amounts))))
+    target = next(iter(amounts)).transaction
+    return flows.Flow(choose.world, target, flows.as_created(target)).total(amounts)
+
+
+def _held(target: Transaction) -> flows.Amounts:
+    return {leg: leg.remaining for leg in target.legs}
 
 
 def _how_much(choose: Chooser, left: flows.Amounts) -> Json:
@@ -61,7 +70,7 @@ def _how_much(choose: Chooser, left: flows.Amounts) -> Json:
 
 def capture(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
     if target := target or _some_order(choose, "hold"):
-        body = _how_much(choose, {leg: leg.remaining for leg in target.transfers})
+        body = _how_much(choose, _held(target))
         if body:
             body |= choose.pick(({}, {"final": False}, {"final": False}, {"over_capture": True} | choose.force()))
         if "over_capture" in body and "amount" in body:
@@ -76,15 +85,64 @@ def void(choose: Chooser) -> Iterator[Request]:
 
 def adjust(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
     if target := target or _some_order(choose, "hold"):
-        yield _request(choose, target, "adjust", follow_ups.adjustment(choose, _total(choose, {leg: leg.remaining for leg in target.transfers})))
+        yield _request(choose, target, "adjust", follow_ups.adjustment(choose, _total(choose, _held(target))))
 
 
 def refund(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
     if target := target or _some_order(choose, "move", "hold", "post", "reverse"):
-        body = _how_much(choose, {leg: sum(payment.refundable for payment in payments_of(leg)) for leg in target.transfers})
+        body = _how_much(choose, flows.paid(target, "refundable"))
         body |= {"rest": True} if "amount" not in body and choose.chance(0.5) else {}
         dates = follow_ups.refund_dates(choose, target.transfers[0]) if choose.chance(0.3) else {}
         yield _request(choose, target, "reverse", body | dates | follow_ups.pending_refund(choose) | choose.force())
+
+
+def _use_up(choose: Chooser, target: Transaction) -> Iterator[Request]:
+    """Leaves so little on hold that some legs end."""
+    left = choose.pick((1, 2, 5))
+    if choose.chance(0.4):
+        yield _request(choose, target, "adjust", {"amount": str(left)})
+    else:
+        yield _request(choose, target, "post", {"amount": str(max(1, _total(choose, _held(target)) - left)), "final": False})
+
+
+def _raise(choose: Chooser, target: Transaction) -> Iterator[Request]:
+    body: Json = {"amount": str(_total(choose, _held(target)) + choose.pick((1, 4, 15, 60)))}
+    if choose.chance(0.7):
+        yield _request(choose, target, "adjust", body)
+    else:
+        yield _request(choose, target, "post", body | {"over_capture": True} | choose.force())
+
+
+def _change_leg(choose: Chooser, target: Transaction) -> Iterator[Request]:
+    leg = choose.pick(target.legs)
+    if leg.as_one or choose.chance(0.3):
+        body = {"transfers": {leg.id: follow_ups.some_part(choose, leg.remaining)}, "others": "none", "final": False}
+        yield _request(choose, target, "post", body | choose.pick(({}, {"over_capture": True})))
+    else:
+        yield from choose.pick((follow_ups.capture, follow_ups.adjust, follow_ups.void))(choose, leg)
+
+
+_RAISES = ((_raise, capture, refund), (_use_up, _raise, _use_up, _raise), (_change_leg, _raise, capture), (_raise, _change_leg, adjust))
+_SEQUENCES = ((), (), (), (capture, capture), (adjust, capture), (capture, capture, refund, refund), (adjust, capture, refund, refund), *_RAISES)
+
+
+def held_draw(choose: Chooser) -> Iterator[Request]:
+    """Funds the sources of an order, so that it can be raised."""
+    ledger = max(choose.world.ledgers.values(), key=lambda one: one.created_with["placement"] == "together")
+    if len(ledger.accounts) < 4:
+        return
+    seller, bank, *accounts = choose.random.sample(choose.accounts(ledger), min(len(ledger.accounts), choose.pick((4, 5))))
+    for account in accounts:
+        if (missing := choose.pick((0, 8, 40, 200)) - rules.net_credit(account.totals)) > 0:
+            yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | between(ledger, bank.key, account.key, missing))
+    sources = [{"account": account.key[1]} | ({"max": choose.pick(("5", "12", "30"))} if choose.chance(0.4) else {}) for account in accounts]
+    legs = [{"sources": sources, "credit_account": seller.key[1], "amount": choose.pick(("4", "10", "21"))}]
+    if choose.chance(0.6):
+        legs.insert(choose.pick((0, 1, 1)), between(ledger, seller.key, bank.key, choose.pick((1, 3))))
+    as_one = choose.chance(0.8)
+    body = _shared(choose, ledger, as_one) | {"transfers": [leg | ({} if as_one else {"pending": True}) for leg in legs]}
+    yield Request("POST", f"/{ledger.id}/transactions", body)
+    yield from _act_on(choose, ledger, body["id"], choose.pick(_RAISES))
 
 
 def draw(choose: Chooser) -> Iterator[Request]:
@@ -104,7 +162,9 @@ def draw(choose: Chooser) -> Iterator[Request]:
         legs.insert(choose.pick((0, 1)), between(ledger, (ledger.id, debit), (ledger.id, credit), 5))
     elif choose.chance(0.4):  # A top-up of a source comes first.
         legs.insert(0, between(ledger, (ledger.id, credit), (ledger.id, accounts[0]), choose.pick((2, 20))))
-    yield Request("POST", f"/{ledger.id}/transactions", _shared(choose, ledger, 0.3) | {"transfers": legs})
+    body = _shared(choose, ledger, 0.4)
+    yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": legs})
+    yield from _act_on(choose, ledger, body["id"], choose.pick(_SEQUENCES) if "pending" in body else ())
 
 
 def resolve_holds(choose: Chooser) -> Iterator[Request]:
@@ -112,9 +172,11 @@ def resolve_holds(choose: Chooser) -> Iterator[Request]:
     holds = [transfer for transfer in choose.world.transfers() if transfer.ledger == ledger.id and "@" not in (transfer.id or "@")
              and (transfer.kind == "hold" or choose.uses("mistakes", 0.1)) and not transfer.payment]
     items: list[Json] = []
-    for hold in choose.random.sample(holds, min(len(holds), 4)):
-        part = {"capture": hold.id, "amount": follow_ups.some_part(choose, hold.remaining)}
-        action: Json = choose.pick(({"void": hold.id}, {"capture": hold.id}, part, part | {"final": False}))
+    whole = [target for target in dict.fromkeys(hold.transaction for hold in holds) if choose.chance(0.6)]
+    held = {hold.id: hold.remaining for hold in holds if hold.transaction not in whole} | {one.id: _total(choose, _held(one)) for one in whole}
+    for name in choose.random.sample(list(held), min(len(held), 4)):
+        part = {"capture": name, "amount": follow_ups.some_part(choose, held[name])}
+        action: Json = choose.pick(({"void": name}, {"capture": name}, part, part | {"final": False}))
         items.append({"id": choose.new_id(ledger, [item["id"] for item in items])} | action | choose.texts())
     items += [{"id": choose.new_id(ledger, [item["id"] for item in items]), "void": "nothing"}] if choose.uses("mistakes", 0.3) else []
     if items:

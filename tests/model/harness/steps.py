@@ -56,7 +56,7 @@ def _commit_times(session: Session, request: Request, response: Response) -> dic
     if request.parts[2:] != ["batch"]:
         return {}
     member = "created_at" if request.parts[1] == "accounts" else "committed_at"
-    collection = request.path.removesuffix("batch").replace("/holds/", "/transfers/")
+    collection = request.path.removesuffix("batch").replace("/holds/", "/transactions/")
     new = [item["id"] for item in response.body.get("data", [])
            if item["status"] in ("opened", "posted", "pending", "planned") and not item.get("replayed")]
     return {name: parse_time(session.get("item of a batch", collection + name)[member]) for name in new}
@@ -72,9 +72,15 @@ def _stored(session: Session, request: Request, response: Response) -> Json:
     return response.body if response.status < 300 else {}
 
 
+def _stored_items(session: Session, request: Request, response: Response) -> dict[str, Json]:
+    items = response.body.get("data", []) if request.route == "POST /*/holds/batch" else []
+    return {item["id"]: session.get("item of a batch", f"/{request.parts[0]}/transactions/{item['id']}")
+            for item in items if item["status"] != "invalid" and not item.get("replayed")}
+
+
 def _compare(session: Session, request: Request, response: Response) -> None:
     seen = Observed(response.sent_at, response.received_at, response.status, response.code, response.body, _commit_times(session, request, response),
-                    _stored(session, request, response))
+                    _stored(session, request, response), _stored_items(session, request, response))
     expected = routes.apply(session.world, request, seen)
     what = request.route + " (dry run)" * request.dry_run
     if expected.verdict != response.verdict:

@@ -13,7 +13,7 @@ def store_decline(world: World, transaction: Transaction, decline: Decline) -> N
 
 
 def mark_declined(world: World, transaction: Transaction, decline: Decline) -> None:
-    transaction.decline = decline
+    transaction.decline, transaction.standby = decline, []
     transaction.keeps_details = (rules.ORDER.index(decline.code) >= rules.ORDER.index("refund_exceeds_payment")
                                  or "refundable" in decline.details or world.ledgers[transaction.ledger].search["refused"])
     for transfer in transaction.transfers:
@@ -37,13 +37,14 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
     balances_before: dict[Account, int] = {}
     for key, side, amount in list(flows.pending_changes(transaction.transfers)):
         rules.add_pending(world.ledgers[key[0]].accounts[key[1]].totals, side, amount)
+    _time_reopened_legs(transaction)
     for transfer in transaction.transfers:
         for side, key in transfer.sides:
             account = world.account(key)
             assert account is not None
             balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
             rules.add_to_totals(account, account.totals, transfer, side)
-            account.may_exceed_limit |= transfer.as_one or "force" in transfer.fields
+            account.may_exceed_limit |= "force" in transfer.fields
             if transfer.kind == "adjust" and account.spent_margin:  # Its hold may be older than the window, and then gives nothing back.
                 account.spent_margin += max(0, flows.hold_change(transfer))
             if transfer.kind in ("move", "post", "reverse"):
@@ -51,9 +52,35 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
         transfer.status = FIRST_STATUS.get(transfer.kind, "posted")
         transfer.remaining = transfer.held = transfer.amount if transfer.kind == "hold" else 0
         if transfer.follows:
+            _track_undoings(world, transfer)
             _update_target(transfer, transfer.follows)
     for account, before in balances_before.items():
         _notice_low_balance(world, transaction, account, before)
+        if flows.is_checked_on_net(world, transaction.transfers):
+            _defer_lines(transaction, account)
+
+
+def _defer_lines(transaction: Transaction, account: Account) -> None:
+    """The lines on the limited side follow the transaction's other lines (docs/internals/transactions.md, rule 20)."""
+    account.postings.sort(key=lambda line: line.transfer.transaction is transaction
+                          and rules.room(account.settings, account.totals, line.side) is not None)
+
+
+def _time_reopened_legs(transaction: Transaction) -> None:
+    """A leg that is held again expires with an open leg."""
+    for transfer in transaction.transfers:
+        if transfer.follows and transfer.reopens:
+            open_leg = next(leg for leg in transfer.follows.transaction.legs if leg.status == "pending")
+            transfer.follows.timed_by = open_leg.timed_by or open_leg
+
+
+def _track_undoings(world: World, transfer: Transfer) -> None:
+    """docs/internals/corrections.md, rule 5."""
+    if transfer.type == "refund_reversal" and (payment := transfer.payment):
+        payment.refundable_earlier = min(payment.refundable, payment.refundable_earlier) if payment.undoings else payment.refundable
+        payment.undoings.append(transfer)
+    elif transfer.dated_by and rules.is_before_undoing(world, transfer):
+        transfer.dated_by.refundable_earlier -= transfer.amount
 
 
 def _change_refunded(payment: Transfer, by: Transfer, amount: int) -> None:
@@ -78,6 +105,8 @@ def _update_target(transfer: Transfer, target: Transfer) -> None:
     if target.kind == "plan":
         target.status = "voided" if transfer.kind == "void" else "executed"
         return
+    target.transaction.changed_by_leg |= not transfer.transaction.is_derived
+    target.status = "pending"
     change = flows.hold_change(transfer)
     target.remaining += change
     if transfer.kind == "post":

@@ -4,8 +4,9 @@ from protocol import SECOND, Json, format_time, parse_time
 from reference import charts, flows, rules
 from reference.booking import FIRST_STATUS
 from reference.business_days import Date
-from reference.state import DEBIT_LIMIT, NO_SEARCH, Account, Ledger, Period, Transaction, Transfer, World
+from reference.state import DEBIT_LIMIT, NO_SEARCH, TRANSFER_TYPES, Account, Ledger, Period, Transaction, Transfer, World
 
+_AUTHOR = {"caller": "test", "person": "test"}  # The test cluster has one API key.
 _COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until", "force", "min_balance")
 
 
@@ -87,9 +88,10 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
         "amount_mode": fields.get("amount_mode", "exact"), "conditions": _conditions(fields) if own else [],
         "follows": follows.id if follows and transfer.kind != "move" else None, "plan": follows.id if follows and transfer.kind == "move" else None,
         "subject": fields.get("subject") if own else None, "personal_sealed": PRESENT if own and "personal" in fields else None}
-    document["original"] = original(transfer)
-    if transaction.decline and transaction.is_derived:  # The server chooses the transfers that stand for a declined request.
-        return {name: document[name] for name in ("id", "status", "refusal", "transaction_id", "ledger", "committed_at")}
+    document |= {"original": original(transfer), "type": SinceLevel7(transfer.type),
+                 "author": SinceLevel7(_AUTHOR) if own and follows and transfer.kind not in ("move", "expire") else None}
+    if transaction.decline and transaction.order:  # The server chooses the transfers that stand for a declined request.
+        return {name: document[name] for name in ("id", "status", "refusal", "transaction_id", "ledger", "committed_at", "author")}
     document["held_as_one"] = transfer.as_one or None
     if transaction.decline and transfer.inherits_date:
         document |= {name: one_of(document[name], None) for name in ("effective_at", "effective_date")}
@@ -158,31 +160,33 @@ def transaction_document(transaction: Transaction, transfers: list[Json]) -> Jso
     statuses = {transfer["status"] for transfer in transfers}
     status = next((choice for choice in ("pending", "posted", "voided") if choice in statuses), min(statuses))
     refused = transaction.transfers[transaction.decline.leg].id or ANYTHING if transaction.decline else None
-    return _outcome(transaction) | {"id": transaction.id or ANYTHING, "status": status, "refused_transfer": refused, "transfers": transfers}
+    types = [transfer["type"].value for transfer in transfers if "type" in transfer]
+    return _outcome(transaction) | {"id": transaction.id or ANYTHING, "status": status, "refused_transfer": refused, "transfers": transfers,
+                                    "type": SinceLevel7(min(types, key=TRANSFER_TYPES.index)) if types else PRESENT, "author": transfers[0]["author"]}
 
 
 def transaction_now(world: World, transaction: Transaction) -> Json:
     if not transaction.transfers:
         return {"id": transaction.id, "status": "cancelled"}
-    return transaction_document(transaction, [transfer_now(world, transfer, transaction.ledger) for transfer in transaction.transfers])
+    return transaction_document(transaction, [transfer_now(world, transfer, transaction.ledger) for transfer in transaction.legs])
 
 
-def payments_of(leg: Transfer) -> list[Transfer]:
-    """What moved money for a leg: the leg itself, or its captures."""
-    if leg.status == "refused":
-        return []
-    return [leg] if leg.kind in ("move", "post", "reverse") else leg.captures
+def leg_sums(transaction: Transaction) -> list[Json]:
+    """What the legs have when their transaction is shown with `totals`."""
+    refunded = flows.paid(transaction, "refunded")
+    return [{"captured": str(amount), "refunded": str(refunded[leg])} for leg, amount in flows.paid(transaction).items()]
 
 
 def totals(world: World, transaction: Transaction) -> list[Json] | None:
-    legs = transaction.transfers
+    legs = transaction.legs
     if transaction.decline or not any(leg.kind in ("move", "post", "reverse", "hold") for leg in legs):
         return None
-    figures = {"total": {leg: leg.amount * (leg.kind != "adjust") for leg in legs}, "held": {leg: leg.remaining for leg in legs}}
-    for name, attribute in ("captured", "amount"), ("refunded", "refunded"), ("refundable", "refundable"):
-        figures[name] = {leg: sum(getattr(payment, attribute) for payment in payments_of(leg)) for leg in legs}
-    paid = dict.fromkeys(("refunded", "refundable"), figures["captured"])
-    return [{"asset": asset} | {name: str(flows.total(world, amounts, asset, paid.get(name))) for name, amounts in figures.items()}
+    created, of_payments = flows.as_created(transaction), flows.of_payments(world, transaction)
+    figures = {"total": (flows.Flow(world, transaction, created), created),
+               "held": (flows.of_holds(world, transaction), {leg: leg.remaining for leg in legs})}
+    for name, figure in ("captured", "amount"), ("refunded", "refunded"), ("refundable", "refundable"):
+        figures[name] = of_payments, flows.paid(transaction, figure)
+    return [{"asset": asset} | {name: str(flow.total(amounts, asset)) for name, (flow, amounts) in figures.items()}
             for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
 
 

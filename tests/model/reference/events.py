@@ -6,11 +6,14 @@ from patterns import ANYTHING, Matcher, amount_between, one_of
 from protocol import Json, format_time, parse_time
 from reference import documents
 from reference.background import SHORT_TIMEOUT_SECONDS, transfer_notice
-from reference.state import AccountKey, Notice, Transaction, Transfer, World
+from reference.state import AccountKey, Notice, Transaction, Transfer, World, type_of
 
 TYPES = ("payment", "hold", "hold_released", "refund", "plan", "plan_voided", "refused", "balance_low", "hold_expiring", "plan_lapsed",
-         "period_closed", "hold_adjusted")
+         "period_closed", "hold_adjusted", "refund_reversed")
+OLD_TYPES = TYPES[:-2]
 _UNTYPED = (*TYPES[:4], "hold_adjusted")
+_EVENT_TYPES = {"refund_reversal": "refund_reversed", "capture": "payment", "adjustment": "hold_adjusted", "expiry": "hold_released",
+                "void": "hold_released", "scheduled": "plan", "scheduled_void": "plan_voided"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -20,6 +23,10 @@ class Selection:
     account: str | None = None
     cross_ledger: bool = True
     after_step: int = 0
+
+    def selects(self, event_type: str) -> bool:
+        types = self.types or _UNTYPED
+        return event_type in types or (event_type == "refund_reversed" and "refund" in types)
 
     def concerns(self, accounts: tuple[AccountKey, ...]) -> bool:
         return self.account is None or (self.ledger, self.account) in accounts
@@ -32,13 +39,8 @@ class Event:
     certain: bool = True
 
 
-def type_of(transfer: Transfer) -> str:
-    if transfer.status == "refused":
-        return "refused"
-    if transfer.kind == "void" and transfer.follows and transfer.follows.kind == "plan":
-        return "plan_voided"
-    return {"move": "payment", "post": "refund" if transfer.payment else "payment", "void": "hold_released", "expire": "hold_released",
-            "reverse": "refund", "adjust": "hold_adjusted"}.get(transfer.kind, transfer.kind)
+def _event_type(legs: list[Transfer]) -> str:
+    return "refused" if legs[0].status == "refused" else _EVENT_TYPES.get(type_of(legs), type_of(legs))
 
 
 def events(world: World, selection: Selection) -> list[Event]:
@@ -70,7 +72,8 @@ def _transaction_event(world: World, transaction: Transaction, selection: Select
     if transaction.decline and not (own and transaction.keeps_details):
         return None
     shown = [transfer for transfer in transaction.transfers if selection.ledger in transfer.ledgers]
-    of_type = [transfer for transfer in shown if type_of(transfer) in (selection.types or _UNTYPED)]
+    # A leg that a capture or an adjustment voids does not count as a void.
+    of_type = [transfer for transfer in shown if selection.selects(_event_type(shown if transfer.kind == "void" else [transfer]))]
     of_account = [transfer for transfer in shown if selection.concerns((transfer.debit, transfer.credit))]
     if not of_type or not of_account:
         return None
@@ -83,7 +86,7 @@ def _transaction_event(world: World, transaction: Transaction, selection: Select
             part["committed_at"] = ANYTHING
     if len(shown) < len(transaction.transfers):
         document["status"] = ANYTHING
-    event_type = one_of(*map(type_of, of_type[:1] + asked[:1]))
+    event_type = one_of(_event_type(of_type), _event_type(asked if asked and not shown[0].follows else of_type))
     head = {"type": event_type, "at": at} if selection.types else {"type": "transaction.committed", "committed_at": at}
     description = f"decline {transaction.decline.code}" if transaction.decline else of_type[0].kind if own else "transaction of another ledger"
     return Event(head | {"transaction": document}, description, certain=is_new and bool(asked))

@@ -1,8 +1,8 @@
-"""Sums over the legs of a transaction: its total, what it keeps pending, and the ways to scale it."""
+"""Sums over the legs of a transaction: its total, and what it keeps pending."""
 import collections
 from collections.abc import Iterable
 
-from reference.state import AccountKey, Transfer, World
+from reference.state import AccountKey, Transaction, Transfer, World
 
 Amounts = dict[Transfer, int]  # An amount for each leg.
 
@@ -21,18 +21,63 @@ def nets(amounts: Amounts) -> collections.Counter[AccountKey]:
     return paid
 
 
-def total(world: World, amounts: Amounts, asset: str, paid: Amounts | None = None) -> int:
-    """With `paid`, only the net payers of those amounts count."""
-    in_asset = nets({leg: amount for leg, amount in amounts.items() if asset_of(world, leg) == asset})
-    return sum(max(0, in_asset[account]) for account, net in nets(paid or amounts).items() if net > 0)
+def payments_of(leg: Transfer) -> list[Transfer]:
+    """What moved money for a leg: the leg itself, or its captures."""
+    if leg.status == "refused":
+        return []
+    return [leg] if leg.kind in ("move", "post", "reverse") else leg.captures
 
 
-def is_rounding(world: World, left: Amounts, scaled: Amounts, part: int, whole: int, paid: Amounts | None) -> bool:
-    """Whether each leg, each account's net and each asset's total is its exact share, rounded up or down."""
-    before, after = nets(left), nets(scaled)
-    pairs = [(left[leg], scaled[leg]) for leg in left] + [(before[key], after[key]) for key in before]
-    pairs += [(total(world, left, asset, paid), total(world, scaled, asset, paid)) for asset in {asset_of(world, leg) for leg in left}]
-    return all(abs(amount * part - share * whole) < whole for amount, share in pairs)
+def paid(order: Transaction, figure: str = "amount") -> Amounts:
+    """The `amount`, `refunded` or `refundable` of the payments of each leg."""
+    return {leg: sum(getattr(payment, figure) for payment in payments_of(leg)) for leg in order.legs}
+
+
+def as_created(order: Transaction) -> Amounts:
+    return {leg: leg.amount * (leg.kind != "adjust") for leg in order.legs}
+
+
+class Flow:
+    """Measures parts of an order by what its payers pay. The payers have a net outflow in `basis`. All sources of a leg count as one account."""
+
+    def __init__(self, world: World, order: Transaction, basis: Amounts) -> None:
+        self.world = world
+        self._asset = asset_of(world, order.transfers[0])
+        self._groups: dict[AccountKey, frozenset[AccountKey]] = {}
+        drawn = [(leg.source.share, leg.debit) for leg in order.transfers if leg.source]
+        for share in dict(drawn):
+            group = frozenset(member for other, key in drawn if other == share for member in self._group(key))
+            self._groups |= dict.fromkeys(group, group)
+        # A standby source was no account of the order as it was created, so it pays in the name of the other sources.
+        self._pays_for = {leg: dict(drawn)[leg.source.share] for leg in order.standby if leg.source}
+        self._payers = [group for group, net in self.nets(basis).items() if net > 0]
+
+    def _group(self, key: AccountKey) -> frozenset[AccountKey]:
+        return self._groups.get(key, frozenset([key]))
+
+    def nets(self, amounts: Amounts) -> collections.Counter[frozenset[AccountKey]]:
+        sums: collections.Counter[frozenset[AccountKey]] = collections.Counter()
+        for leg, amount in amounts.items():
+            sums[self._group(self._pays_for.get(leg, leg.debit))] += amount
+            sums[self._group(leg.credit)] -= amount
+        return sums
+
+    def signed_total(self, amounts: Amounts, asset: str | None = None) -> int:
+        in_asset = self.nets({leg: amount for leg, amount in amounts.items() if asset_of(self.world, leg) == (asset or self._asset)})
+        return sum(in_asset[payer] for payer in self._payers)
+
+    def total(self, amounts: Amounts, asset: str | None = None) -> int:
+        return max(0, self.signed_total(amounts, asset))
+
+
+def of_holds(world: World, order: Transaction) -> Flow:
+    return Flow(world, order, {leg: leg.amount for leg in order.legs if leg.kind == "hold"})
+
+
+def of_payments(world: World, order: Transaction) -> Flow:
+    """If the payers have paid nothing and hold nothing, the net payers of what was captured take their place."""
+    flow = Flow(world, order, as_created(order))
+    return flow if flow.total(paid(order)) or flow.total({leg: leg.remaining for leg in order.legs}) else Flow(world, order, paid(order))
 
 
 def hold_change(transfer: Transfer) -> int:
@@ -47,6 +92,10 @@ def hold_change(transfer: Transfer) -> int:
     return -min(transfer.amount, hold.remaining) if transfer.fields.get("final") is False else -hold.remaining
 
 
+def is_checked_on_net(world: World, transfers: list[Transfer]) -> bool:
+    return transfers[0].as_one or (world.has_orders and len(transfers) > 1 and transfers[0].kind == "reverse")
+
+
 def pending_changes(transfers: list[Transfer]) -> Iterable[tuple[AccountKey, str, int]]:
     """How legs that are held as one, or changes of them, change the pending total of each side of their accounts."""
     if not transfers[0].as_one:
@@ -54,7 +103,7 @@ def pending_changes(transfers: list[Transfer]) -> Iterable[tuple[AccountKey, str
     holds = {transfer: transfer if transfer.kind == "hold" else transfer.follows for transfer in transfers}
     first = holds[transfers[0]]
     assert first is not None
-    held = {leg: leg.remaining for leg in first.transaction.transfers}
+    held = {leg: leg.remaining for leg in first.transaction.legs}
     before, after = nets(held), nets(held | {hold: hold.remaining + hold_change(transfer) for transfer, hold in holds.items() if hold})
     for key in after:
         yield key, "debit", max(0, after[key]) - max(0, before[key])

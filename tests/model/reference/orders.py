@@ -1,10 +1,10 @@
-"""Requests that act on a whole transaction, and transactions that draw from sources (docs/guides/orders.md)."""
+"""Requests that act on a whole transaction (docs/guides/orders.md)."""
 import dataclasses
 
 from patterns import ANYTHING, one_of
 from protocol import Json, Request, format_time
-from reference import booking, flows, follow_ups, rules, transfers
-from reference.documents import payments_of
+from reference import booking, flows, follow_ups, rules, shares, sources
+from reference.flows import payments_of
 from reference.outcome import Expected, Observed, problem
 from reference.state import Decline, Ledger, Transaction, Transfer, World
 from reference.writes import Write
@@ -25,10 +25,9 @@ class _Expansion:
     kind: str
     fields: Json
     shown: list[Json]  # The transfers that the server computed.
-    paid: flows.Amounts | None = None  # Of a refund.
 
     def run(self) -> list[Transfer] | Decline:
-        legs = self.order.transfers
+        legs = self.order.transfers + self.order.standby
         if not self.fields.get("transfers", {}).keys() <= {leg.id for leg in legs}:
             raise _Invalid
         if any(follow_ups.has_wrong_field(self.kind, leg, self.fields) for leg in legs):
@@ -46,40 +45,55 @@ class _Expansion:
         transfer.as_one = target.as_one and target.kind == "hold" and kind != "reverse"
         return transfer
 
-    def _total(self, amounts: flows.Amounts) -> int:
-        return flows.total(self.world, amounts, flows.asset_of(self.world, self.order.transfers[0]), self.paid)
-
     def _named(self, leg: Transfer) -> int | None:
         amount = self.fields.get("transfers", {}).get(leg.id)
         return (0 if "others" in self.fields else None) if amount is None else int(amount)
 
-    def _asked(self, left: flows.Amounts, full: flows.Amounts) -> flows.Amounts:
+    def _by_leg(self, full: flows.Amounts) -> flows.Amounts:
+        return {leg: amount if (named := self._named(leg)) is None else named for leg, amount in full.items()}
+
+    def _shown(self, legs: list[Transfer]) -> flows.Amounts:
+        return {leg: sum(int(one["amount"]) for one in self.shown if one.get("follows") in (leg.id, *(capture.id for capture in leg.captures)))
+                for leg in legs}
+
+    def _asked_of_holds(self, flow: flows.Flow, holds: list[Transfer]) -> flows.Amounts | None:
         if "amount" not in self.fields:
-            return {leg: amount if (named := self._named(leg)) is None else named for leg, amount in full.items()}
-        part, whole = self.fields["amount"], self._total(left)
-        if whole == 0:
+            asked = self._by_leg({leg: leg.remaining for leg in self.order.transfers + self.order.standby})
+            if "over_capture" not in self.fields:
+                return asked
+            kept = [([leg], max(asked[leg], leg.remaining * ("final" in self.fields))) for leg in holds]
+            return sources.draw_again(self.world, kept, "force" in self.fields) and asked
+        holds = [leg for leg in holds if any(one.can_be_held for one in sources.of_share(leg, holds))]
+        if flow.total({leg: leg.amount for leg in holds}) == 0:
             raise _Invalid
-        scaled = {leg: sum(int(one["amount"]) for one in self.shown if one["follows"] in (leg.id, *(capture.id for capture in leg.captures)))
-                  for leg in left}
-        if flows.is_rounding(self.world, left, scaled, part, whole, self.paid):
-            return scaled
-        return {leg: -(-amount * part // whole) or amount for leg, amount in left.items()}  # It differs from the response.
+        split, asked = shares.Split(flow, holds, self.fields["amount"]), shares.by_share(self._shown(holds))
+        asked = asked if split.allows(asked) else self._not_shown(split.estimate(), asked)
+        drawn = sources.draw_again(self.world, [(sources.of_share(leg, holds), amount) for leg, amount in asked.items()], "force" in self.fields)
+        return drawn and {leg: drawn[leg] for leg in holds}
+
+    @staticmethod
+    def _not_shown(estimate: flows.Amounts, shown: flows.Amounts) -> flows.Amounts:
+        """A prediction that differs from a response whose rounding breaks the rule."""
+        return {leg: amount + (estimate == shown) for leg, amount in estimate.items()}
 
     def _change_holds(self) -> list[Transfer] | Decline:
-        held = {leg: leg.remaining for leg in self.order.transfers}
-        holds = [leg for leg in held if leg.kind == "hold" and leg.status != "refused"]
+        held = {leg: leg.remaining for leg in self.order.transfers + self.order.standby}
+        holds = [leg for leg in held if leg.kind == "hold" and not self.order.decline]
         if not holds:
             return Decline("not_pending")
         if self.kind != "void" and any(leg.status == "expired" and self._named(leg) != 0 for leg in holds):
             return Decline("pending_expired")
         if not any(held.values()):
             return Decline("pending_expired" if holds[0].status == "expired" else "already_resolved")
-        details = {"held": str(self._total(held))}
-        if int(self.fields.get("expected_amount", self._total(held))) != self._total(held):
+        flow = flows.of_holds(self.world, self.order)
+        details = {"held": str(flow.total(held))}
+        if int(self.fields.get("expected_amount", flow.total(held))) != flow.total(held):
             return Decline("unexpected_amount", details)
-        if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > self._total(held):
+        if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > flow.total(held):
             return Decline("amount_exceeds_pending", details)
-        asked = self._asked(held, held)
+        asked = self._asked_of_holds(flow, holds)
+        if asked is None:
+            return Decline("insufficient_funds")
         if self.kind == "post" and not any(asked.values()):
             raise _Invalid
         keeps_amounts = self.kind == "void" or (self.kind == "adjust" and "amount" not in self.fields)
@@ -87,28 +101,29 @@ class _Expansion:
                 for leg, amount in asked.items() if amount or (held[leg] and "final" not in self.fields)]
 
     def _refund(self) -> list[Transfer] | Decline:
-        payments = {leg: payments_of(leg) for leg in self.order.transfers}
+        payments = {leg: payments_of(leg) for leg in self.order.legs}
         if not any(payments.values()):
             return Decline("not_posted")
-        paid = self.paid = {leg: sum(payment.amount for payment in of_leg) for leg, of_leg in payments.items()}
-        left = {leg: sum(payment.refundable for payment in of_leg) for leg, of_leg in payments.items()}
-        details = {"paid": str(self._total(paid)), "refundable": str(self._total(left))} if self._total(paid) else {}
+        flow, paid, left = flows.of_payments(self.world, self.order), flows.paid(self.order), flows.paid(self.order, "refundable")
+        details = {"paid": str(flow.total(paid)), "refundable": str(flow.total(left))} if flow.total(paid) else {}
         if not any(left.values()) and "amount" not in self.fields:
             return Decline("already_reversed", details)
-        if self.fields.get("amount", 0) > self._total(left):
+        if self.fields.get("amount", 0) > flow.total(left) or (left != paid and self.fields.keys().isdisjoint(_OF_THE_WHOLE)):
             return Decline("refund_exceeds_payment", details)
         refunds = []
-        asked = self._asked(left, left if "rest" in self.fields else paid)
-        for leg, amount in asked.items():
-            if len(payments[leg]) > 1 and amount > left[leg]:
-                return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", {"paid": str(paid[leg]), "refundable": str(left[leg])})
+        asked = self._shown(list(left)) if "amount" in self.fields else self._by_leg(left if "rest" in self.fields else paid)
+        if "amount" in self.fields and not shares.is_scaled(flow, left, asked, self.fields["amount"]):
+            asked = self._not_shown(shares.rounded_up(flow, left, self.fields["amount"]), asked)
         while asked:
             # Of legs that were held as one, an account passes money back only when it has received all of its own.
             ready = [leg for leg in asked if not leg.as_one or all(other.debit != leg.credit for other in asked)]
             leg = (ready or list(asked))[-1]
             amount = asked.pop(leg)
-            for payment in payments[leg] or [leg]:
-                part = amount if payment is (payments[leg] or [leg])[-1] else min(amount, payment.refundable)
+            if amount > left[leg] and "amount" not in self.fields:
+                code = "refund_exceeds_payment" if left[leg] else "already_reversed"
+                return Decline(code, {"paid": str(paid[leg]), "refundable": str(left[leg])}) if paid[leg] else Decline("not_posted")
+            for payment in payments[leg]:
+                part = amount if payment is payments[leg][-1] else min(amount, payment.refundable)
                 refunds += [self.follow("reverse", payment, part)] if part else []
                 amount -= part
         if not refunds:
@@ -123,9 +138,9 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     _, _, order_id, kind = request.parts
     fields = follow_ups.follow_up_fields(kind, request.body or {}, ledger.id)
     order = ledger.transactions.get(order_id)
-    has_holds = order is not None and world.has_orders and any((leg.kind == "hold" or leg.as_one) and leg.status != "refused"
-                                                               for leg in order.transfers)
-    if kind == "reverse" and not has_holds and fields.keys().isdisjoint(("amount", "rest", "others", "pending")):
+    is_order = order is not None and world.has_orders and (
+        len(order.transfers) > 1 or any((leg.kind == "hold" or leg.as_one) and not order.decline for leg in order.transfers))
+    if kind == "reverse" and not is_order and fields.keys().isdisjoint(("amount", "rest", "others", "pending")):
         return follow_ups.refund_transaction(world, ledger, request, seen)
     if order is None or not order.transfers:
         return problem(404, "transfer_not_found")
@@ -133,7 +148,7 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     expansion = _Expansion(world, order, kind, fields, seen.stored.get("transfers", []))
     try:
         result = expansion.run()
-        skips_all = all(fields.get("transfers", {}).get(leg.id) in (0, "0") for leg in order.transfers)
+        skips_all = all(fields.get("transfers", {}).get(leg.id) in (0, "0") for leg in order.legs)
         if skips_all and seen.status == 400 and write.id in ledger.transactions:  # Under an id that is in use, the 409 is true as well.
             raise _Invalid
     except _Invalid:
@@ -142,57 +157,20 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
 
     def build() -> Transaction:
         if isinstance(result, list):
-            return Transaction(ledger.id, write.id, content, result, is_derived=True)
-        target = ledger.transfer(expansion.shown[0]["follows"]) if expansion.shown else None
-        payments = [payment for leg in order.transfers for payment in payments_of(leg) if kind == "reverse"]
+            return Transaction(ledger.id, write.id, content, result, is_derived=True, order=order)
+        named = expansion.shown[0]["follows"] if expansion.shown else ""
+        target = next((leg for leg in order.standby if leg.id == named), ledger.transfer(named))
+        payments = [payment for leg in order.legs for payment in payments_of(leg) if kind == "reverse"]
         stand_in = expansion.follow(kind, target or (payments or order.transfers)[0], fields.get("amount", 0))
         # What is wrong with the transfer that stands for the request comes first.
         first = rules.Trial(world, seen.sent_at, seen.received_at).wrong_at_once(stand_in)
         may_differ = request.dry_run and seen.code in ("dated_before_payment", "not_posted")
         decline = Decline(seen.code or "") if may_differ else first or result
-        return Transaction(ledger.id, write.id, content, [stand_in], decline, is_derived=True)
+        return Transaction(ledger.id, write.id, content, [stand_in], decline, is_derived=True, order=order)
 
-    return write.run(content, build)
-
-
-def post(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
-    """A new transaction. Those with sources name only accounts of their own ledger."""
-    body = request.body or {}
-    if not any("sources" in leg for leg in body["transfers"]):
-        return transfers.post(world, ledger, request, seen)
-    if ledger.created_with["placement"] == "spread" and seen.code == "sources_on_several_shards":
-        return problem(422, "sources_on_several_shards")
-    legs = transfers.legs_of(body, ledger.id)
-    return Write(world, ledger, request, seen).run(("sources", legs, body.get("pending")), lambda: _draw(ledger, body, legs))
-
-
-def _draw(ledger: Ledger, body: Json, legs: list[Json]) -> Transaction:
-    left = {name: rules.net_credit(account.totals) for name, account in ledger.accounts.items()}
-    drawn: list[Json] = []
-    decline = None
-    for leg in legs:
-        parts, owed, code = [], leg["amount"], None
-        for source in leg.get("sources", ()):
-            last = source["account"]
-            if last not in left:
-                code = "debit_account_not_found"
-                break
-            amount = min(owed, int(source.get("max", owed)), max(0, left[last]))
-            parts += [leg | {"debit_account": last, "amount": amount}] if amount else []
-            left[last], owed = left[last] - amount, owed - amount
-        if "sources" not in leg:
-            parts = [leg]
-            left |= {leg["debit_account"]: left[leg["debit_account"]] - owed} if leg["debit_account"] in left else {}
-        elif code or owed:
-            decline = decline or Decline(code or "insufficient_funds", leg=len(drawn))
-            parts = [leg | {"debit_account": last}]
-        drawn += parts
-        funds = body.get("pending") or not leg.get("pending")
-        left[leg["credit_account"]] = left.get(leg["credit_account"], 0) + (leg["amount"] if funds else 0)
-    booked = [transfers.new_transfer(ledger, leg) for leg in drawn]
-    for transfer in booked:
-        transfer.as_one = bool(body.get("pending")) and len(booked) > 1
-    return Transaction(ledger.id, body.get("id"), None, booked, decline, is_derived=True)
+    expected = write.run(content, build)
+    order.changed_by_leg |= expected.status == 201 and kind == "post" and "transfers" in fields
+    return expected
 
 
 def resolve_holds(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
@@ -200,11 +178,14 @@ def resolve_holds(world: World, ledger: Ledger, request: Request, seen: Observed
     results = []
     for item, shown in zip((request.body or {})["holds"], seen.body.get("data", [])):
         action = "void" if "void" in item else "capture"
-        alone = Request("POST", f"/{ledger.id}/transfers/{item[action]}/{'void' if action == 'void' else 'post'}",
+        order = ledger.transactions.get(item[action])
+        collection, route = ("transactions", follow_up) if order and len(order.legs) > 1 else ("transfers", follow_ups.follow_up)
+        alone = Request("POST", f"/{ledger.id}/{collection}/{item[action]}/{'void' if action == 'void' else 'post'}",
                         {name: value for name, value in item.items() if name != action})
         body = {"code": shown.get("code"), "committed_at": format_time(seen.commit_times.get(item["id"]))} | shown.get("refusal_figures", {})
         status = 404 if shown["status"] == "invalid" else 422 if "code" in shown else 201
-        single = follow_ups.follow_up(world, ledger, alone, dataclasses.replace(seen, status=status, code=shown.get("code"), body=body))
+        single = route(world, ledger, alone, dataclasses.replace(seen, status=status, code=shown.get("code"), body=body,
+                                                                 stored=seen.stored_items.get(item["id"], {})))
         outcome = "posted" if single.status < 300 else "invalid" if single.status in (400, 404) else "refused"
         results.append({"id": item["id"], "status": outcome, "code": single.body.get("code") if single.status >= 300 else None,
                         "replayed": True if single.replayed else ANYTHING if single.status >= 400 else one_of(None, False)})

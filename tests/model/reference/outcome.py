@@ -15,6 +15,7 @@ class Observed:
     body: Json
     commit_times: dict[str, int] = dataclasses.field(default_factory=dict)  # Of the items of a batch, by id.
     stored: Json = dataclasses.field(default_factory=dict)  # The transaction under the request's id, if the server computed its transfers.
+    stored_items: dict[str, Json] = dataclasses.field(default_factory=dict)  # Likewise for the items of a batch of holds.
 
 
 @dataclasses.dataclass

@@ -2,7 +2,7 @@
 from collections.abc import Callable
 
 from protocol import Request
-from reference import accounts, background, charts, follow_ups, ledgers, orders, personal, transfers
+from reference import accounts, background, charts, follow_ups, ledgers, orders, personal, sources, transfers
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, World
 
@@ -17,7 +17,7 @@ ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "PATCH /*/accounts/*": accounts.change_account,
     "DELETE /*/subjects/*/key": personal.erase,
     "POST /*/transfers": transfers.post,
-    "POST /*/transactions": orders.post,
+    "POST /*/transactions": sources.post,
     "POST /*/transfers/batch": transfers.post_batch,
     "POST /*/transfers/*/cancel": transfers.cancel,
     "POST /*/transactions/*/cancel": transfers.cancel,

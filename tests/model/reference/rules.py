@@ -1,5 +1,6 @@
 """Decides whether a transaction is declined, and how it changes the totals of its accounts."""
 import dataclasses
+import itertools
 import operator
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -112,7 +113,7 @@ class Trial:
             for side, key in transfer.sides:
                 if account := self._account(key):
                     add_to_totals(account, self._totals_of(account), transfer, side)
-        broken += self._nets(transfers)
+        broken = [rule for rule in broken if not self._lowers_debt(rule)] + list(self._nets(transfers))
         if not broken:
             return []
         transfers[0].amount, self._totals, self._opened = asked, self._before, opened_before
@@ -131,11 +132,23 @@ class Trial:
         """What is checked before any account."""
         return _wrong_target(self.world, transfer) or self._early_refund(transfer)
 
+    def _lowers_debt(self, rule: Decline) -> bool:
+        """An account that is beyond its limit declines no transaction that leaves it more room."""
+        side = "debit" if rule.code == "insufficient_funds" else "credit"
+        account = self._account(dict(self._running[rule.leg].sides)[side])
+        if rule.details.get("rule") != "overdraft" or account is None:
+            return False
+        before = room(account.settings, self._before.get(account.key, account.totals), side) or 0
+        return before < min(0, room(account.settings, self._totals_of(account), side) or 0)
+
     def _nets(self, transfers: list[Transfer]) -> Iterator[Decline]:
-        changes = [(account, side, amount) for key, side, amount in flows.pending_changes(transfers) if (account := self._account(key))]
-        for account, side, amount in changes:
-            add_pending(self._totals_of(account), side, amount)
-        for account, side, _ in () if "force" in transfers[0].fields else changes:
+        for key, side, amount in flows.pending_changes(transfers):
+            if changed := self._account(key):
+                add_pending(self._totals_of(changed), side, amount)
+        if "force" in transfers[0].fields or not flows.is_checked_on_net(self.world, transfers):
+            return
+        accounts = dict.fromkeys(filter(None, (self._account(key) for transfer in transfers for _, key in transfer.sides)))
+        for account, side in itertools.product(accounts, ("debit", "credit")):
             before = room(account.settings, self._before.get(account.key, account.totals), side)
             if before is not None and (room(account.settings, self._totals_of(account), side) or 0) < min(0, before):
                 legs = [n for n, transfer in enumerate(transfers) if (side, account.key) in transfer.sides]
@@ -176,6 +189,7 @@ class Trial:
         if transfer.kind in ("post", "void", "adjust"):
             yield from self._resolution(transfer)
             if (more := _increase(transfer)) > 0:
+                yield from self._source(transfer, accounts, more)
                 yield from self._limits(transfer, accounts, more)
                 yield from self._spending(transfer, accounts, more)
         elif transfer.kind == "plan":
@@ -188,10 +202,20 @@ class Trial:
             yield from self._limits(transfer, accounts, transfer.amount)
             yield from self._refund(transfer) if transfer.is_refund else self._spending(transfer, accounts, transfer.amount)
         yield from self._periods(transfer)
+        if transfer.dated_by and is_before_undoing(self.world, transfer) and transfer.amount > transfer.dated_by.refundable_earlier:
+            yield Decline("dated_before_payment")
+
+    def _source(self, transfer: Transfer, accounts: dict[str, Account], more: int) -> Iterator[Decline]:
+        """A request for one leg draws only from that leg's source."""
+        hold = transfer.follows
+        if hold and hold.source and not transfer.transaction.is_derived:
+            is_short = more > available_to_debit(self._totals_of(accounts["debit"])) and "force" not in transfer.fields
+            if is_short or hold.within_max(hold.remaining, more) < more:
+                yield Decline("insufficient_funds", _at_fault(transfer, hold.debit))
 
     def _account_states(self, transfer: Transfer, accounts: dict[str, Account]) -> Iterator[Decline]:
         for side, account in accounts.items():
-            if account.settings.status == "closed" and transfer.kind not in ("post", "void", "adjust"):
+            if account.settings.status == "closed" and (transfer.kind not in ("post", "void", "adjust") or transfer.reopens):
                 yield Decline("account_closed", _at_fault(transfer, account.key))
             moves = _increase(transfer) > 0 if transfer.kind == "adjust" else transfer.kind not in ("void", "plan")
             if account.settings.frozen in (side + "s", "both") and moves:
@@ -200,6 +224,8 @@ class Trial:
     def _resolution(self, transfer: Transfer) -> Iterator[Decline]:
         target = transfer.follows
         assert target is not None
+        if transfer.reopens:
+            return
         if target.status == "expired":
             yield Decline("pending_expired")
         elif target.status not in ("pending", "planned"):
@@ -254,7 +280,7 @@ class Trial:
         for side, account in accounts.items():
             totals = self._totals_of(account)
             left = room(account.settings, totals, side)
-            if left is not None and amount > left and not transfer.as_one and "force" not in transfer.fields:
+            if left is not None and amount > left and not flows.is_checked_on_net(self.world, self._running) and "force" not in transfer.fields:
                 details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": self._left(left, left, amount)}
                 yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfer, account.key) | details)
             if amount > _room_below_overflow(totals, side):
@@ -294,8 +320,7 @@ class Trial:
 
     def _early_refund(self, refund: Transfer) -> Decline | None:
         payment = refund.dated_by if refund.is_dated else None
-        early = payment is not None and any(self.world.day_of(refund, name) < self.world.day_of(payment, name) for name in refund.ledgers)
-        return Decline("dated_before_payment") if early else None
+        return Decline("dated_before_payment") if payment and self.world.is_earlier(refund, payment) else None
 
     def _periods(self, transfer: Transfer) -> Iterator[Decline]:
         for name in sorted(transfer.ledgers) if transfer.is_dated else ():
@@ -304,12 +329,18 @@ class Trial:
                 yield Decline("period_closed", {"closed_through": str(periods[-1].through), "first_open": str(periods[-1].through + DAY)})
 
 
+def is_before_undoing(world: World, refund: Transfer) -> bool:
+    """A pending refund moves no money, so only the date of its capture counts."""
+    payment = refund.dated_by if refund.type == "refund" else None
+    return payment is not None and any(world.is_earlier(refund, undoing) for undoing in payment.undoings)
+
+
 def _before_increase(changes: list[Transfer]) -> flows.Amounts:
     """What each hold of the payment that is being changed has captured and keeps, without the increases."""
     kept = {one.follows: 0 if one.kind == "void" else one.follows.remaining if one.fields.get("final") is False
             else min(one.amount or one.follows.remaining, one.follows.remaining)
             for one in changes if one.follows and one.kind in ("post", "adjust", "void")}
-    holds = next(iter(kept)).transaction.transfers if kept and changes[0].transaction.is_derived else list(kept)
+    holds = next(iter(kept)).transaction.legs if kept and changes[0].transaction.is_derived else list(kept)
     return {hold: hold.captured + kept.get(hold, hold.remaining) for hold in holds}
 
 
@@ -317,7 +348,7 @@ def _increase(transfer: Transfer) -> int:
     """What an adjustment, or a capture with `over_capture`, takes beyond its open hold."""
     hold = transfer.follows
     may_exceed = transfer.kind == "adjust" or "over_capture" in transfer.fields
-    if hold is None or hold.status != "pending" or not may_exceed or transfer.as_one != hold.as_one:
+    if hold is None or (hold.status != "pending" and not transfer.reopens) or not may_exceed or transfer.as_one != hold.as_one:
         return 0
     return 0 if int(transfer.fields.get("expected_amount", hold.remaining)) != hold.remaining else transfer.amount - hold.remaining
 

@@ -65,8 +65,18 @@ def matches(world: World, ledger: str, transfer: Transfer, query: Json) -> bool:
     """Whether the query finds the transfer, or may find it."""
     status = query.get("status")
     collection = "declined" if status == "refused" else "scheduled" if "scheduled" in query or status in PLAN_STATUSES else "booked"
+    if transfer in transfer.transaction.standby and (status != "pending" or is_search(query)):
+        return False  # A standby leg is not stored, so only the list of open holds has it.
     return collection == collection_of(transfer) and all(
         name in open_filters(transfer) or _matches(world, ledger, transfer, name, value) for name, value in query.items())
+
+
+def matches_transaction(world: World, ledger: str, transfer: Transfer, query: Json) -> bool:
+    """In a list of transactions, `follows` also takes the id of the transaction that they or their legs act on."""
+    followed = (transfer.transaction.follows, transfer.follows and transfer.follows.transaction)
+    if transfer.follows and any(one and one.id == query.get("follows", "") for one in followed):
+        query = query | {"follows": transfer.follows.id}
+    return matches(world, ledger, transfer, query)
 
 
 def open_filters(transfer: Transfer) -> tuple[str, ...]:
@@ -74,7 +84,7 @@ def open_filters(transfer: Transfer) -> tuple[str, ...]:
     decline = transfer.transaction.decline
     if decline is None:
         return ()
-    if transfer.transaction.is_derived:
+    if transfer.transaction.order:
         return (*AMOUNT_FILTERS, *DAY_FILTERS)
     return (AMOUNT_FILTERS * ("amount" not in transfer.fields) + DAY_FILTERS * transfer.inherits_date
             + (*AMOUNT_FILTERS, "account") * (decline.code in ("not_posted", "not_pending")))

@@ -1,6 +1,6 @@
 """Everything that the model remembers."""
 import dataclasses
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from protocol import Json, parse_time
@@ -10,6 +10,8 @@ AccountKey = tuple[str, str]  # The ledger and the account's id.
 
 DEBIT_LIMIT = "debits_must_not_exceed_credits"
 CREDIT_LIMIT = "credits_must_not_exceed_debits"
+# A transaction has the first of these types that any of its legs has.
+TRANSFER_TYPES = ("refund_reversal", "refund", "capture", "payment", "hold", "adjustment", "expiry", "void", "scheduled", "scheduled_void")
 NO_SEARCH: Json = {"metadata": [], "reference": False, "amount": False, "refused": False}
 
 
@@ -48,7 +50,7 @@ class Account:
     version: int = 1
     totals: Totals = dataclasses.field(default_factory=Totals)
     spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
-    may_exceed_limit: bool = False  # A statement line may, after a forced transfer or within a transaction that is held as one.
+    may_exceed_limit: bool = False  # A statement line may, after a forced transfer.
     postings: "list[Posting]" = dataclasses.field(default_factory=list)
 
     def balance(self, debits: int, credits: int) -> int:
@@ -69,6 +71,13 @@ class Decline:
     details: Json = dataclasses.field(default_factory=dict)  # A pattern for the members of `RefusalFigures`.
     leg: int = 0
     certain: bool = True  # False where the rules allow both outcomes.
+
+
+@dataclasses.dataclass(frozen=True)
+class Source:
+    share: int  # The position of its leg in the request.
+    rank: int  # Its position among the sources of that leg.
+    max: int | None
 
 
 @dataclasses.dataclass(eq=False)
@@ -98,6 +107,34 @@ class Transfer:
     shows_sums: bool = False  # Of that payment.
     timed_by: "Transfer | None" = None  # The adjustment that gave a hold its timeout.
     held: int = 0  # Of a hold: captured and remaining, as of its last adjustment.
+    source: Source | None = None
+    undoings: "list[Transfer]" = dataclasses.field(default_factory=list)  # Of the refunds of a payment.
+    refundable_earlier: int = 0  # What is left for refunds that are dated before one of those.
+
+    @property
+    def type(self) -> str:
+        if self.payment and self.kind in ("post", "reverse"):
+            return "refund" if self.kind == "post" else "refund_reversal"
+        if self.kind == "void" and self.follows and self.follows.kind == "plan":
+            return "scheduled_void"
+        return {"move": "payment", "post": "capture", "reverse": "refund", "adjust": "adjustment", "expire": "expiry",
+                "plan": "scheduled"}.get(self.kind, self.kind)
+
+    @property
+    def can_be_held(self) -> bool:
+        """Whether a request for its open order can raise this hold. One that was voided on its own, or has expired, stays ended."""
+        last = self.resolved_by
+        return not self.expired and not (last and last.kind == "void" and not last.transaction.is_derived)
+
+    @property
+    def reopens(self) -> bool:
+        """Before it is booked: whether it raises a leg of an open order that holds nothing."""
+        hold, may_raise = self.follows, self.kind == "adjust" or "over_capture" in self.fields
+        return bool(hold and may_raise and self.transaction.is_derived and hold.remaining == 0 and hold.can_be_held)
+
+    def within_max(self, held: int, more: int) -> int:
+        """How much of `more` the `max` of its source allows on top of `held`."""
+        return min(more, self.source.max - self.captured - held) if self.source and self.source.max is not None else more
 
     @property
     def last_capture(self) -> "Transfer | None":
@@ -129,7 +166,7 @@ class Transfer:
     @property
     def id(self) -> str | None:
         owner = self.transaction
-        return owner.id if owner.id is None or len(owner.transfers) == 1 else f"{owner.id}~{owner.transfers.index(self)}"
+        return owner.id if owner.id is None or owner.transfers == [self] else f"{owner.id}~{(owner.transfers + owner.standby).index(self)}"
 
     @property
     def ledgers(self) -> set[str]:
@@ -152,6 +189,10 @@ class Transfer:
         return "effective_date" in self.fields or "effective_at" in self.fields
 
 
+def type_of(legs: Iterable[Transfer]) -> str:
+    return min((leg.type for leg in legs), key=TRANSFER_TYPES.index)
+
+
 @dataclasses.dataclass(eq=False)
 class Transaction:
     """The outcome that is stored under an id. A cancelled id has no transfers."""
@@ -166,10 +207,23 @@ class Transaction:
     sent_at: int = 0
     step: int = 0  # Transactions of one step ran concurrently.
     is_derived: bool = False  # The server computed its transfers from the state.
+    standby: list[Transfer] = dataclasses.field(default_factory=list)  # A hold of 0 for each source that paid nothing.
+    changed_by_leg: bool = False  # A request by leg, or an expiry, may have taken its holds away from their shares.
+    order: "Transaction | None" = None  # What a derived capture, void, adjustment or refund acts on.
 
     def __post_init__(self) -> None:
-        for transfer in self.transfers:
+        for transfer in self.transfers + self.standby:
             transfer.transaction = self
+
+    @property
+    def legs(self) -> list[Transfer]:
+        """Its transfers, and the standby legs that have been needed."""
+        return self.transfers + [leg for leg in self.standby if leg.resolved_by or leg.expired]
+
+    @property
+    def follows(self) -> "Transaction | None":
+        first = self.transfers[0]
+        return self.order or (first.follows.transaction if first.follows and first.kind != "move" else None)
 
 
 @dataclasses.dataclass
@@ -236,7 +290,7 @@ class Ledger:
 
     def transfer(self, transfer_id: str) -> Transfer | None:
         transaction = self.transactions.get(transfer_id.partition("~")[0])
-        return next((t for t in transaction.transfers if t.id == transfer_id), None) if transaction else None
+        return next((t for t in transaction.legs if t.id == transfer_id), None) if transaction else None
 
 
 @dataclasses.dataclass
@@ -255,13 +309,17 @@ class World:
         return (account for ledger in self.ledgers.values() for account in ledger.accounts.values())
 
     def transfers(self) -> Iterator[Transfer]:
-        return (transfer for transaction in self.journal for transfer in transaction.transfers)
+        return (transfer for transaction in self.journal for transfer in transaction.legs)
 
     def calendar(self, ledger: str) -> Calendar:
         return self.ledgers[ledger].calendar if ledger in self.ledgers else Calendar()
 
     def today(self, ledger: str) -> Date:
         return self.calendar(ledger).day_of(self.now)
+
+    def is_earlier(self, transfer: Transfer, other: Transfer) -> bool:
+        """Whether its business day is before that of the other, in any of its ledgers."""
+        return any(self.day_of(transfer, name) < self.day_of(other, name) for name in transfer.ledgers)
 
     def day_of(self, transfer: Transfer, ledger: str) -> Date:
         """The transfer's business day in a ledger."""

@@ -3,7 +3,7 @@ from collections.abc import Callable
 
 from harness.session import Session
 from protocol import Json, with_query
-from reference.events import TYPES, Selection, events
+from reference.events import OLD_TYPES, TYPES, Selection, events
 from reference.state import Ledger
 from views.matching import Item, compare_items, pair_up, transfer_key
 
@@ -11,8 +11,9 @@ from views.matching import Item, compare_items, pair_up, transfer_key
 def check_events(session: Session, ledger: Ledger) -> None:
     random = session.random
     selections = [Selection(ledger.id, TYPES), Selection(ledger.id)]
+    known = OLD_TYPES if session.old_release else TYPES
     for account in [None, *session.sample(list(ledger.accounts), 2)]:
-        types = random.choice((None, TYPES, tuple(random.sample(TYPES[:len(TYPES) - session.old_release], 5)), tuple(random.sample(TYPES[:4], 2))))
+        types = random.choice((None, TYPES, tuple(random.sample(known, 5)), tuple(random.sample(TYPES[:4], 2))))
         selections.append(Selection(ledger.id, types, account, cross_ledger=session.old_release or random.random() < 0.6))
     for selection in dict.fromkeys(selections):
         path = f"/{ledger.id}/events"

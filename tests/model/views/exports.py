@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from xml.etree import ElementTree
 
 from harness.session import Session
-from patterns import SinceLevel7
+from patterns import Matcher, SinceLevel7
 from protocol import Json, format_time, parse_time, to_datetime, with_query
 from reference import charts, documents
 from reference.rules import TOTAL_MAX
@@ -63,12 +63,17 @@ def _account_name(key: AccountKey) -> str:
     return f"{key[0]}:{key[1]}".lower()
 
 
-def _entry(transfer: Transfer, asset: str, day: object) -> Json:
+def _code(world: World, transfer: Transfer) -> str:
+    inherited = transfer.original.fields.get("code", "") if transfer.original and world.has_orders else ""
+    return str(transfer.fields.get("code", inherited))
+
+
+def _entry(world: World, transfer: Transfer, asset: str, day: object) -> Json:
     fields = transfer.fields
     return {"date": str(day), "concerns": SinceLevel7(fields.get("concerns")),
             "original": SinceLevel7(transfer.original.id) if transfer.original else None,
             "original_reference": SinceLevel7(transfer.original.fields.get("reference")) if transfer.original else None,
-            "id": transfer.id, "code": fields.get("code", ""), "reference": fields.get("reference"),
+            "id": transfer.id, "code": _code(world, transfer), "reference": fields.get("reference"),
             "committed": format_time(transfer.transaction.committed_at), "effective": fields.get("effective_at") or fields.get("effective_date"),
             "postings": [[_account_name(transfer.debit), _decimal(transfer.amount, asset)],
                          [_account_name(transfer.credit), _decimal(-transfer.amount, asset)]]}
@@ -91,8 +96,13 @@ def _check_rows(session: Session, ledger: Ledger, query: Json) -> None:
     compare_items(session, "rows", f"GET {path}", items, rows, lambda row: str(row["id"]), lambda _: "row")
     path = with_query(f"/{ledger.id}/export", query | {"format": "csv"})
     cells = list(csv.DictReader(io.StringIO(session.read("rows", path).text, newline="")))
-    plain = ("id", "committed_at", "amount", "asset", "debit_account", "credit_account")
-    session.compare("csv", f"GET {path}", [{name: row[name] for name in plain} for row in rows], cells)
+    session.compare("csv", f"GET {path}", [_cells(row) for row in rows], cells)
+
+
+def _cells(row: Json) -> Json:
+    cells = {name: row[name] for name in ("id", "committed_at", "amount", "asset", "debit_account", "credit_account", "type")}
+    cells["author"] = Matcher(str(row.get("author")), lambda text: json.loads(text or "null") == row.get("author"))
+    return cells | {f"original_{name}": (row.get("original") or {}).get(name) or "" for name in ("code", "reference")}
 
 
 def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
@@ -109,7 +119,7 @@ def _check_journal(session: Session, ledger: Ledger, query: Json) -> None:
                         sorted(re.findall(r"^account (\S+)$", text, re.M)))
     days = {transfer: world.day_of(transfer, ledger.id) if "until_date" in query else to_datetime(transfer.transaction.committed_at or 0).date()
             for transfer in transfers}
-    items = [Item(_entry(transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()]
+    items = [Item(_entry(world, transfer, asset, days[transfer]), "entry") for transfer, asset in transfers.items()]
     compare_items(session, "journal", f"GET {path}", items, entries, lambda entry: str(entry["id"]), lambda _: "entry")
     # A whole ledger's journal by business day starts its revenue and expenses at zero.
     restarts = ("revenue", "expense") if "until_date" in query and not query.get("account") else ()
@@ -157,7 +167,7 @@ def _check_camt(session: Session, account: Account, query: Json) -> None:
         booked = str(to_datetime(posting.committed_at).date())
         in_utc = transfer.fields.get("effective_date") or transfer.fields.get("effective_at", booked)[:10]
         return signed(transfer.amount if posting.side == "credit" else -transfer.amount) | {
-            "id": transfer.id, "short id": _shortened(transfer.id or ""), "booked": booked,
+            "id": transfer.id, "short id": _shortened(transfer.id or ""), "booked": booked, "code": _code(world, transfer) or "transfer",
             "value date": in_utc if session.old_release else str(world.day_of(transfer, account.key[0]))}
 
     world, path = session.world, with_query(f"/{account.key[0]}/export", query)
@@ -168,7 +178,7 @@ def _check_camt(session: Session, account: Account, query: Json) -> None:
                 "entries": [entry(posting) for posting in postings if _place(world, posting, query) == "within"]}
     root = ElementTree.fromstring(session.read("camt.053", path).text)
     members = {"amount": "Amt", "side": "CdtDbtInd", "id": "NtryDtls/TxDtls/AddtlTxInf", "short id": "AcctSvcrRef", "booked": "BookgDt/Dt",
-               "value date": "ValDt/Dt"}
+               "value date": "ValDt/Dt", "code": "BkTxCd/Prtry/Cd"}
     namespace = {"": "urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"}
     found = {part: [{name: element.findtext(where, None, namespace) for name, where in members.items()}
                     for element in root.iterfind(f".//{tag}", namespace)] for part, tag in (("balances", "Bal"), ("entries", "Ntry"))}

@@ -32,7 +32,10 @@ def check_transfer_lists(session: Session, ledger: Ledger) -> None:
             _check_query(session, ledger, query, transfers, patterns)
     of_booked = [query for query in queries if query not in forbidden and query.get("status") != "refused"]
     for query in () if session.old_release else session.sample(of_booked, 3):
-        _check_orders(session, ledger, query, [transfer for transfer in transfers if search.matches(session.world, ledger.id, transfer, query)])
+        _check_orders(session, ledger, query, transfers)
+    followed = {one.follows.id: None for one in ledger.transactions.values() if one.order and one.follows and not one.decline}
+    for name in session.sample(list(followed), 2):
+        _check_orders(session, ledger, {"follows": name}, transfers)
 
 
 def _distinct(queries: list[Json]) -> list[Json]:
@@ -96,11 +99,13 @@ def _check_query(session: Session, ledger: Ledger, query: Json, transfers: list[
         session.report(f"{what}: order", f"{context}: {[(document['id'], document['committed_at']) for document in found]}")
 
 
-def _check_orders(session: Session, ledger: Ledger, query: Json, matching: list[Transfer]) -> None:
+def _check_orders(session: Session, ledger: Ledger, query: Json, transfers: list[Transfer]) -> None:
     """The same query for transactions, or with what is related to its results. Nothing may be listed twice."""
     collection, related = session.random.choice((("transfers", True), ("transactions", True), ("transactions", False)))
     whole = collection == "transactions"
-    visible = [leg for transfer in matching for leg in (transfer.transaction.transfers if whole else [transfer]) if ledger.id in leg.ledgers]
+    matches = search.matches_transaction if whole else search.matches
+    matching = [transfer for transfer in transfers if matches(session.world, ledger.id, transfer, query)]
+    visible = [leg for transfer in matching for leg in (transfer.transaction.legs if whole else [transfer]) if ledger.id in leg.ledgers]
     listed = matching + (documents.followers(session.world, visible) if related else [])
     expected: dict[tuple[str, str | None], Json] = {(transfer.ledger, transfer.id): {"original": documents.original(transfer)} for transfer in listed}
     if whole:

@@ -50,7 +50,7 @@ def _lines(account: Account, postings: list[Posting]) -> list[Json]:
         sums[posting.side] += transfer.amount
         other = transfer.credit if posting.side == "debit" else transfer.debit
         lines.append({"transfer_id": transfer.id, "transaction_id": transfer.transaction.id, "ledger": SinceLevel7(transfer.ledger),
-                      "side": posting.side, "amount": str(transfer.amount), "counterpart": other[1],
+                      "type": SinceLevel7(transfer.type), "side": posting.side, "amount": str(transfer.amount), "counterpart": other[1],
                       "counterpart_ledger": None if other[0] == account.key[0] else other[0], "committed_at": format_time(posting.committed_at)}
                      | {name: transfer.fields.get(name) for name in ("effective_at", "effective_date", "code", "reference")}
                      | {"original": documents.original(transfer), "concerns": SinceLevel7(transfer.fields.get("concerns"))}

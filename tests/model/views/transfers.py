@@ -3,36 +3,29 @@ from harness.session import Session
 from patterns import Matcher
 from protocol import Json
 from reference import documents
-from reference.state import Ledger, Transaction
-
-
-def _followed_id(transaction: Transaction) -> str | None:
-    if transaction.is_derived:
-        _, _, order_id, _ = transaction.content
-        return str(order_id)
-    first = transaction.transfers[0]
-    return first.follows.transaction.id if first.follows and first.kind != "move" else None
+from reference.state import Ledger, Transaction, type_of
 
 
 def _whole(session: Session, transaction: Transaction) -> Json:
-    totals = documents.totals(session.world, transaction)
+    document, totals = documents.transaction_now(session.world, transaction), documents.totals(session.world, transaction)
     if session.old_release or totals is None:
-        return {}
-    followers = {transfer.transaction for transfer in documents.followers(session.world, transaction.transfers)}
-    related = sorted((str(follower.id), _followed_id(follower)) for follower in followers)
-    return {"totals": totals,
-            "related": Matcher(str(related), lambda found: sorted((one["id"], one.get("follows")) for one in found or ()) == related)}
+        return document
+    followers = {transfer.transaction for transfer in documents.followers(session.world, transaction.legs)}
+    related = sorted((str(one.id), one.follows.id if one.follows else None, type_of(one.transfers)) for one in followers)
+    return document | {
+        "totals": totals, "transfers": [leg | sums for leg, sums in zip(document["transfers"], documents.leg_sums(transaction))],
+        "related": Matcher(str(related), lambda found: sorted((one["id"], one.get("follows"), one.get("type")) for one in found or ()) == related)}
 
 
 def check_transfers(session: Session, ledger: Ledger) -> None:
     world = session.world
     for name, transaction in ledger.transactions.items():
         what = f"decline {transaction.decline.code}" if transaction.decline else "booked" if transaction.transfers else "cancelled"
-        if len(transaction.transfers) > 1 or session.random.random() < 0.2:
-            session.check(what, f"/{ledger.id}/transactions/{name}", documents.transaction_now(world, transaction) | _whole(session, transaction))
+        if len(transaction.legs) > 1 or session.random.random() < 0.2:
+            session.check(what, f"/{ledger.id}/transactions/{name}", _whole(session, transaction))
         elif not transaction.transfers:
             session.check(what, f"/{ledger.id}/transfers/{name}", {"id": name, "status": "cancelled"})
-        for transfer in session.sample(transaction.transfers, 1):
+        for transfer in session.sample(transaction.legs, 1):
             session.check(what, f"/{ledger.id}/transfers/{transfer.id}", documents.transfer_now(world, transfer, ledger.id))
     # Ids of dry runs, of rejected requests and of other ledgers.
     bodies = [request.body or {} for request in session.sent if request.parts[1:2] in (["transfers"], ["transactions"])]

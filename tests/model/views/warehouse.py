@@ -8,8 +8,6 @@ from reference.state import Account, Ledger, Transfer, World
 from views.matching import Item, compare_items
 from views.statements import ordered_postings
 
-_TYPES = {"move": "payment", "hold": "hold", "post": "capture", "void": "void", "expire": "expiry", "reverse": "refund", "plan": "scheduled",
-          "adjust": "adjustment"}
 _POSTED = ("move", "post", "reverse")
 
 
@@ -72,10 +70,9 @@ def _lines(session: Session, account: Account) -> list[Json]:
 
 def _transfer_row(world: World, transfer: Transfer, shown_in: str) -> Json:
     document = documents.transfer_as_booked(world, transfer, shown_in)
-    voids_plan = transfer.kind == "void" and transfer.follows is not None and transfer.follows.kind == "plan"
     same = {name: document[name] for name in ("id", "transaction_id", "asset", "code", "reference", "metadata", "effective_at", "effective_date",
                                               "concerns", "follows", "subject")}
-    return same | {"ledger": transfer.ledger, "type": "scheduled_void" if voids_plan else _TYPES[transfer.kind], "posted": transfer.kind in _POSTED,
+    return same | {"ledger": transfer.ledger, "type": transfer.type, "posted": transfer.kind in _POSTED,
                    "committed_at": ANYTHING if transfer.kind == "expire" else document["committed_at"], "held_as_one": transfer.as_one,
                    "debit_ledger": transfer.debit[0], "debit_account": transfer.debit[1],
                    "credit_ledger": transfer.credit[0], "credit_account": transfer.credit[1],
@@ -87,6 +84,6 @@ def _check_transfers(session: Session, ledger: Ledger, context: str, rows: list[
         has_id = isinstance(row["id"], str) and row["type"] != "expiry"
         return f"{row['ledger']} {row['id']}" if has_id else f"{row['type']} of {row['ledger']} {row['follows']}"
 
-    items = [Item(_transfer_row(session.world, transfer, ledger.id), transfer.kind) for transfer in session.world.transfers()
-             if not transfer.transaction.decline and ledger.id in (transfer.debit[0], transfer.credit[0])]
+    items = [Item(_transfer_row(session.world, transfer, ledger.id), transfer.kind) for transaction in session.world.journal
+             for transfer in transaction.transfers if not transaction.decline and ledger.id in (transfer.debit[0], transfer.credit[0])]
     compare_items(session, "transfers", context, items, rows, key, lambda row: str(row["type"]))
