@@ -5444,7 +5444,7 @@ components:
       additionalProperties: false
       properties:
         account: {$ref: "#/components/schemas/LongId"}
-        max: {description: "The most to take from this account, also over later adjustments and captures", $ref: "#/components/schemas/AmountOrZero"}
+        max: {description: "The most that this entry of `sources` pays, also over later adjustments and captures", $ref: "#/components/schemas/AmountOrZero"}
     Original:
       description: The payment or hold that began a chain of captures, voids, adjustments and refunds
       type: object
@@ -5671,7 +5671,7 @@ components:
         posted_amount: {description: The amount captured so far. Present when you read a hold, $ref: "#/components/schemas/Total"}
         remaining_amount: {description: The amount still held. Present when you read a hold, $ref: "#/components/schemas/Total"}
         resolved_by:
-          description: The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold or scheduled transfer
+          description: The latest transfer that captured, adjusted, paid or voided this one, in full or in part. Present when you read a hold or scheduled transfer
           type: [string, "null"]
         reversed_by: {description: The transfer that completed the refund. Present when you read a fully refunded transfer, type: string}
         refunded_amount: {description: "The total refunded so far. Present on a payment with partial refunds, and in the response to a partial refund", $ref: "#/components/schemas/Total"}
@@ -5748,7 +5748,7 @@ components:
         follows: {description: "The id of the transaction that this one captures, voids, adjusts or refunds", type: string}
         status: {$ref: "#/components/schemas/TransferStatus"}
         committed_at: {type: string, format: date-time}
-        amount: {description: "Its total in the first asset, or the new total of an adjustment", $ref: "#/components/schemas/Sum"}
+        amount: {description: "Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own total", $ref: "#/components/schemas/Sum"}
         asset: {type: string}
     Refusal:
       description: |

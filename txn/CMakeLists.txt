@@ -60,7 +60,7 @@ paxledger_library(txn_shell
     write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP PLANTED
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
-    orders/moved_amounts.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
+    orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
     index/posted_lines.cc

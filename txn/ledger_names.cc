@@ -14,6 +14,11 @@ namespace {
 
 constexpr int64_t kEntryPatienceUs = 2'000'000;
 
+/// The time that a request waits for events can be 0.
+Deadline LookupDeadline(const EventsRequest& request) {
+  return Deadline{std::min(request.wait.monotonic_us, INT64_MAX - kEntryPatienceUs) + kEntryPatienceUs};
+}
+
 // What the cluster keeps for itself has one name.
 bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() == '!'; }
 
@@ -397,7 +402,7 @@ void LedgerNames::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRe
 
 void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
   std::string ledger = request.ledger;
-  const Deadline deadline = request.wait;
+  const Deadline deadline = LookupDeadline(request);
   Resolve(std::move(ledger), deadline,
           [this, request = std::move(request), done = std::move(done)](const absl::Status& known,
                                                                        std::string name) mutable {
@@ -415,8 +420,7 @@ DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string
   return [this, request = std::move(request), name = std::move(name),
           done = std::move(done)](absl::StatusOr<EventsPage> page) mutable {
     if (!page.ok()) return done(std::move(page));
-    const Deadline deadline{std::min(request.wait.monotonic_us, INT64_MAX - kEntryPatienceUs) +
-                            kEntryPatienceUs};
+    const Deadline deadline = LookupDeadline(request);
     LedgerKey entry{std::string(kBookOfLedgers), request.ledger};
     ReadAccount(std::move(entry), ReadMode::kStrong, LogTime{}, deadline,
                 [this, request = std::move(request), name = std::move(name), page = std::move(page),

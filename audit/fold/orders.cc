@@ -115,13 +115,14 @@ void OpenOrders::Follow(const Place& place, std::string_view key, const Body& bo
   }
   const auto order = open_.find(KeyOf(body.ledger, first.of.substr(0, first.of.find('~'))));
   if (order == open_.end() || first.kind == TransferKind::kReverse) return;
-  CheckSources(place, key, body, order->second, books);
+  CheckSources(place, key, body, order->second,
+               body.transfers.front().as_one ? holds.FlowsOf(order->first) : OpenHolds::Flows{}, books);
   if (body.has_author) CheckShares(place, key, body, order->second);
   if (!holds.HasLegOf(order->first)) open_.erase(order);
 }
 
 void OpenOrders::CheckSources(const Place& place, std::string_view key, const Body& body, Order& order,
-                              ShardBooks& books) {
+                              OpenHolds::Flows held, ShardBooks& books) {
   for (const BodyTransfer& transfer : body.transfers) {
     const size_t number = LegNumber(transfer.of);
     if (number >= order.size()) {
@@ -140,7 +141,8 @@ void OpenOrders::CheckSources(const Place& place, std::string_view key, const Bo
     }
     const FoldedAccount* account = books.Find(source);
     if (account != nullptr && !transfer.force &&
-        account->totals.debits_posted + account->totals.debits_pending > account->totals.credits_posted)
+        WideAmount(account->totals.debits_posted) + account->totals.debits_pending >
+            WideAmount(account->totals.credits_posted) + held[source].Net(Side::kCredit))
       findings_.Add(Check::kLimitsHold, place, key,
                     absl::StrCat("source ", NameOfKey(source), " pays more than it has"));
   }

@@ -41,7 +41,7 @@ class OpenOrders {
   static Order LegsOf(const Body& body);
   void CheckShares(const Place& place, std::string_view key, const Body& body, const Order& order);
   void CheckSources(const Place& place, std::string_view key, const Body& body, Order& order,
-                    ShardBooks& books);
+                    OpenHolds::Flows held, ShardBooks& books);
 
   Findings& findings_;
   std::map<std::string, Order, std::less<>> open_;

@@ -3084,7 +3084,7 @@ type RelatedTransaction struct {
 
 	CommittedAt time.Time `json:"committed_at"`
 
-	// Its total in the first asset, or the new total of an adjustment.
+	// Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own total.
 	Amount *Amount `json:"amount,omitempty"`
 
 	Asset string `json:"asset,omitempty"`
@@ -3479,7 +3479,7 @@ type ShortToken struct {
 type Source struct {
 	Account string `json:"account"`
 
-	// The most to take from this account, also over later adjustments and captures.
+	// The most that this entry of `sources` pays, also over later adjustments and captures.
 	Max *Amount `json:"max,omitempty"`
 }
 
@@ -3962,8 +3962,8 @@ type Transfer struct {
 	// The amount still held. Present when you read a hold.
 	RemainingAmount *Amount `json:"remaining_amount,omitempty"`
 
-	// The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold or scheduled
-	// transfer.
+	// The latest transfer that captured, adjusted, paid or voided this one, in full or in part. Present when you read a hold or
+	// scheduled transfer.
 	ResolvedBy string `json:"resolved_by,omitempty"`
 
 	// The transfer that completed the refund. Present when you read a fully refunded transfer.

@@ -1,6 +1,7 @@
 #include "ops/backup/ledger_export.h"
 
 #include <array>
+#include <functional>
 #include <map>
 #include <optional>
 
@@ -42,6 +43,50 @@ bool Concerns(const LedgerPart& part, const audit::ExportedTransfer& transfer) {
   return is_of(transfer.debit_account) || is_of(transfer.credit_account);
 }
 
+/// Gives `take` each posted transfer of the part, with the payment or hold that began its chain.
+absl::Status ForEachPosted(const LedgerPart& part,
+                           const std::function<void(const audit::ExportedTransfer&)>& take) {
+  struct Link {
+    std::string follows;
+    std::string code;
+    std::string reference;
+    std::string drawn_for{};  // of a standby leg: the leg that has its texts
+  };
+  std::map<LedgerKey, Link> followed;
+  // Shards are read one after the other, so a transfer can come before the one that it follows.
+  absl::Status read = part.books.ForEachTransfer([&](const Booked& booked) {
+    const std::string id(FollowedId(booked.transfer));
+    if (id.empty() || !Concerns(part, Exported(booked))) return;
+    Link& link = followed[{booked.transaction.ledger, id}];
+    const std::string drawn_for = booked.transfer.extras->reopens.value_or(Reopening{}).drawn_for;
+    if (drawn_for.empty()) return;
+    link.drawn_for = drawn_for;
+    followed.try_emplace({booked.transaction.ledger, drawn_for});
+  });
+  if (read.ok() && !followed.empty()) {
+    read = part.books.ForEachTransfer([&](const Booked& booked) {
+      const Transfer& one = booked.transfer;
+      const auto link = followed.find({booked.transaction.ledger, one.id});
+      if (link != followed.end()) link->second = {std::string(FollowedId(one)), one.code, one.reference};
+    });
+  }
+  if (!read.ok()) return read;
+  return part.books.ForEachTransfer([&](const Booked& booked) {
+    audit::ExportedTransfer transfer = Exported(booked);
+    if (transfer.amount == 0 || !Concerns(part, transfer)) return;
+    const Link* original = nullptr;
+    for (std::string_view id = FollowedId(booked.transfer); !id.empty(); id = original->follows) {
+      original = &followed[{booked.transaction.ledger, std::string(id)}];
+      if (!original->drawn_for.empty())
+        original = &followed[{booked.transaction.ledger, original->drawn_for}];
+      transfer.original_id = id;
+      transfer.original_reference = original->reference;
+    }
+    if (original != nullptr && transfer.code.empty()) transfer.code = original->code;
+    take(transfer);
+  });
+}
+
 audit::PostedSums SumsOf(const Account& account) {
   return {account.totals.debits_posted, account.totals.credits_posted};
 }
@@ -65,9 +110,7 @@ absl::Status ExportJournal(const LedgerPart& part, audit::JournalFormat format, 
     writer.DeclareAccount({part.ledger, id}, account.opened_at.value, &out);
     flush();
   }
-  absl::Status read = part.books.ForEachTransfer([&](const Booked& booked) {
-    const audit::ExportedTransfer transfer = Exported(booked);
-    if (transfer.amount == 0 || !Concerns(part, transfer)) return;
+  absl::Status read = ForEachPosted(part, [&](const audit::ExportedTransfer& transfer) {
     writer.AddTransfer(transfer, &out);
     flush();
   });
@@ -91,10 +134,8 @@ absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
                                      SumsOf(account)});
   if (absl::Status fits = writer.Fits(); !fits.ok()) return fits;
   std::map<int64_t, std::string> pieces;  // by time
-  absl::Status read = part.books.ForEachTransfer([&](const Booked& booked) {
-    const audit::ExportedTransfer transfer = Exported(booked);
-    if (transfer.amount != 0 && Concerns(part, transfer))
-      writer.AddEntry(transfer, &pieces[transfer.committed_at_us]);
+  absl::Status read = ForEachPosted(part, [&](const audit::ExportedTransfer& transfer) {
+    writer.AddEntry(transfer, &pieces[transfer.committed_at_us]);
   });
   if (!read.ok()) return read;
   writer.Begin(&pieces[INT64_MIN]);
@@ -105,8 +146,8 @@ absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
 }
 
 absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write) {
-  static constexpr std::array<std::string_view, 8> kKinds = {"move",   "hold",    "post", "void",
-                                                             "expire", "reverse", "plan", "void"};
+  static constexpr std::array<std::string_view, 9> kKinds = {"move",    "hold", "post", "void",  "expire",
+                                                             "reverse", "plan", "void", "adjust"};
   write(
       "transaction_id,committed_at,kind,debit_ledger,debit_account,credit_ledger,credit_account,code,"
       "reference,asset,amount\n");

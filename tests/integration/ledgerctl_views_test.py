@@ -185,6 +185,11 @@ class Orders(unittest.TestCase):
         for number, step in enumerate(steps):
             self.ctl(f"{step} --id step-{number}")
         backup.copy()
+        self.assertIn(",adjust,", backup.read("--format", "csv"))
+        entries = [[line for line in journal.splitlines() if "step-" in line]
+                   for journal in (backup.read("--format", "hledger"), self.cluster.call("dc1", "GET", "/v1/ledgers/main/export?format=hledger")[1])]
+        self.assertTrue(entries[0])
+        self.assertCountEqual(*entries)
         totals = ("debits_posted", "credits_posted", "debits_pending", "credits_pending")
         read = {one["id"]: [one[name] for name in totals] for one in json.loads(backup.read("--json"))["accounts"]}
         ids = pathlib.Path(self.cluster.folder, "ids")

@@ -102,7 +102,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 15", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 16", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old

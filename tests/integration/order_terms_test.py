@@ -32,10 +32,11 @@ class OrderTerms(Business):
     def test_a_batch_captures_and_voids_orders(self):
         for name, legs in (("a", SALE), ("b", SALE), ("c", RIDE)):
             self.hold(name, legs)
+        self.act("c", "adjust", amount="900")
         body = {"holds": [{"id": "a:paid", "capture": "a", "amount": "50"}, {"id": "b:void", "void": "b"}, {"id": "c:paid", "capture": "c"}]}
         for _ in range(2):
             self.assertEqual([item["status"] for item in self.ask(200, "POST", "/holds/batch", body)["data"]], ["posted"] * 3)
-        self.assertEqual([self.legs(name, "captured") for name in "abc"], [[50, 5], [0, 0], [400]])
+        self.assertEqual([self.legs(name, "captured") for name in "abc"], [[50, 5], [0, 0], [500, 400]])
         self.assertIn("author", self.get("/transactions/b:void"))
 
     def test_an_order_with_many_legs_and_captures_can_be_refunded(self):
@@ -49,6 +50,39 @@ class OrderTerms(Business):
         self.act("wide", "refund", rest=True)
         self.assertEqual(self.balance("shop"), 0)
 
+    def test_a_promotion_that_pays_the_sellers_fee_is_a_payer(self):
+        def paid():
+            return 109000 - self.balance("alice") - self.balance("promo")
+        for most in (50, 100, 150):
+            name = f"fee-{most}"
+            fee = {"sources": [{"account": "promo", "max": str(most)}, {"account": "shop"}], "credit_account": "fees", "amount": "100"}
+            self.hold(name, [{**SALE[0], "amount": "1000"}, fee])
+            self.has(self.get(f"/transactions/{name}")["totals"][0], total=str(1000 + min(most, 100)))
+            self.act(name, "adjust", amount=str(2000 + most))
+            for amount in (*range(1, 20), 1810 + most):
+                before = paid()
+                self.act(name, "capture", amount=str(amount), final=False)
+                self.assertEqual(paid() - before, amount)
+            self.assertEqual(self.legs(name, "captured"), [2000, most, 200 - most])
+            before = paid()
+            self.act(name, "refund", amount="525")
+            self.assertEqual(before - paid(), 525)
+
+    def test_related_amounts_add_up_to_the_totals(self):
+        self.hold("chain", [SALE[0], {**SALE[1], "amount": "100"}])
+        self.act("chain", "capture", transfers={"chain~0": "40"}, others="none", final=False)
+        self.act("chain", "capture", amount="10", final=False)
+        order = self.get("/transactions/chain")
+        self.assertEqual(([step["amount"] for step in order["related"]], order["totals"][0]["captured"]), (["40", "10"], "50"))
+
+    def test_a_search_finds_what_a_later_source_paid(self):
+        self.hold("ride", RIDE, reference="trip")
+        self.act("ride", "capture", amount="900", over_capture=True)
+        for query in ("reference=trip", "reference_prefix=tri"):
+            found = self.walk(f"/transfers?{query}&related=true")
+            self.assertEqual(sum(int(leg["amount"]) for leg in found if leg["type"] == "capture"), 900)
+            self.assertEqual(sum(int(leg["posted_amount"]) for leg in found if leg["type"] == "hold"), 900)
+
     def test_no_day_has_a_payment_refunded_twice(self):
         self.pay("sale", 100, effective_date=day(-9))
         self.refund("sale", id="first", effective_date=day(-7))
@@ -56,6 +90,21 @@ class OrderTerms(Business):
         self.refund("sale", (422, "dated_before_payment"), id="between", effective_date=day(-5))
         self.refund("sale", id="second", effective_date=day(-3))
         self.assertEqual([self.balance("shop", day(ahead)) for ahead in (-8, -5, -3)], [100, 0, 0])
+
+    def test_a_backdated_pending_refund_counts_for_its_day(self):
+        self.pay("sale", 10, effective_date=day(-9))
+        self.refund("sale", id="first", amount="6", effective_date=day(-7))
+        self.refund("first", id="undone", effective_date=day(-1))
+        self.refund("sale", id="pending", amount="4", pending=True)
+        self.act("pending", "capture", effective_date=day(-6))
+        self.refund("sale", (422, "dated_before_payment"), id="more", amount="4", effective_date=day(-6))
+        self.assertEqual(self.refund("sale", id="rest", rest=True)["amount"], "6")
+
+    def test_an_earlier_leg_funds_an_overdrawn_source(self):
+        self.pay("chargeback", 9005, "promo", "world", force=True)
+        self.hold("ride", [{"debit_account": "world", "credit_account": "promo", "amount": "100"}, *RIDE])
+        self.act("ride", "adjust", amount="800")
+        self.assertEqual(self.legs("ride", "remaining_amount"), [200, 195, 605])
 
     def test_a_source_that_is_drawn_later_expires_with_the_order(self):
         self.hold("ride", RIDE, timeout_seconds=3600)

@@ -57,7 +57,7 @@ class Orders(Business):
         self.ctl("transaction capture back")
         self.assertEqual(self.get("/transactions/order")["totals"], totals(10000, 0, 6000, 5500))
         self.assertIn("USD/2 100.00 0.00 60.00 55.00 5.00", self.ctl("transaction get order"))
-        self.assertIn("order 100.00 0.00 55.00 USD/2 posted cart-9", self.ctl("transaction list --reference cart-9"))
+        self.assertIn("order 100.00 0.00 60.00 55.00 USD/2 posted cart-9", self.ctl("transaction list --reference cart-9"))
         self.assertIn("capture of order", self.ctl("transaction list --reference cart-9 --related"))
         self.assertIn("original_reference cart-9", self.ctl("transfer get second"))
         self.ctl("transaction refund order --rest")
@@ -68,9 +68,9 @@ class Orders(Business):
         for order, refunded in (("first", "first"), ("second", "second-capture")):
             self.ctl(f"transaction hold shop,fees,9.00 alice,shop,9.00 --id {order}")
             self.ctl(f"transaction capture {order} --id {order}-capture")
-            self.ctl(f"transaction refund {refunded}")
+            self.ctl(f"transaction refund {refunded} --id {order}-refund")
             self.assertEqual(self.balance("alice"), 100000)
-        self.assertEqual(self.ids("/transactions?follows=first"), ["first-capture"])
+        self.assertEqual(self.ids("/transactions?follows=first"), ["first-refund", "first-capture"])
 
     def test_increases_do_not_get_past_the_limit_for_one_payment(self):
         self.begin()

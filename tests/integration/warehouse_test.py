@@ -402,6 +402,9 @@ class Verification(Case):
 
 
 class Failures(Case):
+    def payments(self):
+        return sum(self.cluster.metric(name, "paxledger_transactions_total") for name in self.cluster.names)
+
     def check_while_everything_is_killed(self, transfers, spread):
         self.start(shards=4, spread=spread)
         postgres = self.enterContext(Postgres())
@@ -410,10 +413,14 @@ class Failures(Case):
         size = ["--window-size", str(max(transfers // 50, 500))]
         urls = [self.folder, self.folder, postgres.url, postgres.url]  # two exporters for each destination
         exporters = [self.follow(url, *size) for url in urls]
-        load = subprocess.Popen([program("ledger-bench"), "--accounts", "200", "--warmup", "1ms", "--duration", "3000s", "--batch", "200",
-                                 "--connections", "4", "--ids", "arbitrary", "--transfers", str(transfers), *connection_flags(self.cluster)],
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        self.addCleanup(load.kill)
+
+        def start_half(*flags):
+            half = subprocess.Popen([program("ledger-bench"), "--accounts", "200", "--warmup", "1ms", "--duration", "3000s", "--batch", "200",
+                                     "--connections", "4", "--ids", "arbitrary", "--transfers", str(transfers // 2), *flags,
+                                     *connection_flags(self.cluster)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+            self.addCleanup(half.kill)
+            return half
+        load = start_half()
         seeded, lost, kills = random.Random(43), None, 0
         while load.poll() is None or lost is None:
             time.sleep(seeded.uniform(0.1, 0.6) * max(1, transfers // 200_000))
@@ -423,8 +430,11 @@ class Failures(Case):
             exporters[victim] = self.follow(urls[victim], *size)
             kills += 1
             exported = export_files.manifests(self.folder)
-            if lost is None and exported and exported[-1]["position"]["transfers"] > transfers // 5:
-                self.assertIsNone(load.poll(), "the load has ended before the failure")
+            if lost is None and load.poll() is not None and exported and exported[-1]["position"]["transfers"] > transfers // 5:
+                self.assertEqual(load.returncode, 0, load.communicate()[0])
+                idle = self.payments()
+                load = start_half("--opened")
+                until(lambda idle=idle: self.payments() > idle, 60, "the second half of the load has begun")
                 # The exporters read from the first endpoint.
                 lost = self.cluster.names[0]
                 self.cluster.kill(lost)

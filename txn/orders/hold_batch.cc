@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/async/join.h"
+#include "ledger/order_terms.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -16,6 +17,11 @@ absl::StatusOr<FollowUpBody> ComposeItem(const FollowUpRequest& item,
   if (!hold.ok()) return hold.status();
   if (absl::Status decided = CheckDecided(*hold); !decided.ok()) return decided;
   return ComposeFollowUp(item, *hold, RefundDating{}, shards);
+}
+
+bool HasSeveralLegs(const Transaction& order, uint32_t level) {
+  if (order.transfers.size() > 1) return level >= kLevelOfOrders;
+  return level >= kLevelOfOrderTerms && HasSources(order) && !TermsOfOrder(order).standby.empty();
 }
 
 bool CrossesLedgers(const Transaction& transaction) {
@@ -44,8 +50,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
     if ((i + 1) % limits::kBegunPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
     FollowUpRequest& item = request.items[i];
     const absl::StatusOr<TransferRead>& hold = holds.at(keys[i]);
-    item.of_transaction = hold.ok() && item.of == keys[i].id && hold->transaction.transfers.size() > 1 &&
-                          item.level >= kLevelOfOrders;
+    item.of_transaction = hold.ok() && item.of == keys[i].id && HasSeveralLegs(hold->transaction, item.level);
     const bool is_order = item.of_transaction || (hold.ok() && HasSources(hold->transaction));
     absl::StatusOr<FollowUpBody> body = is_order ? FollowUpBody{} : ComposeItem(item, hold, node_.shards());
     if (body.ok() && request.own_ledger_only && CrossesLedgers(hold->transaction))
@@ -78,7 +83,14 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
 
 Task<absl::Status> HoldBatch::RunAlone(FollowUpRequest item, LogTime after, Deadline deadline,
                                        absl::StatusOr<FollowUpResult>* result) {
-  *result = co_await orders_.Run(std::move(item), Effect::kReal, after, deadline);
+  *result = co_await orders_.Run(item, Effect::kReal, after, deadline);
+  if (!item.of_transaction || !result->ok() || (*result)->result.state != TransactionState::kConflict)
+    co_return absl::OkStatus();
+  // Before level 13, the item named the only booked leg, and the id may belong to that request.
+  item.of_transaction = false;
+  absl::StatusOr<FollowUpResult> of_leg =
+      co_await orders_.Run(std::move(item), Effect::kReal, after, deadline);
+  if (!absl::IsNotFound(of_leg.status())) *result = std::move(of_leg);
   co_return absl::OkStatus();
 }
 

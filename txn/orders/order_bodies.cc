@@ -11,6 +11,7 @@
 #include "base/planted.h"
 #include "ledger/encoding.h"
 #include "ledger/request_fields.h"
+#include "txn/orders/amount_split.h"
 #include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
 
@@ -222,9 +223,9 @@ class OrderExpander {
         if (std::ranges::none_of(flow.terms().shares[n].parts, is_usable))
           shares.legs[n].amount = shares.captured[n] = 0;
       }
-      const std::optional<std::vector<Amount>> split = SplitByShares(shares, request_.amount);
+      std::optional<SourceDraws::Result> split = SplitAmount(flow, shares, draws, held, request_.amount);
       if (!split.has_value()) return CannotScale();
-      asked = draws.Divide(*split);
+      asked = *std::move(split);
     }
     draws.AddGuards(asked, derived_.shards.front(), &derived_.guards);
     return asked;

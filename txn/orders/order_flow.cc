@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <utility>
 
 #include "txn/write/follow_up_bodies.h"
@@ -24,20 +25,44 @@ OrderFlow::OrderFlow(const TransferRead& order) : terms_(TermsOfOrder(order.tran
   std::vector<Amount> own(order.transaction.transfers.size());
   for (size_t i = 0; i < own.size(); ++i) own[i] = AmountOf(order, i);
   legs_ = FlowOf(order, own);
+  MergeSources();
+  // What a standby payer receives from other legs was not set off when the order was created, and so never is.
+  const Payers paying = PayingParties(legs_);
+  for (size_t i = terms_.booked; i < legs_.size(); ++i) {
+    if (paying.contains(legs_[i].debit)) legs_[i].debit = {"", order.transaction.transfers[i].id};
+  }
+  MergeSources();
+  for (size_t i = 0; i < own.size(); ++i) {
+    if (order.transaction.transfers[i].kind != TransferKind::kHold) own[i] = 0;
+  }
+  if (std::ranges::count(own, 0U) == std::ssize(own))
+    merged_into_.clear();  // its sources are never drawn again
+  payers_ = WithSponsors(PayingParties(legs_), legs_);
+  share_payers_ = PayingParties(With(own));
+  hold_payers_ = WithSponsors(share_payers_, With(own));
+}
+
+void OrderFlow::MergeSources() {
+  merged_into_.clear();
   for (const OrderTerms::Share& share : terms_.shares) {
     for (const OrderTerms::Part& part : share.parts) {
-      // What a standby source receives from other legs was not set off when the order was created, and so never is.
-      if (part.leg >= terms_.booked) legs_[part.leg].debit = {"", order.transaction.transfers[part.leg].id};
       LedgerKey source = PartyOf(legs_[part.leg].debit);
       LedgerKey first = PartyOf(legs_[share.booked_leg].debit);
       if (source != first) merged_into_.emplace(std::move(source), std::move(first));
     }
   }
-  payers_ = PayingParties(legs_);
-  for (size_t i = 0; i < own.size(); ++i) {
-    if (order.transaction.transfers[i].kind != TransferKind::kHold) own[i] = 0;
+}
+
+Payers OrderFlow::WithSponsors(Payers payers, const std::vector<FlowLeg>& legs) const {
+  if (merged_into_.empty()) return payers;
+  std::set<LedgerKey> credited;
+  for (const FlowLeg& leg : legs) {
+    if (leg.amount != 0) credited.insert(leg.credit);
   }
-  hold_payers_ = PayingParties(With(own));
+  for (const FlowLeg& leg : legs) {
+    if (!credited.contains(leg.debit)) payers.insert(leg.debit);
+  }
+  return payers;
 }
 
 Payers OrderFlow::PayingParties(std::vector<FlowLeg> legs) const {
@@ -73,7 +98,7 @@ WideAmount OrderFlow::Total(const std::vector<Amount>& amounts, const Payers& pa
 }
 
 OrderShares OrderFlow::Shares(const std::vector<Amount>& captured, const std::vector<Amount>& held) const {
-  OrderShares shares{{}, hold_payers_, {}, {}};
+  OrderShares shares{{}, share_payers_, {}, {}};
   std::vector<Amount> own(legs_.size());
   std::ranges::transform(legs_, own.begin(), &FlowLeg::amount);
   for (const OrderTerms::Share& share : terms_.shares) {

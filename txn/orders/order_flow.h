@@ -14,7 +14,8 @@ namespace paxledger {
 std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>& amounts);
 
 /// Who pays an order, and the totals of its parts (orders.md rule 3). The payers are those of the order as it was created, so the totals
-/// of its parts add up. All sources of one leg are one payer, so no total depends on which of them pays.
+/// of its parts add up. The sources of a held leg are one party. If it receives more than it pays, its members that only pay are *sponsors*, as
+/// a promotion is that pays a seller's fee.
 class OrderFlow {
  public:
   /// `order` has at least one leg, and all of its standby legs.
@@ -24,6 +25,8 @@ class OrderFlow {
   const Payers& payers() const { return payers_; }
   /// The payers of its holds alone. They differ if some legs were posted at once.
   const Payers& hold_payers() const { return hold_payers_; }
+  /// Those of them that pay in proportion to the shares: all but the sponsors.
+  const Payers& share_payers() const { return share_payers_; }
   /// Those who get a refund: the order's payers, unless these have paid nothing and hold nothing.
   Payers RefundedTo(const std::vector<Amount>& captured, const std::vector<Amount>& held) const;
 
@@ -39,13 +42,16 @@ class OrderFlow {
  private:
   /// The one account that represents all sources that pay a leg together with `account`.
   LedgerKey PartyOf(LedgerKey account) const;
+  void MergeSources();
   Payers PayingParties(std::vector<FlowLeg> legs) const;
+  Payers WithSponsors(Payers payers, const std::vector<FlowLeg>& legs) const;
 
   OrderTerms terms_;
   std::vector<FlowLeg> legs_;
   std::map<LedgerKey, LedgerKey> merged_into_;
   Payers payers_;
   Payers hold_payers_;
+  Payers share_payers_;
 };
 
 }  // namespace paxledger

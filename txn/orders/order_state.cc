@@ -5,6 +5,7 @@
 
 #include "ledger/transfer_type.h"
 #include "txn/write/follow_up_bodies.h"
+#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -69,6 +70,36 @@ bool HasAllCaptures(const OrderState& state) {
     if (captured != (row == nullptr ? 0 : row->posted)) return false;
   }
   return true;
+}
+
+std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
+                                                                const std::vector<TransferRead>& related) {
+  AddStandbyLegs(&order);
+  const OrderFlow flow(order);
+  std::map<std::string_view, size_t> leg_of;
+  for (const Transfer& leg : order.transaction.transfers) leg_of.emplace(leg.id, leg_of.size());
+  std::vector<std::pair<WideAmount, std::string>> totals;
+  for (const TransferRead& read : related) {
+    std::vector<Amount> own;
+    std::vector<Amount> by_leg(flow.legs().size());
+    for (const Transfer& transfer : read.transaction.transfers) {
+      own.push_back(read.result.moved != 0 ? read.result.moved : transfer.amount);
+      const auto leg = leg_of.find(FollowedId(transfer));
+      if (leg == leg_of.end()) continue;
+      by_leg[leg->second] += own.back();
+      leg_of.emplace(transfer.id, leg->second);
+    }
+    const Transfer& first = read.transaction.transfers.front();
+    const bool changes_hold = ChangesHold(first.kind) && first.extras->payment.empty();
+    totals.emplace_back(flow.Total(by_leg, changes_hold ? flow.hold_payers() : flow.payers()),
+                        flow.legs().front().asset);
+    if (totals.back().first != WideAmount{}) continue;
+    const std::vector<FlowLeg> legs = FlowOf(read, own);
+    const bool is_reversed = first.kind == TransferKind::kReverse || IsPendingRefund(first);
+    const std::string& asset = (is_reversed ? legs.back() : legs.front()).asset;
+    totals.back() = {TotalOf(legs, asset), asset};
+  }
+  return totals;
 }
 
 void AddTotals(OrderState* state) {

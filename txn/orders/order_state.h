@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "txn/context/write_requests.h"
@@ -41,6 +42,11 @@ bool HasAllCaptures(const OrderState& state);
 /// Sets the order's totals, by asset in the order of the legs, and those of each leg. It has none unless it is committed and moves or holds
 /// money.
 void AddTotals(OrderState* state);
+
+/// For each transaction that follows `order`, in commit order: its part of the order's total, and the asset. One that is no part of that
+/// total, such as the capture of a fee alone, has its own total.
+std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
+                                                                const std::vector<TransferRead>& related);
 
 /// It has holds, or it acts on legs that are held as one. Every request on it as a whole is derived.
 bool IsHeldOrCaptured(const TransferRead& read);

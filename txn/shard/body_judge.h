@@ -118,7 +118,9 @@ class BodyJudge {
   /// The hold that transfer `i` may change; nullopt: `verdict` says why not, or no account of it is here.
   std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
   /// Claims the payment that transfer `i` makes `amount` refundable again of.
-  void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict);
+  /// `backdated`: see JudgeRefundDate.
+  void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict,
+                     Amount backdated = 0);
   /// False: the hold's source may not pay `increase` more.
   bool JudgeSource(const CommandView& command, size_t i, const FollowUp& hold, Amount increase,
                    Verdict* verdict);

@@ -204,9 +204,9 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
       JudgeOne(command, i, after - change.released, verdict);
     return;
   }
-  if (posts && !hold->payment.empty() && !JudgeRefundDate(command, i, change.amount, verdict).has_value())
-    return;
-  ClaimRestored(command, i, change.released - after, verdict);
+  const std::optional<Amount> backdated =
+      posts && !hold->payment.empty() ? JudgeRefundDate(command, i, change.amount, verdict) : Amount{0};
+  if (backdated.has_value()) ClaimRestored(command, i, change.released - after, verdict, *backdated);
 }
 
 bool BodyJudge::JudgeSource(const CommandView& command, size_t i, const FollowUp& hold, Amount increase,
@@ -256,9 +256,11 @@ std::optional<Amount> BodyJudge::JudgeRefundDate(const CommandView& command, siz
   return std::nullopt;
 }
 
-void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict) {
+void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict,
+                              Amount backdated) {
   const TransferExtras& extras = *command.body.transfers[i].extras;
-  if (extras.payment.empty() || amount == 0 || (!Here(located_[i].debit) && !Here(located_[i].credit)))
+  if (extras.payment.empty() || (amount == 0 && backdated == 0) ||
+      (!Here(located_[i].debit) && !Here(located_[i].credit)))
     return;
   const std::string key = KeyOf(command.ledger, extras.payment);
   if (const OpenTry* other = state_.tries.Claimant(key)) return verdict->Block(other);
@@ -268,6 +270,7 @@ void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amoun
   Claim claim{
       TransferKind::kReverse, static_cast<uint32_t>(i), key, extras.payment_amount, amount, {}, {}, {}};
   claim.terms.Edit().restores = true;
+  claim.terms.Edit().undone.room = backdated;
   // Only the shard of the payment's debit account checks the dates of its refunds.
   if (IsPart(command.body.transfers[i]) && Here(located_[i].debit) && state_.level >= kLevelOfOrderTerms)
     claim.terms.Edit().undone.at = DatedAt(command, i);

@@ -59,12 +59,15 @@ Task<std::optional<HttpResponse>> BindToAmounts(ApiContext& context, Approval* a
       ApiCode::kPreconditionFailed, call->path,
       "the request would now move more than the checker approved; nothing was booked. Send it again");
   const Approval::Ending ending = EndingOf(response);
-  if (!now->ledgers.empty()) {
+  // The replacement stays with the checkers of this ledger.
+  if (std::ranges::count(now->ledgers, approval->ledger) != 0) {
     const int64_t now_us = std::max(context.clock.WallMicros(), approval->asked.at_us + 1);
-    const absl::StatusOr<Approval> next = co_await AskAgain(
-        context, *approval, request, NewApproval(*call, request, *now, now_us), call->deadline);
+    Approval replacement = NewApproval(*call, request, *now, now_us);
+    replacement.ledger = approval->ledger;
+    const absl::StatusOr<Approval> next =
+        co_await AskAgain(context, *approval, request, std::move(replacement), call->deadline);
     if (!next.ok()) co_return InDoubtAt(approval->id, approval->Url());
-    approval->replaced_by = next->id;
+    if (next->ledger == approval->ledger) approval->replaced_by = next->id;
     response = ApprovalNeeded(*next, call->path, now_us);
   }
   const absl::Status recorded = co_await context.approvals.RecordEnding(approval, ending, call->deadline);

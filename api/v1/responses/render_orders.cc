@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "api/v1/responses/render.h"
-#include "ledger/scaling.h"
 #include "ledger/transfer_type.h"
-#include "txn/shard/placement.h"
+#include "txn/orders/order_state.h"
 
 namespace paxledger {
 namespace {
@@ -27,7 +26,8 @@ void AppendOrderTotals(const OrderTotals& totals, std::string* out) {
   to.Text("refunded", totals.refunded.Text()).Text("refundable", totals.refundable.Text());
 }
 
-void AppendSummary(const TransferRead& read, std::string* out) {
+void AppendSummary(const TransferRead& read, const std::pair<WideAmount, std::string>& total,
+                   std::string* out) {
   const Transaction& transaction = read.transaction;
   const Transfer& first = transaction.transfers.front();
   TransferKind kind = IsPendingRefund(first) ? TransferKind::kReverse : first.kind;
@@ -37,18 +37,7 @@ void AppendSummary(const TransferRead& read, std::string* out) {
   to.Text("type", TypeName(TypeOfTransaction(transaction.transfers)));
   to.TextIfAny("follows", FollowedTransaction(transaction));
   AddTime(to, "committed_at", read.result.committed_at.value);
-  std::vector<FlowLeg> legs;
-  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
-    const Transfer& leg = transaction.transfers[i];
-    const bool has_asset = !leg.asset.empty() || i >= read.result.assets.size();
-    legs.push_back({DebitKey(transaction, leg), CreditKey(transaction, leg),
-                    has_asset ? leg.asset : read.result.assets[i],
-                    read.result.moved != 0 ? read.result.moved : leg.amount});
-  }
-  // A refund has the legs in reverse order.
-  const std::string& asset = kind == TransferKind::kReverse ? legs.back().asset : legs.front().asset;
-  if (const WideAmount total = TotalOf(legs, asset); total != WideAmount{})
-    to.Text("amount", total.Text()).Text("asset", asset);
+  if (total.first != WideAmount{}) to.Text("amount", total.first.Text()).Text("asset", total.second);
 }
 
 }  // namespace
@@ -68,9 +57,13 @@ void AddOrderFields(std::string* object, const TransferRead& record) {
   AddMembers(object, fields);
 }
 
-void AddRelated(std::string* object, const std::vector<TransferRead>& related) {
+void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related) {
+  const auto totals = TotalsOfRelated(order, related);
+  size_t next = 0;
   std::string fields;
-  JsonFields(&fields).List("related", related, AppendSummary);
+  JsonFields(&fields).List("related", related, [&](const TransferRead& read, std::string* out) {
+    AppendSummary(read, totals[next++], out);
+  });
   AddMembers(object, fields);
 }
 

@@ -11,6 +11,6 @@ namespace paxledger {
 /// The reference, code and metadata that all of its legs share, the transaction that it acts on, and its totals if they were read.
 void AddOrderFields(std::string* object, const TransferRead& record);
 /// A summary of each capture, void, adjustment and refund.
-void AddRelated(std::string* object, const std::vector<TransferRead>& related);
+void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related);
 
 }  // namespace paxledger

@@ -151,10 +151,33 @@ void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
   *transfers = std::move(kept);
 }
 
+/// A source that was first drawn later is listed only among the open holds. Its leg is related to the first booked leg of its share.
+void AppendStandbyLegs(std::string_view owner, std::vector<ListedTransfer>* page) {
+  std::vector<ListedTransfer> standby;
+  for (const ListedTransfer& listed : *page) {
+    const Transaction& order = listed.of.transaction;
+    if (order.ledger != owner || !IsStandby(order.transfers.back())) continue;
+    const OrderTerms terms = TermsOfOrder(order);
+    const auto share = std::ranges::find(terms.shares, listed.transfer, &OrderTerms::Share::booked_leg);
+    if (share == terms.shares.end()) continue;
+    for (const OrderTerms::Part& part : share->parts) {
+      if (part.leg < terms.booked) continue;
+      const auto used =
+          std::ranges::find(order.transfers, terms.standby[part.leg - terms.booked].id, &Transfer::id);
+      if (used != order.transfers.end())
+        standby.emplace_back(listed.of, static_cast<size_t>(used - order.transfers.begin()));
+    }
+  }
+  page->insert(page->end(), standby.begin(), standby.end());
+}
+
 /// Appends what follows up the page's entries of the ledger `owner`.
 /// What the query finds itself is left to its own place, together with what follows it.
 Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::string owner, FoundPage* page) {
   const bool whole = call.route == RouteId::kListTransactions;
+  const bool lists_open_holds = !page->searched_to.has_value() && page->query.filters.reference.empty() &&
+                                page->query.status == FollowUpStatus::kHeld;
+  if (!whole && !lists_open_holds) AppendStandbyLegs(owner, &page->transfers);
   std::set<std::string, std::less<>> reached;
   const auto reach = [&](const ListedTransfer& listed) {
     for (size_t n = 0; n < listed.of.transaction.transfers.size(); ++n) {

@@ -150,7 +150,7 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
         absl::IsFailedPrecondition(related.status()) || absl::IsInvalidArgument(related.status());
     if (!related.ok() && !is_left_out)
       co_return ReadProblem(related.status(), ApiCode::kUnavailable, call.path);
-    if (related.ok()) AddRelated(&response.body, related->transactions);
+    if (related.ok()) AddRelated(&response.body, found, related->transactions);
   }
   KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);

@@ -5,7 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/json/json_fields.h"
 #include "base/text/decimal.h"
-#include "ops/ledgerctl/cli/approval_words.h"
+#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"

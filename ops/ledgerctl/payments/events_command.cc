@@ -4,7 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_document.h"
-#include "ops/ledgerctl/cli/approval_words.h"
+#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "ops/ledgerctl/cli/approval_words.h"
+#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"

@@ -139,6 +139,9 @@ def held_draw(choose: Chooser) -> Iterator[Request]:
     legs = [{"sources": sources, "credit_account": seller.key[1], "amount": choose.pick(("4", "10", "21"))}]
     if choose.chance(0.6):
         legs.insert(choose.pick((0, 1, 1)), between(ledger, seller.key, bank.key, choose.pick((1, 3))))
+    if choose.chance(0.15):  # A promotion pays the seller's fee.
+        legs = [between(ledger, accounts[1].key, seller.key, 8),
+                {"sources": [sources[0], {"account": seller.key[1]}], "credit_account": bank.key[1], "amount": "6"}]
     as_one = choose.chance(0.8)
     body = _shared(choose, ledger, as_one) | {"transfers": [leg | ({} if as_one else {"pending": True}) for leg in legs]}
     yield Request("POST", f"/{ledger.id}/transactions", body)

@@ -1,5 +1,6 @@
 """Sums over the legs of a transaction: its total, and what it keeps pending."""
 import collections
+import copy
 from collections.abc import Iterable
 
 from reference.state import AccountKey, Transaction, Transfer, World
@@ -43,14 +44,30 @@ class Flow:
     def __init__(self, world: World, order: Transaction, basis: Amounts) -> None:
         self.world = world
         self._asset = asset_of(world, order.transfers[0])
+        sourced = [leg for leg in order.transfers + order.standby if leg.source] if any(leg.kind == "hold" for leg in order.transfers) else []
+        self._pays_for: dict[Transfer, AccountKey] = {}
+        self._merge(sourced)
+        # A standby payer was no account of the order as it was created, so it pays in the name of the other sources.
+        booked = {leg.source.share: leg.debit for leg in order.transfers if leg.source}
+        nets = self.nets(as_created(order))
+        self._pays_for = {leg: booked[leg.source.share] for leg in order.standby if leg.source and nets[self._group(leg.debit)] > 0}
+        self._merge(sourced)
+        self._payers = [group for group, net in self.nets(basis).items() if net > 0]
+        credited = {leg.credit for leg, amount in basis.items() if amount}
+        # Sources that receive nothing are payers, even if their group is not.
+        self.sponsors = {leg.debit for leg in sourced if self._group(self._pays_for.get(leg, leg.debit)) not in self._payers} - credited
+
+    def without_sponsors(self) -> "Flow":
+        flow = copy.copy(self)
+        flow.sponsors = set()
+        return flow
+
+    def _merge(self, legs: list[Transfer]) -> None:
         self._groups: dict[AccountKey, frozenset[AccountKey]] = {}
-        drawn = [(leg.source.share, leg.debit) for leg in order.transfers if leg.source]
+        drawn = [(leg.source.share, self._pays_for.get(leg, leg.debit)) for leg in legs if leg.source]
         for share in dict(drawn):
             group = frozenset(member for other, key in drawn if other == share for member in self._group(key))
             self._groups |= dict.fromkeys(group, group)
-        # A standby source was no account of the order as it was created, so it pays in the name of the other sources.
-        self._pays_for = {leg: dict(drawn)[leg.source.share] for leg in order.standby if leg.source}
-        self._payers = [group for group, net in self.nets(basis).items() if net > 0]
 
     def _group(self, key: AccountKey) -> frozenset[AccountKey]:
         return self._groups.get(key, frozenset([key]))
@@ -63,8 +80,9 @@ class Flow:
         return sums
 
     def signed_total(self, amounts: Amounts, asset: str | None = None) -> int:
-        in_asset = self.nets({leg: amount for leg, amount in amounts.items() if asset_of(self.world, leg) == (asset or self._asset)})
-        return sum(in_asset[payer] for payer in self._payers)
+        in_asset = {leg: amount for leg, amount in amounts.items() if asset_of(self.world, leg) == (asset or self._asset)}
+        nets = self.nets(in_asset)
+        return sum(nets[payer] for payer in self._payers) + sum(amount for leg, amount in in_asset.items() if leg.debit in self.sponsors)
 
     def total(self, amounts: Amounts, asset: str | None = None) -> int:
         return max(0, self.signed_total(amounts, asset))

@@ -1,4 +1,5 @@
 """Requests that act on a whole transaction (docs/guides/orders.md)."""
+import bisect
 import dataclasses
 
 from patterns import ANYTHING, one_of
@@ -64,12 +65,24 @@ class _Expansion:
             kept = [([leg], max(asked[leg], leg.remaining * ("final" in self.fields))) for leg in holds]
             return sources.draw_again(self.world, kept, "force" in self.fields) and asked
         holds = [leg for leg in holds if any(one.can_be_held for one in sources.of_share(leg, holds))]
-        if flow.total({leg: leg.amount for leg in holds}) == 0:
+        if flow.without_sponsors().total({leg: leg.amount for leg in holds}) == 0:
             raise _Invalid
-        split, asked = shares.Split(flow, holds, self.fields["amount"]), shares.by_share(self._shown(holds))
+        split, asked = shares.Split(flow, holds, self._scale(flow, holds)), shares.by_share(self._shown(holds))
         asked = asked if split.allows(asked) else self._not_shown(split.estimate(), asked)
         drawn = sources.draw_again(self.world, [(sources.of_share(leg, holds), amount) for leg, amount in asked.items()], "force" in self.fields)
         return drawn and {leg: drawn[leg] for leg in holds}
+
+    def _scale(self, flow: flows.Flow, holds: list[Transfer]) -> int:
+        """The part of the amount that the payers other than sponsors pay."""
+        amount: int = self.fields["amount"]
+        if flow.total(self._shown(holds)) == amount:
+            return flow.without_sponsors().total(self._shown(holds))
+
+        def is_enough(scale: int) -> bool:
+            wanted = [(sources.of_share(leg, holds), share) for leg, share in shares.Split(flow, holds, scale).estimate().items()]
+            drawn = sources.draw_again(self.world, wanted, "force" in self.fields)
+            return drawn is None or flow.total(drawn) >= amount
+        return bisect.bisect_left(range(amount), True, key=is_enough) if flow.sponsors else amount
 
     @staticmethod
     def _not_shown(estimate: flows.Amounts, shown: flows.Amounts) -> flows.Amounts:
@@ -179,7 +192,7 @@ def resolve_holds(world: World, ledger: Ledger, request: Request, seen: Observed
     for item, shown in zip((request.body or {})["holds"], seen.body.get("data", [])):
         action = "void" if "void" in item else "capture"
         order = ledger.transactions.get(item[action])
-        collection, route = ("transactions", follow_up) if order and len(order.legs) > 1 else ("transfers", follow_ups.follow_up)
+        collection, route = ("transactions", follow_up) if order and len(order.transfers + order.standby) > 1 else ("transfers", follow_ups.follow_up)
         alone = Request("POST", f"/{ledger.id}/{collection}/{item[action]}/{'void' if action == 'void' else 'post'}",
                         {name: value for name, value in item.items() if name != action})
         body = {"code": shown.get("code"), "committed_at": format_time(seen.commit_times.get(item["id"]))} | shown.get("refusal_figures", {})

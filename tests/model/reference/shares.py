@@ -38,13 +38,14 @@ class Split:
     """The amounts that a capture or an adjustment with `amount` may give to the shares of an order."""
 
     def __init__(self, flow: Flow, holds: list[Transfer], amount: int) -> None:
+        is_sponsored, flow = bool(flow.sponsors), flow.without_sponsors()
         self._flow, self._amount = flow, amount
         self._terms = by_share({leg: leg.amount for leg in holds})
         self._held = by_share({leg: leg.remaining for leg in holds})
         self._captured = by_share({leg: leg.captured for leg in holds})
         self._increase = amount - flow.signed_total(self._held)
         self._cumulative = flow.signed_total(self._captured) + amount
-        self._drift = 1 if self._held == self._terms and not any(self._captured.values()) else DRIFT_MAX
+        self._drift = 1 if self._held == self._terms and not any(self._captured.values()) and not is_sponsored else DRIFT_MAX
         self._may_leave_shares = holds[0].transaction.changed_by_leg and not self._hold_allows_shares()
 
     def allows(self, asked: Amounts) -> bool:
@@ -76,4 +77,7 @@ class Split:
         return amount >= self._held[leg] if self._increase > 0 else 0 <= amount <= self._held[leg]
 
     def _hold_allows_shares(self) -> bool:
+        together = {leg: self._captured[leg] + held for leg, held in self._held.items()}
+        if not is_scaled(self._flow, self._terms, together, self._flow.signed_total(together), DRIFT_MAX - 1):
+            return False
         return all(self._fits(leg, rounded(exact)) for leg, exact in self._exact().items() for rounded in (math.floor, math.ceil))

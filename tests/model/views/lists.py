@@ -99,6 +99,12 @@ def _check_query(session: Session, ledger: Ledger, query: Json, transfers: list[
         session.report(f"{what}: order", f"{context}: {[(document['id'], document['committed_at']) for document in found]}")
 
 
+def _drawn_later(transfer: Transfer) -> list[Transfer]:
+    """The standby legs that are listed with the first booked leg of their share."""
+    share = [leg for leg in transfer.transaction.legs if leg.source and transfer.source and leg.source.share == transfer.source.share]
+    return [leg for leg in share if share[0] is transfer and leg in transfer.transaction.standby]
+
+
 def _check_orders(session: Session, ledger: Ledger, query: Json, transfers: list[Transfer]) -> None:
     """The same query for transactions, or with what is related to its results. Nothing may be listed twice."""
     collection, related = session.random.choice((("transfers", True), ("transactions", True), ("transactions", False)))
@@ -106,6 +112,9 @@ def _check_orders(session: Session, ledger: Ledger, query: Json, transfers: list
     matches = search.matches_transaction if whole else search.matches
     matching = [transfer for transfer in transfers if matches(session.world, ledger.id, transfer, query)]
     visible = [leg for transfer in matching for leg in (transfer.transaction.legs if whole else [transfer]) if ledger.id in leg.ledgers]
+    if related and not whole and (query.get("status") != "pending" or search.is_search(query) or "reference" in query):
+        later = [leg for transfer in matching for leg in _drawn_later(transfer)]
+        matching, visible = matching + later, visible + later
     listed = matching + (documents.followers(session.world, visible) if related else [])
     expected: dict[tuple[str, str | None], Json] = {(transfer.ledger, transfer.id): {"original": documents.original(transfer)} for transfer in listed}
     if whole:

@@ -52,6 +52,25 @@ TEST(ApprovedAmounts, ARequestThatHasGrownAsksAgain) {
   EXPECT_EQ(world.cluster.Balance(1, "shop"), 0);
 }
 
+TEST(ApprovedAmounts, TheReplacementIsInTheSameLedger) {
+  World world;
+  const std::string other = "/v1/ledgers/other";
+  world.Ask("ada", "POST", "/v1/ledgers", R"({"id":"other"})");
+  world.Ask("ada", "POST", other + "/accounts", R"({"id":"far","asset":"USD/2"})");
+  world.Ask("ada", "PUT", other + "/approval-rules", R"({"amounts":{"USD/2":"100"}})");
+  world.Ask(
+      "ada", "POST", "/transfers",
+      R"({"id":"x","debit_account":"alice","credit_account":"far","credit_ledger":"other","amount":"1000","pending":true})");
+  ASSERT_EQ(world.Ask("ada", "POST", "/transfers/x/capture", R"({"id":"part","amount":"200","final":false})")
+                .status,
+            201);
+  const HttpResponse waits =
+      world.Ask("ada", "POST", "/transactions/x/refund", R"({"id":"rest","rest":true})");
+  ASSERT_EQ(world.Ask("ada", "POST", "/transfers/x/capture").status, 201);
+  const std::string next = Member(world.Approve("bob", waits), "replaced_by");
+  EXPECT_EQ(Member(world.Ask("bob", "GET", other + "/approvals/" + next), "status"), "pending");
+}
+
 TEST(ApprovedAmounts, ARequestCannotGrowWhileItRuns) {
   std::set<std::string> outcomes;
   for (int ms = 0; ms < 200 && !outcomes.contains("done"); ++ms) {

@@ -146,9 +146,9 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
         Restore(claim, &now);
       } else {
         if (found == nullptr) now.held = claim.held;
-        if (now.undone.any()) now.undone.Edit().room -= std::min(now.undone->room, claim.terms->undone.room);
         now.posted += claim.posted;
       }
+      if (now.undone.any()) now.undone.Edit().room -= std::min(now.undone->room, claim.terms->undone.room);
       now.remaining = now.held - std::min(now.held, now.posted);
       now.status = now.remaining == 0 ? FollowUpStatus::kReversed : FollowUpStatus::kRefunded;
       break;

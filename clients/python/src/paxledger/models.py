@@ -1043,8 +1043,8 @@ class Transfer(Model):
     remaining_amount: Amount | None = None
     """The amount still held. Present when you read a hold."""
     resolved_by: str | None = None
-    """The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold or scheduled
-    transfer.
+    """The latest transfer that captured, adjusted, paid or voided this one, in full or in part. Present when you read a hold or
+    scheduled transfer.
     """
     reversed_by: str | None = None
     """The transfer that completed the refund. Present when you read a fully refunded transfer."""
@@ -1122,7 +1122,7 @@ class RelatedTransaction(Model):
     """One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled."""
     committed_at: dt.datetime
     amount: Amount | None = None
-    """Its total in the first asset, or the new total of an adjustment."""
+    """Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own total."""
     asset: str | None = None
 
 

@@ -366,7 +366,7 @@ class ConditionParams(TypedDict, total=False):
 class Source(TypedDict, total=False):
     account: Required[str]
     max: Amount
-    """The most to take from this account, also over later adjustments and captures."""
+    """The most that this entry of `sources` pays, also over later adjustments and captures."""
 
 
 class NewLeg(TypedDict, total=False):

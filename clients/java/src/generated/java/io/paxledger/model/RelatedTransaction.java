@@ -15,7 +15,8 @@ import java.time.Instant;
  * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
  * @param follows The id of the transaction that this one captures, voids, adjusts or refunds. May be null.
  * @param status One of: posted, pending, voided, expired, refused, in_doubt, aborted, planned, executed, lapsed, cancelled.
- * @param amount Its total in the first asset, or the new total of an adjustment. May be null.
+ * @param amount Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own
+ * total. May be null.
  * @param asset May be null.
  */
 public record RelatedTransaction(

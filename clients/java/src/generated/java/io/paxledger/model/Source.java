@@ -11,13 +11,13 @@ public final class Source extends RequestObject {
     return this;
   }
 
-  /** The most to take from this account, also over later adjustments and captures. */
+  /** The most that this entry of <code>sources</code> pays, also over later adjustments and captures. */
   public Source max(BigInteger value) {
     set("max", value);
     return this;
   }
 
-  /** The most to take from this account, also over later adjustments and captures. */
+  /** The most that this entry of <code>sources</code> pays, also over later adjustments and captures. */
   public Source max(long value) {
     set("max", BigInteger.valueOf(value));
     return this;

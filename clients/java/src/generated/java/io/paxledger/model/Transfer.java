@@ -53,8 +53,8 @@ import java.util.Map;
  * @param expiresAt When the hold expires. Present when you read a hold. May be null.
  * @param postedAmount The amount captured so far. Present when you read a hold. May be null.
  * @param remainingAmount The amount still held. Present when you read a hold. May be null.
- * @param resolvedBy The latest transfer that captured, paid or voided this one, in full or in part. Present when you read a hold
- * or scheduled transfer. May be null.
+ * @param resolvedBy The latest transfer that captured, adjusted, paid or voided this one, in full or in part. Present when you
+ * read a hold or scheduled transfer. May be null.
  * @param reversedBy The transfer that completed the refund. Present when you read a fully refunded transfer. May be null.
  * @param refundedAmount The total refunded so far. Present on a payment with partial refunds, and in the response to a partial
  * refund. May be null.

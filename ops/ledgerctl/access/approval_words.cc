@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/cli/approval_words.h"
+#include "ops/ledgerctl/access/approval_words.h"
 
 #include <algorithm>
 #include <vector>
