@@ -1,8 +1,8 @@
 # What all command groups and ledger-bench share: the command table, the connection, and output.
 paxledger_library(cli_core
-  cli/account_asset.cc access/approval_words.cc cli/await_job.cc cli/change_words.cc cli/command_table.cc cli/connection.cc cli/consistency.cc
+  cli/account_asset.cc cli/words/approval_words.cc cli/await_job.cc cli/words/change_words.cc cli/command_table.cc cli/connection.cc cli/consistency.cc
   cli/filters.cc cli/json_read.cc cli/listing.cc cli/metadata_flag.cc cli/node_status.cc cli/pages.cc cli/personal.cc cli/progress.cc cli/qualified_id.cc
-  cli/read_file.cc cli/refusal_words.cc cli/spelling.cc cli/table.cc cli/terminal.cc cli/transfer_ids.cc)
+  cli/read_file.cc cli/words/refusal_words.cc cli/spelling.cc cli/table.cc cli/terminal.cc cli/transfer_ids.cc)
 target_link_libraries(cli_core PUBLIC client_core audit_report Boost::json absl::flat_hash_map absl::str_format PRIVATE txn_core)
 
 # Opens accounts and posts rows in batches. ledger-bench prepares its accounts with it.

@@ -5,12 +5,12 @@
 #include "absl/strings/str_cat.h"
 #include "base/json/json_fields.h"
 #include "base/text/decimal.h"
-#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
 
 namespace paxledger {
 namespace {

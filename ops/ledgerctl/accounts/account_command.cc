@@ -4,11 +4,9 @@
 #include "base/bytes.h"
 #include "base/text/decimal.h"
 #include "ledger/account.h"
-#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/accounts/postings_command.h"
 #include "ops/ledgerctl/cli/account_asset.h"
-#include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/filters.h"
@@ -18,6 +16,8 @@
 #include "ops/ledgerctl/cli/personal.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
+#include "ops/ledgerctl/cli/words/change_words.h"
 
 namespace paxledger {
 namespace {

@@ -10,9 +10,9 @@
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/read_file.h"
-#include "ops/ledgerctl/cli/refusal_words.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/refusal_words.h"
 
 namespace paxledger {
 namespace {

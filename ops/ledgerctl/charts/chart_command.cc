@@ -7,7 +7,6 @@
 #include "absl/strings/str_replace.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
-#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/charts/chart_file.h"
 #include "ops/ledgerctl/charts/chart_templates.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -15,6 +14,7 @@
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
 
 namespace paxledger {
 namespace {

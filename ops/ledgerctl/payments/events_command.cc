@@ -4,13 +4,13 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_document.h"
-#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/qualified_id.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {

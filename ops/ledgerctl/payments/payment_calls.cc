@@ -3,14 +3,14 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "ops/ledgerctl/access/approval_words.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
-#include "ops/ledgerctl/cli/refusal_words.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
+#include "ops/ledgerctl/cli/words/refusal_words.h"
 #include "ops/ledgerctl/payments/declined_account.h"
 #include "ops/ledgerctl/payments/payment_views.h"
 

@@ -13,9 +13,9 @@
 #include "ops/ledgerctl/cli/listing.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
 #include "ops/ledgerctl/cli/qualified_id.h"
-#include "ops/ledgerctl/cli/refusal_words.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/refusal_words.h"
 #include "ops/ledgerctl/payments/payment_calls.h"
 
 namespace paxledger {

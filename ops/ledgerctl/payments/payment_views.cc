@@ -7,9 +7,9 @@
 #include "absl/strings/str_cat.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/qualified_id.h"
-#include "ops/ledgerctl/cli/refusal_words.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cli/words/refusal_words.h"
 #include "ops/ledgerctl/payments/payment_lists.h"
 
 namespace paxledger {

@@ -13,12 +13,12 @@
 #include "base/text/decimal.h"
 #include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/account_asset.h"
-#include "ops/ledgerctl/cli/change_words.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
 #include "ops/ledgerctl/cli/transfer_ids.h"
+#include "ops/ledgerctl/cli/words/change_words.h"
 
 namespace paxledger {
 namespace {

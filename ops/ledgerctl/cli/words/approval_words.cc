@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/access/approval_words.h"
+#include "ops/ledgerctl/cli/words/approval_words.h"
 
 #include <algorithm>
 #include <vector>

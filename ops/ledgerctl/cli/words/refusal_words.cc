@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/cli/refusal_words.h"
+#include "ops/ledgerctl/cli/words/refusal_words.h"
 
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"

@@ -1,4 +1,4 @@
-#include "ops/ledgerctl/cli/change_words.h"
+#include "ops/ledgerctl/cli/words/change_words.h"
 
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
