@@ -204,8 +204,8 @@ ApprovalPolicy::Result ApprovalPolicy::OfForce(Transaction transaction, Requeste
   if (!forced.ok()) co_return forced.status();
   const std::vector<Transfer>& legs = transaction.transfers;
   Netting netting = Netting::kNone;
-  if (forced->size() == legs.size() && std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) == 0)
-    netting = Netting::kTogether;
+  const bool holds = std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) != 0;
+  if (forced->size() == legs.size()) netting = holds ? Netting::kByLeg : Netting::kTogether;
   if (legs.front().extras->as_one) netting = Netting::kByLeg;
   co_return JudgeForced(*rules, transaction.ledger, AmountsMovedBy(*forced, transaction.ledger, netting));
 }

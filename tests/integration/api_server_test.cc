@@ -45,7 +45,8 @@ TEST_F(ApiServerTest, PostsATransfer) {
       R"({"id":"pay-1","debit_account":"a","credit_account":"b","amount":"5","asset":null,"pending":false,)"
       R"("timeout_seconds":0,"effective_at":null,"code":null,"reference":null,"metadata":{},"amount_mode":"exact",)"
       R"("conditions":[],"debit_ledger":null,"credit_ledger":null,"status":"posted","refusal":null,)"
-      R"("transaction_id":"pay-1","ledger":"main","committed_at":"2026-01-01T00:00:00.000000Z","shards":[1]})");
+      R"("transaction_id":"pay-1","ledger":"main","committed_at":"2026-01-01T00:00:00.000000Z","shards":[1],)"
+      R"("type":"payment"})");
 }
 
 TEST_F(ApiServerTest, MakesIdsThatLiveWithTheDebitAccount) {
@@ -607,7 +608,7 @@ TEST_F(ApiServerTest, PagesThroughAStatement) {
           R"({"account":"alice","asset":"USD/2","closed_until":"2026-01-01T00:00:00.000000Z","data":[)"
           R"({"transfer_id":"t1","transaction_id":"t1","side":"credit","amount":"5","counterpart":"bob",)"
           R"("committed_at":"1970-01-01T00:00:00.001000Z","effective_at":null,"code":null,"reference":null,)"
-          R"("debits_posted":"0","credits_posted":"5","balance":"5"}],"has_more":true,"next_cursor":")"));
+          R"("debits_posted":"0","credits_posted":"5","balance":"5","type":"payment"}],"has_more":true,"next_cursor":")"));
   for (const char* order : {"oldest_first", "newest_first"}) {
     std::string all, query = absl::StrCat("?limit=3&order=", order, "&from=1970-01-01T00:00:00.002Z");
     for (int page = 0; page < 4; ++page) {

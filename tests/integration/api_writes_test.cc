@@ -72,9 +72,10 @@ TEST_F(ApiWritesTest, ShowsWhatBecameOfATransfer) {
       Get(absl::StrCat(kTransfers, "/hold-1")).body,
       AllOf(HasSubstr(R"("status":"pending")"),
             HasSubstr(R"("kind":"hold","expires_at":"2026-01-01T00:01:00.000000Z","posted_amount":"2",)"
-                      R"("remaining_amount":"3","resolved_by":"part-1"})")));
-  EXPECT_THAT(Get(absl::StrCat(kTransfers, "/back-1")).body,
-              AllOf(HasSubstr(R"("status":"posted")"), HasSubstr(R"("reversed_by":"rev-1"})")));
+                      R"("remaining_amount":"3","resolved_by":"part-1","type":"hold"})")));
+  EXPECT_THAT(
+      Get(absl::StrCat(kTransfers, "/back-1")).body,
+      AllOf(HasSubstr(R"("status":"posted")"), HasSubstr(R"("reversed_by":"rev-1","type":"payment"})")));
   EXPECT_THAT(Get(absl::StrCat(kTransactions, "/hold-1")).body,
               testing::StartsWith(R"({"id":"hold-1","status":"pending")"));
 }
@@ -256,7 +257,7 @@ TEST_F(ApiWritesTest, DryRunsChangeNothing) {
   EXPECT_THAT(answer.body, AllOf(HasSubstr(R"("status":"posted")"), HasSubstr(R"("committed_at":null)"),
                                  testing::EndsWith(R"(,"dry_run":true})")));
   EXPECT_THAT(Post(absl::StrCat(kTransactions, "?dry_run=true"), kTwo).body,
-              testing::EndsWith(R"(}],"dry_run":true})"));
+              testing::EndsWith(R"(}],"type":"payment","dry_run":true})"));
   service_.set_state(TransactionState::kRefused);
   ExpectProblem(Post(absl::StrCat(kTransactions, "?dry_run=true"), kTwo), 422, "insufficient_funds");
   EXPECT_EQ(service_.executed(), 0u);

@@ -29,7 +29,10 @@ def check(tenant, order, step):
                                for flow in (step.before.held, step.after.held, step.posted, order.captured + step.after.held))
     drawn = {source: holds[source] + paid[source] - held[source] for source in order.sources}
     available = {source: step.after.balances[source].available for source in order.sources}
-    room = {source: max(0, min(most - used[source], available[source])) for source, most in order.sources.items()}
+    voided = {one["debit_account"] for void in order.booked("void") if void.on_transfer
+              for one in void.transfers if one["credit_account"] == leg.credit} & order.sources.keys()
+    tenant.expect(not any(drawn[source] for source in voided), "a voided source is not drawn again", f"{voided} was voided, and {drawn} is drawn")
+    room = {source: 0 if source in voided else max(0, min(most - used[source], available[source])) for source, most in order.sources.items()}
     other_debits = {other.debits[0] for other in order.legs if other is not leg}
     if not step.transaction:
         if step.response.code == "insufficient_funds" and leg.amount == order.total:

@@ -4,7 +4,7 @@ import unittest
 
 import run
 
-SEEDS = range(1, 46)
+SEEDS = [*range(1, 46), 1008, 1154, 1406, 1942]  # The last ones force separate holds or one leg, and void a source.
 
 # Seeds that miss one of these would prove little. `run.py --situations` counts them.
 SITUATIONS = {

@@ -54,14 +54,17 @@ absl::Status CheckReadable(const TransferRead& order) {
   return absl::OkStatus();
 }
 
-/// Sets the amounts that a body without a derivation leaves to the shards. False: they would decline it for its amounts.
+/// Sets the amounts that a body without a derivation leaves to the shards. False: they would decline it.
 bool SetOpenAmounts(const TransferRead& target, Transaction* body) {
+  const auto is_as_one = [](const Transfer& transfer) { return transfer.extras->as_one; };
+  const bool is_held_as_one = std::ranges::any_of(target.transaction.transfers, is_as_one);
   std::map<std::string, Amount, std::less<>> left;
   for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
     const FollowUp* row = RowOfTransfer(target, i);
     left[LegId(target.transaction, i)] = row == nullptr ? AmountOf(target, i) : row->remaining;
   }
   for (Transfer& transfer : body->transfers) {
+    if (is_held_as_one && transfer.kind == TransferKind::kPost && !is_as_one(transfer)) return false;
     const Amount rest = left[std::string(FollowedId(transfer))];
     if (transfer.amount == 0) transfer.amount = rest;
     if (rest == 0 || (transfer.amount > rest && !transfer.extras->over_capture)) return false;

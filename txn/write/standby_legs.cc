@@ -35,7 +35,8 @@ void AddStandbyLegs(TransferRead* read) {
 
 void DropUnusedStandbyLegs(TransferRead* read) {
   std::vector<Transfer>& legs = read->transaction.transfers;
-  for (size_t i = legs.size(); i-- > 0 && IsStandby(legs[i]);) {
+  for (size_t i = legs.size(); i-- > 0;) {
+    if (!IsStandby(legs[i])) break;
     if (read->follow_ups[i].has_value()) continue;
     const auto erase = [i](auto& items) {
       if (i < items.size()) items.erase(items.begin() + static_cast<std::ptrdiff_t>(i));

@@ -99,11 +99,11 @@ struct FollowUp {
   LogTime counted_at{};  // of a hold, where an account here had limits on spending: when it was voted on
   LogTime notice_at{};   // of a hold, on its debit account's shard: when an event says that it will expire
   PlanTries plan{};
+  Boxed<UndoneRefund> undone{};  // of a payment, from level 13 on
   // Of a hold, as in TransferExtras.
   bool as_one = false;
   std::string payment{};
   Amount payment_amount = 0;
-  Boxed<UndoneRefund> undone{};  // of a payment, from level 13 on
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 
