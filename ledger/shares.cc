@@ -114,7 +114,8 @@ class ShareSplitter {
     if (!raises_) return Scale(FlowWith(order_.held), amount_);
     std::optional<LegAmounts> raised = Scale(order_.legs, WideAmount(amount_) - held_);
     for (size_t i = 0; raised.has_value() && i < raised->size(); ++i) {
-      if (((*raised)[i] += order_.held[i]) > kTransferAmountMax) return std::nullopt;
+      (*raised)[i] += order_.held[i];
+      if ((*raised)[i] > kTransferAmountMax) return std::nullopt;
     }
     return raised;
   }

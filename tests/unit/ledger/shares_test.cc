@@ -84,6 +84,7 @@ TEST(Shares, StayWithinRoundingThroughAnyCapturesAndAdjustments) {
       SCOPED_TRACE(testing::Message() << "seed " << seed << ", step " << step);
       const bool captures = held > 0 && random.Chance(4, 5);
       const int64_t most = captures ? held : 2 * whole;
+      if (most <= 0) FAIL() << "the order has no total";
       const int64_t amount = random.Between(1, random.Chance(3, 4) ? std::min<int64_t>(most, 3) : most);
       const SmallAmounts split = SplitOf(order, amount);
       ASSERT_EQ(split.size(), order.legs.size());
