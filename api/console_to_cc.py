@@ -52,7 +52,8 @@ def inputs(root: Path) -> list[Path]:
     """Folders too: their times tell of new files, and of node_modules."""
     console = root / "console"
     beside = [path for path in console.iterdir() if path.is_file()]
-    return [console, *beside, console / "src", *(console / "src").rglob("*"), root / "docs" / "operating" / "runbook.md"]
+    shared = [root / "clients/typescript/src" / name for name in ("ids.ts", "json.ts")]
+    return [console, *beside, *shared, console / "src", *(console / "src").rglob("*"), root / "docs" / "operating" / "runbook.md"]
 
 
 def rule_name(path: Path) -> str:

@@ -8,6 +8,7 @@ info:
     called shards. Paths that start with `docs/` refer to the PaxLedger manual.
 
     * **Amounts** are strings of integer minor units: `"1050"` is 10.50 in `USD/2`. JSON integers are accepted up to 2^53.
+    * **The ids `.` and `..`** are written `~.` and `~..` in a path, because browsers and proxies remove them from it.
     * **Unknown fields and parameters are errors**, so a misspelt field cannot silently change a payment.
     * **Idempotency**: the idempotency key is the `id` in the body, or else the `Idempotency-Key` header. If you repeat a request with the same id and body,
       you get the recorded outcome with `Idempotent-Replayed: true`, at any time and from any data centre. You can never reuse an id with a different body.
@@ -213,6 +214,7 @@ paths:
                     The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. Needs format
                     level 12. If you omit it in a retry, the ledger's existing shard matches.
                   type: [integer, "null"]
+                  format: int64
                   minimum: 0
                   maximum: 1023
                 sandbox: {description: Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be `spread`, type: boolean}
@@ -622,7 +624,7 @@ paths:
         - name: wait
           in: query
           description: The maximum number of seconds to wait for an event
-          schema: {type: integer, minimum: 0, maximum: 30, default: 0}
+          schema: {type: integer, format: int64, minimum: 0, maximum: 30, default: 0}
         - name: Last-Event-ID
           in: header
           description: Resumes a stream. Use it instead of `cursor`
@@ -724,7 +726,7 @@ paths:
         - name: version
           in: query
           description: An earlier version. The default is the current one
-          schema: {type: integer, minimum: 1}
+          schema: {type: integer, format: int64, minimum: 1}
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Chart"}
@@ -1975,7 +1977,7 @@ paths:
         - {name: ledger, in: query, description: Defaults to `main`, schema: {$ref: "#/components/schemas/Id"}}
         - {name: from, in: query, schema: {type: string, format: date-time}}
         - {name: until, in: query, schema: {type: string, format: date-time}}
-        - {name: days_apart_max, in: query, schema: {type: integer, minimum: 0, maximum: 366, default: 3}}
+        - {name: days_apart_max, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 3}}
         - {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
         - {name: alone, in: query, description: "If true, open lines are not carried over from earlier statements or to later ones", schema: {type: boolean, default: false}}
         - {name: mapping, in: query, description: "Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file", schema: {type: string, maxLength: 8192}}
@@ -2362,7 +2364,7 @@ paths:
         - name: from
           in: query
           description: The index of the first entry to return
-          schema: {type: integer, minimum: 1, default: 1}
+          schema: {type: integer, format: int64, minimum: 1, default: 1}
         - $ref: "#/components/parameters/limit"
       responses:
         "200": {$ref: "#/components/responses/AuditPage"}
@@ -2420,7 +2422,7 @@ paths:
         - name: shard
           in: query
           description: Returns only this shard's head
-          schema: {type: integer}
+          schema: {type: integer, format: int64}
       responses:
         "200":
           description: The tree heads
@@ -2443,16 +2445,16 @@ paths:
         - name: shard
           in: query
           required: true
-          schema: {type: integer}
+          schema: {type: integer, format: int64}
         - name: from
           in: query
           required: true
           description: The `tree_size` of the older head
-          schema: {type: integer, minimum: 1}
+          schema: {type: integer, format: int64, minimum: 1}
         - name: to
           in: query
           description: The size of the newer tree. Defaults to that of the head in the response
-          schema: {type: integer, minimum: 1}
+          schema: {type: integer, format: int64, minimum: 1}
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200":
@@ -3177,7 +3179,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                overlap_seconds: {type: integer, minimum: 0, maximum: 604800, description: How long the previous credential stays valid. Defaults to 86400}
+                overlap_seconds: {type: integer, format: int64, minimum: 0, maximum: 604800, description: How long the previous credential stays valid. Defaults to 86400}
             example: {overlap_seconds: 3600}
       responses:
         "200": {$ref: "#/components/responses/Webhook"}
@@ -3440,7 +3442,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                generation: {type: integer, minimum: 1, description: "The generation to end, from the ledger's `generation` field"}
+                generation: {type: integer, format: int64, minimum: 1, description: "The generation to end, from the ledger's `generation` field"}
             example: {generation: 1}
       responses:
         "200":
@@ -3638,7 +3640,7 @@ webhooks:
       security: []
       parameters:
         - {name: webhook-id, in: header, required: true, description: The message id. Messages with the same events have the same id, schema: {type: string}, example: msg_6f1c0e5a9b3d47e2a8c4f0b1d2e3a4b5}
-        - {name: webhook-timestamp, in: header, required: true, description: "The time of this delivery attempt, in Unix seconds", schema: {type: integer}, example: 1774951200}
+        - {name: webhook-timestamp, in: header, required: true, description: "The time of this delivery attempt, in Unix seconds", schema: {type: integer, format: int64}, example: 1774951200}
         - {name: webhook-signature, in: header, required: true, description: "`v1,` followed by the base64 HMAC-SHA256 of `id.timestamp.body`. After a rotation, there are two signatures separated by a space", schema: {type: string}, example: "v1,K5oZfzN95Z9UVu1EsfQmfVNQhnkZ2pj9o9NDN/H/pI4="}
       requestBody:
         required: true
@@ -3744,11 +3746,11 @@ components:
       in: path
       required: true
       description: The shard's number
-      schema: {type: integer, minimum: 0, maximum: 1023}
+      schema: {type: integer, format: int64, minimum: 0, maximum: 1023}
     limit:
       name: limit
       in: query
-      schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
     cursor:
       name: cursor
       in: query
@@ -3798,7 +3800,7 @@ components:
       name: Request-Timeout-Ms
       in: header
       description: The timeout in milliseconds. When it passes, a write returns 202 and a read returns 503
-      schema: {type: integer, minimum: 50, maximum: 60000, default: 5000}
+      schema: {type: integer, format: int64, minimum: 50, maximum: 60000, default: 5000}
       example: 2000
     Prefer:
       name: Prefer
@@ -3834,7 +3836,7 @@ components:
     Request-Id:
       name: Request-Id
       in: header
-      description: Valid on any request. The server logs and returns it. If it is missing or not a valid id, the server generates one
+      description: Valid on any request. The server logs and returns it. It defaults to `X-Request-Id`. Without a valid id, the server generates one
       schema: {type: string}
       example: checkout-77
     tracestate:
@@ -3875,7 +3877,7 @@ components:
       example: '"7"'
     Staleness-Ms:
       description: How stale a local read may be, in milliseconds
-      schema: {type: integer, minimum: 0}
+      schema: {type: integer, format: int64, minimum: 0}
       example: 40
     Preference-Applied:
       description: The `wait` from the `Prefer` header, if the server applied it
@@ -3912,7 +3914,7 @@ components:
       description: |
         Seconds to wait before a retry. For load shedding and rate limits it varies from 1 to 3, so that clients do not all retry together. It is longer if
         the rate limit requires that
-      schema: {type: integer}
+      schema: {type: integer, format: int64}
       example: 2
     Sandbox:
       description: Marks every response from a sandbox, which holds no real money
@@ -3926,7 +3928,7 @@ components:
       example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01
     Doors-Version:
       description: The version of the endpoint list. Fetch `/v1/endpoints` again when it increases
-      schema: {type: integer}
+      schema: {type: integer, format: int64}
       example: 7
     Door-Closing:
       description: Present when the node is about to stop. Send further requests to another endpoint
@@ -4454,12 +4456,12 @@ components:
       description: A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero
       oneOf:
         - {type: string, pattern: "^[1-9][0-9]{0,38}$"}
-        - {type: integer, minimum: 1, maximum: 9007199254740992}
+        - {type: integer, format: int64, minimum: 1, maximum: 9007199254740992}
     AmountOrZero:
       description: An `Amount`, or 0
       oneOf:
         - {type: string, pattern: "^(0|[1-9][0-9]{0,38})$"}
-        - {type: integer, minimum: 0, maximum: 9007199254740992}
+        - {type: integer, format: int64, minimum: 0, maximum: 9007199254740992}
     Total:
       description: A whole number of minor units from 0 to 2^128-1
       type: string
@@ -4525,10 +4527,10 @@ components:
         id: {$ref: "#/components/schemas/Id"}
         metadata: {$ref: "#/components/schemas/Metadata"}
         placement: {type: string, enum: [together, spread]}
-        shard: {description: "The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`", type: integer}
-        shards: {description: The number of shards in the cluster, type: integer}
+        shard: {description: "The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`", type: integer, format: int64}
+        shards: {description: The number of shards in the cluster, type: integer, format: int64}
         sandbox: {description: "Present only for a sandbox, which holds no real money", type: boolean, enum: [true]}
-        generation: {description: Increases by one each time that a sandbox is emptied, type: integer, minimum: 1}
+        generation: {description: Increases by one each time that a sandbox is emptied, type: integer, format: int64, minimum: 1}
         created_at: {type: [string, "null"], format: date-time, description: Null for `main`}
         time_zone: {$ref: "#/components/schemas/TimeZone"}
         day_ends: {$ref: "#/components/schemas/DayEnds"}
@@ -4691,7 +4693,7 @@ components:
         frozen: {type: string, enum: [none, debits, credits, both]}
         status: {type: string, enum: [open, closed]}
         balances: {$ref: "#/components/schemas/Balances"}
-        version: {type: integer, minimum: 1}
+        version: {type: integer, format: int64, minimum: 1}
         created_at: {type: [string, "null"], format: date-time}
         spending: {$ref: "#/components/schemas/Spending"}
         low_balance: {$ref: "#/components/schemas/LowBalance"}
@@ -4723,7 +4725,7 @@ components:
         low_balance: {$ref: "#/components/schemas/LowBalance"}
         subject: {$ref: "#/components/schemas/Subject"}
         personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
-        version: {type: integer, minimum: 1}
+        version: {type: integer, format: int64, minimum: 1}
         dry_run: {$ref: "#/components/schemas/DryRun"}
         approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
     Balances:
@@ -4792,8 +4794,8 @@ components:
           type: object
           required: [done, total]
           properties:
-            done: {type: integer}
-            total: {type: integer, description: "0 until the total is known"}
+            done: {type: integer, format: int64}
+            total: {type: integer, format: int64, description: "0 until the total is known"}
         created_at: {type: string, format: date-time}
         ended_at: {type: [string, "null"], format: date-time}
         failure: {type: [string, "null"], description: The reason why the job failed}
@@ -4804,6 +4806,7 @@ components:
         Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text is kept permanently.
         Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
       type: integer
+      format: int64
       minimum: 1
       maximum: 3155760000
     ReconciliationInput:
@@ -4816,7 +4819,7 @@ components:
         account: {$ref: "#/components/schemas/LongId"}
         from: {type: string, format: date-time, description: The start of the period. Defaults to the day of the earliest line}
         until: {type: string, format: date-time, description: The end of the period. Defaults to the day of the latest line}
-        days_apart_max: {description: "The date tolerance for matching, in days. Defaults to 3", type: integer, minimum: 0, maximum: 366}
+        days_apart_max: {description: "The date tolerance for matching, in days. Defaults to 3", type: integer, format: int64, minimum: 0, maximum: 366}
         perspective:
           description: Use `opposite` if a credit on the statement is a debit on your account. Defaults to `same`
           type: string
@@ -4855,12 +4858,12 @@ components:
           type: object
           required: [matched, differing, missing_here, missing_there]
           properties:
-            matched: {type: integer}
-            differing: {type: integer}
-            missing_here: {type: integer}
-            missing_there: {type: integer}
-            proposed: {type: integer}
-            decided: {type: integer}
+            matched: {type: integer, format: int64}
+            differing: {type: integer, format: int64}
+            missing_here: {type: integer, format: int64}
+            missing_there: {type: integer, format: int64}
+            proposed: {type: integer, format: int64}
+            decided: {type: integer, format: int64}
         id: {$ref: "#/components/schemas/Id"}
         follows: {$ref: "#/components/schemas/Id", description: The reconciliation from which open lines were carried over}
         explained: {type: boolean, description: "True if there are no findings, and no differing, missing or merely proposed lines"}
@@ -4923,7 +4926,7 @@ components:
             type: object
             required: [number, who, kept_at, record]
             properties:
-              number: {type: integer}
+              number: {type: integer, format: int64}
               who: {type: string, description: The name of the API key that stored the record}
               kept_at: {type: string, format: date-time}
               record: {type: object, additionalProperties: true, description: The record as it was sent}
@@ -4969,8 +4972,8 @@ components:
       type: object
       required: [row, line, standing]
       properties:
-        row: {type: integer, description: "The value of `{row}` for this row"}
-        line: {type: integer}
+        row: {type: integer, format: int64, description: "The value of `{row}` for this row"}
+        line: {type: integer, format: int64}
         standing: {type: string, enum: [payment, skipped, refused, in_doubt], description: Create transfers only for rows marked `payment`}
         code: {type: string, description: "The reason code, if the row is not a payment"}
         why: {type: string}
@@ -5015,7 +5018,7 @@ components:
       type: object
       required: [line, reference, date, side, amount]
       properties:
-        line: {type: integer, description: The line number in the file}
+        line: {type: integer, format: int64, description: The line number in the file}
         name: {type: string, description: "The name to use in a decision, if it differs from the line number"}
         text: {type: string}
         carried: {type: boolean, description: True if the line was carried over from an earlier statement}
@@ -5049,7 +5052,7 @@ components:
             required: [asset, accounts, debits_posted, credits_posted, debit_balances, credit_balances]
             properties:
               asset: {$ref: "#/components/schemas/Asset"}
-              accounts: {type: integer}
+              accounts: {type: integer, format: int64}
               debits_posted: {$ref: "#/components/schemas/Sum"}
               credits_posted: {$ref: "#/components/schemas/Sum"}
               debit_balances:
@@ -5107,6 +5110,7 @@ components:
         clears_within_hours:
           description: The time within which each account should return to zero. See `GET .../uncleared-accounts`
           type: [integer, "null"]
+          format: int64
           minimum: 0
           maximum: 87840
     NewChart:
@@ -5127,7 +5131,7 @@ components:
         dry_run: {$ref: "#/components/schemas/DryRun"}
         approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
         ledger: {$ref: "#/components/schemas/Id"}
-        version: {description: Counts from 1, type: integer}
+        version: {description: Counts from 1, type: integer, format: int64}
         created_at: {type: [string, "null"], format: date-time}
         strict: {type: boolean}
         classes: {type: array, items: {$ref: "#/components/schemas/AccountClass"}}
@@ -5141,7 +5145,7 @@ components:
         type: {$ref: "#/components/schemas/AccountType"}
         name: {description: The name of the class, type: string}
         asset: {$ref: "#/components/schemas/Asset"}
-        accounts: {description: The number of accounts, type: integer}
+        accounts: {description: The number of accounts, type: integer, format: int64}
         debits_posted: {$ref: "#/components/schemas/Sum"}
         credits_posted: {$ref: "#/components/schemas/Sum"}
         debits_pending: {$ref: "#/components/schemas/Sum"}
@@ -5192,7 +5196,7 @@ components:
               asset: {$ref: "#/components/schemas/Asset"}
               balance: {description: On the normal side of the class's type, $ref: "#/components/schemas/SignedTotal"}
               since: {description: The commit time at which the balance last left zero, type: string, format: date-time}
-              age_seconds: {type: integer}
+              age_seconds: {type: integer, format: int64}
               overdue: {type: boolean}
         has_more: {type: boolean}
         next_cursor: {type: [string, "null"]}
@@ -5219,7 +5223,7 @@ components:
         "on": {$ref: "#/components/schemas/Date"}
         at: {description: The report includes what was committed by this time, type: [string, "null"], format: date-time}
         final: {description: True if the days are closed. Only a change of chart can then change the report, type: boolean}
-        chart_version: {type: integer}
+        chart_version: {type: integer, format: int64}
         data:
           type: array
           items:
@@ -5243,7 +5247,7 @@ components:
         until_date: {$ref: "#/components/schemas/Date"}
         at: {description: The report includes what was committed by this time, type: [string, "null"], format: date-time}
         final: {description: True if the days are closed. Only a change of chart can then change the report, type: boolean}
-        chart_version: {type: integer}
+        chart_version: {type: integer, format: int64}
         data:
           type: array
           items:
@@ -5324,7 +5328,7 @@ components:
       properties:
         id: {description: "The event's id, made of its shard, journal index and position in that entry. After a restore, new events also have a suffix", type: string}
         type: {type: string, const: transaction.committed}
-        shard: {description: The shard that emitted the event, type: integer}
+        shard: {description: The shard that emitted the event, type: integer, format: int64}
         committed_at: {type: string, format: date-time}
         transaction: {$ref: "#/components/schemas/Transaction"}
     EventType:
@@ -5351,7 +5355,7 @@ components:
       properties:
         id: {description: "The event's id, made of its shard, journal index and position in that entry", type: string}
         type: {$ref: "#/components/schemas/EventType"}
-        shard: {description: The shard that emitted the event, type: integer}
+        shard: {description: The shard that emitted the event, type: integer, format: int64}
         at: {type: string, format: date-time}
         transaction: {$ref: "#/components/schemas/Transaction"}
         account: {$ref: "#/components/schemas/LongId"}
@@ -5424,9 +5428,10 @@ components:
         timeout_seconds:
           description: Seconds until the hold expires. If 0 or omitted, it never expires
           type: integer
+          format: int64
           minimum: 0
           maximum: 316224000
-        notice_seconds: {description: Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`, type: integer}
+        notice_seconds: {description: Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`, type: integer, format: int64}
         conditions:
           description: Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with `condition_failed`
           type: array
@@ -5486,7 +5491,7 @@ components:
         effective_at: {type: [string, "null"], format: date-time}
         effective_date: {$ref: "#/components/schemas/DateOrNull"}
         pending: {description: Holds all legs as one, type: boolean}
-        timeout_seconds: {description: Seconds until its holds expire, type: integer, minimum: 0, maximum: 316224000}
+        timeout_seconds: {description: Seconds until its holds expire, type: integer, format: int64, minimum: 0, maximum: 316224000}
         transfers:
           type: array
           minItems: 1
@@ -5532,7 +5537,7 @@ components:
         amount: {description: The amount of a partial refund. Requires an id, $ref: "#/components/schemas/Amount"}
         rest: {description: "If true, refunds everything that is not yet refunded. Requires an id, and cannot be combined with `amount`. Defaults to false", type: boolean}
         pending: {description: Makes the refund a hold. Requires an id, type: boolean}
-        timeout_seconds: {description: Seconds until a pending refund expires, type: integer, minimum: 0, maximum: 316224000}
+        timeout_seconds: {description: Seconds until a pending refund expires, type: integer, format: int64, minimum: 0, maximum: 316224000}
         force: {$ref: "#/components/schemas/Force"}
     CaptureFields:
       type: object
@@ -5583,7 +5588,7 @@ components:
         - type: object
           properties:
             amount: {description: The amount to hold from now on. It does not include what was already captured, $ref: "#/components/schemas/Amount"}
-            timeout_seconds: {description: "Seconds from now until the hold expires, or 0 for never", type: integer, minimum: 0, maximum: 316224000}
+            timeout_seconds: {description: "Seconds from now until the hold expires, or 0 for never", type: integer, format: int64, minimum: 0, maximum: 316224000}
             expected_amount: {description: Declines the request with `unexpected_amount` unless this much is held, $ref: "#/components/schemas/AmountOrZero"}
       unevaluatedProperties: false
     HoldItem:
@@ -5633,7 +5638,7 @@ components:
           $ref: "#/components/schemas/Total"
         asset: {description: "The asset in the request, or else that of the accounts. Null if the node could not read them in time", type: [string, "null"]}
         pending: {type: boolean}
-        timeout_seconds: {type: integer}
+        timeout_seconds: {type: integer, format: int64}
         effective_at: {type: [string, "null"], format: date-time}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
@@ -5651,7 +5656,7 @@ components:
         transaction_id: {type: string}
         ledger: {description: The ledger that owns the id, type: string}
         committed_at: {type: [string, "null"], format: date-time}
-        shards: {type: array, items: {type: integer}}
+        shards: {type: array, items: {type: integer, format: int64}}
         kind:
           description: Absent for an ordinary payment. `post` is a capture, `reverse` is a refund, and `plan` is a scheduled transfer
           type: string
@@ -5678,11 +5683,11 @@ components:
         refundable_amount: {description: The amount of the payment that can still be refunded, $ref: "#/components/schemas/Total"}
         effective_date: {$ref: "#/components/schemas/Date"}
         concerns: {$ref: "#/components/schemas/Date"}
-        notice_seconds: {type: integer}
+        notice_seconds: {type: integer, format: int64}
         execute_on: {$ref: "#/components/schemas/Date"}
         retry_until: {$ref: "#/components/schemas/Date"}
         due_at: {description: The time of the first attempt. Present when you read a scheduled transfer, type: [string, "null"], format: date-time}
-        tries: {description: The number of a scheduled transfer's latest attempt. Attempt n is made in the nth hour from `due_at`, type: integer}
+        tries: {description: The number of a scheduled transfer's latest attempt. Attempt n is made in the nth hour from `due_at`, type: integer, format: int64}
         last_refusal: {description: Why the last attempt was declined. Present when you read a scheduled transfer, $ref: "#/components/schemas/RefusalOrNull"}
         plan: {description: The id of the scheduled transfer that created this payment, type: string}
         subject: {$ref: "#/components/schemas/Subject"}
@@ -5703,7 +5708,7 @@ components:
         transaction_id: {type: string}
         ledger: {description: The ledger that owns the id, type: string}
         committed_at: {type: [string, "null"], format: date-time}
-        shards: {type: array, items: {type: integer}}
+        shards: {type: array, items: {type: integer, format: int64}}
         refused_transfer: {description: The id of the transfer that broke the rule, type: [string, "null"]}
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
         type: {$ref: "#/components/schemas/TransferType"}
@@ -5941,7 +5946,7 @@ components:
       properties:
         type: {type: string, format: uri}
         title: {type: string}
-        status: {type: integer}
+        status: {type: integer, format: int64}
         detail: {type: string}
         instance: {type: string}
         code: {$ref: "#/components/schemas/Code"}
@@ -5961,7 +5966,7 @@ components:
       type: object
       required: [asset, debits_posted, credits_posted, debits_pending, credits_pending]
       properties:
-        counterpart: {description: The other shard of a clearing account, type: integer}
+        counterpart: {description: The other shard of a clearing account, type: integer, format: int64}
         asset: {$ref: "#/components/schemas/Asset"}
         debits_posted: {$ref: "#/components/schemas/Total"}
         credits_posted: {$ref: "#/components/schemas/Total"}
@@ -5973,18 +5978,18 @@ components:
       properties:
         cluster_id: {type: string}
         data_centre: {type: string}
-        replica: {type: integer}
+        replica: {type: integer, format: int64}
         has_quorum: {type: boolean}
-        clock_offset_us: {description: How far the clock of the machine is ahead of the time of most nodes, type: integer}
-        clock_withheld_us: {description: Only in the audit status. A forward step of the machine's clock that this node does not follow, type: integer}
-        peers_up: {type: array, items: {type: integer}}
+        clock_offset_us: {description: How far the clock of the machine is ahead of the time of most nodes, type: integer, format: int64}
+        clock_withheld_us: {description: Only in the audit status. A forward step of the machine's clock that this node does not follow, type: integer, format: int64}
+        peers_up: {type: array, items: {type: integer, format: int64}}
     DiskBytes:
       description: The disk space that this node's data used a few seconds ago
       type: object
       required: [total, write_ahead, log, meta, state, queues, tables]
       properties:
-        total: {type: integer}
-        write_ahead: {type: integer}
+        total: {type: integer, format: int64}
+        write_ahead: {type: integer, format: int64}
         log: {$ref: "#/components/schemas/TableBytes"}
         meta: {$ref: "#/components/schemas/TableBytes"}
         state: {$ref: "#/components/schemas/TableBytes"}
@@ -6008,14 +6013,14 @@ components:
       required: [node, moved_us, time]
       properties:
         node: {type: string}
-        moved_us: {description: How far the node's time moved. 0 if it already followed its clock, type: integer, minimum: 0}
+        moved_us: {description: How far the node's time moved. 0 if it already followed its clock, type: integer, format: int64, minimum: 0}
         time: {description: The time that the node uses now, type: string, format: date-time}
     TableBytes:
       type: object
       required: [rows, blobs]
       properties:
-        rows: {description: Bytes in sorted files, type: integer}
-        blobs: {description: Bytes in files of large values, type: integer}
+        rows: {description: Bytes in sorted files, type: integer, format: int64}
+        blobs: {description: Bytes in files of large values, type: integer, format: int64}
     AuditStatus:
       allOf:
         - {$ref: "#/components/schemas/Node"}
@@ -6028,7 +6033,7 @@ components:
               required: [id, generation]
               properties:
                 id: {description: The id of the cluster in which the data originated, type: string}
-                generation: {description: "0 if the data was never restored. Each restore increases it", type: integer}
+                generation: {description: "0 if the data was never restored. Each restore increases it", type: integer, format: int64}
                 drill: {description: True for a read-only test restore, type: boolean}
                 restores:
                   type: array
@@ -6036,10 +6041,10 @@ components:
                     type: object
                     required: [generation, log_indexes, complete_until]
                     properties:
-                      generation: {type: integer}
-                      log_indexes: {description: The index of the last restored entry of each shard, type: array, items: {type: integer}}
+                      generation: {type: integer, format: int64}
+                      log_indexes: {description: The index of the last restored entry of each shard, type: array, items: {type: integer, format: int64}}
                       complete_until: {description: The restore includes everything that was confirmed up to this time, type: string, format: date-time}
-                      tag: {description: "A random number that makes the ids of later events unique", type: integer}
+                      tag: {description: "A random number that makes the ids of later events unique", type: integer, format: int64}
             disk_standing: {$ref: "#/components/schemas/DiskStanding"}
             disk_waits_for: {description: "Nodes that must respond before this node can vote, or before all open entries can be decided", type: array, items: {type: string}}
             trusted_disks: {$ref: "#/components/schemas/TrustedDisks"}
@@ -6057,9 +6062,9 @@ components:
               type: object
               required: [total]
               properties:
-                total: {description: The disk space that this node's data uses, type: integer}
+                total: {description: The disk space that this node's data uses, type: integer, format: int64}
             node: {description: The name of this node, type: string}
-            format_level: {description: The cluster's format level. History is archived from level 12, type: integer}
+            format_level: {description: The cluster's format level. History is archived from level 12, type: integer, format: int64}
             archive:
               type: object
               required: [configured, last_error]
@@ -6072,21 +6077,21 @@ components:
                 type: object
                 required: [shard, hosted]
                 properties:
-                  shard: {type: integer}
+                  shard: {type: integer, format: int64}
                   hosted: {description: True if this node has a replica that has caught up, type: boolean}
-                  applied: {description: The index of the last applied journal entry, type: integer}
-                  in_doubt: {description: The number of transactions that have no outcome yet, type: integer}
+                  applied: {description: The index of the last applied journal entry, type: integer, format: int64}
+                  in_doubt: {description: The number of transactions that have no outcome yet, type: integer, format: int64}
                   archive: {$ref: "#/components/schemas/ShardArchive"}
     ShardArchive:
       description: How much of a shard's history is in the archive, as one node sees it
       type: object
       required: [archived_through, archived_until, pruned_through, segments, bytes, due]
       properties:
-        archived_through: {description: "The index of the last journal entry in the archive, or 0", type: integer}
+        archived_through: {description: "The index of the last journal entry in the archive, or 0", type: integer, format: int64}
         archived_until: {description: The time of that entry, type: [string, "null"], format: date-time}
-        pruned_through: {description: This node has removed its local copy of the history up to this index, type: integer}
-        segments: {description: The number of segments in the archive, type: integer}
-        bytes: {description: The total size of those segments, type: integer}
+        pruned_through: {description: This node has removed its local copy of the history up to this index, type: integer, format: int64}
+        segments: {description: The number of segments in the archive, type: integer, format: int64}
+        bytes: {description: The total size of those segments, type: integer, format: int64}
         due: {description: "True if history is waiting to be archived, or to be removed from this node. Updated about once a second", type: boolean}
     ShardStatus:
       description: |
@@ -6095,25 +6100,25 @@ components:
       type: object
       required: [shard, hosted, owner, members, agreement, agreed_at, replicas, divergence]
       properties:
-        shard: {type: integer}
+        shard: {type: integer, format: int64}
         hosted: {description: True if the responding node has a replica that has caught up, type: boolean}
-        members: {description: The replicas that vote, type: array, items: {type: integer}}
+        members: {description: The replicas that vote, type: array, items: {type: integer, format: int64}}
         agreement:
           description: |
             Whether the replicas have the same state at the same index. `split` means that no majority agrees. `journals_differ` means that even the journal
             entries differ, which copying another replica's state cannot fix
           type: string
           enum: [unknown, agree, others_differ, here_differs, split, journals_differ]
-        agreed_at: {description: The newest index at which all responding replicas had the same state, type: integer}
+        agreed_at: {description: The newest index at which all responding replicas had the same state, type: integer, format: int64}
         replicas: {description: The other replicas, type: array, items: {$ref: "#/components/schemas/ReplicaComparison"}}
         divergence:
           description: The latest divergence since the node started
           oneOf:
             - {$ref: "#/components/schemas/Divergence"}
             - {type: "null"}
-        applied: {type: integer}
-        highest_seen: {type: integer}
-        owner: {description: The replica that can write the next entry without a prepare round, type: integer}
+        applied: {type: integer, format: int64}
+        highest_seen: {type: integer, format: int64}
+        owner: {description: The replica that can write the next entry without a prepare round, type: integer, format: int64}
         voting: {type: boolean}
         clock: {type: [string, "null"], format: date-time}
         journal_hash: {type: string}
@@ -6124,22 +6129,22 @@ components:
             - {type: "null"}
         totals: {type: array, items: {$ref: "#/components/schemas/Totals"}}
         clearing: {type: array, items: {$ref: "#/components/schemas/Totals"}}
-        in_doubt: {type: integer}
+        in_doubt: {type: integer, format: int64}
     ReplicaComparison:
       type: object
       required: [replica, data_centre, applied, clock, compared_at, agrees]
       properties:
-        replica: {type: integer}
+        replica: {type: integer, format: int64}
         data_centre: {type: [string, "null"]}
-        applied: {description: The index of the last applied entry. 0 while the replica has no state, type: integer}
+        applied: {description: The index of the last applied entry. 0 while the replica has no state, type: integer, format: int64}
         clock: {type: [string, "null"], format: date-time}
-        compared_at: {description: The newest index at which the replica was compared, type: integer}
+        compared_at: {description: The newest index at which the replica was compared, type: integer, format: int64}
         agrees: {description: True if the states were equal at `compared_at`, type: boolean}
     Divergence:
       type: object
       required: [index, noticed_at, over, times, replicas, keys]
       properties:
-        index: {description: The first entry after which the states are known to differ, type: integer}
+        index: {description: The first entry after which the states are known to differ, type: integer, format: int64}
         noticed_at: {type: [string, "null"], format: date-time}
         over: {description: True if all replicas agree again, type: boolean}
         times:
@@ -6147,7 +6152,8 @@ components:
             How often the responding node has found its own state wrong since it started. From the second time, it stops serving the shard for one minute,
             then two, then four, and so on
           type: integer
-        replicas: {description: "The replicas that differ from the majority or, if there is no majority, from this node", type: array, items: {type: integer}}
+          format: int64
+        replicas: {description: "The replicas that differ from the majority or, if there is no majority, from this node", type: array, items: {type: integer, format: int64}}
         keys:
           description: The records that differ
           type: array
@@ -6197,10 +6203,10 @@ components:
       properties:
         cluster_id: {type: string}
         data_centre: {description: The data centre whose key signed the head, type: string}
-        shard: {type: integer}
-        tree_size: {description: The number of transfers in the tree, type: integer}
+        shard: {type: integer, format: int64}
+        tree_size: {description: The number of transfers in the tree, type: integer, format: int64}
         root: {$ref: "#/components/schemas/Hash"}
-        log_index: {description: The index of the newest journal entry in the tree, type: integer}
+        log_index: {description: The index of the newest journal entry in the tree, type: integer, format: int64}
         time: {description: The shard's time at that entry, type: string, format: date-time}
         signature: {description: "The Ed25519 signature in hexadecimal, or null if the data centre has no signing key", type: [string, "null"]}
         restores:
@@ -6210,8 +6216,8 @@ components:
             type: object
             required: [generation, log_index, complete_until, signature]
             properties:
-              generation: {type: integer}
-              log_index: {description: The index of the shard's last restored entry, type: integer}
+              generation: {type: integer, format: int64}
+              log_index: {description: The index of the shard's last restored entry, type: integer, format: int64}
               complete_until: {description: The restore includes everything that was confirmed up to this time, type: string, format: date-time}
               signature: {description: A signature in the same format as that of the head, type: [string, "null"]}
     TreeHeads:
@@ -6224,9 +6230,9 @@ components:
       type: object
       required: [shard, from, to, path, head, public_key]
       properties:
-        shard: {type: integer}
-        from: {type: integer}
-        to: {type: integer}
+        shard: {type: integer, format: int64}
+        from: {type: integer, format: int64}
+        to: {type: integer, format: int64}
         path: {$ref: "#/components/schemas/HashPath"}
         head: {$ref: "#/components/schemas/TreeHead"}
         public_key: {$ref: "#/components/schemas/PublicKey"}
@@ -6242,7 +6248,7 @@ components:
           properties:
             ledger: {$ref: "#/components/schemas/Id"}
             transaction_id: {$ref: "#/components/schemas/LongId"}
-            number: {description: The transfer's position in its transaction, type: integer}
+            number: {description: The transfer's position in its transaction, type: integer, format: int64}
             debit_ledger: {$ref: "#/components/schemas/Id"}
             debit_account: {$ref: "#/components/schemas/LongId"}
             credit_ledger: {$ref: "#/components/schemas/Id"}
@@ -6251,7 +6257,7 @@ components:
             amount: {$ref: "#/components/schemas/Total"}
             committed_at: {type: string, format: date-time}
             transaction_digest: {$ref: "#/components/schemas/Hash"}
-        leaf_index: {type: integer}
+        leaf_index: {type: integer, format: int64}
         path: {$ref: "#/components/schemas/HashPath"}
         head: {$ref: "#/components/schemas/TreeHead"}
         public_key: {$ref: "#/components/schemas/PublicKey"}
@@ -6259,7 +6265,7 @@ components:
       type: object
       required: [index, journal_hash, state_digest]
       properties:
-        index: {type: integer}
+        index: {type: integer, format: int64}
         journal_hash: {type: string}
         state_digest: {type: string}
     Cluster:
@@ -6269,8 +6275,8 @@ components:
           required: [node, version, level, nodes, pins, shards]
           properties:
             node: {description: The name of the responding node, type: string}
-            version: {description: The version of the cluster's list of nodes and settings, type: integer}
-            level: {description: The format level. `PUT /v1/cluster/format-level` raises it, type: integer}
+            version: {description: The version of the cluster's list of nodes and settings, type: integer, format: int64}
+            level: {description: The format level. `PUT /v1/cluster/format-level` raises it, type: integer, format: int64}
             nodes: {type: array, items: {$ref: "#/components/schemas/ClusterNode"}}
             pins:
               type: array
@@ -6278,7 +6284,7 @@ components:
                 type: object
                 required: [shard, node]
                 properties:
-                  shard: {type: integer}
+                  shard: {type: integer, format: int64}
                   node: {type: string}
             shards: {type: array, items: {$ref: "#/components/schemas/ShardPlace"}}
             trusted_disks: {$ref: "#/components/schemas/TrustedDisks"}
@@ -6292,58 +6298,58 @@ components:
         required: [node, number, write, at]
         properties:
           node: {type: string}
-          number: {type: integer}
-          write: {description: The number of the disk's last write at that time, type: integer}
+          number: {type: integer, format: int64}
+          write: {description: The number of the disk's last write at that time, type: integer, format: int64}
           at: {type: string, format: date-time}
     ClusterNode:
       type: object
       required: [name, number, data_centre, state, peer_address, https_address, up, replicas]
       properties:
         name: {type: string}
-        number: {description: "The node's number, which also identifies its replicas. It is never reused", type: integer}
+        number: {description: "The node's number, which also identifies its replicas. It is never reused", type: integer, format: int64}
         data_centre: {type: string}
         state: {type: string, enum: [active, draining]}
         peer_address: {description: Empty if the address is only in the genesis file, type: string}
         https_address: {description: Empty if unknown, type: string}
         up: {description: True if the responding node can reach this node, type: boolean}
-        replicas: {description: The number of shards for which the node is a member, type: integer}
-        level_max: {description: The highest format level that the node's release supports. Absent if the node has been silent for a minute, type: integer}
+        replicas: {description: The number of shards for which the node is a member, type: integer, format: int64}
+        level_max: {description: The highest format level that the node's release supports. Absent if the node has been silent for a minute, type: integer, format: int64}
     ClusterNodes:
       type: object
       required: [data, version]
       properties:
         data: {type: array, items: {$ref: "#/components/schemas/ClusterNode"}}
-        version: {type: integer}
+        version: {type: integer, format: int64}
     ShardPlace:
       description: The current and desired placement of a shard
       type: object
       required: [shard, owner, applied, voting, members, members_since, wanted, replicas, newest, state, step]
       properties:
-        shard: {type: integer}
-        owner: {description: The number of the node that can write the next entry without a prepare round, type: integer}
-        applied: {description: The last index that the responding node has applied. 0 if it does not host the shard, type: integer}
+        shard: {type: integer, format: int64}
+        owner: {description: The number of the node that can write the next entry without a prepare round, type: integer, format: int64}
+        applied: {description: The last index that the responding node has applied. 0 if it does not host the shard, type: integer, format: int64}
         voting: {type: boolean}
-        members: {description: Numbers of the nodes that vote, type: array, items: {type: integer}}
-        members_since: {description: The index of the journal entry that set the current members, type: integer}
-        wanted: {type: array, items: {type: integer}}
+        members: {description: Numbers of the nodes that vote, type: array, items: {type: integer, format: int64}}
+        members_since: {description: The index of the journal entry that set the current members, type: integer, format: int64}
+        wanted: {type: array, items: {type: integer, format: int64}}
         replicas:
           type: array
           items:
             type: object
             required: [number, durable, member]
             properties:
-              number: {type: integer}
-              durable: {description: The last reported index up to which this replica has every entry, type: integer}
+              number: {type: integer, format: int64}
+              durable: {description: The last reported index up to which this replica has every entry, type: integer, format: int64}
               member: {type: boolean}
-        newest: {description: The highest index that any replica is known to have, type: integer}
+        newest: {description: The highest index that any replica is known to have, type: integer, format: int64}
         state: {type: string, enum: [in_place, moving, waiting]}
         step: {description: A human-readable description of the next step, type: string}
     ClusterChange:
       type: object
       required: [number, version]
       properties:
-        number: {description: "The node's number, or 0 if the change is not about a node", type: integer}
-        version: {description: The cluster's `version` after the change, type: integer}
+        number: {description: "The node's number, or 0 if the change is not about a node", type: integer, format: int64}
+        version: {description: The cluster's `version` after the change, type: integer, format: int64}
     NodeWish:
       type: object
       additionalProperties: false
@@ -6353,7 +6359,7 @@ components:
         https_address: {description: "An address as `host:port`", type: string}
         state: {type: string, enum: [active, draining, gone]}
         give_up_data_centre: {description: Drains the node even if it is the last one in its data centre, type: boolean}
-        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer}
+        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer, format: int64}
         request: {$ref: "#/components/schemas/Id"}
     NodeReplacement:
       type: object
@@ -6361,7 +6367,7 @@ components:
       properties:
         peer_address: {description: "An address as `host:port`. Unchanged if omitted", type: string}
         https_address: {description: "An address as `host:port`. Unchanged if omitted", type: string}
-        if_version: {type: integer}
+        if_version: {type: integer, format: int64}
         request: {$ref: "#/components/schemas/Id"}
     DoorList:
       type: object
@@ -6369,14 +6375,14 @@ components:
       properties:
         node: {description: The responding node, type: string}
         books: {description: The value to send in the `Books-Id` header, type: string}
-        version: {description: The same value as the `Doors-Version` header, type: integer}
+        version: {description: The same value as the `Doors-Version` header, type: integer, format: int64}
         data: {type: array, items: {$ref: "#/components/schemas/Door"}}
     Door:
       type: object
       required: [node, number, data_centre, state]
       properties:
         node: {type: string}
-        number: {type: integer}
+        number: {type: integer, format: int64}
         data_centre: {type: string}
         state: {type: string, enum: [active, draining, resting]}
         url: {description: Absent if the node has not advertised an address, type: string}
@@ -6385,7 +6391,7 @@ components:
       required: [node, version, ignored, values, data]
       properties:
         node: {description: The responding node, type: string}
-        version: {type: integer}
+        version: {type: integer, format: int64}
         ignored: {description: Settings that this node ignores because they are unknown to it or out of range, type: array, items: {type: string}}
         values: {type: array, items: {$ref: "#/components/schemas/SettingValue"}}
         data: {type: array, items: {$ref: "#/components/schemas/Setting"}}
@@ -6396,9 +6402,9 @@ components:
         name: {type: string}
         help: {type: string}
         unit: {type: string}
-        default: {type: integer}
-        least: {type: integer}
-        most: {type: integer}
+        default: {type: integer, format: int64}
+        least: {type: integer, format: int64}
+        most: {type: integer, format: int64}
         acts_on: {type: string, enum: [requests, nodes]}
     SettingValue:
       type: object
@@ -6420,29 +6426,29 @@ components:
         data_centre: {description: Restricts the value to this data centre, type: string}
         node: {description: Restricts the value to this node, type: string}
         at_once: {description: "Applies the value immediately, without a staged rollout or automatic rollback", type: boolean}
-        step_seconds: {description: "The minimum duration of each step, from 1 to 86400. Defaults to 240", type: integer}
-        shares: {description: "The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50", type: array, items: {type: integer}}
+        step_seconds: {description: "The minimum duration of each step, from 1 to 86400. Defaults to 240", type: integer, format: int64}
+        shares: {description: "The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50", type: array, items: {type: integer, format: int64}}
         request: {description: An idempotency key. Repeating the request has no further effect, type: string}
-        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer}
+        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer, format: int64}
     UndoWish:
       type: object
       additionalProperties: false
       properties:
         why: {type: string}
         request: {description: An idempotency key. Repeating the request has no further effect, type: string}
-        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer}
+        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer, format: int64}
     SettingChangeList:
       type: object
       required: [node, version, data]
       properties:
         node: {description: The responding node, type: string}
-        version: {type: integer}
+        version: {type: integer, format: int64}
         data: {type: array, items: {$ref: "#/components/schemas/SettingChange"}}
     SettingChange:
       type: object
       required: [version, name, old_value, value, by, why, at, state, verdict, steps, step, step_seconds, decided_at]
       properties:
-        version: {type: integer}
+        version: {type: integer, format: int64}
         name: {type: string}
         ledger: {description: Restricts the value to this ledger, type: string}
         data_centre: {description: Restricts the value to this data centre, type: string}
@@ -6455,8 +6461,8 @@ components:
         state: {type: string, enum: [under_way, done, taken_back]}
         verdict: {description: "Why the change was rolled back, or what the rollout is waiting for", type: string}
         steps: {type: array, items: {type: string}}
-        step: {description: The number of steps in effect. 0 while the baseline is being measured, type: integer}
-        step_seconds: {type: integer}
+        step: {description: The number of steps in effect. 0 while the baseline is being measured, type: integer, format: int64}
+        step_seconds: {type: integer, format: int64}
         decided_at: {type: string, format: date-time}
     AlertList:
       type: object
@@ -6473,7 +6479,7 @@ components:
         summary: {type: string}
         state: {type: string, enum: [pending, firing]}
         metric: {type: string}
-        value: {type: integer}
+        value: {type: integer, format: int64}
         since: {type: string, format: date-time}
     MinuteList:
       type: object
@@ -6486,18 +6492,18 @@ components:
       required: [from, payments, over_100_ms, over_1_s, failed, transactions, seconds_without_quorum, lag_entries, disk_free_bytes]
       properties:
         from: {type: string, format: date-time}
-        payments: {description: "Requests that move money, excluding batches", type: integer}
-        over_100_ms: {type: integer}
-        over_1_s: {type: integer}
-        failed: {description: "Payments that returned 5xx, 429 or 202", type: integer}
-        unknown: {description: The failed payments whose outcome the client did not learn (202 or 500), type: integer}
-        seconds: {description: "How many of the minute's seconds were measured", type: integer}
-        p50_us: {description: "The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. Absent if there were no payments", type: integer}
-        p99_us: {description: "The p99 payment latency, rounded in the same way", type: integer}
-        transactions: {description: "The number of transactions, including those in batches", type: integer}
-        seconds_without_quorum: {type: integer}
-        lag_entries: {type: integer}
-        disk_free_bytes: {type: integer}
+        payments: {description: "Requests that move money, excluding batches", type: integer, format: int64}
+        over_100_ms: {type: integer, format: int64}
+        over_1_s: {type: integer, format: int64}
+        failed: {description: "Payments that returned 5xx, 429 or 202", type: integer, format: int64}
+        unknown: {description: The failed payments whose outcome the client did not learn (202 or 500), type: integer, format: int64}
+        seconds: {description: "How many of the minute's seconds were measured", type: integer, format: int64}
+        p50_us: {description: "The median payment latency, rounded up to a step of 1, 2.5 or 5 times a power of ten. Absent if there were no payments", type: integer, format: int64}
+        p99_us: {description: "The p99 payment latency, rounded in the same way", type: integer, format: int64}
+        transactions: {description: "The number of transactions, including those in batches", type: integer, format: int64}
+        seconds_without_quorum: {type: integer, format: int64}
+        lag_entries: {type: integer, format: int64}
+        disk_free_bytes: {type: integer, format: int64}
     DoubtList:
       type: object
       required: [node, data]
@@ -6510,7 +6516,7 @@ components:
       properties:
         ledger: {type: string}
         id: {type: string}
-        shards: {type: array, items: {type: integer}}
+        shards: {type: array, items: {type: integer, format: int64}}
         due_at: {description: When the request timed out, type: string, format: date-time}
     DrillList:
       type: object
@@ -6534,7 +6540,7 @@ components:
         passed: {type: boolean}
         summary: {description: Free text of up to 255 bytes, type: string}
         request: {description: An idempotency key. Repeating the request has no further effect, type: string}
-        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer}
+        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer, format: int64}
     BackupList:
       type: object
       required: [node, data]
@@ -6555,7 +6561,7 @@ components:
       additionalProperties: false
       required: [age_seconds]
       properties:
-        age_seconds: {type: integer}
+        age_seconds: {type: integer, format: int64}
         trouble: {type: string}
         history_changed: {description: True if the cluster no longer has entries that the writer has copied, type: boolean}
     LevelWish:
@@ -6563,9 +6569,9 @@ components:
       required: [level]
       additionalProperties: false
       properties:
-        level: {type: integer}
+        level: {type: integer, format: int64}
         without: {description: Nodes to skip because they are down. They will need the newer release to rejoin, type: array, items: {type: string}}
-        if_version: {type: integer}
+        if_version: {type: integer, format: int64}
         request: {$ref: "#/components/schemas/Id"}
     ShardWish:
       type: object
@@ -6573,7 +6579,7 @@ components:
       properties:
         pin: {description: The node that should hold the shard in its data centre, type: string}
         unpin: {description: The node whose pin to remove. An empty string removes all pins of the shard, type: string}
-        if_version: {type: integer}
+        if_version: {type: integer, format: int64}
         request: {$ref: "#/components/schemas/Id"}
     Rights: {x-read: ReadScopeNames, type: array, description: Scopes and roles. `*` grants all, minItems: 1, maxItems: 32, items: {type: string}}
     LedgerPatterns:
@@ -6594,15 +6600,15 @@ components:
         scopes: {$ref: "#/components/schemas/Rights"}
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
         expires_at: {type: [string, "null"], format: date-time}
-        rate: {type: [integer, "null"]}
-        burst: {type: [integer, "null"]}
+        rate: {type: [integer, "null"], format: int64}
+        burst: {type: [integer, "null"], format: int64}
     ShortTokenWish:
       x-struct: ShortTokenBody
       type: object
       additionalProperties: false
       description: "`scopes` and `ledgers` default to those of the caller"
       properties:
-        seconds: {type: integer, minimum: 1, maximum: 900, description: The token's lifetime. Defaults to 300}
+        seconds: {type: integer, format: int64, minimum: 1, maximum: 900, description: The token's lifetime. Defaults to 300}
         scopes: {$ref: "#/components/schemas/Rights"}
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
     ShortToken:
@@ -6611,7 +6617,7 @@ components:
       properties:
         access_token: {type: string}
         token_type: {type: string, enum: [Bearer]}
-        expires_in: {type: integer}
+        expires_in: {type: integer, format: int64}
         expires_at: {type: string, format: date-time}
         scopes: {$ref: "#/components/schemas/Rights"}
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
@@ -6629,8 +6635,8 @@ components:
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
         test: {type: boolean, description: Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to false}
         expires_at: {x-read: ReadExpiry, type: [string, "null"], format: date-time}
-        rate: {type: integer, minimum: 1, maximum: 1000000000, description: "The rate limit, in requests or batch items per second"}
-        burst: {type: integer, minimum: 1, maximum: 1000000000, description: The number of items allowed at once. Requires `rate`}
+        rate: {type: integer, format: int64, minimum: 1, maximum: 1000000000, description: "The rate limit, in requests or batch items per second"}
+        burst: {type: integer, format: int64, minimum: 1, maximum: 1000000000, description: The number of items allowed at once. Requires `rate`}
         sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of the secret}
         certificate_sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of a client certificate in DER format}
         certificate_name: {x-read: ReadKeyProof, x-member: proof, type: string, minLength: 1, maxLength: 255, description: "A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`"}
@@ -6643,7 +6649,7 @@ components:
         sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$"}
         certificate_sha256: {x-read: ReadKeyProof, x-member: proof, type: string, pattern: "^[0-9a-f]{64}$"}
         certificate_name: {x-read: ReadKeyProof, x-member: proof, type: string, minLength: 1, maxLength: 255}
-        overlap_seconds: {type: integer, minimum: 0, maximum: 2592000, description: How long the previous credential stays valid. Defaults to 86400}
+        overlap_seconds: {type: integer, format: int64, minimum: 0, maximum: 2592000, description: How long the previous credential stays valid. Defaults to 86400}
         expires_at: {x-read: ReadExpiry, type: [string, "null"], format: date-time}
     Key:
       type: object
@@ -6656,8 +6662,8 @@ components:
         ledgers: {$ref: "#/components/schemas/LedgerPatterns"}
         test: {type: boolean}
         expires_at: {type: [string, "null"], format: date-time}
-        rate: {type: [integer, "null"]}
-        burst: {type: [integer, "null"]}
+        rate: {type: [integer, "null"], format: int64}
+        burst: {type: [integer, "null"], format: int64}
         made_at: {type: string, format: date-time}
         made_by: {type: string}
         revoked_at: {type: [string, "null"], format: date-time}
@@ -6666,7 +6672,7 @@ components:
       type: object
       required: [number, kind, hint, made_at, ends_at, last_used_hour]
       properties:
-        number: {type: integer, description: Increases with each rotation}
+        number: {type: integer, format: int64, description: Increases with each rotation}
         kind: {type: string, enum: [sha256, certificate_sha256, certificate_name]}
         hint: {type: string, description: "The first 8 digits of the digest, or the certificate's name"}
         made_at: {type: string, format: date-time}
@@ -6698,8 +6704,8 @@ components:
         next_cursor: {type: [string, "null"]}
     WebhookUrl: {x-read: ReadWebhookUrl, description: "An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so do not put a secret in it", type: string, maxLength: 1024}
     UnorderedAccounts: {x-read: ReadIds, description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/LongId"}}
-    MaxEvents: {description: The maximum number of events in one message. Defaults to 1, type: integer, minimum: 1, maximum: 256}
-    HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, type: integer, minimum: 0, maximum: 259200}
+    MaxEvents: {description: The maximum number of events in one message. Defaults to 1, type: integer, format: int64, minimum: 1, maximum: 256}
+    HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, type: integer, format: int64, minimum: 0, maximum: 259200}
     NewWebhook:
       x-struct: NewWebhookBody
       type: object
@@ -6755,7 +6761,7 @@ components:
           properties:
             sender: {description: The node that delivers the webhook, type: [string, "null"]}
             delivered_until: {description: Every event up to this time was delivered or is a dead letter, type: [string, "null"], format: date-time}
-            dead_letters: {type: integer}
+            dead_letters: {type: integer, format: int64}
             trouble: {description: "The last delivery error: an HTTP status such as `503`, or `not_allowed`, `no_address`, `connection`, `tls`, `timeout`, `busy` or `other_door_key` (the node has a different signing secret)", type: [string, "null"]}
             trouble_since: {type: [string, "null"], format: date-time}
     WebhookPage:
@@ -6802,7 +6808,7 @@ components:
       properties:
         id: {type: string, examples: [restore-r5f1d2c3b]}
         type: {type: string, const: books_restored}
-        last_entries: {description: The last restored journal entry of each shard, type: array, items: {type: integer}}
+        last_entries: {description: The last restored journal entry of each shard, type: array, items: {type: integer, format: int64}}
         complete_until: {description: Every transaction that was confirmed up to this time was restored, type: string, format: date-time}
     FourEyesWish:
       type: object
@@ -6877,7 +6883,7 @@ components:
           type: object
           required: [status]
           properties:
-            status: {type: integer}
+            status: {type: integer, format: int64}
             code: {$ref: "#/components/schemas/Code"}
     ApprovalAct:
       type: object
@@ -6910,7 +6916,7 @@ components:
           type: object
           required: [status]
           properties:
-            status: {type: integer}
+            status: {type: integer, format: int64}
             code: {$ref: "#/components/schemas/Code"}
         request:
           description: The original request. Present only when you read a single approval
@@ -6919,7 +6925,7 @@ components:
           properties:
             body: {type: object, additionalProperties: true}
             idempotency_key: {type: string}
-            if_match: {description: The versions that the request's `If-Match` accepts, type: array, items: {type: integer}}
+            if_match: {description: The versions that the request's `If-Match` accepts, type: array, items: {type: integer, format: int64}}
     ApprovalPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -6944,10 +6950,11 @@ components:
         target: {description: The id in the path, type: string}
         query: {type: string}
         request_id: {type: string}
+        client_address: {description: "The client's IP address. Present if the node has `https.trusted_proxies`", type: string}
         transaction_id: {description: "The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases", type: string}
         body_sha256: {description: "Absent if there was no body, or if the body contained personal data", $ref: "#/components/schemas/Hash"}
-        status: {description: The HTTP status of the denied requests. Absent if the entry combines several statuses, type: integer}
-        count: {description: The number of denied requests, type: integer}
+        status: {description: The HTTP status of the denied requests. Absent if the entry combines several statuses, type: integer, format: int64}
+        count: {description: The number of denied requests, type: integer, format: int64}
     AccessNotePage:
       type: object
       required: [data, has_more, next_cursor]

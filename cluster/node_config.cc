@@ -136,9 +136,8 @@ void ReadConsoleSignIn(const cluster::Issuer& document, const std::string& at, I
     findings.Wrong(at + ".issuer",
                    "must be an https:// URL with a host name or IPv4 address, for single sign-on");
   issuer.console_origins.push_back(own);
-  if (issuer.console_scope.empty())
-    issuer.console_scope = absl::StrCat("openid ", absl::StrJoin(issuer.rights, " "));
-  if (!absl::StrContains(absl::StrCat(" ", issuer.console_scope, " "), " openid "))
+  if (!issuer.console_scope.empty() &&
+      !absl::StrContains(absl::StrCat(" ", issuer.console_scope, " "), " openid "))
     findings.Wrong(at + ".console_scope", "must include openid");
 }
 
@@ -187,7 +186,19 @@ void ReadArchive(const cluster::NodeDocument& document, NodeConfig& config, Find
   if (config.archive.key_path.empty()) findings.Wrong("archive.key_file", "is required");
 }
 
+void ReadProxies(const cluster::Door& https, NodeConfig& config, Findings& findings) {
+  config.trusted_proxies.assign(https.trusted_proxies().begin(), https.trusted_proxies().end());
+  for (const std::string& given : https.public_origins()) {
+    config.public_origins.push_back(
+        absl::AsciiStrToLower(absl::StripSuffix(absl::StripSuffix(given, "/"), ":443")));
+    if (!IsHttpsOrigin(config.public_origins.back()))
+      findings.Wrong("https.public_origins",
+                     "each must be https://HOST or https://HOST:PORT, without a path");
+  }
+}
+
 void ReadOthers(const cluster::NodeDocument& document, NodeConfig& config, Findings& findings) {
+  ReadProxies(document.https(), config, findings);
   ReadSigningSecret(document, config, findings);
   config.client_ca_path = findings.PathIfAny(document.https().client_ca());
   for (int i = 0; i < document.issuers_size(); ++i)

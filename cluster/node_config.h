@@ -123,8 +123,10 @@ struct NodeConfig {
   std::string master_key_path;  // empty: the node keeps no keys of personal data
   std::string key_mirror_dir;   // empty: it keeps no mirror of them
   std::string key_mirror_key_path;
-  std::string door_key_path;                          // empty: it has none
-  std::string client_ca_path;                         // empty: no client is asked for a certificate
+  std::string door_key_path;   // empty: it has none
+  std::string client_ca_path;  // empty: no client is asked for a certificate
+  std::vector<std::string> trusted_proxies;
+  std::vector<std::string> public_origins;            // as browsers spell them
   const char* door_key_name = "signing_secret_file";  // the key under which the file gave `door_key_path`
   std::vector<IssuerConfig> issuers;
   WebhookReachConfig webhooks;

@@ -49,8 +49,7 @@ OrderTerms TermsOfOrder(const Transaction& order) {
   };
   JsonDocument request;
   // The transaction's metadata is stored in each leg, two levels deeper than it was sent.
-  const bool has_request =
-      HasSources(order) && request.Parse(order.derived->request, limits::kJsonDepthMax + 2).ok();
+  const bool has_request = HasSources(order) && request.ParseRecord(order.derived->request).ok();
   if (const std::optional<JsonValue> legs =
           has_request ? JsonMember(request.root(), "transfers") : std::nullopt) {
     for (const JsonValue leg : *legs) {

@@ -61,8 +61,7 @@ OpenOrders::Order OpenOrders::LegsOf(const Body& body) {
   for (const BodyTransfer& leg : body.transfers)
     order.push_back({order.size(), leg.kind == TransferKind::kHold ? leg.amount : 0});
   JsonDocument request;
-  if (!body.transfers.front().payment.empty() || !request.Parse(body.request, 2 * limits::kJsonDepthMax).ok())
-    return order;
+  if (!body.transfers.front().payment.empty() || !request.ParseRecord(body.request).ok()) return order;
   const std::optional<JsonValue> asked = JsonMember(request.root(), "transfers");
   if (!asked.has_value()) return order;
   size_t next = 0;
@@ -150,7 +149,7 @@ void OpenOrders::CheckSources(const Place& place, std::string_view key, const Bo
 
 void OpenOrders::CheckShares(const Place& place, std::string_view key, const Body& body, const Order& order) {
   JsonDocument request;
-  if (!request.Parse(body.request).ok() || !JsonMember(request.root(), "amount").has_value()) return;
+  if (!request.ParseRecord(body.request).ok() || !JsonMember(request.root(), "amount").has_value()) return;
   std::vector<ShareSums> shares(order.size());
   for (const Leg& leg : order) shares[leg.share].own += leg.own;
   for (const RowGuard& guard : body.guards) {

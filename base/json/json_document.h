@@ -26,6 +26,10 @@ class JsonDocument {
  public:
   /// Errors: kInvalidArgument  no JSON text, or against the rules above; the message names the place
   [[nodiscard]] absl::Status Parse(std::string_view text, size_t depth_max = limits::kJsonDepthMax);
+  /// For a record or a response, which can contain a whole request below its own levels.
+  [[nodiscard]] absl::Status ParseRecord(std::string_view text) {
+    return Parse(text, 2 * limits::kJsonDepthMax);
+  }
   /// After a Parse that succeeded.
   JsonValue root() const;
 

@@ -58,6 +58,32 @@ void OverridePreset(const TokenProfileConfig& given, TokenProfile* profile) {
   profile->audience_optional = given.audience_optional.value_or(profile->audience_optional);
 }
 
+absl::Status ReadTrustedProxies(const NodeConfig& config, std::vector<IpNetwork>* networks) {
+  for (const std::string& text : config.trusted_proxies) {
+    const std::optional<IpNetwork> network = IpNetwork::Parse(text);
+    if (!network.has_value())
+      return absl::InvalidArgumentError(absl::StrCat(
+          "https.trusted_proxies: '", text, "' is not an IP address or a network such as 10.1.0.0/16"));
+    networks->push_back(*network);
+  }
+  return absl::OkStatus();
+}
+
+/// `issuers` are those of `config`, in order.
+std::vector<ConsoleSignIn> SignInsOf(const NodeConfig& config, std::vector<IssuerOptions>* issuers) {
+  std::vector<ConsoleSignIn> sign_ins;
+  for (size_t i = 0; i < issuers->size(); ++i) {
+    const IssuerConfig& one = config.issuers[i];
+    if (one.console_client_id.empty()) continue;
+    sign_ins.push_back({one.name, one.issuer, one.console_client_id, one.console_scope,
+                        one.console_parameters, one.console_origins});
+    IssuerOptions& issuer = (*issuers)[i];
+    ApplySignInPreset(one.profile.provider, &issuer, &sign_ins.back());
+    if (!one.profile.scope_claims.empty()) issuer.profile.client_with_roles.clear();
+  }
+  return sign_ins;
+}
+
 absl::StatusOr<std::vector<IssuerOptions>> IssuersOf(const NodeConfig& config) {
   std::vector<IssuerOptions> issuers;
   issuers.reserve(config.issuers.size());
@@ -97,6 +123,7 @@ absl::Status CheckRights(const IssuerConfig& issuer) {
 absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
                             Metrics& metrics, ApiServerOptions* options) {
   const NodeConfig& config = setup.config;
+  if (absl::Status read = ReadTrustedProxies(config, &options->trusted_proxies); !read.ok()) return read;
   if (!config.client_ca_path.empty()) {
     if (absl::Status apart = CheckClientAuthority(config.client_ca_path, config.peer_ca_path); !apart.ok())
       return apart;
@@ -116,6 +143,7 @@ absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service
   if (!config.issuers.empty()) {
     absl::StatusOr<std::vector<IssuerOptions>> issuers = IssuersOf(config);
     if (!issuers.ok()) return issuers.status();
+    options->console_sign_ins = SignInsOf(config, &*issuers);
     tokens_ = std::make_unique<TokenVerifier>(*std::move(issuers), config.data_dir + "/key-sets",
                                               outbound_.get(), clock);
     if (absl::Status started = tokens_->Start(); !started.ok()) return started;
@@ -131,11 +159,7 @@ absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service
   options->outbound = outbound_.get();
   options->tokens = tokens_.get();
   options->tracer = tracer_.get();
-  for (const IssuerConfig& one : config.issuers) {
-    if (one.console_client_id.empty()) continue;
-    options->console_sign_ins.push_back({one.name, one.issuer, one.console_client_id, one.console_scope,
-                                         one.console_parameters, one.console_origins});
-  }
+  options->public_origins = config.public_origins;
   options->webhooks.faster_for_tests = config.webhooks.faster_for_tests;
   return absl::OkStatus();
 }

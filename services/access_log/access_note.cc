@@ -42,6 +42,7 @@ AccessNote NoteOf(const LoggedRequest& request, const Noting& noting) {
         .TextIfAny("query", Clipped(request.query, kQueryBytesMax))
         .TextIfAny("request_id", Clipped(request.request_id, limits::kIdBytesMax))
         .TextIfAny("transaction_id", request.transaction_id)
+        .TextIfAny("client_address", request.client_address)
         .TextIfAny("body_sha256", request.body.none() ? "" : request.body.hex());
   }
   return note;

@@ -45,6 +45,7 @@ struct LoggedRequest {
   std::string_view request_id;
   Digest body;                   // none is left out
   std::string transaction_id{};  // that the request would book; a valid id, or empty
+  std::string_view client_address{};
 };
 
 AccessNote NoteOf(const LoggedRequest& request, const Noting& noting);

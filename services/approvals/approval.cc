@@ -87,7 +87,7 @@ Digest WaitingRequest::Meaning() const {
   ByteWriter out(&bytes);
   WriteHead(out, *this);
   JsonDocument document;
-  if (!document.Parse(body).ok()) return Sha256(bytes, body);
+  if (!document.ParseRecord(body).ok()) return Sha256(bytes, body);
   std::string canonical;
   AppendCanonicalJson(&canonical, document.root());
   return Sha256(bytes, canonical);
@@ -177,7 +177,7 @@ std::string Approval::Encode() const {
 
 std::optional<Approval> Approval::Decode(std::string_view json) {
   JsonDocument parsed;
-  if (!parsed.Parse(json).ok()) return std::nullopt;
+  if (!parsed.ParseRecord(json).ok()) return std::nullopt;
   const auto text = [&](std::string_view name) { return std::string(JsonMemberText(parsed.root(), name)); };
   const std::optional<ApprovalStatus> status = ApprovalStatusNamed(text("status"));
   const std::optional<uint64_t> ended_with = ParseUint64(text("ended_with"));

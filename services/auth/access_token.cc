@@ -144,7 +144,9 @@ absl::Status ReadIdentity(JsonValue claims, const TokenProfile& profile, AccessT
 }
 
 absl::Status ReadScopes(JsonValue claims, const TokenProfile& profile, AccessToken* token) {
-  const std::optional<JsonValue> scopes = FirstPresent(claims, profile.scope_claims);
+  const std::optional<JsonValue> scopes = token->claims.client_id == profile.client_with_roles
+                                              ? jose::Member(claims, "roles")
+                                              : FirstPresent(claims, profile.scope_claims);
   if (!scopes.has_value()) return absl::OkStatus();
   const auto invalid = [&profile] {
     return Refused(absl::StrCat("has an invalid ", Alternatives(profile.scope_claims),

@@ -19,6 +19,7 @@ struct TokenProfile {
   bool scope_arrays = false;                       // whether that claim may be an array
   std::string scope_prefix{};                      // removed from each scope; scopes without it are ignored
   bool audience_optional = false;                  // a scope with the prefix may replace a missing `aud`
+  std::string client_with_roles{};                 // for this client, only the claim `roles` gives scopes
 };
 
 /// An authorization server whose access tokens are taken, as the node's file names it (docs/tokens.md).

@@ -5,7 +5,10 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/strip.h"
 #include "base/bytes.h"
 
 namespace paxledger {
@@ -43,6 +46,32 @@ absl::Status ApplyProviderPreset(std::string_view provider, IssuerOptions* issue
   }
   issuer->profile = std::move(profile);
   return absl::OkStatus();
+}
+
+void ApplySignInPreset(std::string_view provider, IssuerOptions* issuer, ConsoleSignIn* sign_in) {
+  const std::string& audience = issuer->audience;
+  if (provider == "auth0" && !absl::StrContains("&" + sign_in->parameters, "&audience=")) {
+    absl::StrAppend(&sign_in->parameters, sign_in->parameters.empty() ? "" : "&",
+                    "audience=", absl::StrReplaceAll(audience, {{"%", "%25"}, {"&", "%26"}, {"+", "%2B"}}));
+  }
+  // Cognito's token endpoint is at the user pool's domain, which the issuer does not name.
+  absl::string_view region = issuer->issuer;
+  if (provider == "cognito" && sign_in->origins.size() == 1 &&
+      absl::ConsumePrefix(&region, "https://cognito-idp."))
+    sign_in->origins.push_back(
+        absl::StrCat("https://*.auth.", region.substr(0, region.find_first_of(".:/")), ".amazoncognito.com"));
+  if (!sign_in->scope.empty()) return;
+  // Cognito and Keycloak issue a refresh token unasked. Okta rejects a sign-in if its policy does not list every scope.
+  sign_in->scope = provider == "cognito" ? "openid profile" : "openid";
+  if (provider == "entra" || provider == "auth0") sign_in->scope += " profile offline_access";
+  if (provider == "entra") {
+    absl::StrAppend(&sign_in->scope, " ", absl::StrContains(audience, "://") ? "" : "api://", audience,
+                    "/.default");
+    issuer->profile.client_with_roles = sign_in->client_id;  // `scp` is the same for all its users
+    return;
+  }
+  for (const std::string& right : issuer->rights)
+    absl::StrAppend(&sign_in->scope, " ", issuer->profile.scope_prefix, right);
 }
 
 absl::Status CheckTokenProfile(const TokenProfile& profile) {

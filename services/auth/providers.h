@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "absl/status/status.h"
+#include "services/auth/console_sign_in.h"
 #include "services/auth/issuer.h"
 
 namespace paxledger {
@@ -14,5 +15,8 @@ namespace paxledger {
 
 /// Errors: kInvalidArgument  a setting is invalid, or needs another one; the message names it
 [[nodiscard]] absl::Status CheckTokenProfile(const TokenProfile& profile);
+
+/// Fills in what the console must ask `provider` for, unless `sign_in` says it. Call it when the issuer's profile is complete.
+void ApplySignInPreset(std::string_view provider, IssuerOptions* issuer, ConsoleSignIn* sign_in);
 
 }  // namespace paxledger

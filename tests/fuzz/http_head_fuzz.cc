@@ -11,11 +11,13 @@
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
+#include "api/http/server/client_address.h"
 #include "api/http/server/request_parser.h"
 #include "api/http/wire/limits.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/random.h"
+#include "base/text/dot_segments.h"
 
 namespace paxledger {
 namespace {
@@ -178,5 +180,12 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const Connection cut = Read(bytes, [&] { return 1 + random.Below(longest); });
   Check(whole == cut, "requests are the same wherever their bytes are cut");
   for (const Seen& seen : whole.requests) CheckFraming(bytes, seen);
+  const std::string raw(reinterpret_cast<const char*>(data), size);
+  const IpNetwork proxies = *IpNetwork::Parse("10.0.0.0/8");
+  Check(IpAddress::Parse(ClientAddress(proxies.first, raw, {&proxies, 1})).has_value(),
+        "a client has an address");
+  Check(ClientAddress(proxies.first, raw + ",192.0.2.7", {&proxies, 1}) == "192.0.2.7",
+        "a client cannot choose its address");
+  Check(EscapeDotSegments(EscapeDotSegments(raw)) == EscapeDotSegments(raw), "no dot segment is left");
   return 0;
 }

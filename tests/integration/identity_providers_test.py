@@ -4,8 +4,10 @@ import contextlib
 import hashlib
 import json
 import os
+import re
 import time
 import unittest
+import urllib.parse
 import uuid
 
 import jwt
@@ -77,6 +79,35 @@ class IdentityProviders(unittest.TestCase):
                       self.settings_override_presets, self.ps256, self.large_tokens, self.tokens_can_be_blocked):
             with self.subTest(check.__name__):
                 check()
+
+    def test_the_console_asks_each_provider_in_its_way(self):
+        issuers = [issuer(name, provider=name, console_client_id="console") for name in PROVIDERS] + [
+            issuer("plain", console_client_id="console"), issuer("own", provider="entra", console_client_id="console", console_scope="openid x"),
+            issuer("by-id", provider="entra", console_client_id="console", audience="0f3c")]
+        issuers[2]["issuer"] = "https://cognito-idp.eu-west-1.amazonaws.com/pool"
+        self.cluster = self.enterContext(one_node(issuers))
+        self.cluster.start()
+        self.cluster.wait_ready()
+        connection = self.cluster.connect("dc1")
+        self.addCleanup(connection.close)
+        connection.request("GET", "/", headers={"Accept": "text/html"})
+        page, rights = connection.getresponse(), "accounts:read transfers:post"
+        tags = [dict(urllib.parse.parse_qsl(tag, separator="&amp;")) for tag in re.findall(r'"sign-in" content="([^"]*)"', page.read().decode())]
+        self.assertEqual({tag["name"]: (tag["scope"], tag.get("parameters")) for tag in tags}, {
+            "entra": (f"openid profile offline_access {AUDIENCE}/.default", None),
+            "by-id": ("openid profile offline_access api://0f3c/.default", None),
+            "okta": (f"openid {rights}", None),
+            "cognito": (f"openid profile {AUDIENCE}/accounts:read {AUDIENCE}/transfers:post", None),
+            "auth0": (f"openid profile offline_access {rights}", f"audience={AUDIENCE}"),
+            "keycloak": (f"openid {rights}", None), "plain": (f"openid {rights}", None), "own": ("openid x", None)})
+        self.assertIn(" https://*.auth.eu-west-1.amazoncognito.com ", page.headers["Content-Security-Policy"])
+
+        until(lambda: self.ask(access_token("okta"))[0] != 503, 20, "the node has read the list of blocked tokens")
+        staff = {"azp": "console", "scp": "transfers:post", "roles": ["accounts:read"]}
+        self.accepted(access_token("entra", **staff), READ)
+        self.assertNotIn("transfers:post", self.ask(access_token("entra", **staff | {"roles": None}))[1].get("scopes", []))
+        self.accepted(access_token("entra", **staff | {"azp": "shop"}), PAY)
+        self.accepted(access_token("entra", issued_by="own", **staff), PAY)
 
     def ask(self, token):
         return self.cluster.call("dc1", "GET", "/v1/access/self", headers={"Authorization": f"Bearer {token}"})

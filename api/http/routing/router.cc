@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
+#include "base/text/dot_segments.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -77,6 +78,8 @@ RouteMatch MatchRoute(std::span<const RouteSpec> routes, std::string_view method
     }
     if (!PercentDecode(parameters.ledger, &match.ledger) || !PercentDecode(parameters.id, &match.id))
       return {};
+    UnescapeDotSegment(&match.ledger);
+    UnescapeDotSegment(&match.id);
     match.route = &route;
     match.allow.clear();
     return match;

@@ -31,7 +31,8 @@ std::string_view PathOf(const HttpRequest& head) {
 }
 
 void Exchange::Open() {
-  if (IsRequestId(head_.request_id)) request_id_ = head_.request_id;
+  const std::string& given = head_.request_id.empty() ? head_.proxy_request_id : head_.request_id;
+  if (IsRequestId(given)) request_id_ = given;
   if (shared_.options.tracer != nullptr)
     trace_ = shared_.options.tracer->Begin(head_.traceparent, head_.tracestate);
 }
@@ -68,6 +69,7 @@ Task<HttpResponse> Exchange::Answer(Call call) {
   ++*in_flight;
   NameRequest();
   call.request_id = request_id_;
+  call.client_address = head_.client_address;
   if (trace_.has_value()) call.trace = &*trace_;
   const int64_t began_us = shared_.api.clock.MonotonicMicros();
   const bool staged = !call.sandbox_outcome.empty();  // what a test asked for is to page nobody
@@ -93,7 +95,7 @@ void Exchange::AddFields(const FleetView& fleet, HttpResponse* response) const {
   }
   if (!fleet.books.empty()) response->AddHeader("Doors-Version", absl::StrCat(fleet.doors_version));
   if (shared_.api.draining.load(std::memory_order_relaxed)) response->AddHeader("Door-Closing", "true");
-  if (!head_.origin.empty()) AddCorsHeaders(head_, fleet, response);
+  if (!head_.origin.empty()) AddCorsHeaders(head_, fleet, response, shared_.options.public_origins);
 }
 
 void Exchange::Close(HttpResponse* response) {
@@ -123,6 +125,7 @@ void Exchange::Close(HttpResponse* response) {
       .With("path", PathOf(head_))
       .With("status", status)
       .With("key", pass_.caller);
+  if (!head_.client_address.empty()) line.With("client_address", head_.client_address);
   if (took_us_.has_value()) line.With("took_us", *took_us_);
 }
 

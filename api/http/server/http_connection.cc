@@ -13,6 +13,7 @@
 #include <variant>
 
 #include "absl/strings/str_cat.h"
+#include "api/http/server/client_address.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/common/routes.h"
 #include "base/check.h"
@@ -234,6 +235,12 @@ Task<bool> HttpConnection::Greet() {
   IoResult handshake = co_await Handshake{*this, {}};
   if (handshake.error) co_return false;
   certificate_ = CertificateOf(stream_.native_handle());
+  if (!shared_.options.trusted_proxies.empty()) {
+    const asio::ip::address peer = stream_.next_layer().remote_endpoint(handshake.error).address();
+    if (handshake.error) co_return false;
+    peer_ =
+        peer.is_v4() ? IpAddress::OfIpv4(peer.to_v4().to_bytes().data()) : IpAddress{peer.to_v6().to_bytes()};
+  }
   co_return true;
 }
 
@@ -309,6 +316,8 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
   if (NeedsNewHandshake()) co_return Got::kNothing;
   HttpRequest& head = parser_->request();
   head.certificate = certificate_;
+  if (peer_.has_value())
+    head.client_address = ClientAddress(*peer_, head.forwarded_for, shared_.options.trusted_proxies);
   keep_alive_ = parser_->keep_alive();
   head_only_ = head.method == "HEAD";
   exchange_->Open();

@@ -102,6 +102,7 @@ class HttpConnection {
   boost::beast::flat_buffer in_;
   std::string out_;
   std::shared_ptr<const ClientCertificate> certificate_;  // null: the client showed none
+  std::optional<IpAddress> peer_;                         // only if the node has trusted proxies
   uint64_t authorities_version_ = 0;  // of the client CAs that it was last checked against
   bool needs_new_handshake_ = false;
   std::optional<RequestParser> parser_;

@@ -53,6 +53,8 @@ constexpr std::array kFields = {
     Field{"Access-Control-Request-Method", &HttpRequest::access_control_request_method, Again::kWrong},
     Field{"Sandbox-Outcome", &HttpRequest::sandbox_outcome, Again::kWrong},
     Field{"tracestate", &HttpRequest::tracestate, Again::kList},
+    Field{"X-Request-Id", &HttpRequest::proxy_request_id, Again::kIgnored},
+    Field{"X-Forwarded-For", &HttpRequest::forwarded_for, Again::kList},
 };
 constexpr uint32_t kHostSeen = 1;
 

@@ -14,6 +14,7 @@
 #include "base/metrics/metrics.h"
 #include "services/auth/auth.h"
 #include "services/auth/console_sign_in.h"
+#include "services/http_client/address.h"
 #include "services/runtime/books_origin.h"
 #include "services/webhooks/options.h"
 #include "txn/context/ledger_service.h"
@@ -62,6 +63,9 @@ struct ApiServerOptions {
   Tracer* tracer = nullptr;           // null: it makes no spans
   WebhookOptions webhooks = {};
   std::vector<ConsoleSignIn> console_sign_ins = {};
+  std::vector<IpNetwork> trusted_proxies =
+      {};  // whose X-Forwarded-For counts; empty: no client's address is recorded
+  std::vector<std::string> public_origins = {};  // besides the nodes' own, whose pages may call the API
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;

@@ -7,6 +7,7 @@
 
 #include "api/http/wire/limits.h"
 #include "base/async/task.h"
+#include "base/text/dot_segments.h"
 
 namespace paxledger {
 
@@ -38,7 +39,10 @@ struct HttpRequest {
   std::string access_control_request_method{};
   std::string sandbox_outcome{};
   std::string tracestate{};
+  std::string proxy_request_id{};  // X-Request-Id
+  std::string forwarded_for{};
   std::shared_ptr<const ClientCertificate> certificate{};  // of the connection; null: the client showed none
+  std::string client_address{};                            // empty unless the node has trusted proxies
 };
 
 /// Known before the route is: only a statement may have more than limits::kBodyBytesMax.
@@ -72,6 +76,11 @@ struct HttpResponse {
   /// `value` must hold no control characters: nothing that a client sent goes here unchecked.
   void AddHeader(std::string_view name, std::string_view value) {
     headers.append(name).append(": ").append(value).append("\r\n");
+  }
+  void AddLocation(std::string_view target) {
+    // Almost every payment comes here, and has no reason to copy its path.
+    if (target.find("/.") == std::string_view::npos) return AddHeader("Location", target);
+    AddHeader("Location", EscapeDotSegments(std::string(target)));
   }
 };
 

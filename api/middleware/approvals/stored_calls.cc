@@ -78,7 +78,9 @@ LoggedRequest LoggedRequestOf(const Call& call, const Digest& body) {
           call.id,
           std::move(query),
           call.request_id,
-          body};
+          body,
+          "",
+          call.client_address};
 }
 
 HttpResponse ApprovalProblem(const Approval& approval, ApiCode code, std::string detail,
@@ -98,7 +100,7 @@ HttpResponse ApprovalProblem(const Approval& approval, Problem problem, int64_t 
     to.Text("url", approval.Url());
   }
   HttpResponse response = RenderProblem(problem);
-  response.AddHeader("Location", approval.Url());
+  response.AddLocation(approval.Url());
   return response;
 }
 

@@ -230,21 +230,20 @@ void ReadIdempotencyKey(const HttpRequest& head, Call* call, std::vector<FieldEr
   call->idempotency_key = key;
 }
 
-/// `"7"`, a list of such tags, or `*`. Only a strong tag of ours names a version.
+/// `"7"`, a list of such tags, or `*`. A weak tag counts too, because a proxy that compresses a response makes our tag weak.
 void ReadIfMatch(const HttpRequest& head, Call* call, std::vector<FieldError>* errors) {
   if (head.if_match.empty() || head.if_match == "*") return;
   std::vector<uint64_t>& versions = call->if_match.emplace();
   for (absl::string_view part : absl::StrSplit(head.if_match, ',')) {
     std::string_view tag = ToStd(absl::StripAsciiWhitespace(part));
-    const bool weak = tag.starts_with("W/");
-    if (weak) tag.remove_prefix(2);
+    if (tag.starts_with("W/")) tag.remove_prefix(2);
     if (tag.size() < 2 || tag.front() != '"' || tag.back() != '"') {
       errors->push_back(Wrong(FieldPlace::kHeader, "If-Match",
                               "must be an ETag including its quotes, such as \"7\", or *"));
       return;
     }
     const std::optional<uint64_t> version = ParseUint64(tag.substr(1, tag.size() - 2));
-    if (version.has_value() && !weak) versions.push_back(*version);
+    if (version.has_value()) versions.push_back(*version);
   }
 }
 

@@ -50,6 +50,7 @@ struct Call {
   std::string request_id{};
   Trace* trace = nullptr;                 // lives until the call is answered; null: none is made
   std::optional<MovedAmounts> ceiling{};  // see FollowUpRequest; the approval rules set it
+  std::string client_address{};           // see HttpRequest
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;

@@ -24,9 +24,10 @@ bool IsDoor(std::string_view origin, const FleetView& fleet) {
 
 }  // namespace
 
-void AddCorsHeaders(const HttpRequest& request, const FleetView& fleet, HttpResponse* response) {
+void AddCorsHeaders(const HttpRequest& request, const FleetView& fleet, HttpResponse* response,
+                    std::span<const std::string> public_origins) {
   response->AddHeader("Vary", "Origin");
-  if (!IsDoor(request.origin, fleet)) return;
+  if (!IsDoor(request.origin, fleet) && std::ranges::count(public_origins, request.origin) == 0) return;
   response->AddHeader("Access-Control-Allow-Origin", request.origin);
   if (request.method != "OPTIONS" || request.access_control_request_method.empty()) {
     response->AddHeader("Access-Control-Expose-Headers", "*");

@@ -213,7 +213,7 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
   if (refused.has_value()) return {*std::move(refused)};
   HttpResponse made = RenderKey(key, now_us);
   made.status = 201;
-  made.AddHeader("Location", absl::StrCat("/v1/access/keys/", key.name));
+  made.AddLocation(absl::StrCat("/v1/access/keys/", key.name));
   return {std::move(made), std::move(key), "key created"};
 }
 

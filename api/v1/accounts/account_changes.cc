@@ -40,7 +40,7 @@ HttpResponse ChangeFailed(const absl::Status& status, const Call& call) {
     return ReadProblem(status, ApiCode::kAccountNotFound, call.path);
   HttpResponse response;
   response.status = 202;
-  response.AddHeader("Location", AccountPath({call.ledger, call.id}));
+  response.AddLocation(AccountPath({call.ledger, call.id}));
   JsonFields(&response.body).Text("id", call.id).Text("status", "in_doubt");
   return response;
 }

@@ -198,7 +198,7 @@ HttpResponse UnknownOutcome(std::string_view path, std::string_view advice) {
 HttpResponse InDoubtAt(std::string_view id, std::string_view location) {
   HttpResponse response;
   response.status = 202;
-  response.AddHeader("Location", location);
+  response.AddLocation(location);
   JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
   return response;
 }

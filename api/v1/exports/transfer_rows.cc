@@ -195,7 +195,7 @@ absl::Status TransferRowsExport::WriteRow(const TransferRead& read, size_t trans
   if (request_.is_sandbox) json.insert(json.size() - 1, ",\"sandbox\":true");
   out->append(std::exchange(held_back_, {}));
   if (request_.format == RowsFormat::kCsv) {
-    if (absl::Status parsed = document_.Parse(json); !parsed.ok()) return parsed;
+    if (absl::Status parsed = document_.ParseRecord(json); !parsed.ok()) return parsed;
     return AppendCsvRow(document_.root(), &held_back_);
   }
   // Metadata is kept as the client wrote it. A line break in valid JSON is only white space.

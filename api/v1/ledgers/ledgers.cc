@@ -259,7 +259,7 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
     AppendLedger(&response.body, id, *entry, context.service.shards(), *rules);
   } else if (changes) {
     response.status = 202;  // some shards may have them
-    response.AddHeader("Location", absl::StrCat("/v1/ledgers/", id));
+    response.AddLocation(absl::StrCat("/v1/ledgers/", id));
     JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
   } else if (call.route == RouteId::kPostLedger) {
     AppendLedger(&response.body, id, *entry, context.service.shards());
@@ -373,7 +373,7 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
   HttpResponse response = co_await ShowLedger(context, call, std::move(first), result.account);
   if (response.status != 200) co_return response;
   response.status = result.status == OpenStatus::kOpened ? 201 : 200;
-  response.AddHeader("Location", path);
+  response.AddLocation(path);
   if (result.status != OpenStatus::kOpened) response.AddHeader("Idempotent-Replayed", "true");
   if (call.dry_run) response = RenderTried(std::move(response));
   if (parsed.sandbox) MarkAsSandbox(&response);
@@ -484,7 +484,7 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
   }
   response = HttpResponse{};
   response.status = 202;
-  response.AddHeader("Location", absl::StrCat("/v1/ledgers/", call.ledger));
+  response.AddLocation(absl::StrCat("/v1/ledgers/", call.ledger));
   JsonFields(&response.body).Text("id", call.ledger).Text("status", "in_doubt");
   co_return response;
 }

@@ -79,7 +79,7 @@ HttpResponse RenderClosed(const ApiContext& context, const Call& call, Date thro
   if (call.dry_run) {
     MarkDryRun(&response.body);
   } else {
-    response.AddHeader("Location", PathOf(call, through));
+    response.AddLocation(PathOf(call, through));
   }
   return response;
 }

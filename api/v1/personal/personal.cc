@@ -74,7 +74,7 @@ HttpResponse RenderKey(const Call& call, std::string_view status,
   HttpResponse response;
   if (call.route == RouteId::kForgetSubject && !waiting_for.empty()) {
     response.status = 202;
-    response.AddHeader("Location", call.path);
+    response.AddLocation(call.path);
   }
   JsonFields(&response.body)
       .Text("subject", call.id)

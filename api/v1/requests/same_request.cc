@@ -110,7 +110,7 @@ std::vector<std::string> DifferencesOf(const Derivation& recorded, const Derivat
   JsonDocument before;
   JsonDocument now;
   if (recorded.action != asked.action || recorded.order != asked.order ||
-      !before.Parse(recorded.request).ok() || !now.Parse(asked.request).ok())
+      !before.ParseRecord(recorded.request).ok() || !now.ParseRecord(asked.request).ok())
     return {""};
   std::set<std::string> pointers;
   for (const auto& [one, other] :
@@ -152,7 +152,7 @@ CutObject Cut(std::string_view text, JsonValue object) {
 bool IsOpenedInSomeOrder(const Account& account, AccountSpec asked) {
   const std::string text = asked.metadata;
   JsonDocument document;
-  if (text.empty() || !document.Parse(text).ok() || !document.root().is_object()) return false;
+  if (text.empty() || !document.ParseRecord(text).ok() || !document.root().is_object()) return false;
   CutObject cut = Cut(text, document.root());
   if (cut.members.size() < 2 || cut.members.size() > kMembersTried) return false;
   std::sort(cut.members.begin(), cut.members.end());

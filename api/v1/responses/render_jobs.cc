@@ -51,7 +51,7 @@ void AppendJob(const audit::JobView& job, std::string* out) {
 HttpResponse RenderStarted(const audit::BegunJob& begun, std::string_view path) {
   HttpResponse response;
   response.status = 202;
-  response.AddHeader("Location", path);
+  response.AddLocation(path);
   if (begun.found) response.AddHeader("Idempotent-Replayed", "true");
   AppendJob(begun.job, &response.body);
   return response;

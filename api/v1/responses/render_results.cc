@@ -161,11 +161,11 @@ HttpResponse RenderDone(const TransactionResult& result, std::string record, std
     response.status = 202;
     std::string location(path);
     if (!result.recovery_token.empty()) location.append("?recovery=").append(result.recovery_token);
-    response.AddHeader("Location", location);
+    response.AddLocation(location);
     return response;
   }
   response.status = result.replayed ? 200 : 201;
-  response.AddHeader("Location", path);
+  response.AddLocation(path);
   if (result.replayed) AddReplayed(&response);
   return response;
 }
@@ -256,7 +256,7 @@ HttpResponse RenderOpened(const OpenAccountRequest& request, const OpenAccountRe
   const OpenedAs opened = Describe(result);
   if (opened.kind.has_value()) return ProblemAt(*opened.kind, path, DetailOf(result));
   HttpResponse response;
-  response.AddHeader("Location", path);
+  response.AddLocation(path);
   if (!result.failure.ok()) {
     response.status = 202;
     JsonFields(&response.body).Text("id", request.key.id).Text("status", "in_doubt");

@@ -100,7 +100,7 @@ void KeepToOutcome(ApiContext& context, const Call& call, std::string* record) {
   std::string outcome;
   {
     JsonFields to(&outcome);
-    if (context.json.Parse(*record).ok()) {
+    if (context.json.ParseRecord(*record).ok()) {
       const JsonValue whole = context.json.root();
       for (auto at = whole.begin(); at != whole.end(); ++at) {
         const std::string_view name = (*at).text();
@@ -174,7 +174,7 @@ Task<HttpResponse> CancelId(ApiContext& context, Call call) {
   if (state != TransactionState::kCancelled && state != TransactionState::kCommitted &&
       state != TransactionState::kRefused) {
     response.status = 202;
-    response.AddHeader("Location", call.path.substr(0, call.path.rfind('/')));
+    response.AddLocation(call.path.substr(0, call.path.rfind('/')));
     JsonFields(&response.body).Text("id", call.id).Text("status", "in_doubt");
     co_return response;
   }

@@ -200,7 +200,7 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
   HttpResponse response = co_await Show(context, call, std::move(made), Secret::kShown);
   if (response.status != 200 || call.dry_run) co_return response;
   response.status = 201;
-  response.AddHeader("Location", location);
+  response.AddLocation(location);
   co_return response;
 }
 

@@ -127,9 +127,7 @@ absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec,
 void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* accounts) {
   JsonDocument request;
   // The transaction's metadata is stored in each leg, two levels deeper than it was sent.
-  if (!HasSources(transaction) ||
-      !request.Parse(transaction.derived->request, limits::kJsonDepthMax + 2).ok())
-    return;
+  if (!HasSources(transaction) || !request.ParseRecord(transaction.derived->request).ok()) return;
   const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
   if (!legs.has_value()) return;
   for (const JsonValue leg : *legs) {

@@ -33,7 +33,7 @@ std::string_view ActionOf(TransferKind kind) {
 /// The stored request is sent, so that the client's own retry is a replay. The new cluster computes the transfers again.
 std::string AddDerived(const Derivation& derived, JsonFields& to) {
   JsonDocument request;
-  if (request.Parse(derived.request).ok()) {
+  if (request.ParseRecord(derived.request).ok()) {
     const JsonValue body = request.root();
     for (auto at = body.begin(); at != body.end(); ++at) {
       const std::string_view name = (*at).text();

@@ -483,7 +483,7 @@ TEST_F(Admission, KnowsWhereABodyMayBeMissingAndWhatAPatchIsCalled) {
   head.if_match = "*";
   EXPECT_EQ(Admitted(head).if_match, std::nullopt);
   head.if_match = "\"7\", W/\"8\",\"x\" , \"9\"";
-  EXPECT_THAT(*Admitted(head).if_match, ElementsAre(7u, 9u));
+  EXPECT_THAT(*Admitted(head).if_match, ElementsAre(7u, 8u, 9u));
   for (const char* wrong : {"7", "\"", "\"7\",", "W/7"}) {
     head.if_match = wrong;
     EXPECT_EQ(Refused(head).status, 400) << wrong;
