@@ -6,6 +6,7 @@
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read_until.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -20,6 +21,8 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "absl/strings/escaping.h"
+#include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
@@ -42,7 +45,29 @@ struct ClientResponse {
   std::optional<uint64_t> doors_version;
   bool closing = false;  // its node is about to stop
   std::optional<AdmissionLevel> level;
+  bool has_request_id = false;  // which a node adds to every response
+  bool is_html = false;
 };
+
+/// A proxy that is reached with HTTP CONNECT.
+struct ForwardProxy {
+  std::string host;
+  uint16_t port = 0;
+  std::string header;  // Proxy-Authorization with its line end, or empty
+};
+
+/// Errors: kInvalidArgument, without the URL, because it may have a password
+inline absl::StatusOr<ForwardProxy> ParseForwardProxy(const std::string& url) {
+  const auto parsed = boost::urls::parse_uri(url);
+  if (!parsed || parsed->scheme() != "http" || parsed->encoded_host().empty() ||
+      (parsed->has_port() && parsed->port_number() == 0))
+    return absl::InvalidArgumentError("the proxy must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT");
+  ForwardProxy proxy{parsed->host_address(), parsed->has_port() ? parsed->port_number() : uint16_t{80}, ""};
+  if (parsed->has_userinfo())
+    proxy.header = absl::StrCat("Proxy-Authorization: Basic ",
+                                absl::Base64Escape(parsed->user() + ":" + parsed->password()), "\r\n");
+  return proxy;
+}
 
 /// Where a connection leads, and the TLS session that shortens the next handshake.
 struct ClientEndpointAddress {
@@ -52,7 +77,13 @@ struct ClientEndpointAddress {
   bool numeric = false;  // an IP address: connected without a name lookup, and no SNI
   std::string ca_file;   // who may sign its certificate
   std::shared_ptr<SSL_SESSION> session;
-  size_t first = 0;  // of the addresses of a name, the one to begin with
+  size_t first = 0;    // of the addresses of a name, the one to begin with
+  std::string prefix;  // the path of a gateway, without a final slash
+  std::optional<ForwardProxy> proxy;
+
+  std::string authority() const {
+    return absl::StrCat(absl::StrContains(host, ':') ? "[" + host + "]" : host, ":", port);
+  }
 };
 
 /// Errors: kInvalidArgument
@@ -70,6 +101,9 @@ inline absl::StatusOr<ClientEndpointAddress> ParseEndpoint(const std::string& ur
   address.url = url;
   address.host = parsed->host_address();
   address.port = static_cast<uint16_t>(port);
+  address.prefix = std::string(parsed->encoded_path());
+  while (address.prefix.ends_with('/')) address.prefix.pop_back();
+  if ((address.prefix + "/").starts_with("/v1/")) address.prefix.clear();  // the API's own path
   boost::system::error_code error;
   boost::asio::ip::make_address(address.host, error);
   address.numeric = !error;
@@ -175,6 +209,12 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   enum class Phase : uint8_t { kLookup, kConnect, kHandshake };
 
   void Connect(const Tcp::resolver::results_type& addresses);
+  void OpenTunnel();
+  void ReadTunnel();
+  bool IsHtml() const {
+    return parser_->get()[boost::beast::http::field::content_type].find("html") != std::string_view::npos;
+  }
+  bool HasRequestId() const { return parser_->get().count("Request-Id") != 0; }
   void Handshake();
   bool ExpectName();
   void Read();
@@ -211,20 +251,22 @@ inline DoorTrouble ClientConnection::Slowness() const {
 }
 
 inline void ClientConnection::Open() {
-  if (address_.numeric) {
+  const std::optional<ForwardProxy>& proxy = address_.proxy;
+  if (address_.numeric && !proxy.has_value()) {
     boost::system::error_code error;
     const auto ip = boost::asio::ip::make_address(address_.host, error);
     Check(!error, "a numeric endpoint was parsed before");
     return Connect(Tcp::resolver::results_type::create(Tcp::endpoint(ip, address_.port), address_.host,
                                                        std::to_string(address_.port)));
   }
-  resolver_.async_resolve(
-      address_.host, std::to_string(address_.port),
-      [self = shared_from_this()](boost::system::error_code error, const Tcp::resolver::results_type& found) {
-        if (self->lost_) return;
-        if (error) return self->Lose(LookupTrouble(self->address_.host, error));
-        self->Connect(found);
-      });
+  const std::string& host = proxy.has_value() ? proxy->host : address_.host;
+  resolver_.async_resolve(host, std::to_string(proxy.has_value() ? proxy->port : address_.port),
+                          [self = shared_from_this(), host](boost::system::error_code error,
+                                                            const Tcp::resolver::results_type& found) {
+                            if (self->lost_) return;
+                            if (error) return self->Lose(LookupTrouble(host, error));
+                            self->Connect(found);
+                          });
 }
 
 inline void ClientConnection::Connect(const Tcp::resolver::results_type& addresses) {
@@ -237,8 +279,36 @@ inline void ClientConnection::Connect(const Tcp::resolver::results_type& address
       stream_.lowest_layer(), in_turn,
       [self = shared_from_this()](boost::system::error_code error, const Tcp::endpoint&) {
         if (self->lost_) return;
-        if (error) return self->Lose(ConnectTrouble(error));
-        self->Handshake();
+        const bool has_proxy = self->address_.proxy.has_value();
+        if (!error) return has_proxy ? self->OpenTunnel() : self->Handshake();
+        DoorTrouble why = ConnectTrouble(error);
+        if (has_proxy) why.text = "cannot connect to the proxy: " + error.message();
+        self->Lose(std::move(why));
+      });
+}
+
+inline void ClientConnection::OpenTunnel() {
+  out_ = absl::StrCat("CONNECT ", address_.authority(), " HTTP/1.1\r\nHost: ", address_.authority(), "\r\n",
+                      address_.proxy->header, "\r\n");
+  // If it fails, so does the read.
+  boost::asio::async_write(stream_.next_layer(), boost::asio::buffer(out_),
+                           [self = shared_from_this()](boost::system::error_code, size_t) {
+                             if (!self->lost_) self->ReadTunnel();
+                           });
+}
+
+// No byte of TLS can follow the proxy's response yet, because the client speaks first.
+inline void ClientConnection::ReadTunnel() {
+  out_.clear();
+  boost::asio::async_read_until(
+      stream_.next_layer(), boost::asio::dynamic_buffer(out_, kReadBytes), "\r\n\r\n",
+      [self = shared_from_this()](boost::system::error_code error, size_t) {
+        if (self->lost_) return;
+        if (error) return self->Lose({"the proxy did not respond: " + error.message()});
+        const std::string status = self->out_.substr(self->out_.find(' ') + 1, 3);
+        if (status.starts_with('2')) return self->Handshake();
+        self->Lose({"the proxy responded with " + status,
+                    status.starts_with('4') ? Outlook::kLasting : Outlook::kMayPass});
       });
 }
 
@@ -297,7 +367,8 @@ inline void ClientConnection::Take(size_t bytes) {
     if (error == boost::beast::http::error::need_more) break;
     if (error) return Lose({"not HTTP: " + error.message()});
   }
-  if (streams && parser_->is_header_done() && parser_->get().result() == boost::beast::http::status::ok) {
+  if (streams && parser_->is_header_done() && parser_->get().result() == boost::beast::http::status::ok &&
+      HasRequestId() && !IsHtml()) {
     std::string piece;
     piece.swap(parser_->get().body());
     if (!piece.empty()) owner_.OnPiece(*this, piece);
@@ -307,9 +378,11 @@ inline void ClientConnection::Take(size_t bytes) {
 }
 
 inline void ClientConnection::Deliver() {
+  ClientResponse response;
+  response.has_request_id = HasRequestId();
+  response.is_html = IsHtml();
   auto message = parser_->release();
   parser_.reset();
-  ClientResponse response;
   response.status = static_cast<int>(message.result_int());
   response.keep_alive = message.keep_alive();
   for (const auto& field : message) {

@@ -41,6 +41,8 @@ struct ClientOptions {
   /// A transfer or a read that takes far longer than usual, 50 ms at least, is asked of a second door too, within the retry budget. As after
   /// any retry, its answer may say `replayed`.
   bool hedge = true;
+  std::string proxy{};    // a forward proxy, as "http://USER:PASSWORD@HOST:PORT"; empty: none
+  std::string program{};  // its name, for `User-Agent`
 };
 
 enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch, kDelete };
@@ -134,6 +136,7 @@ struct ClientCounters {
 ///
 /// Owns:    its sockets and its event loop.
 /// Threads: one. `Send` only notes the request; all happens, callbacks too, inside `Run` and `Call`.
+/// Fork:    a child process gets connections of its own. Requests and timers of the parent do not continue in it.
 class Client {
  public:
   /// Errors: kInvalidArgument  an endpoint is no https URL, or the CA file cannot be read
@@ -162,7 +165,13 @@ class Client {
  private:
   class Pool;
   explicit Client(std::unique_ptr<Pool> pool);
+  Pool& OwnPool();
   std::unique_ptr<Pool> pool_;
 };
+
+/// Reads the audit or reconciliation at `target` until it is done, and returns its JSON.
+/// Errors: kFailedPrecondition  the job has failed, or the read was rejected; kDeadlineExceeded  it did not end in time; those of the read
+[[nodiscard]] absl::StatusOr<std::string> WaitForJob(Client& client, const std::string& target,
+                                                     absl::Duration timeout = absl::Hours(1));
 
 }  // namespace paxledger

@@ -47,6 +47,7 @@ int main(int argc, char** argv) {
   const char* endpoints = std::getenv("PAXLEDGER_ENDPOINTS");
   const char* ca = std::getenv("PAXLEDGER_CA");
   const char* key = std::getenv("PAXLEDGER_API_KEY");
+  const char* proxy = std::getenv("PAXLEDGER_PROXY");
   const char* ledger = std::getenv("PAXLEDGER_LEDGER");
   const std::string target = absl::StrFormat("/v1/ledgers/%s/transfers", ledger == nullptr ? "main" : ledger);
   int seconds = 30;
@@ -55,8 +56,10 @@ int main(int argc, char** argv) {
     std::cerr << "usage: PAXLEDGER_ENDPOINTS=URL,... PAXLEDGER_CA=FILE PAXLEDGER_API_KEY=KEY pay [SECONDS]\n";
     return 2;
   }
-  auto client =
-      paxledger::Client::Create({.endpoints = absl::StrSplit(endpoints, ','), .ca_file = ca, .api_key = key});
+  auto client = paxledger::Client::Create({.endpoints = absl::StrSplit(endpoints, ','),
+                                           .ca_file = ca,
+                                           .api_key = key,
+                                           .proxy = proxy == nullptr ? "" : proxy});
   if (!client.ok()) {
     std::cerr << client.status().message() << '\n';
     return 2;

@@ -101,6 +101,7 @@ def paragraph(text: str) -> str:
 class Api:
     def __init__(self, document: Node) -> None:
         self._document = document
+        self.version: str = document["info"]["version"]
         self.structs: dict[str, Struct] = {}
         self.operations = [self._operation(path, method.upper(), item[method], item.get("parameters", []))
                            for path, item in document["paths"].items() for method in item

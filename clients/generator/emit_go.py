@@ -45,6 +45,9 @@ def _struct(struct: Struct, is_sent: bool, can_clear: bool) -> list[str]:
         # With `can_clear`, an empty list is sent, and marshalWithNulls leaves out a nil one.
         omits = not field.required and not (can_clear and field.type.kind in ("list", "map", "json"))
         lines += _field_lines(field, _field_type(field, is_sent), f'json:"{field.name}{",omitempty" * omits}"')
+    if any(field.is_secret for field in struct.fields):
+        return [*lines[:-1], "}", "", "// Format leaves out the fields, because one is a secret.",
+                f'func ({struct.name}) Format(to fmt.State, _ rune) {{ fmt.Fprint(to, "{struct.name}{{...}}") }}']
     if not can_clear:
         return [*lines[:-1], "}"]
     return [*lines, '\t// NullFields names the JSON fields to send as null, which removes their values.', '\tNullFields []string `json:"-"`', "}", "",
@@ -106,7 +109,7 @@ def _methods(api: Api, operation: Operation) -> list[str]:
 
 def _file(lines: list[str]) -> str:
     code = "\n".join(line for line in lines if not line.lstrip().startswith("//"))
-    imports = [f'\t"{package}"' for package in ("context", "io", "time") if re.search(rf"\b{package}\.[A-Z]", code)]
+    imports = [f'\t"{package}"' for package in ("context", "fmt", "io", "time") if re.search(rf"\b{package}\.[A-Z]", code)]
     return "\n".join([f"// {NOTICE}", "", "package paxledger", "", "import (", *imports, ")", *lines, ""])
 
 
@@ -116,5 +119,6 @@ def files(api: Api) -> dict[str, str]:
     structs = {struct.name: struct for struct in api.response_structs + api.request_structs}
     types = [line for _, struct in sorted(structs.items()) for line in _struct(struct, struct in api.request_structs, struct in clearable)]
     queries = [line for operation in api.operations if operation.query for line in _query_struct(operation)]
-    return {f"{FOLDER}/types.gen.go": _file(types + queries),
+    version = ["", "// Version is the release of this library.", f'const Version = "{api.version}"']
+    return {f"{FOLDER}/types.gen.go": _file(version + types + queries),
             f"{FOLDER}/operations.gen.go": _file([line for operation in api.operations for line in _methods(api, operation)])}

@@ -132,7 +132,7 @@ def _operations(api: Api, in_ledger: bool) -> list[str]:
 
 
 def _routes(api: Api) -> list[str]:
-    lines = ["/** How each route is called and retried. */", "final class Routes {"]
+    lines = ["/** How each route is called and retried. */", "final class Routes {", f'  static final String VERSION = "{api.version}";']
     for one in api.operations:
         lines += [f'  static final Route {snake(one.name).upper()} = new Route("{one.method}", "{one.path}",',
                   f"      {str(one.writes).lower()}, Route.Identity.{one.identity.upper()}, Route.Shape.{one.shape.upper()}, "

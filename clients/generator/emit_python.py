@@ -33,7 +33,7 @@ def _request_type(api: Api, one: Type, module: str = "") -> str:
         # A method also takes what a response had.
         is_shared = module and api.request_name(one.name) != one.name
         return module + api.request_name(one.name) + f" | models.{one.name}" * bool(is_shared)
-    return "Mapping[str, Any]" if one.kind == "json" else _PLAIN[one.kind]
+    return {"json": "Mapping[str, Any]", "string": "Text"}.get(one.kind) or _PLAIN[one.kind]
 
 
 def _docstring(paragraphs: list[list[str]], indent: str) -> list[str]:
@@ -71,10 +71,18 @@ def _sends_none(operation: Operation, field: Field) -> bool:
     return field.type.nullable or (operation.method == "PATCH" and operation.body is not None and field in operation.body.fields)
 
 
+def _checks_none(operation: Operation, field: Field) -> bool:
+    """None is dropped, but may be a mistake. So the SDK must be able to tell it from an argument that was left out."""
+    names = ("id", "amount", "transfers") if operation.path.endswith(("/capture", "/refund")) else ("id",)
+    return operation.identity == "id" and field.name in names
+
+
 def _keyword_parameter(api: Api, operation: Operation, field: Field) -> str:
     declared = f"{_name(field.name)}: {_request_type(api, field.type, 'params.')}"
     if field.required:
         return declared
+    if _checks_none(operation, field):
+        return declared + " | None | NotGiven = NOT_GIVEN"
     return declared + (" | None" * field.type.nullable + " | NotGiven = NOT_GIVEN" if _sends_none(operation, field) else " | None = None")
 
 
@@ -89,7 +97,8 @@ def _route(api: Api, operation: Operation) -> list[str]:
 
 def _dictionary(operation: Operation, label: str, fields: tuple[Field, ...]) -> list[str]:
     def value(field: Field) -> str:
-        return _name(field.name) if field.required or _sends_none(operation, field) else f"given({_name(field.name)})"
+        keeps_none = field.required or _sends_none(operation, field) or _checks_none(operation, field)
+        return _name(field.name) if keeps_none else f"given({_name(field.name)})"
 
     values = [f'                "{field.name}": {value(field)},' for field in fields]
     return [f"            {label}={{", *values, "            },"] if values else []
@@ -148,19 +157,19 @@ def _operations(api: Api, is_async: bool) -> str:
         body += methods[1:]
     return _module("One method for each route of the API.", body, {
         "collections.abc": ["AsyncIterator", "Iterator", "Mapping", "Sequence"], "typing": ["Any", "BinaryIO", "Literal"],
-        ".": ["_routes", "models", "params"], "._codec": ["NOT_GIVEN", "Amount", "NotGiven", "given"], "._request": ["RequestOptions"],
+        ".": ["_routes", "models", "params"], "._codec": ["NOT_GIVEN", "Amount", "NotGiven", "Text", "given"], "._request": ["RequestOptions"],
         "._async" if is_async else "._sync": [f"{prefix or 'Sync'}Caller"]})
 
 
 def files(api: Api) -> dict[str, str]:
     models = [line for struct in api.response_structs for line in _model(struct)]
     params = [line for struct in api.request_structs for line in _typed_dict(api, struct)]
-    routes = ["", *(line for operation in api.operations for line in _route(api, operation))]
+    routes = ["", f'VERSION = "{api.version}"', "", *(line for operation in api.operations for line in _route(api, operation))]
     return {
         f"{FOLDER}/models.py": _module("What the API returns. Amounts are integers in minor units.", models,
                                        {"dataclasses": ["dataclass", "field"], "typing": ["Any"], "._codec": ["Amount", "Model"]}),
         f"{FOLDER}/params.py": _module("The objects in requests. Amounts are integers in minor units.", params, {
-            "collections.abc": ["Mapping", "Sequence"], "typing": ["Any", "Literal", "Required", "TypedDict"], "._codec": ["Amount"]}),
+            "collections.abc": ["Mapping", "Sequence"], "typing": ["Any", "Literal", "Required", "TypedDict"], "._codec": ["Amount", "Text"]}),
         f"{FOLDER}/_routes.py": _module("How each route is called and retried.", routes, {".": ["models", "params"], "._request": ["Route"]}),
         f"{FOLDER}/_operations.py": _operations(api, False),
         f"{FOLDER}/_async_operations.py": _operations(api, True),

@@ -51,4 +51,4 @@ def files(api: Api, root: pathlib.Path) -> dict[str, str]:
         lines += [line for operation in api.operations if operation.in_ledger == in_ledger
                   for line in _methods(operation, by_hand if in_ledger else set())]
         lines.append("}")
-    return {f"{FOLDER}/operations.ts": "\n".join([*lines, ""])}
+    return {f"{FOLDER}/operations.ts": "\n".join([*lines, ""]), f"{FOLDER}/version.ts": f'// {NOTICE}\nexport const VERSION = "{api.version}";\n'}

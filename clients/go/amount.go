@@ -33,7 +33,7 @@ func ParseAmount(digits string) (*Amount, error) {
 }
 
 // MarshalJSON writes a string, which no JSON parser rounds.
-func (a *Amount) MarshalJSON() ([]byte, error) { return []byte(`"` + a.String() + `"`), nil }
+func (a Amount) MarshalJSON() ([]byte, error) { return []byte(`"` + a.String() + `"`), nil }
 
 // UnmarshalJSON reads a string of digits or an integer.
 func (a *Amount) UnmarshalJSON(text []byte) error {

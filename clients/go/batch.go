@@ -13,6 +13,9 @@ type itemResult map[string]any
 // next returns the item's result after one more call, which said latest about it, if anything.
 func (before itemResult) next(latest itemResult, isUnsure bool) itemResult {
 	result := itemResult{"status": "in_doubt"}
+	if found, _ := latest["id"].(string); latest["status"] != "invalid" && isOtherID(found, before["id"].(string)) {
+		latest = nil
+	}
 	for name, value := range latest {
 		result[name] = value
 	}

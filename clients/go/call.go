@@ -16,6 +16,7 @@ const (
 	pauseMin      = 10 * time.Millisecond
 	pauseMax      = time.Second
 	attemptMin    = 50 * time.Millisecond
+	attemptMax    = time.Minute // of Request-Timeout-Ms
 	grace         = time.Second // after the server's own deadline
 	pieceTimeout  = time.Minute // of an export
 	faultsMax     = 3           // after so many, it is not a node that stops, but a fault that lasts
@@ -45,7 +46,7 @@ type retry struct{ leastPause time.Duration }
 func (retry) Error() string { return "retry" }
 
 func newCall(ctx context.Context, c *Client, r *request, decode func([]byte) error) (*call, error) {
-	e, err := r.encode()
+	e, err := r.encode(c.config.Strict)
 	k := &call{client: c, request: r, encoded: e, decode: decode, tried: map[*endpoint]bool{}, last: errors.New("no attempt was made")}
 	if err != nil {
 		k.last = err
@@ -198,7 +199,7 @@ func (k *call) admittingEndpoint(ctx context.Context) *endpoint {
 
 func (k *call) attempt(ctx context.Context, to *endpoint, method, target string) (*reply, *silence) {
 	r := k.request
-	within := longer(shorter(k.client.config.AttemptTimeout, time.Until(k.deadline)-r.waits), attemptMin)
+	within := longer(shorter(shorter(k.client.config.AttemptTimeout, attemptMax), time.Until(k.deadline)-r.waits), attemptMin)
 	x := exchange{method: method, target: target, header: k.header.Clone(), timeout: within + r.waits + grace, sink: r.sink}
 	if x.header.Get("Request-Timeout-Ms") == "" {
 		x.header.Set("Request-Timeout-Ms", strconv.FormatInt(within.Milliseconds(), 10))
@@ -237,7 +238,14 @@ func (k *call) afterSilence(ctx context.Context, silent *silence) error {
 func (k *call) afterSuccess(ctx context.Context, from *endpoint, got *reply) error {
 	route := k.request.route
 	var members map[string]json.RawMessage
-	fits := route.shape == shapeAny || (json.Unmarshal(got.content, &members) == nil && members != nil)
+	fits := got.isFromNode() && !(got.isHTML() && strings.HasPrefix(route.path, "/v1/"))
+	if route.shape != shapeAny {
+		fits = json.Unmarshal(got.content, &members) == nil && members != nil
+	}
+	var named string
+	if json.Unmarshal([]byte(orDefault(string(members["id"]), string(members["account"]))), &named) == nil && isOtherID(named, k.about) {
+		return k.afterForeign(ctx, from, got, "about another id")
+	}
 	fits = fits && (route.shape != shapeResource || strings.HasPrefix(string(members["id"]), `"`))
 	fits = fits && (route.shape != shapeList || strings.HasPrefix(string(members["data"]), "["))
 	inDoubt := k.writes() && (string(members["status"]) == `"in_doubt"` || (got.status == http.StatusAccepted && !route.accepts202))
@@ -248,17 +256,26 @@ func (k *call) afterSuccess(ctx context.Context, from *endpoint, got *reply) err
 		}
 		return nil
 	}
-	k.unsure, k.last = true, fmt.Errorf("the outcome is not known yet (%d)", got.status)
 	if !inDoubt {
-		k.faults++
-		k.last = fmt.Errorf("%s responded with %d, but not with the API's JSON", from.origin, got.status)
+		return k.afterForeign(ctx, from, got, "not with the API's JSON")
 	}
-	if !k.canRepeat() || k.faults >= faultsMax {
+	k.unsure, k.last = true, fmt.Errorf("the outcome is not known yet (%d)", got.status)
+	if !k.canRepeat() {
 		return k.givenUp(ctx)
 	}
 	// This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
-	if location := got.header.Get("Location"); inDoubt && strings.HasPrefix(location, "/") {
+	if location := got.header.Get("Location"); strings.HasPrefix(location, "/") {
 		k.attempt(ctx, from, http.MethodGet, location)
+	}
+	return retry{}
+}
+
+// afterForeign takes a response that is not the API's to this request, and so says nothing about the outcome.
+func (k *call) afterForeign(ctx context.Context, from *endpoint, got *reply, how string) error {
+	k.client.endpoints.locked(from.failed)
+	k.unsure, k.last = true, fmt.Errorf("%s responded with %d, but %s", from.origin, got.status, how)
+	if k.faults++; !k.canRepeat() || k.faults >= faultsMax {
+		return k.givenUp(ctx)
 	}
 	return retry{}
 }
@@ -283,6 +300,10 @@ func (k *call) afterError(ctx context.Context, from *endpoint, got *reply) error
 	described, err := errorOf(got, k.id)
 	k.last = err
 	switch {
+	case got.status >= 500 && described.Problem == nil:
+		return k.afterForeign(ctx, from, got, "not with the API's JSON")
+	case described.Recorded && isOtherID(declinedID(described.Problem), k.about):
+		return k.afterForeign(ctx, from, got, "about another id")
 	case got.status == http.StatusTooManyRequests || (described.Problem != nil && described.Problem.Retryable):
 		return k.afterNoEffect(from, got, described.Code)
 	case got.status >= 500:

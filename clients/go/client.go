@@ -10,38 +10,12 @@ package paxledger
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
-	"errors"
-	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"strings"
 	"time"
 )
-
-// Config describes a cluster and how to reach it. Only Endpoints is required.
-type Config struct {
-	// Endpoints are URLs such as https://db1.example:7101, the nearest first.
-	Endpoints []string
-	// Token is an API key or a JWT.
-	Token string
-	// TokenSource replaces Token for tokens that expire. It is called before each attempt.
-	TokenSource func(context.Context) (string, error)
-	// TLS has the CA to trust and a client certificate. By default, the system's CAs are trusted.
-	TLS *tls.Config
-	// DataCentre names the data centre whose nodes are used while they work.
-	DataCentre string
-	// DisableDiscovery ignores the endpoints that the cluster lists. Set it behind a load balancer.
-	DisableDiscovery bool
-	// Timeout limits a call with all its attempts, unless its context ends sooner. The default is 30 s.
-	Timeout time.Duration
-	// AttemptTimeout limits one attempt. The default is 5 s.
-	AttemptTimeout time.Duration
-	// ConnectTimeout limits opening a connection. The default is 2 s.
-	ConnectTimeout time.Duration
-}
 
 // Client is a client of all data centres of one cluster. Keep one for the life of your process. It is safe for concurrent use.
 type Client struct {
@@ -61,32 +35,6 @@ type Ledger struct {
 	name   string
 }
 
-// ConfigFromEnv reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE.
-func ConfigFromEnv() (Config, error) {
-	config := Config{Endpoints: strings.Split(os.Getenv("PAXLEDGER_ENDPOINTS"), ","), Token: strings.TrimSpace(os.Getenv("PAXLEDGER_API_KEY"))}
-	if config.Endpoints[0] == "" {
-		return config, errors.New("paxledger: PAXLEDGER_ENDPOINTS is not set; set it to the cluster's URLs, separated by commas")
-	}
-	if file := os.Getenv("PAXLEDGER_API_KEY_FILE"); config.Token == "" && file != "" {
-		key, err := os.ReadFile(file)
-		if err != nil {
-			return config, fmt.Errorf("paxledger: PAXLEDGER_API_KEY_FILE: %w", err)
-		}
-		config.Token = strings.TrimSpace(string(key))
-	}
-	if file := os.Getenv("PAXLEDGER_CA"); file != "" {
-		pem, err := os.ReadFile(file)
-		if err != nil {
-			return config, fmt.Errorf("paxledger: PAXLEDGER_CA: %w", err)
-		}
-		config.TLS = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
-		if !config.TLS.RootCAs.AppendCertsFromPEM(pem) {
-			return config, fmt.Errorf("paxledger: PAXLEDGER_CA: %s has no certificate in PEM format", file)
-		}
-	}
-	return config, nil
-}
-
 // NewClientFromEnv is NewClient with ConfigFromEnv.
 func NewClientFromEnv() (*Client, error) {
 	config, err := ConfigFromEnv()
@@ -102,10 +50,23 @@ func NewClient(config Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	proxy, err := parseProxy(config.Proxy)
+	if err != nil {
+		return nil, err
+	}
+	// The secrets stay in closures, which no logger can print.
+	if token := config.Token; config.TokenSource == nil {
+		config.TokenSource = func(context.Context) (string, error) { return token, nil }
+	}
+	config.Token, config.Proxy = "", ""
+	for _, origin := range known.origins() { // the nodes' own addresses would bypass a gateway
+		config.DisableDiscovery = config.DisableDiscovery || strings.Count(origin, "/") > 2
+	}
 	config.Timeout = orDefault(config.Timeout, 30*time.Second)
 	config.AttemptTimeout = orDefault(config.AttemptTimeout, 5*time.Second)
 	config.ConnectTimeout = orDefault(config.ConnectTimeout, 2*time.Second)
 	client := &Client{config: config, endpoints: known, budget: newRetryBudget(), http: &http.Transport{
+		Proxy:               http.ProxyURL(proxy),
 		DialContext:         (&net.Dialer{Timeout: config.ConnectTimeout}).DialContext,
 		TLSClientConfig:     config.TLS,
 		TLSHandshakeTimeout: config.ConnectTimeout,
@@ -116,8 +77,11 @@ func NewClient(config Config) (*Client, error) {
 	return client, nil
 }
 
-// Ledger returns a handle for a ledger. An empty name stands for PAXLEDGER_LEDGER, or else main.
+// Ledger returns a handle for a ledger. An empty name stands for PAXLEDGER_LEDGER, or else main. With Config.Strict, its calls fail.
 func (c *Client) Ledger(name string) *Ledger {
+	if c.config.Strict {
+		return &Ledger{c, name}
+	}
 	return &Ledger{c, orDefault(name, orDefault(os.Getenv("PAXLEDGER_LEDGER"), "main"))}
 }
 

@@ -88,7 +88,11 @@ func originOf(text string) string {
 	if err != nil || parsed.Scheme != "https" || parsed.Host == "" {
 		return ""
 	}
-	return "https://" + strings.ToLower(parsed.Host)
+	prefix := strings.TrimRight(parsed.EscapedPath(), "/")
+	if strings.HasPrefix(prefix+"/", "/v1/") { // the API's own path, and not a gateway's
+		prefix = ""
+	}
+	return "https://" + strings.ToLower(parsed.Host) + prefix
 }
 
 func newEndpoints(seeds []string, dataCentre string) (*endpoints, error) {

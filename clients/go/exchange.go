@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptrace"
+	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -28,6 +29,15 @@ type reply struct {
 	content []byte
 }
 
+func (r *reply) isHTML() bool {
+	return strings.Contains(strings.ToLower(r.header.Get("Content-Type")), "html")
+}
+
+// isFromNode is for a successful response that is not JSON. A node adds the header to every response.
+func (r *reply) isFromNode() bool {
+	return r.status == http.StatusOK && r.header.Get("Request-Id") != ""
+}
+
 // silence says why no whole response came.
 type silence struct {
 	error
@@ -37,14 +47,12 @@ type silence struct {
 
 // send makes the exchange, and notes what the response says about the endpoint.
 func (c *Client) send(ctx context.Context, to *endpoint, x exchange) (*reply, *silence) {
-	header := http.Header{}
-	token := c.config.Token
-	if c.config.TokenSource != nil {
-		var err error
-		if token, err = c.config.TokenSource(ctx); err != nil {
-			return nil, &silence{error: fmt.Errorf("no token: %w", err)}
-		}
+	header := http.Header{"User-Agent": {"paxledger-go/" + Version}}
+	token, err := c.config.TokenSource(ctx)
+	if err != nil {
+		return nil, &silence{error: fmt.Errorf("no token: %w", err)}
 	}
+	token = strings.TrimSpace(strings.TrimPrefix(token, "\ufeff"))
 	if token != "" {
 		if !printable.MatchString(token) {
 			return nil, &silence{error: errors.New("the token has a character that a header cannot have")}
@@ -66,7 +74,7 @@ func (c *Client) send(ctx context.Context, to *endpoint, x exchange) (*reply, *s
 		switch {
 		case silent != nil && ctx.Err() == nil, got != nil && got.header.Get("Door-Closing") == "true":
 			to.failed()
-		case got != nil && got.status < 300:
+		case got != nil && got.status < 300 && !got.isHTML():
 			to.failures, to.isProbing = 0, false
 		}
 		// These two are never shed, so they do not show the cutoff.
@@ -109,7 +117,7 @@ func (c *Client) roundTrip(parent context.Context, origin string, x exchange) (*
 	}
 	defer incoming.Body.Close()
 	got := &reply{status: incoming.StatusCode, header: incoming.Header}
-	streams := x.sink != nil && got.status == http.StatusOK
+	streams := x.sink != nil && got.isFromNode() && !got.isHTML()
 	if streams {
 		_, err = io.Copy(progressWriter{x.sink, timer, x.timeout}, incoming.Body)
 	} else {

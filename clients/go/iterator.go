@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-const eventsWait = 20 * time.Second
+const eventsWait = 10 * time.Second // below the 15 s after which many proxies give up
 
 // Iterator reads items as they are needed.
 //

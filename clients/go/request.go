@@ -64,6 +64,7 @@ type encoded struct {
 	target  string
 	content []byte
 	id      string // for errors, and for the priority under overload
+	about   string // the id that the response must have
 }
 
 // NewID returns an id that nobody else generates: the time, and 96 random bits.
@@ -79,18 +80,49 @@ var errUnsureWithoutID = errors.New("nothing was sent: Unsure needs the id of th
 
 var placeholder = regexp.MustCompile(`\{\w+\}`)
 
-func (r *request) encode() (*encoded, error) {
+var resources = regexp.MustCompile(`^/v1/ledgers/\{ledger\}/(accounts|transfers|transactions|approvals|webhooks)\b`)
+
+var paymentPath = regexp.MustCompile(`^/v1/ledgers/[^/]+/(?:transfers|transactions)/([^/]+)$`)
+
+// declinedID returns the id of a new payment that was declined, or else nothing.
+func declinedID(problem *Problem) string {
+	if found := paymentPath.FindStringSubmatch(problem.Instance); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// isOtherID allows for a leg, as in order~1, that stands for its transaction.
+func isOtherID(found, sent string) bool {
+	return found != "" && sent != "" && !strings.HasPrefix(found+"~", sent+"~") && !strings.HasPrefix(sent, found+"~")
+}
+
+// namesNoLeg reports whether a capture or refund takes everything only because its map of legs is empty.
+func namesNoLeg(body any) bool {
+	switch body := body.(type) {
+	case TransactionCapture:
+		return body.Amount == nil && body.Transfers != nil && len(body.Transfers) == 0
+	case TransactionRefund:
+		return body.Amount == nil && body.Transfers != nil && len(body.Transfers) == 0
+	}
+	return false
+}
+
+func (r *request) encode(strict bool) (*encoded, error) {
 	e := &encoded{callOptions: optionsOf(r.options), content: r.upload}
 	next := 0
 	var invalid error
 	e.target = placeholder.ReplaceAllStringFunc(r.route.path, func(name string) string {
 		value := fmt.Sprint(r.path[next])
 		next++
-		if value == "" || value == "." || value == ".." {
-			invalid = fmt.Errorf("the id %q cannot be used in a URL", value)
+		if value == "" {
+			invalid = fmt.Errorf("nothing was sent: %s is empty", strings.Trim(name, "{}"))
 		}
 		if name != "{ledger}" && e.id == "" {
 			e.id = value
+		}
+		if value == "." || value == ".." { // proxies remove these from a path, so the API has another spelling
+			return "~" + value
 		}
 		return url.PathEscape(value)
 	})
@@ -105,10 +137,21 @@ func (r *request) encode() (*encoded, error) {
 	if len(query) > 0 {
 		e.target += "?" + strings.ReplaceAll(query.Encode(), "+", "%20")
 	}
+	if strict && namesNoLeg(r.body) {
+		invalid = errors.New("nothing was sent: Transfers is empty, which means the full amount; if you want that, leave it nil")
+	}
 	if invalid != nil {
 		return e, invalid
 	}
-	return e, r.encodeBody(e)
+	about := e.id
+	err := r.encodeBody(e)
+	if r.route.identity == identityID {
+		about = e.id
+	}
+	if resources.MatchString(r.route.path) {
+		e.about = about
+	}
+	return e, err
 }
 
 // encodeBody generates the id that all attempts share, unless the caller gave one.

@@ -3,8 +3,12 @@
 package paxledger
 
 import (
+	"fmt"
 	"time"
 )
+
+// Version is the release of this library.
+const Version = "0.9.0"
 
 // AcceptedClock is part of a response.
 type AcceptedClock struct {
@@ -50,6 +54,9 @@ type AccessNote struct {
 	Query string `json:"query,omitempty"`
 
 	RequestID string `json:"request_id,omitempty"`
+
+	// The client's IP address. Present if the node has `https.trusted_proxies`.
+	ClientAddress string `json:"client_address,omitempty"`
 
 	// The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases.
 	TransactionID string `json:"transaction_id,omitempty"`
@@ -3475,6 +3482,9 @@ type ShortToken struct {
 	Ledgers []string `json:"ledgers"`
 }
 
+// Format leaves out the fields, because one is a secret.
+func (ShortToken) Format(to fmt.State, _ rune) { fmt.Fprint(to, "ShortToken{...}") }
+
 // Source is part of a request.
 type Source struct {
 	Account string `json:"account"`
@@ -4374,6 +4384,9 @@ type Webhook struct {
 
 	Delivery WebhookDelivery `json:"delivery"`
 }
+
+// Format leaves out the fields, because one is a secret.
+func (Webhook) Format(to fmt.State, _ rune) { fmt.Fprint(to, "Webhook{...}") }
 
 // WebhookChange is part of a request.
 type WebhookChange struct {

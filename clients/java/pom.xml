@@ -32,5 +32,14 @@
   <build>
     <!-- Both src/main/java and src/generated/java. -->
     <sourceDirectory>src</sourceDirectory>
+    <resources>
+      <resource>
+        <directory>.</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
   </build>
 </project>

@@ -51,6 +51,8 @@ NO_KEY = problem(401, "unauthenticated")
 OLD_NO_FUNDS = problem(422, "insufficient_funds")
 OLD_NO_FUNDS_REPLAYED = problem(422, "insufficient_funds", **{"Idempotent-Replayed": "true"})
 STORED_DECLINE = 200, {**transfer(200, "refused")[1], "refusal": "insufficient_funds"}, {}
+OTHERS_PAYMENT = 201, {**POSTED[1], "id": "other"}, {}
+OTHERS_DECLINE = 422, {**NO_FUNDS[1], "instance": "/v1/ledgers/shop/transfers/other"}, NO_FUNDS[2]
 NOT_YET = problem(404, "transfer_not_found")
 LOST, HALF, SILENT = "the connection is closed", "it is closed within the body", "no answer ever"
 DOWN, STRANGER = "nobody listens", "its certificate is of another authority"
@@ -109,6 +111,9 @@ CASES = [
     Case("an older server's decline", [[OLD_NO_FUNDS]], "refused insufficient_funds", attempts=1),
     Case("202, not found yet, then posted", [[IN_DOUBT, REPLAYED]], "posted", attempts=2, reads_location=True, lookup=NOT_YET),
     Case("202, not found yet, then a proxy's 404", [[IN_DOUBT, proxy(404)]], "unknown", reads_location=True, lookup=NOT_YET),
+    Case("another payment's response for ever", [[OTHERS_PAYMENT]], "unknown"),
+    Case("another payment's response, then a decline", [[OTHERS_PAYMENT, NO_FUNDS]], "refused insufficient_funds", attempts=2),
+    Case("another payment's decline, then posted", [[OTHERS_DECLINE, REPLAYED]], "posted", attempts=2),
     Case("a door that is down", [DOWN, [POSTED]], "posted", attempts=1),
     Case("all doors are down", [DOWN, DOWN], "not_done", attempts=0),
     Case("a stranger's certificate", [STRANGER], "not_done", attempts=0),
@@ -148,7 +153,7 @@ class Answering(http.server.BaseHTTPRequestHandler):
             self.answer(*POSTED, cut=10)
         elif step != LOST:
             status, said, headers = step
-            self.answer(status, {**said, "id": body["id"]} if status < 300 and isinstance(said, dict) else said, headers)
+            self.answer(status, {"id": body["id"], **said} if status < 300 and isinstance(said, dict) else said, headers)
 
 
 class Door(http.server.ThreadingHTTPServer):

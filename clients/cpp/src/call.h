@@ -60,21 +60,23 @@ inline std::string_view MethodName(HttpMethod method) {
 }
 
 /// The next attempt. `header`: the fields that are the same in every request.
-inline std::string WriteRequest(const ClientCall& call, const std::string& header, const std::string& books,
-                                int64_t now_us) {
+inline std::string WriteRequest(const ClientCall& call, const std::string& prefix, const std::string& header,
+                                const std::string& books, int64_t now_us) {
   const ClientRequest& request = call.request;
+  constexpr int64_t kServerDeadlineUsMax = 60'000'000;  // of Request-Timeout-Ms
   const bool reads_location = !call.location.empty();
   const bool sends = request.method != HttpMethod::kGet && !reads_location;
   const std::string_view method = MethodName(sends ? request.method : HttpMethod::kGet);
   const std::string& target = reads_location ? call.location : request.target;
   std::string out;
   out.reserve(header.size() + target.size() + request.body.size() + 160);
-  absl::StrAppend(&out, ToAbsl(method), " ", target, " HTTP/1.1\r\n", header);
+  absl::StrAppend(&out, ToAbsl(method), " ", prefix, target, " HTTP/1.1\r\n", header);
   if (!books.empty()) absl::StrAppend(&out, "Books-Id: ", books, "\r\n");
   // No server works on for a caller who has given up. What comes in pieces has time for each.
   const int64_t left_us =
       request.on_piece ? INT64_MAX : std::max(call.deadline_us - now_us, limits::kRequestTimeoutMinUs);
-  const int64_t within_us = std::min(absl::ToInt64Microseconds(request.server_deadline), left_us);
+  const int64_t within_us =
+      std::min({absl::ToInt64Microseconds(request.server_deadline), left_us, kServerDeadlineUsMax});
   absl::StrAppend(&out, "Request-Timeout-Ms: ", (within_us + 999) / 1000, "\r\n");
   if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
   if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");

@@ -12,8 +12,11 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/text/dot_segments.h"
 #include "clients/cpp/src/pool.h"
 #include "clients/cpp/src/requests.h"
+#include "clients/cpp/src/response_ids.h"
+#include "clients/cpp/src/version.h"
 
 namespace paxledger {
 namespace {
@@ -51,19 +54,42 @@ bool MayHideEffect(const ClientCall& call, const ClientResponse& response) {
   return call.kind == WriteKind::kAdministrative && code == "unavailable";
 }
 
-/// Whether the response may hide an effect of this attempt: a server or a proxy failed, or something other than the API responded.
-bool IsFault(const ClientCall& call, const ClientAnswer& answer) {
+/// Whether something other than the API responded, or the API to another request.
+bool IsForeign(const ClientCall& call, const ClientResponse& response, const ClientAnswer& answer) {
   const ClientRequest& request = call.request;
-  if (request.method == HttpMethod::kGet) return false;
-  if (answer.http_status >= 500) return !SaysRetryable(answer.body);
-  const bool expects_json = request.accept.empty() && !request.on_piece;
-  return answer.http_status < 300 && expects_json && !IsApiDocument(call.kind, answer.body);
+  const bool is_of_api = request.target.starts_with("/v1/");
+  if (answer.http_status >= 500) return is_of_api && ProblemCode(answer.body).empty();
+  if (answer.http_status >= 300) return IsRecordedDecline(answer) && IsAboutOtherId(request, answer.body);
+  if (response.is_html)
+    return !response.has_request_id || (is_of_api && !absl::StrContains(request.accept, "html"));
+  if (request.on_piece) return !response.has_request_id;
+  const bool may_be_file = request.method == HttpMethod::kGet || !request.accept.empty();
+  if (!IsApiDocument(call.kind, answer.body)) return !may_be_file || (is_of_api && !response.has_request_id);
+  // The canned payment of a program's own tests has neither of these.
+  const bool is_test_double = call.kind == WriteKind::kPayment && !response.has_request_id &&
+                              !absl::StrContains(answer.body, "\"transaction_id\"");
+  return !is_test_double && IsAboutOtherId(request, answer.body);
 }
 
 }  // namespace
 
 absl::Status Client::Pool::Start() {
   if (absl::Status trusted = TrustOnly(options_.ca_file, tls_); !trusted.ok()) return trusted;
+  return StartWithTrust();
+}
+
+// The CA file is not read again, because the child may no longer be allowed to.
+std::unique_ptr<Client::Pool> Client::Pool::Renewed() {
+  auto pool = std::make_unique<Pool>(options_);
+  std::swap(pool->tls_, tls_);
+  Check(pool->StartWithTrust().ok(), "the options were accepted before");
+  return pool;
+}
+
+absl::Status Client::Pool::StartWithTrust() {
+  if (std::ranges::any_of(options_.api_key, [](char c) { return c < ' ' || c > '~'; }))
+    return absl::InvalidArgumentError(
+        "the API key has a line break, or another character that a header cannot have");
   SSL_CTX* context = tls_.native_handle();
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT | SSL_SESS_CACHE_NO_INTERNAL_STORE);
   SSL_CTX_sess_set_new_cb(context, &KeepSession);
@@ -79,9 +105,16 @@ absl::Status Client::Pool::AddEndpoint(const std::string& url) {
   absl::StatusOr<ClientEndpointAddress> address = ParseEndpoint(url);
   if (!address.ok()) return address.status();
   auto endpoint = std::make_unique<Endpoint>();
-  const bool brackets = absl::StrContains(address->host, ':');
-  endpoint->header = absl::StrCat("Host: ", brackets ? "[" : "", address->host, brackets ? "]" : "", ":",
-                                  address->port, "\r\n");
+  endpoint->header =
+      absl::StrCat("Host: ", address->authority(), "\r\nUser-Agent: ", options_.program,
+                   options_.program.empty() ? "" : " ", "paxledger-cpp/", kClientVersion, "\r\n");
+  if (!options_.proxy.empty()) {
+    absl::StatusOr<ForwardProxy> proxy = ParseForwardProxy(options_.proxy);
+    if (!proxy.ok()) return proxy.status();
+    address->proxy = *std::move(proxy);
+  }
+  if (!address->prefix.empty())
+    options_.discover = false;  // the nodes' own addresses would bypass the gateway
   address->ca_file = options_.ca_file;
   if (!options_.api_key.empty()) {
     absl::StrAppend(&endpoint->header, "Authorization: Bearer ", options_.api_key, "\r\n");
@@ -154,6 +187,7 @@ void Client::Pool::Send(ClientRequest request, absl::AnyInvocable<void(ClientAns
   call->hedges = options_.hedge && Hedging::Fits(request);
   call->kind = WriteKindOf(request);
   call->may_have_had_effect = request.unsure;
+  request.target = EscapeDotSegments(std::move(request.target));
   call->request = std::move(request);
   call->done = std::move(done);
   boost::asio::post(io_, [this, call = std::move(call)]() mutable {
@@ -334,7 +368,8 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
       call->deadline_us, now_us + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace));
   ++call->attempts;
   call->shed = false;
-  std::string bytes = WriteRequest(*call, endpoints_[connection.endpoint]->header, doors_.books(), now_us);
+  const Endpoint& endpoint = *endpoints_[connection.endpoint];
+  std::string bytes = WriteRequest(*call, endpoint.address.prefix, endpoint.header, doors_.books(), now_us);
   connection.call = std::move(call);
   connection.Exchange(std::move(bytes));
 }
@@ -415,7 +450,12 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   answer.body = std::move(response.body);
   answer.replayed = response.replayed;
   answer.endpoint = from.endpoint;
-  if (IsFault(*call, answer)) return TakeFault(std::move(call), std::move(answer));
+  const bool is_foreign = IsForeign(*call, response, answer);
+  if (DoorWatch& watch = endpoints_[from.endpoint]->watch; is_foreign && !watch.probing())
+    watch.Refused(NowMicros());
+  const bool has_failed =
+      answer.http_status >= 500 && call->request.method != HttpMethod::kGet && !SaysRetryable(answer.body);
+  if (is_foreign || has_failed) return TakeFault(std::move(call), std::move(answer));
   if (call->unsure() && answer.http_status >= 300 && !IsRecordedDecline(answer))
     return TakeRejection(std::move(call), answer);
   if (call->hedges) NotePace(*call, from);
@@ -424,15 +464,18 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
 
 /// The response does not say what this attempt did.
 void Client::Pool::TakeFault(CallPtr call, ClientAnswer answer) {
-  call->may_have_had_effect = true;
-  Blame(*call, answer.http_status >= 500
-                   ? DescribeProblem(answer.http_status, answer.body)
-                   : "the response is not from the API: " + DescribeProblem(answer.http_status, answer.body));
-  if (call->places > 1 || (MayRepeat(call->request) && ++call->faults < kFaultsMax)) {
+  const bool is_read = call->request.method == HttpMethod::kGet;
+  if (!is_read) call->may_have_had_effect = true;
+  Blame(*call, answer.http_status >= 500 ? DescribeProblem(answer.http_status, answer.body)
+                                         : "the response is not from the API, or is about another id: " +
+                                               DescribeProblem(answer.http_status, answer.body));
+  // No piece of such a response is passed on, so an export can start again.
+  const bool may_repeat = is_read ? !call->request.only.has_value() : MayRepeat(call->request);
+  if (call->places > 1 || (may_repeat && ++call->faults < kFaultsMax)) {
     call->endpoint = Other(answer.endpoint);
     return TryAgain(std::move(call), 0);
   }
-  if (answer.http_status < 500) return GiveUp(std::move(call));
+  if (is_read || answer.http_status < 500) return GiveUp(std::move(call));
   answer.failure = absl::DeadlineExceededError(call->trouble);
   Finish(std::move(call), std::move(answer));
 }
@@ -733,39 +776,5 @@ void Client::Pool::ExpireConnections(int64_t now_us) {
     }
   }
 }
-
-Client::Client(std::unique_ptr<Pool> pool) : pool_(std::move(pool)) {}
-Client::~Client() = default;
-
-absl::StatusOr<std::unique_ptr<Client>> Client::Create(ClientOptions options) {
-  auto pool = std::make_unique<Pool>(std::move(options));
-  absl::Status started = pool->Start();
-  if (!started.ok()) return started;
-  return std::unique_ptr<Client>(new Client(std::move(pool)));
-}
-
-void Client::Send(ClientRequest request, absl::AnyInvocable<void(ClientAnswer)> done) {
-  pool_->Send(std::move(request), std::move(done));
-}
-
-ClientAnswer Client::Call(ClientRequest request) {
-  std::optional<ClientAnswer> answer;
-  pool_->Send(std::move(request), [&](ClientAnswer a) {
-    answer = std::move(a);
-    pool_->Stop();
-  });
-  while (!answer.has_value()) pool_->Run();
-  return *std::move(answer);
-}
-
-void Client::After(absl::Duration delay, absl::AnyInvocable<void()> then) {
-  pool_->After(delay, std::move(then));
-}
-void Client::Connect(size_t count) { pool_->Connect(count); }
-void Client::Run() { pool_->Run(); }
-void Client::Stop() { pool_->Stop(); }
-size_t Client::endpoints() const { return pool_->endpoints(); }
-const std::string& Client::endpoint(size_t i) const { return pool_->endpoint(i); }
-const ClientCounters& Client::counters() const { return pool_->counters(); }
 
 }  // namespace paxledger

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <unistd.h>
+
 #include <boost/asio/steady_timer.hpp>
 #include <deque>
 #include <map>
@@ -53,6 +55,11 @@ class Client::Pool : public ClientConnection::Owner {
   void OnResponse(ClientConnection& connection, ClientResponse response) override;
   void OnLost(ClientConnection& connection, DoorTrouble why) override;
 
+  /// It was created before a fork, so its sockets and its epoll instance are shared with another process.
+  bool is_inherited() const { return process_ != getpid(); }
+  /// A started pool with the same options and trusted certificates.
+  std::unique_ptr<Pool> Renewed();
+
   size_t endpoints() const { return endpoints_.size(); }
   const std::string& endpoint(size_t i) const { return endpoints_[i]->address.url; }
   const ClientCounters& counters() const { return counters_; }
@@ -72,6 +79,7 @@ class Client::Pool : public ClientConnection::Owner {
     DoorTrouble trouble;  // why the last connection could not be opened; none since one could
   };
 
+  absl::Status StartWithTrust();
   absl::Status AddEndpoint(const std::string& url);
   void SendOwn(size_t index, std::string target, absl::AnyInvocable<void(ClientAnswer)> done);
   void FollowDoors(int64_t now_us);
@@ -111,7 +119,8 @@ class Client::Pool : public ClientConnection::Owner {
   size_t Other(size_t than) { return NextInTurn(than); }
   std::optional<size_t> UpEndpoint(size_t wished, int64_t now_us, std::optional<size_t> but = {});
 
-  const ClientOptions options_;
+  const pid_t process_ = getpid();
+  ClientOptions options_;
   boost::asio::io_context io_{1};
   boost::asio::ssl::context tls_{boost::asio::ssl::context::tls_client};
   boost::asio::steady_timer tick_{io_};

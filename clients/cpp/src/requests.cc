@@ -11,6 +11,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "base/json/json_fields.h"
+#include "clients/cpp/src/exact_json.h"
 
 namespace paxledger {
 namespace json = boost::json;
@@ -198,10 +199,8 @@ absl::StatusOr<ItemResult> ParseSingleAnswer(int http_status, std::string_view b
     return absl::PermissionDeniedError(DescribeProblem(http_status, body));
   }
   if (http_status == 200 || http_status == 201) {
-    json::error_code error;
-    const json::value document = json::parse(json::string_view(body.data(), body.size()), error);
-    if (error || !document.is_object())
-      return absl::InvalidArgumentError("the response is not a JSON object");
+    const json::value document = ParseExactJson(body);
+    if (!document.is_object()) return absl::InvalidArgumentError("the response is not a JSON object");
     const std::string_view status = TextOf(document.get_object(), "status");
     ItemResult opened{.status = http_status == 201 ? ItemStatus::kOpened : ItemStatus::kExists};
     if (status == "open" || status == "closed") return opened;  // an account

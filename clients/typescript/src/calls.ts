@@ -3,13 +3,17 @@ import { Agent } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { parseLevel, type Priority } from "./admission.js";
+import { ArgumentChecks, checkOptionTypes, expectKind } from "./arguments.js";
 import { RetryBudget } from "./budget.js";
 import type { ClientOptions } from "./client.js";
 import { type Door, Doors } from "./doors.js";
 import { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
-import { afterUnsureAttempt, hasShape, isRecorded, isWrite, type Shape, shapeOf } from "./outcomes.js";
+import { declinedId, expectedId, isOtherId } from "./ids.js";
+import { afterUnsureAttempt, hasShape, isRecorded, isTestDouble, isWrite, type Shape, shapeOf } from "./outcomes.js";
+import { proxyAgent } from "./proxy.js";
 import type { Problem, Received } from "./types.js";
-import { type Exchange, exchange, headerOf, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
+import { VERSION } from "./version.js";
+import { type Exchange, exchange, headerOf, isApiFile, isHtml, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
 
 export interface CallOptions {
   /** For all attempts together; the client's by default. */
@@ -73,6 +77,8 @@ interface Call {
   readonly deadline: number;
   readonly met: Set<Door>;
   readonly writes: boolean;
+  /** The id that the response must have. */
+  readonly about: string | undefined;
   /** An attempt may have had an effect. From then on only a recorded outcome settles a write. */
   unsure: boolean;
   faults: number;
@@ -87,6 +93,9 @@ interface Call {
 const PAUSE_MS_MIN = 10;
 const PAUSE_MS_MAX = 1000;
 const ATTEMPT_MS_MIN = 50;
+const ATTEMPT_MS_MAX = 60_000; // of Request-Timeout-Ms
+const CONNECT_MS = 2000;
+const NOT_JSON = "not with the API's JSON";
 const GRACE_MS = 1000; // after the server's own deadline
 const PIECE_MS = 60_000; // of an export
 const IDLE_MS_MAX = 20_000; // an older connection may be closed by the server at any moment
@@ -99,11 +108,12 @@ const PROBE_SHARE = 0.01; // of what a level refuses is sent all the same
 
 function targetOf(request: Request): string {
   const { path, dryRun } = request;
-  // JavaScript would ignore the misspelt option, and book the payment.
-  if ("dry_run" in request) throw new TypeError("the option is called dryRun; nothing was sent");
+  checkOptionTypes(request);
+  expectKind(request.query ?? {}, ["object"], "the query");
   const query = { ...request.query, ...(dryRun === true ? { dry_run: true } : {}) };
   if (!path.startsWith("/")) throw new TypeError(`the path '${path}' does not begin with /`);
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  for (const [name, value] of given) [value].flat().forEach((one) => expectKind(one, ["string", "number", "bigint", "boolean"], name));
   const pairs = given.flatMap(([name, value]) => [value].flat().map((one) => `${encodeURIComponent(name)}=${encodeURIComponent(String(one))}`));
   return pairs.length === 0 ? path : `${path}?${pairs.join("&")}`;
 }
@@ -117,16 +127,25 @@ function problemOf(reply: Reply): Problem | undefined {
 export class Calls {
   readonly doors: Doors;
   readonly timeoutMs: number;
+  readonly checks: ArgumentChecks;
+  /** Private to the class, so that printing a client does not show its token or key. */
+  readonly #options: ClientOptions;
   readonly #agent: Agent;
   readonly #budget: RetryBudget;
   #askDoorsAt = 0;
   #closed = false;
 
-  constructor(private readonly options: ClientOptions) {
+  constructor(options: ClientOptions) {
+    expectKind(options.strict, ["boolean", "undefined"], "strict");
+    this.#options = options;
+    this.checks = new ArgumentChecks(options.strict === true);
     this.doors = new Doors(options.endpoints, options.dataCentre);
     this.timeoutMs = options.timeoutMs ?? 30_000;
     this.#budget = new RetryBudget(options.retries);
-    this.#agent = new Agent({ keepAlive: true, timeout: IDLE_MS_MAX, ca: options.ca, cert: options.certificate, key: options.privateKey });
+    const pool = { keepAlive: true, timeout: IDLE_MS_MAX, ca: options.ca, cert: options.certificate, key: options.privateKey };
+    this.#agent = options.proxy ? proxyAgent(options.proxy, pool, options.connectMs ?? CONNECT_MS) : new Agent(pool);
+    // The nodes' own addresses would bypass a gateway.
+    if (this.doors.all.some(({ origin }) => new URL(origin).pathname !== "/")) this.#askDoorsAt = Infinity;
   }
 
   close(): void {
@@ -143,6 +162,7 @@ export class Calls {
       deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
       met: new Set(),
       writes: plan.reads !== true && isWrite(plan.method, target),
+      about: expectedId(plan.method, target, (plan.body as { id?: unknown } | null | undefined)?.id ?? plan.id),
       unsure: plan.unsure === true,
       faults: 0,
       rejections: 0,
@@ -192,7 +212,7 @@ export class Calls {
     const { plan } = call;
     const waitsMs = plan.waitsMs ?? 0;
     const leftMs = call.deadline - waitsMs - performance.now();
-    const withinMs = Math.ceil(Math.max(Math.min(this.options.attemptMs ?? 5000, leftMs), ATTEMPT_MS_MIN));
+    const withinMs = Math.ceil(Math.max(Math.min(this.#options.attemptMs ?? 5000, ATTEMPT_MS_MAX, leftMs), ATTEMPT_MS_MIN));
     const body = method === "GET" ? undefined : call.body;
     const headers: Record<string, string> = { "Request-Timeout-Ms": String(withinMs) };
     if (body !== undefined) headers["Content-Type"] = typeof body === "string" ? "application/json" : "application/octet-stream";
@@ -210,10 +230,10 @@ export class Calls {
 
   /** One exchange, and what it tells of the door. */
   async #send(door: Door, target: string, request: Omit<Exchange, "url" | "connectMs">): Promise<Reply | Silence> {
-    const { token, connectMs = 2000, discover = true } = this.options;
-    const headers = { ...request.headers };
+    const { token, connectMs = CONNECT_MS, discover = true } = this.#options;
+    const headers: Record<string, string> = { "User-Agent": `paxledger-typescript/${VERSION}`, ...request.headers };
     try {
-      if (token !== undefined) headers.Authorization = `Bearer ${typeof token === "string" ? token : await token()}`;
+      if (token !== undefined) headers.Authorization = `Bearer ${String(typeof token === "string" ? token : await token()).trim()}`;
     } catch (error) {
       // Thrown on, it would hide that an earlier attempt may have been booked.
       return { why: `no token: ${String(error)}`, sent: false, lasting: false };
@@ -227,7 +247,7 @@ export class Calls {
     }
     door.lastingTrouble = undefined;
     if (headerOf(outcome, "door-closing") === "true") door.failed();
-    else if (outcome.status < 300) door.failures = 0;
+    else if (outcome.status < 300 && !isHtml(outcome.headers)) door.failures = 0;
     // What is never shed says nothing of the caller's level.
     if (target !== "/readyz" && target !== "/v1/doors") door.noteLevel(parseLevel(headerOf(outcome, "admission-level")));
     if (discover && Number(headerOf(outcome, "doors-version")) > this.doors.version) void this.#askForDoors(door);
@@ -255,6 +275,8 @@ export class Calls {
     const error = new Kind(status, problem, call.plan.id, headerOf(reply, "request-id"), isRecorded(reply, problem));
     call.trouble = error.message;
     call.lastError = error;
+    if (problem === undefined && status >= 500) return this.#afterForeign(call, door, reply, NOT_JSON);
+    if (error.recorded && isOtherId(declinedId(problem), call.about)) return this.#afterForeign(call, door, reply, "about another id");
     if (status === 429 || problem?.retryable === true) return this.#afterRefusal(call, door, reply, error);
     if (status >= 500) {
       call.unsure = true;
@@ -277,16 +299,32 @@ export class Calls {
     // Other routes respond with 202 when they have started a job.
     const accepts202 = plan.accepts202 ?? (shape !== "resource" && shape !== "list");
     const inDoubt = call.writes && (saysInDoubt || (status === 202 && !accepts202));
-    if (!inDoubt && hasShape(body, shape)) {
+    if (!inDoubt) {
+      const isFile = plan.sink !== undefined || plan.binary === true;
+      const isFromApi = isFile ? status === 200 && isApiFile(headers) : plan.shape !== "any" || "request-id" in headers;
+      if (!isFromApi || !hasShape(body, shape)) return this.#afterForeign(call, door, reply, NOT_JSON);
+      const named = body as { id?: unknown; account?: unknown } | null;
+      if (isOtherId(named?.id ?? named?.account, call.about) && (this.checks.strict || !isTestDouble(reply, named ?? {}))) {
+        return this.#afterForeign(call, door, reply, "about another id");
+      }
       if (shape !== "list" || !call.writes || !call.unsure) return { status, headers, body };
       const batch = body as { data: { status: string }[] };
       return { status, headers, body: { ...batch, data: batch.data.map(afterUnsureAttempt) } };
     }
     call.unsure = true;
-    call.trouble = inDoubt ? `the outcome is not known yet (${status})` : `${door.origin} responded with ${status}, but not with the API's JSON`;
-    if (!this.#repeats(plan) || (!inDoubt && ++call.faults >= FAULTS_MAX)) throw this.#givenUp(call);
+    call.trouble = `the outcome is not known yet (${status})`;
+    if (!this.#repeats(plan)) throw this.#givenUp(call);
     // The read makes the server resolve the transaction. Its result is not used: a 404 only means "not yet".
-    if (inDoubt && headers.location?.startsWith("/") === true) await this.#attempt(call, door, "GET", headers.location);
+    if (headers.location?.startsWith("/") === true) await this.#attempt(call, door, "GET", headers.location);
+    return 0;
+  }
+
+  /** The response is not the API's to this request, so it says nothing about the outcome. */
+  #afterForeign(call: Call, door: Door, reply: Reply, how: string): number {
+    door.failed();
+    call.unsure = true;
+    call.trouble = `${door.origin} responded with ${reply.status}, but ${how}`;
+    if (!this.#repeats(call.plan) || ++call.faults >= FAULTS_MAX) throw this.#givenUp(call);
     return 0;
   }
 

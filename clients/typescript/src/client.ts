@@ -2,8 +2,10 @@ import { readFileSync } from "node:fs";
 
 import type { BudgetOptions } from "./budget.js";
 import { type Answer, Calls, type Request } from "./calls.js";
+import { waitForJob, type WaitOptions } from "./jobs.js";
 import { Ledger } from "./ledger.js";
 import { ClientOperations } from "./operations.js";
+import type { Received } from "./types.js";
 
 export interface ClientOptions {
   /** Such as `https://db1.example:7101`; the nearest first. */
@@ -28,6 +30,15 @@ export interface ClientOptions {
   retries?: BudgetOptions | undefined;
   /** What `ledger()` returns without a name; `main`. */
   defaultLedger?: string | undefined;
+  /** A forward proxy, as `http://USER:PASSWORD@HOST:PORT`. */
+  proxy?: string | undefined;
+  /** Throws a TypeError for an unknown option, and if an id, a ledger's name, or the amount of a capture or refund is `undefined`. */
+  strict?: boolean | undefined;
+}
+
+/** Keys and PEM are ASCII, so this also reads UTF-16, with or without a byte order mark. */
+function readAscii(path: string): string {
+  return readFileSync(path, "latin1").replace(/^[\xef\xbb\xbf\xfe\xff]+/, "").replaceAll("\0", "").trim();
 }
 
 /**
@@ -42,18 +53,29 @@ export class Client extends ClientOperations {
     this.#defaultLedger = options.defaultLedger ?? "main";
   }
 
-  /** Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_LEDGER, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. */
+  /** Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_LEDGER, PAXLEDGER_PROXY, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. */
   static fromEnv(overrides: Partial<ClientOptions> = {}): Client {
     const variable = (name: string) => process.env[`PAXLEDGER_${name}`]?.trim() || undefined;
-    const file = (path: string | undefined) => (path === undefined ? undefined : readFileSync(path, "utf8").trim());
+    const file = (path: string | undefined) => (path === undefined ? undefined : readAscii(path));
     const endpoints = variable("ENDPOINTS")?.split(",");
     if (endpoints === undefined) throw new TypeError("PAXLEDGER_ENDPOINTS is not set. Set it to the cluster's URLs, separated by commas");
     const token = variable("API_KEY") ?? file(variable("API_KEY_FILE"));
-    return new Client({ endpoints, ca: file(variable("CA")), token, defaultLedger: variable("LEDGER"), ...overrides });
+    return new Client({ endpoints, ca: file(variable("CA")), token, defaultLedger: variable("LEDGER"), proxy: variable("PROXY"), ...overrides });
   }
 
-  ledger(name = this.#defaultLedger): Ledger {
-    return new Ledger(this.calls, name);
+  ledger(...given: [name?: string | undefined]): Ledger {
+    const isDefault = this.calls.checks.strict ? given.length === 0 : given[0] === undefined;
+    return new Ledger(this.calls, isDefault ? this.#defaultLedger : (given[0] as string));
+  }
+
+  /** Returns the job when it is done. Throws a `JobError` if it fails, or does not end in time. */
+  waitForAudit(jobId: string, options: WaitOptions = {}): Promise<Received<"AuditJob">> {
+    return waitForJob(() => this.readAuditReport(jobId, { signal: options.signal }), options);
+  }
+
+  /** Returns the job when it is done. Throws a `JobError` if it fails, or does not end in time. */
+  waitForReconciliation(jobId: string, options: WaitOptions = {}): Promise<Received<"Reconciliation">> {
+    return waitForJob(() => this.readReconciliation(jobId, { signal: options.signal }), options);
   }
 
   /** Any route of the contract, with the same retries. A 202 that names a job is an answer. */

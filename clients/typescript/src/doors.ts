@@ -40,7 +40,8 @@ export class Door {
 function originOf(url: string | undefined): string | undefined {
   try {
     const parsed = new URL(url ?? "");
-    return parsed.protocol === "https:" ? parsed.origin : undefined;
+    const prefix = parsed.pathname.replace(/^\/v1(\/.*)?$|\/+$/, ""); // /v1 is the API's own path, and not a gateway's
+    return parsed.protocol === "https:" ? parsed.origin + prefix : undefined;
   } catch {
     return undefined;
   }

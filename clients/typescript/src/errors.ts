@@ -41,3 +41,12 @@ export class NotDoneError extends Error {
     super(`nothing was done: ${why}`);
   }
 }
+
+/** A job has failed, or has not ended in time. `status` says which. */
+export class JobError extends Error {
+  override readonly name = "JobError";
+
+  constructor(readonly id: string, readonly status: string, why: string) {
+    super(`the job ${id} has the status ${status}: ${why}`);
+  }
+}

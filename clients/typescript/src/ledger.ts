@@ -1,6 +1,8 @@
 import { type Priority, Work } from "./admission.js";
 import type { CallOptions, Calls, Request } from "./calls.js";
 import { NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { isOtherId } from "./ids.js";
+import { waitForJob, type WaitOptions } from "./jobs.js";
 import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
 import { generatedId, segment } from "./perform.js";
@@ -15,11 +17,12 @@ interface Page<T> {
   next_cursor: string | null;
 }
 
-const EVENTS_WAIT_S = 20;
+const EVENTS_WAIT_S = 10; // below the 15 s after which many proxies give up
 
 /** The result of a batch item after one more attempt. `latest` is undefined if that attempt brought no result for it. */
 function nextResult({ id, status, recovery }: Item, latest: Item | undefined): Item {
-  const reported: Item = { status: "in_doubt", ...latest, id };
+  const fits = latest?.status === "invalid" || !isOtherId(latest?.id, String(id));
+  const reported: Item = { status: "in_doubt", ...(fits ? latest : {}), id };
   const result = status === "in_doubt" ? afterUnsureAttempt(reported) : reported;
   return result.status === "in_doubt" && recovery !== undefined ? { recovery, ...result } : result;
 }
@@ -205,7 +208,14 @@ export class Ledger extends LedgerOperations {
     }
   }
 
+  /** Returns the job when it is done. Throws a `JobError` if it fails, or does not end in time. */
+  waitForAudit(jobId: string, options: WaitOptions = {}): Promise<Received<"AuditJob">> {
+    return waitForJob(() => this.readLedgerAuditReport(jobId, { signal: options.signal }), options);
+  }
+
   async #write<T>(path: string, fields: { id?: string }, work: Priority["work"], options: CallOptions | undefined): Promise<Written<T>> {
+    this.calls.checks.options(options);
+    this.calls.checks.body(path, fields);
     const id = fields.id ?? options?.idempotencyKey ?? generatedId(options);
     const { body, headers } = await this.calls.run<T>({
       ...options,
@@ -219,8 +229,10 @@ export class Ledger extends LedgerOperations {
   }
 
   async #batch(kind: "accounts" | "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
+    this.calls.checks.options(options);
     const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
+      this.calls.checks.body(`/${kind}/batch`, fields);
       const id = fields.id ?? generatedId(options);
       const result: Item = { id, status: "aborted" };
       return { sent: { ...fields, id }, result };
@@ -253,6 +265,7 @@ export class Ledger extends LedgerOperations {
   }
 
   async #cancel<T>(kind: string, id: string, options: CallOptions | undefined): Promise<T> {
+    this.calls.checks.options(options);
     const path = `${this.#path}/${kind}/${segment(id)}/cancel`;
     return (await this.calls.run<T>({ ...options, method: "POST", path, body: {}, id, repeats: true })).body;
   }

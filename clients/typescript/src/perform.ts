@@ -1,5 +1,8 @@
 // What the generated methods of operations.ts call.
+import { inspect } from "node:util";
+
 import type { Priority } from "./admission.js";
+import { expectKind } from "./arguments.js";
 import type { CallOptions, Calls, Plan } from "./calls.js";
 import { makeId } from "./wire.js";
 
@@ -12,8 +15,18 @@ export interface Operation extends Pick<Plan, "method" | "path" | "query" | "sha
 
 /** An id as part of a path. */
 export function segment(id: string | number): string {
-  if (id === "" || id === "." || id === "..") throw new TypeError(`the id '${id}' cannot be used in a URL`);
-  return encodeURIComponent(id);
+  // An object that defines its own text, such as a UUID class, can be an id.
+  const hasText = typeof id === "object" && id !== null && !Array.isArray(id) && !String(id).startsWith("[object ");
+  if (!hasText && !Number.isSafeInteger(id)) expectKind(id, ["string", "bigint"], "the id");
+  if (id === "") throw new TypeError("the id is empty; nothing was sent");
+  // HTTP libraries and proxies remove . and .. from a path, so the API has another spelling for these ids.
+  return id === "." || id === ".." ? `~${id}` : encodeURIComponent(id);
+}
+
+/** Keeps a token or a webhook's secret out of `console.log`. */
+function hidingSecrets<T extends object>(result: T): T {
+  const secret = ["access_token", "secret"].find((name) => name in result);
+  return secret === undefined ? result : Object.defineProperty(result, inspect.custom, { value: () => ({ ...result, [secret]: "[hidden]" }) });
 }
 
 export function generatedId(options: CallOptions | undefined): string {
@@ -34,10 +47,12 @@ function planOf({ identity, work, ...operation }: Operation, options: CallOption
 }
 
 export async function perform<T>(calls: Calls, operation: Operation, options: CallOptions | undefined): Promise<T> {
+  calls.checks.options(options);
+  if ("body" in operation) calls.checks.body(operation.path, operation.body);
   const { body, headers } = await calls.run<T>(planOf(operation, options));
   if (operation.sink !== undefined) return undefined as T;
   if (operation.method === "GET" || operation.reads === true) return body;
-  return { ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] };
+  return hidingSecrets({ ...body, replayed: headers["idempotent-replayed"] === "true", consistencyToken: headers["consistency-token"] });
 }
 
 export async function* iterate<T>(calls: Calls, first: Operation, options: CallOptions | undefined): AsyncGenerator<T> {

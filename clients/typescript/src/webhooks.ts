@@ -1,5 +1,6 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 
+import { parseJson } from "./json.js";
 import type { WebhookMessage } from "./types.js";
 
 /** The message is not known to come from the cluster: answer 400, and do nothing else. */
@@ -42,5 +43,5 @@ export function verifyWebhook(secret: string, headers: Headers, body: string | U
   if (!given.some((signature) => signature.length === wanted.length && timingSafeEqual(signature, wanted))) {
     throw new WebhookError("no signature matches the secret");
   }
-  return JSON.parse(Buffer.from(body).toString()) as WebhookMessage;
+  return parseJson(Buffer.from(body).toString()) as WebhookMessage;
 }

@@ -2,6 +2,8 @@ import { randomBytes } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import { type Agent, request } from "node:https";
 
+import { parseJson } from "./json.js";
+
 /** An id that nobody else makes: the time, so that ids of one moment lie together in the books, and 96 random bits. */
 export function makeId(): string {
   return `${Date.now().toString(36)}-${randomBytes(12).toString("hex")}`;
@@ -12,6 +14,10 @@ export function toJson(body: unknown): string {
   return JSON.stringify(body, (name, value: unknown) => {
     if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) {
       throw new RangeError(`${name}: ${value} cannot be represented exactly as a number; use a bigint or a string`);
+    }
+    // JSON.stringify would leave it out, or write {}. Either can mean "the full amount".
+    if (["amount", "transfers"].includes(name) && (typeof value === "function" || value instanceof Map || value instanceof Promise)) {
+      throw new TypeError(`${name} is a function, a Map or a Promise; nothing was sent`);
     }
     return typeof value === "bigint" ? value.toString() : value;
   });
@@ -70,7 +76,7 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
       clearTimeout(connecting);
     };
     outgoing.on("socket", (socket) => {
-      if (!socket.connecting) return connected();
+      if (outgoing.reusedSocket || ("authorized" in socket && socket.authorized === true)) return connected();
       socket.once("secureConnect", connected);
       refusesCertificate = () => "authorizationError" in socket && Boolean(socket.authorizationError);
     });
@@ -81,7 +87,7 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
         const bytes = Buffer.concat(pieces);
         end({ status: incoming.statusCode ?? 0, headers: incoming.headers, text: bytes.toString(), bytes });
       };
-      if (sink === undefined || incoming.statusCode !== 200) {
+      if (sink === undefined || incoming.statusCode !== 200 || !isApiFile(incoming.headers)) {
         incoming.on("data", (piece: Buffer) => pieces.push(piece)).on("error", fail).on("end", complete);
         return;
       }
@@ -98,6 +104,15 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
   });
 }
 
+export function isHtml(headers: IncomingHttpHeaders): boolean {
+  return /html/i.test(headers["content-type"] ?? "");
+}
+
+/** For a body that is not JSON. A proxy's own page is HTML, or lacks the header that a node adds to every response. */
+export function isApiFile(headers: IncomingHttpHeaders): boolean {
+  return "request-id" in headers && !isHtml(headers);
+}
+
 export function headerOf(reply: Reply, name: string): string | undefined {
   const value = reply.headers[name];
   return Array.isArray(value) ? value[0] : value;
@@ -106,7 +121,7 @@ export function headerOf(reply: Reply, name: string): string | undefined {
 /** undefined: it is no JSON. */
 export function jsonOf(reply: Reply): unknown {
   try {
-    return JSON.parse(reply.text);
+    return parseJson(reply.text);
   } catch {
     return undefined;
   }

@@ -53,11 +53,12 @@ ExitCode Run(const Arguments& arguments) {
     if (arguments.Given(name))
       absl::StrAppend(&list.first_query, "&", name, "=", UrlEncode(arguments.Get(name)));
   }
-  Table table({"at", "node", "caller", "person", "request", "request id"});
+  Table table({"at", "node", "caller", "person", "request", "request id", "client address"});
   return ShowList(kName, arguments, **client, list, &table,
                   [&](const boost::json::object& note, const auto&) {
                     table.Add({JsonText(note, "at"), JsonText(note, "node"), JsonText(note, "caller"),
-                               JsonText(note, "person"), InWords(note), JsonText(note, "request_id")});
+                               JsonText(note, "person"), InWords(note), JsonText(note, "request_id"),
+                               JsonText(note, "client_address")});
                   });
 }
 

@@ -50,7 +50,7 @@ void PrintApproval(const boost::json::object& approval) {
   table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
   table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
   for (const auto& member : JsonObject(approval, "request"))
-    table.Add({std::string(member.key()), boost::json::serialize(member.value())});
+    table.Add({std::string(member.key()), ExactJsonText(member.value())});
   if (const std::string amounts = AmountsInWords(approval); !amounts.empty()) table.Add({"amounts", amounts});
   table.Add({"reason", ReasonInWords(approval)});
   table.Add({"digest", JsonText(approval, "digest")});
@@ -157,7 +157,7 @@ absl::StatusOr<std::string> RulesBody(const Words& wishes) {
   std::string body;
   {
     JsonFields to(&body);
-    to.Json("amounts", boost::json::serialize(amounts)).Flag("periods", periods);
+    to.Json("amounts", ExactJsonText(amounts)).Flag("periods", periods);
     if (chart) to.Flag("chart", true);  // an earlier release rejects the field
   }
   return body;

@@ -119,7 +119,7 @@ void PrintAccount(const boost::json::object& account) {
   if (const std::string subject = JsonText(account, "subject"); !subject.empty())
     table.Add({"subject", subject});
   if (const boost::json::object& metadata = JsonObject(account, "metadata"); !metadata.empty())
-    table.Add({"metadata", boost::json::serialize(metadata)});
+    table.Add({"metadata", ExactJsonText(metadata)});
   table.Add({"version", std::to_string(JsonInteger(account, "version"))});
   table.Add({"opened", JsonText(account, "created_at")});
   WriteTable(table);
@@ -171,7 +171,7 @@ std::string WithPersonal(const Arguments& arguments, boost::json::object object)
     boost::json::value& subject = object["subject"];
     if (!arguments.Get("subject").empty()) subject = arguments.Get("subject");
   }
-  std::string json = boost::json::serialize(object);
+  std::string json = ExactJsonText(object);
   if (arguments.Given("personal")) json.insert(json.size() - 1, ",\"personal\":" + arguments.Get("personal"));
   return json;
 }
@@ -236,7 +236,7 @@ absl::StatusOr<std::string> PatchOf(const Arguments& arguments, Client& client, 
   if (verb.name == "spending") {
     const absl::StatusOr<boost::json::object> members = SpendingOf(arguments, *asset);
     if (!members.ok()) return members.status();
-    return boost::json::serialize(*members);
+    return ExactJsonText(*members);
   }
   const absl::StatusOr<Amount> overdraft = InMinorUnits(arguments.Get("overdraft"), *asset);
   if (!overdraft.ok()) return overdraft.status();

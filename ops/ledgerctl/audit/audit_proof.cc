@@ -93,7 +93,7 @@ ExitCode Get(const Arguments& arguments) {
     absl::Status added = AddOlder(**client, arguments.Get("since"), &*answer);
     if (!added.ok()) return ReportFailure(kName, added);
   }
-  WriteJson(boost::json::serialize(*answer));
+  WriteJson(ExactJsonText(*answer));
   return ExitCode::kOk;
 }
 
@@ -122,9 +122,9 @@ absl::StatusOr<std::vector<audit::PublicKey>> TrustedKeys(const Arguments& argum
 /// Prints the end of a check: `lines` for people, or with --json one object.
 ExitCode Conclude(const Arguments& arguments, ExitCode code, const std::vector<std::string>& lines) {
   if (arguments.Given("json")) {
-    WriteJson(boost::json::serialize(boost::json::object{{"proven", code == ExitCode::kOk},
-                                                         {"key_checked", arguments.Given("key")},
-                                                         {"detail", absl::StrJoin(lines, "; ")}}));
+    WriteJson(ExactJsonText(boost::json::object{{"proven", code == ExitCode::kOk},
+                                                {"key_checked", arguments.Given("key")},
+                                                {"detail", absl::StrJoin(lines, "; ")}}));
   } else {
     for (const std::string& line : lines) Say("%s\n", line);
   }

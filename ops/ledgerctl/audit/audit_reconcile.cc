@@ -120,13 +120,13 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
   }
   if (numbers.retention_s != 0) target += files::Cat("&retention_seconds=", numbers.retention_s);
   // 202 is the answer here, and nothing that has to be asked again.
-  ClientAnswer started = client.Call({.method = HttpMethod::kPost,
-                                      .target = target,
-                                      .body = file,
-                                      .repeat = Repeat::kNever,
-                                      .timeout = kUpload,
-                                      .server_deadline = kUpload,
-                                      .content_type = "application/octet-stream"});
+  ClientAnswer started = CallAtLiveEndpoint(client, {.method = HttpMethod::kPost,
+                                                     .target = target,
+                                                     .body = file,
+                                                     .repeat = Repeat::kNever,
+                                                     .timeout = kUpload,
+                                                     .server_deadline = kUpload,
+                                                     .content_type = "application/octet-stream"});
   if (ProblemCode(started.body) != "not_found") return started;
   Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
   return client.Call({.method = HttpMethod::kPost,

@@ -88,10 +88,10 @@ ExitCode Run(const Arguments& arguments) {
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const ClientAnswer begun = (*client)->Call({.method = HttpMethod::kPost,
-                                              .target = AuditReportsPath(arguments),
-                                              .body = "{}",
-                                              .repeat = Repeat::kNever});
+  const ClientAnswer begun = CallAtLiveEndpoint(**client, {.method = HttpMethod::kPost,
+                                                           .target = AuditReportsPath(arguments),
+                                                           .body = "{}",
+                                                           .repeat = Repeat::kNever});
   if (absl::Status status = AnswerStatus(begun); !status.ok()) return ReportFailure(kName, status);
   const absl::StatusOr<boost::json::object> job = ParseJsonObject(begun.body);
   if (!job.ok()) return ReportFailure(kName, job.status());

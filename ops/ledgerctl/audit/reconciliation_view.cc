@@ -6,6 +6,7 @@
 
 #include "absl/status/status.h"
 #include "base/text/decimal.h"
+#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "ledger/limits.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -110,8 +111,7 @@ ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, C
                             const Object& job) {
   const Object& result = JsonObject(job, "result");
   const uint64_t max = arguments.GetNumber("max", 0, UINT32_MAX).value_or(0);
-  arguments.Given("json") ? WriteJson(boost::json::serialize(result))
-                          : Print(result, max == 0 ? UINT64_MAX : max);
+  arguments.Given("json") ? WriteJson(ExactJsonText(result)) : Print(result, max == 0 ? UINT64_MAX : max);
   if (job.contains("expires_at") && !arguments.Given("json"))
     Say("The text of this statement will be erased at %s.\n", JsonText(job, "expires_at"));
   for (const char* form : {"csv", "html"}) {

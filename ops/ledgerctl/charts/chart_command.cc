@@ -73,12 +73,12 @@ void PrintChartAsYaml(const boost::json::object& chart) {
     for (const auto& field : one) {
       Say("  %s %s:", &field == one.begin() ? "-" : " ", std::string(field.key()));
       if (!field.value().is_object()) {
-        Say(" %s\n", boost::json::serialize(field.value()));
+        Say(" %s\n", ExactJsonText(field.value()));
         continue;
       }
       Say("\n");
       for (const auto& inner : field.value().get_object())
-        Say("      %s: %s\n", std::string(inner.key()), boost::json::serialize(inner.value()));
+        Say("      %s: %s\n", std::string(inner.key()), ExactJsonText(inner.value()));
     }
   }
 }

@@ -18,7 +18,7 @@
 namespace paxledger {
 namespace {
 
-constexpr std::string_view kGlobalFlags = "endpoints ca api-key-file ledger json help";
+constexpr std::string_view kGlobalFlags = "endpoints ca api-key-file proxy ledger json help";
 
 Words Split(std::string_view text, char separator = ' ') {
   return absl::StrSplit(ToAbsl(text), separator, absl::SkipEmpty());

@@ -10,6 +10,7 @@
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
 #include "base/limits.h"
+#include "clients/cpp/src/exact_json.h"
 #include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -34,7 +35,9 @@ absl::StatusOr<std::vector<std::string>> SplitEndpoints(const std::string& text)
       out.emplace_back(absl::StrContains(piece, "://") ? std::string(piece)
                                                        : absl::StrCat("https://", piece));
     } else if (!out.empty()) {
-      out.push_back(absl::StrCat(out.back().substr(0, out.back().rfind(':') + 1), piece));
+      const std::string& last = out.back();
+      const size_t path = std::min(last.find('/', last.find("://") + 3), last.size());
+      out.push_back(absl::StrCat(last.substr(0, last.rfind(':', path) + 1), piece, last.substr(path)));
     } else {
       return absl::InvalidArgumentError(
           absl::StrCat("--endpoints must start with a host, not with a port alone: '", text, "'"));
@@ -43,12 +46,18 @@ absl::StatusOr<std::vector<std::string>> SplitEndpoints(const std::string& text)
   return out;
 }
 
+/// A key is ASCII, so this also reads UTF-16, with or without a byte order mark.
+std::string KeyInFile(std::string bytes) {
+  std::erase(bytes, '\0');
+  bytes.erase(0, bytes.find_first_not_of("\xef\xbb\xbf\xfe\xff"));
+  return std::string(absl::StripAsciiWhitespace(bytes));
+}
+
 absl::StatusOr<uint32_t> ShardCountAt(Client& client, const std::string& target) {
   const ClientAnswer answer = client.Call({.target = target, .timeout = absl::Seconds(10)});
   if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
-  boost::json::error_code error;
-  const boost::json::value document = boost::json::parse(answer.body, error);
-  const boost::json::object* cluster = error ? nullptr : document.if_object();
+  const boost::json::value document = ParseExactJson(answer.body);
+  const boost::json::object* cluster = document.if_object();
   const boost::json::value* shards = cluster == nullptr ? nullptr : cluster->if_contains("shards");
   int64_t count = 0;
   if (shards != nullptr && shards->is_int64()) count = shards->get_int64();
@@ -83,6 +92,8 @@ std::vector<Flag> WithConnectionFlags(std::vector<Flag> own) {
                  "the CA certificate that signed the nodes' certificates"});
   own.push_back({"api-key-file", "FILE", FromEnvironment("PAXLEDGER_API_KEY_FILE", "var/dev/api-key"),
                  "the file with your API key; or put the key in PAXLEDGER_API_KEY"});
+  own.push_back({"proxy", "URL", "",
+                 "a forward proxy, as http://HOST:PORT; with a password, put the URL in PAXLEDGER_PROXY"});
   own.push_back({"ledger", "NAME", FromEnvironment("PAXLEDGER_LEDGER", "main"), "the ledger to use"});
   own.push_back({"json", "", "", "print JSON instead of text"});
   own.push_back({"help", "", "", "show the help of a command"});
@@ -106,12 +117,14 @@ absl::StatusOr<ClientOptions> ReadClientOptions(const Arguments& arguments, size
   if (connections_max == 1) {
     options.on_waiting = [](std::string_view why) { Complain("still trying: %s\n", why); };
   }
-  options.api_key = FromEnvironment("PAXLEDGER_API_KEY", "");
+  options.api_key = KeyInFile(std::string(FromEnvironment("PAXLEDGER_API_KEY", "")));
   if (options.api_key.empty() || arguments.Given("api-key-file")) {
     const absl::StatusOr<std::string> key = ReadFile(arguments.Get("api-key-file"));
     if (!key.ok()) return absl::InvalidArgumentError(key.status().message());
-    options.api_key = std::string(absl::StripAsciiWhitespace(*key));
+    options.api_key = KeyInFile(*key);
   }
+  options.proxy = arguments.Given("proxy") ? arguments.Get("proxy") : FromEnvironment("PAXLEDGER_PROXY", "");
+  options.program = "ledgerctl";
   options.discover = false;
   options.hedge = false;
   return options;
@@ -127,6 +140,14 @@ absl::StatusOr<uint32_t> ReadShardCount(Client& client, std::string_view ledger)
     return count;
   absl::StatusOr<uint32_t> of_cluster = ShardCountAt(client, "/v1/cluster");
   return absl::IsPermissionDenied(of_cluster.status()) ? count : of_cluster;
+}
+
+ClientAnswer CallAtLiveEndpoint(Client& client, ClientRequest request) {
+  if (request.repeat == Repeat::kNever && client.endpoints() > 1) {
+    const ClientAnswer found = client.Call({.target = "/v1/doors", .timeout = absl::Seconds(5)});
+    if (found.failure.ok()) request.prefer = found.endpoint;
+  }
+  return client.Call(std::move(request));
 }
 
 std::string UrlEncode(std::string_view text) {

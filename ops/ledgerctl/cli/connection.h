@@ -25,7 +25,7 @@ enum class ExitCode : int {
 ExitCode ReportFailure(std::string_view name, const absl::Status& status);
 ExitCode ReportUsage(std::string_view name, const absl::Status& status);
 
-/// --endpoints, --ca, --api-key-file, --ledger, --json and --help, with defaults from the environment:
+/// --endpoints, --ca, --api-key-file, --proxy, --ledger, --json and --help, with defaults from the environment:
 /// PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_API_KEY_FILE; PAXLEDGER_API_KEY is the key itself. `own`
 /// comes first.
 std::vector<Flag> WithConnectionFlags(std::vector<Flag> own);
@@ -46,6 +46,10 @@ std::string LedgerPath(const Arguments& arguments);
 /// from the cluster's.
 /// Errors: kUnavailable, kDeadlineExceeded  no data centre answers; kPermissionDenied; kInternal
 [[nodiscard]] absl::StatusOr<uint32_t> ReadShardCount(Client& client, std::string_view ledger = "main");
+
+/// Like `Client::Call`. For a request that cannot be repeated, it first finds an endpoint whose node responds. Otherwise every run would
+/// fail at a proxy whose node is down.
+ClientAnswer CallAtLiveEndpoint(Client& client, ClientRequest request);
 
 /// Percent-encodes what may not stand in a path segment or query value.
 std::string UrlEncode(std::string_view text);

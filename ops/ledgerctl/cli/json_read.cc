@@ -11,9 +11,8 @@ namespace paxledger {
 namespace json = boost::json;
 
 absl::StatusOr<json::object> ParseJsonObject(std::string_view text) {
-  json::error_code error;
-  json::value value = json::parse(json::string_view(text.data(), text.size()), error);
-  if (error || !value.is_object()) {
+  json::value value = ParseExactJson(text);
+  if (!value.is_object()) {
     return absl::InternalError(
         absl::StrCat("the response is not a JSON object: ", ToAbsl(text.substr(0, 100))));
   }

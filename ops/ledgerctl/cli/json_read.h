@@ -10,11 +10,13 @@
 #include "base/bytes.h"
 #include "base/strong_id.h"
 #include "clients/cpp/client.h"
+#include "clients/cpp/src/exact_json.h"
 
 /// Reads members of answers. What is absent or of another type reads as empty or zero: answers may grow, and
 /// the callers print what is there.
 namespace paxledger {
 
+/// Write the result, or a part of it, with `ExactJsonText`.
 /// Errors: kInternal  not a JSON object
 [[nodiscard]] absl::StatusOr<boost::json::object> ParseJsonObject(std::string_view text);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "clients/cpp/src/exact_json.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/terminal.h"
 
@@ -69,11 +70,11 @@ ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& 
   const absl::StatusOr<bool> more =
       WalkList(client, noting, *max, [&](const boost::json::object& item, const boost::json::object& page) {
         if (!arguments.Given("json")) return add_row(item, page);
-        absl::StrAppend(&data, data.empty() ? "" : ",", boost::json::serialize(item));
+        absl::StrAppend(&data, data.empty() ? "" : ",", ExactJsonText(item));
       });
   if (!more.ok()) return ReportFailure(command, more.status());
   if (arguments.Given("json")) {
-    std::string begun = boost::json::serialize(head);
+    std::string begun = ExactJsonText(head);
     begun.pop_back();
     WriteJson(absl::StrCat(begun, head.empty() ? "" : ",", "\"data\":[", data,
                            "],\"has_more\":", *more ? "true" : "false", "}"));

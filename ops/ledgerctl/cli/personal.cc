@@ -41,10 +41,10 @@ ExitCode Run(const Arguments& arguments, Client& client) {
   const Words& given = arguments.positional();
   const bool forgets = given[0] != "status";
   // Repeated, it would wait for a node that may be away for days.
-  const ClientAnswer answer =
-      client.Call({.method = forgets ? HttpMethod::kDelete : HttpMethod::kGet,
-                   .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
-                   .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
+  const ClientAnswer answer = CallAtLiveEndpoint(
+      client, {.method = forgets ? HttpMethod::kDelete : HttpMethod::kGet,
+               .target = absl::StrCat(LedgerPath(arguments), "/subjects/", UrlEncode(given[1]), "/key"),
+               .repeat = forgets ? Repeat::kNever : Repeat::kSafe});
   const absl::StatusOr<boost::json::object> subject = ReadObject(answer);
   if (!subject.ok()) return ReportFailure(kName, subject.status());
   if (arguments.Given("json")) {
@@ -82,9 +82,10 @@ ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Cli
     Say("the personal data of subject %s was erased and can no longer be read\n", subject);
   } else {
     Table table({"subject", subject});
-    for (const auto& [name, value] : JsonObject(*opened, "personal"))
-      table.Add({std::string(name),
-                 value.is_string() ? std::string(value.get_string()) : boost::json::serialize(value)});
+    for (const auto& [name, value] : JsonObject(*opened, "personal")) {
+      const std::string json = ExactJsonText(value);
+      table.Add({std::string(name), json.starts_with('"') ? std::string(value.get_string()) : json});
+    }
     WriteTable(table);
   }
   return ExitCode::kOk;

@@ -87,8 +87,7 @@ ExitCode AcceptClock(const Arguments& arguments, Client& client) {
     accepted.push_back(*result);
     if (!arguments.Given("json")) Say("%s follows its clock: %s\n", node.name, JsonText(*result, "time"));
   }
-  if (arguments.Given("json"))
-    WriteJson(boost::json::serialize(boost::json::object{{"data", std::move(accepted)}}));
+  if (arguments.Given("json")) WriteJson(ExactJsonText(boost::json::object{{"data", std::move(accepted)}}));
   return ExitCode::kOk;
 }
 

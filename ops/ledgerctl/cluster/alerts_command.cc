@@ -59,7 +59,7 @@ ExitCode Run(const Arguments& arguments) {
   }
   if (nodes.empty()) return ReportFailure(kName, failure);
   if (arguments.Given("json")) {
-    WriteJson(boost::json::serialize(nodes));
+    WriteJson(ExactJsonText(nodes));
   } else if (open > 0) {
     WriteTable(table);
   } else {

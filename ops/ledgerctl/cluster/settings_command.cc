@@ -120,7 +120,7 @@ absl::StatusOr<int64_t> SettingsCommand::Change(HttpMethod method, std::string t
   body["why"] = arguments_.Get("why");
   body["request"] = absl::StrCat("ledgerctl-", absl::GetCurrentTimeNanos());
   const ClientAnswer answer = client_.Call(
-      {.method = method, .target = std::move(target), .body = boost::json::serialize(body), .prefer = door_});
+      {.method = method, .target = std::move(target), .body = ExactJsonText(body), .prefer = door_});
   door_ = answer.endpoint;
   const absl::StatusOr<Json> result = ReadObject(answer);
   if (!result.ok()) return result.status();
@@ -153,7 +153,7 @@ absl::StatusOr<Json> SettingsCommand::Await(Test wanted, Test reached) {
 ExitCode SettingsCommand::Show(const absl::StatusOr<Json>& change) {
   if (!change.ok()) return ReportFailure(kName, change.status());
   if (arguments_.Given("json")) {
-    WriteJson(boost::json::serialize(*change));
+    WriteJson(ExactJsonText(*change));
   } else {
     Say("%s\n",
         change->empty() ? "nothing was changed: the setting is already as requested" : Describe(*change));
@@ -188,7 +188,7 @@ ExitCode SettingsCommand::List() {
         ReadObject(client_.Call({.target = "/v1/cluster/settings", .timeout = absl::Seconds(2), .only = i}));
     if (there.ok() && !JsonArray(*there, "ignored").empty())
       Say("%s ignores %s: its release does not support these settings or values\n", JsonText(*there, "node"),
-          boost::json::serialize(JsonArray(*there, "ignored")));
+          ExactJsonText(JsonArray(*there, "ignored")));
   }
   const absl::StatusOr<Json> release = Find(IsRelease);
   return release.ok() && !IsOver(*release) ? Show(release) : ExitCode::kOk;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "clients/cpp/src/exact_json.h"
 #include "ops/ledgerctl/cli/progress.h"
 
 namespace paxledger {
@@ -73,7 +74,7 @@ absl::Status Import::OpenAccounts() {
     if (const boost::json::object* settings = options_.chart.SettingsOf(ids[item])) {
       boost::json::object account = *settings;
       account["id"] = std::string(ids[item]);
-      out->append(boost::json::serialize(account));
+      out->append(ExactJsonText(account));
       return;
     }
     const std::string_view limit = ids[item] == funder ? std::string_view("none") : options_.open_limit;

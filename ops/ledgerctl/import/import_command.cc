@@ -13,6 +13,7 @@
 #include "absl/strings/str_join.h"
 #include "base/json/json_fields.h"
 #include "base/text/decimal.h"
+#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "files/payments/posting.h"
 #include "files/rows/reader.h"
@@ -221,7 +222,7 @@ std::string WithoutQuotes(const std::string& report) {
   std::vector<boost::json::object> rows = JsonObjects(kept, "not_posted");
   for (boost::json::object& row : rows) row["why"] = JsonText(row, "code");
   kept["not_posted"] = boost::json::array(rows.begin(), rows.end());
-  return boost::json::serialize(kept);
+  return ExactJsonText(kept);
 }
 
 ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {

@@ -10,6 +10,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/json/json_fields.h"
+#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "files/profiles/profile.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -51,8 +52,7 @@ Exit codes:
 ExitCode Show(const Arguments& arguments, std::string_view name, const absl::Status& status,
               const boost::json::array& data, const Table& table) {
   if (!status.ok()) return ReportFailure(name, status);
-  arguments.Given("json") ? WriteJson(boost::json::serialize(boost::json::object{{"data", data}}))
-                          : WriteTable(table);
+  arguments.Given("json") ? WriteJson(ExactJsonText(boost::json::object{{"data", data}})) : WriteTable(table);
   return ExitCode::kOk;
 }
 

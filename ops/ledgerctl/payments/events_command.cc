@@ -17,7 +17,7 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl events";
-constexpr uint64_t kWaitSeconds = 20;
+constexpr uint64_t kWaitSeconds = 10;  // below the 15 s after which many proxies give up
 constexpr char kHelp[] = R"(Print or follow the event feed of a ledger.
 
 Usage: ledgerctl events [flags]
@@ -87,7 +87,7 @@ std::string NoticeInWords(const boost::json::object& event, const QualifiedIds& 
 
 void PrintEvent(const Arguments& arguments, const boost::json::value& value) {
   if (!value.is_object()) return;
-  if (arguments.Given("json")) return WriteJson(boost::json::serialize(value));
+  if (arguments.Given("json")) return WriteJson(ExactJsonText(value));
   const boost::json::object& event = value.get_object();
   const QualifiedIds of_event(event, arguments.Get("ledger"));
   const std::string head = event.contains("at")
@@ -123,7 +123,7 @@ ExitCode Follow(const Arguments& arguments, Client& client, uint64_t left) {
     // The server waits by the parameter, longer than it takes for other answers.
     const absl::StatusOr<boost::json::object> page =
         ReadObject(client.Call({.target = std::move(target),
-                                .timeout = absl::Seconds(2 * kWaitSeconds),
+                                .timeout = absl::Seconds(kWaitSeconds + 30),
                                 .server_deadline = absl::Seconds(kWaitSeconds + 5)}));
     if (!page.ok()) return ReportFailure(kName, page.status());
     const boost::json::array& events = JsonArray(*page, "data");

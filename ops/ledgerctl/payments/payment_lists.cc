@@ -121,7 +121,7 @@ ExitCode PrintList(std::string_view command, const Arguments& arguments, Client&
         // The server compares minor units, whatever their asset.
         if (arguments.Given("asset") && !HasAsset(t, arguments.Get("asset"))) return;
         if (arguments.Given("json")) {
-          if (last.has_value()) WriteJson(boost::json::serialize(*last));
+          if (last.has_value()) WriteJson(ExactJsonText(*last));
           last = t;
           return;
         }
@@ -130,7 +130,7 @@ ExitCode PrintList(std::string_view command, const Arguments& arguments, Client&
   if (!last.has_value() && arguments.Given("json") && more.value_or(false)) last.emplace();
   if (last.has_value()) {
     (*last)["has_more"] = more.value_or(true);
-    WriteJson(boost::json::serialize(*last));
+    WriteJson(ExactJsonText(*last));
   }
   if (!more.ok()) return ReportFailure(command, more.status());
   if (!arguments.Given("json")) WriteTable(table);

@@ -189,7 +189,7 @@ ExitCode ReplayDeadLetters(const Arguments& arguments, Client& client) {
 ExitCode Send(const Arguments& arguments, Client& client) {
   absl::StatusOr<ClientRequest> request = RequestOf(arguments, arguments.positional()[0]);
   if (!request.ok()) return ReportUsage(kName, request.status());
-  return Print(arguments, client.Call(*std::move(request)));
+  return Print(arguments, CallAtLiveEndpoint(client, *std::move(request)));
 }
 
 ExitCode Create(const Arguments& arguments, Client& client) {

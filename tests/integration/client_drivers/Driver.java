@@ -1,3 +1,5 @@
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paxledger.ApiException;
 import io.paxledger.Client;
 import io.paxledger.Ledger;
@@ -12,6 +14,7 @@ import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListEventsQuery;
 import io.paxledger.model.NewTransfer;
 import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.TransactionRefund;
 import io.paxledger.model.Transfer;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -24,6 +27,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -41,6 +45,16 @@ public final class Driver {
       case "events" -> events(ledger, Integer.parseInt(words[1]), words.length > 2 ? words[2] : null);
       case "webhook" -> webhook(words);
       case "values" -> values(ledger, words[1], new BigInteger(words[2]));
+      case "metadata" -> {
+        for (Transfer transfer : Arrays.stream(words).skip(1).map(ledger::readTransfer).toList()) {
+          System.out.println(transfer.id() + " " + new ObjectMapper().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII)
+              .writeValueAsString(transfer.metadata()));
+        }
+      }
+      case "audit" -> System.out.println(
+          ledger.readLedgerAuditReport(ledger.waitForAudit(ledger.runLedgerAudit().id(), Duration.ofMinutes(2)).result().report()).verdict());
+      case "mistakes" -> mistakes(Client.builder().fromEnv().strict(true).build().ledger());
+      case "print" -> System.out.println(List.of(client, ledger, Client.builder().fromEnv(), client.createToken()));
       case "export" -> ledger.export(System.out, new ExportQuery().format("csv"));
       default -> {
         for (String line : new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().toList()) {
@@ -50,6 +64,19 @@ public final class Driver {
     }
     System.out.flush();
     Runtime.getRuntime().halt(0); // an ordinary exit waits 300 ms for the HTTP client's thread
+  }
+
+  private static void mistakes(Ledger ledger) {
+    NewTransfer withoutId = new NewTransfer().id(null).debitAccount("a").creditAccount("b").amount(1);
+    for (Runnable call : List.<Runnable>of(() -> ledger.cancelTransfer(null), () -> ledger.postTransfer(withoutId),
+        () -> ledger.postTransfers(List.of(withoutId)), () -> ledger.refundTransaction("t", new TransactionRefund().transfers(Map.of())))) {
+      try {
+        call.run();
+        System.out.println("sent");
+      } catch (IllegalArgumentException e) {
+        System.out.println("stopped");
+      }
+    }
   }
 
   private static void events(Ledger ledger, int count, String cursor) {

@@ -1,4 +1,7 @@
 // See README.md.
+#include <sys/wait.h>
+#include <unistd.h>
+
 #include <boost/json.hpp>
 #include <cstdlib>
 #include <iostream>
@@ -18,17 +21,62 @@ std::string Variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
+int Audit(paxledger::Client& client) {
+  const std::string reports = "/v1/ledgers/main/audit/reports";
+  const paxledger::ClientAnswer begun = client.Call({.method = paxledger::HttpMethod::kPost,
+                                                     .target = reports,
+                                                     .body = "{}",
+                                                     .repeat = paxledger::Repeat::kNever});
+  const absl::StatusOr<std::string> job = paxledger::WaitForJob(
+      client, reports + "/" + boost::json::parse(begun.body).at("id").as_string().c_str());
+  if (!job.ok()) {
+    std::cerr << job.status().message() << '\n';
+    return 1;
+  }
+  const paxledger::ClientAnswer report = client.Call(
+      {.target = reports + "/" + boost::json::parse(*job).at("result").at("report").as_string().c_str()});
+  std::cout << boost::json::parse(report.body).at("verdict").as_string().c_str() << '\n';
+  return 0;
+}
+
+/// No payment is repeated, so one that meets another process on its connection fails.
+int PayInChildren(paxledger::Client& client, const char* account) {
+  const auto pay = [&](int n) {
+    const boost::json::object transfer{{"id", absl::StrCat(getpid(), "-", n)},
+                                       {"debit_account", "bank"},
+                                       {"credit_account", account},
+                                       {"amount", "1"}};
+    return client
+               .Call({.method = paxledger::HttpMethod::kPost,
+                      .target = "/v1/ledgers/main/transfers",
+                      .body = boost::json::serialize(transfer),
+                      .repeat = paxledger::Repeat::kNever,
+                      .prefer = 0})
+               .http_status == 201;
+  };
+  bool is_paid = pay(0);
+  for (int child = 0; child < 4; ++child) {
+    if (fork() == 0) break;
+  }
+  for (int n = 1; n <= 20; ++n) is_paid = is_paid && pay(n);
+  for (int status = 0; wait(&status) > 0;) is_paid = is_paid && status == 0;
+  return is_paid ? 0 : 1;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape) the test fails then, as it should
   const std::span<char*> words(argv, static_cast<size_t>(argc));
-  int count = 0;
-  int seconds = 0;
-  if (argc != 5 || !absl::SimpleAtoi(words[3], &count) || !absl::SimpleAtoi(words[4], &seconds)) return 2;
   auto client = paxledger::Client::Create({.endpoints = absl::StrSplit(Variable("PAXLEDGER_ENDPOINTS"), ','),
                                            .ca_file = Variable("PAXLEDGER_CA"),
                                            .api_key = Variable("PAXLEDGER_API_KEY")});
-  if (!client.ok()) return 2;
+  if (!client.ok() || argc < 2) return 2;
+  const std::string command = words[1];
+  if (command == "audit") return Audit(**client);
+  if (command == "fork") return PayInChildren(**client, words.back());
+  int count = 0;
+  int seconds = 0;
+  if (argc != 5 || !absl::SimpleAtoi(words[3], &count) || !absl::SimpleAtoi(words[4], &seconds)) return 2;
   boost::json::array transfers;
   for (int n = 0; n < count; ++n) {
     transfers.emplace_back(boost::json::object{{"id", absl::StrCat(words[2], "-", n)},

@@ -4,6 +4,7 @@ package main
 import (
 	"bufio"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log"
@@ -42,7 +43,8 @@ func values(ledger *paxledger.Ledger, account string, amount *paxledger.Amount) 
 	}
 	read := must(ledger.ReadAccount(ctx, account, &paxledger.ReadAccountParams{Consistency: "local"}, paxledger.After(info.ConsistencyToken)))
 	fmt.Println(new(big.Int).Sub(&read.Balances.Balance.Int, big.NewInt(1)))
-	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{LowBalance: paxledger.NewAmount(5)})).LowBalance)
+	changed := must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{LowBalance: paxledger.NewAmount(5)}))
+	fmt.Println(strings.Trim(string(must(json.Marshal(*changed.LowBalance))), `"`))
 	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{Frozen: "debits"})).LowBalance)
 	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{NullFields: []string{"low_balance"}})).LowBalance == nil)
 }
@@ -65,6 +67,10 @@ func read(owner any, name string, path []string) {
 	} else {
 		fmt.Println(must("ok", err))
 	}
+}
+
+func printIfStopped[T any](_ T, err error) {
+	fmt.Println(map[bool]string{true: "stopped", false: "sent"}[strings.Contains(fmt.Sprint(err), "nothing was sent")])
 }
 
 func main() {
@@ -103,6 +109,26 @@ func main() {
 		}
 	case "values":
 		values(ledger, arguments[0], must(paxledger.ParseAmount(arguments[1])))
+	case "metadata":
+		for _, id := range os.Args[2:] {
+			transfer := must(ledger.ReadTransfer(ctx, id, nil))
+			fmt.Println(transfer.ID, string(must(json.Marshal(transfer.Metadata))))
+		}
+	case "audit":
+		job := must(ledger.WaitForAudit(ctx, must(ledger.RunLedgerAudit(ctx)).ID))
+		fmt.Println(must(ledger.ReadLedgerAuditReport(ctx, job.Result.Report)).Verdict)
+	case "mistakes":
+		config := must(paxledger.ConfigFromEnv())
+		config.Strict = true
+		strict := must(paxledger.NewClient(config))
+		printIfStopped(ledger.CancelTransfer(ctx, ""))
+		printIfStopped(strict.Ledger("").CancelTransfer(ctx, "t"))
+		printIfStopped(strict.Ledger("main").RefundTransaction(ctx, "t", paxledger.TransactionRefund{Transfers: map[string]*paxledger.Amount{}}))
+	case "print":
+		config, token := must(paxledger.ConfigFromEnv()), must(client.CreateToken(ctx, paxledger.TokenRequest{}))
+		for _, one := range []any{client, ledger, config, &config, token, *token} {
+			fmt.Printf("%v %+v %#v\n", one, one, one)
+		}
 	case "export":
 		must(0, ledger.Export(ctx, os.Stdout, &paxledger.ExportParams{Format: "csv"}))
 	case "read":

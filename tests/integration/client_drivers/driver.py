@@ -1,6 +1,7 @@
 """See README.md. With --async as the first argument, it uses the asyncio client."""
 import asyncio
 import inspect
+import json
 import sys
 
 import paxledger
@@ -36,6 +37,24 @@ async def values(ledger, account, amount):
     print((await result(ledger.change_account(account, low_balance=None))).low_balance is None)
 
 
+def with_digits(value):
+    if isinstance(value, dict):
+        return {name: with_digits(one) for name, one in value.items()}
+    return list(map(with_digits, value)) if isinstance(value, list) else str(value) if isinstance(value, float) else value
+
+
+async def mistakes(client):
+    ledger, payment = client.ledger(), {"debit_account": "a", "credit_account": "b", "amount": 1}
+    for call in (lambda: ledger.cancel_transfer(None), lambda: ledger.cancel_transfer(payment), lambda: ledger.refund_transfer("t", amount=None),
+                 lambda: ledger.capture_transaction("t", transfers={}), lambda: ledger.post_transfer(id=None, **payment),
+                 lambda: ledger.post_transfer(pending="false", **payment), lambda: client.ledger(None).post_transfer(**payment),
+                 lambda: ledger.post_transfers([{"id": None, **payment}])):
+        try:
+            print("sent", await result(call()))
+        except (TypeError, ValueError):
+            print("stopped")
+
+
 async def run(client, command, *arguments):
     ledger = client.ledger()
     if command == "batch":
@@ -60,6 +79,16 @@ async def run(client, command, *arguments):
             print("invalid")
     elif command == "values":
         await values(ledger, *arguments)
+    elif command == "metadata":
+        for transfer in [await result(ledger.read_transfer(one)) for one in arguments]:
+            print(transfer.id, json.dumps(with_digits(transfer.metadata)))
+    elif command == "audit":
+        job = await result(ledger.wait_for_audit((await result(ledger.run_ledger_audit())).id))
+        print((await result(ledger.read_ledger_audit_report(job.result.report))).verdict)
+    elif command == "mistakes":
+        await mistakes(type(client).from_env(strict=True))
+    elif command == "print":
+        print(client, vars(client), ledger, vars(ledger), await result(client.create_token()))
     elif command == "export":
         await result(ledger.export(sys.stdout.buffer, format="csv"))
     for scope, method, *path in map(str.split, sys.stdin if command == "read" else []):

@@ -42,6 +42,37 @@ if (command === "batch") {
   console.log((await ledger.changeAccount(first, { low_balance: 5n })).low_balance);
   console.log((await ledger.changeAccount(first, { frozen: "debits" })).low_balance);
   console.log((await ledger.changeAccount(first, { low_balance: null })).low_balance === undefined);
+} else if (command === "metadata") {
+  for (const id of process.argv.slice(3)) await ledger.readTransfer(id).then((one) => console.log(one.id, JSON.stringify(one.metadata)));
+} else if (command === "audit") {
+  const job = await ledger.waitForAudit((await ledger.runLedgerAudit()).id);
+  const report = await ledger.readLedgerAuditReport(job.result?.report ?? "");
+  console.log("verdict" in report && report.verdict);
+} else if (command === "mistakes") {
+  const strictClient = Client.fromEnv({ strict: true });
+  const strict = strictClient.ledger();
+  const payment = { debit_account: "a", credit_account: "b", amount: 1n };
+  const calls = [
+    () => ledger.cancelTransfer(undefined as never),
+    () => ledger.cancelTransfer(payment as never),
+    () => ledger.refundTransfer("t", 5n as never),
+    () => ledger.reverseTransfer("t", null as never),
+    () => ledger.postTransfer(payment, { dryRun: "true" as never }),
+    () => ledger.postTransfer(payment, true as never),
+    () => ledger.listAccounts({ prefix: null as never }),
+    () => ledger.refundTransaction("t", { transfers: new Map([["t~0", 1n]]) as never }),
+    () => strict.refundTransfer("t", { amount: undefined }),
+    () => strict.resolveHolds([{ id: "c", capture: "t", amount: undefined }]),
+    () => strict.captureTransaction("t", { transfers: {} }),
+    () => strict.refundTransaction("t", { transfers: { "t~0": undefined as never } }),
+    () => strict.postTransfer({ ...payment, id: undefined }),
+    () => strict.postTransfer(payment, { dryrun: true } as never),
+    () => strictClient.ledger(undefined).postTransfer(payment),
+  ];
+  for (const call of calls) console.log(await (async () => await call())().then(() => "sent", (error) => (error instanceof TypeError ? "stopped" : error)));
+} else if (command === "print") {
+  for (const one of [client, ledger]) console.dir([one, JSON.stringify(one)], { depth: 9, showHidden: true });
+  console.log(await client.createToken());
 } else if (command === "export") {
   await ledger.export((piece) => process.stdout.write(piece), { format: "csv" });
 } else if (command === "read") {

@@ -2,7 +2,6 @@
 import asyncio
 import dataclasses
 import inspect
-import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from typing import Any, TypeVar
 
@@ -10,24 +9,40 @@ import httpx
 
 from ._batches import run_batch
 from ._calls import Call, Session
+from ._connections import HEADERS, PerProcess
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
+from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
-from ._sync import LIMITS
 
 T = TypeVar("T")
 AsyncToken = str | Callable[[], str | Awaitable[str]] | None
 
 
 class AsyncTransport:
-    def __init__(self, session: Session, token: AsyncToken, tls: ssl.SSLContext, connect_timeout: float) -> None:
-        self.session, self._token, self._connect_timeout = session, token, connect_timeout
-        self._http = httpx.AsyncClient(verify=tls, limits=LIMITS, trust_env=False)
+    def __init__(self, session: Session, token: AsyncToken, pool: Mapping[str, Any], connect_timeout: float) -> None:
+        self._token, self._pool, self._connect_timeout = token, pool, connect_timeout
+        self._session = PerProcess(session, Session.renewed)
+        self._pools: PerProcess[dict[asyncio.AbstractEventLoop, httpx.AsyncClient]] = PerProcess({}, lambda _: {})
         self._background: set[asyncio.Task[None]] = set()
+
+    @property
+    def session(self) -> Session:
+        return self._session.get()
+
+    @property
+    def _http(self) -> httpx.AsyncClient:
+        """A connection works only in the event loop that opened it."""
+        pools, loop = self._pools.get(), asyncio.get_running_loop()
+        if loop not in pools:
+            for ended in [one for one in list(pools) if one.is_closed()]:
+                pools.pop(ended, None)
+            pools[loop] = httpx.AsyncClient(transport=httpx.AsyncHTTPTransport(**self._pool), headers=HEADERS, trust_env=False)
+        return pools[loop]
 
     async def close(self) -> None:
         self.session.is_closed = True
         # Not cancelled: older versions of httpx cannot close a pool after a cancelled request.
-        await asyncio.gather(*self._background, return_exceptions=True)
+        await asyncio.gather(*(task for task in self._background if task.get_loop() is asyncio.get_running_loop()), return_exceptions=True)
         await self._http.aclose()
 
     async def run(self, steps: Steps[T]) -> T:
@@ -66,9 +81,9 @@ class AsyncTransport:
             async with self._http.stream(send.method, send.url, headers=headers, content=send.content,
                                          timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
                 async for piece in response.aiter_bytes():
-                    if send.sink and response.status_code == 200:
+                    if sink := send.sink_for(response):
                         has_written = True
-                        send.sink.write(piece)
+                        sink.write(piece)
                         continue
                     pieces.append(piece)
                     if now() > deadline:
@@ -85,7 +100,7 @@ class AsyncCaller:
         self._transport, self._scope = transport, scope
 
     def _request(self, route: Route, options: RequestOptions | None, path: Mapping[str, Any] | None = None, **parts: Any) -> Request:
-        return make_request(route, options, {**self._scope, **(path or {})}, **parts)
+        return make_request(route, options, {**self._scope, **(path or {})}, strict=self._transport.session.strict, **parts)
 
     async def _run(self, request: Request) -> Any:
         return await self._transport.run(Call(self._transport.session, request).run())
@@ -95,6 +110,9 @@ class AsyncCaller:
 
     async def _batch(self, route: Route, options: RequestOptions | None, **parts: Any) -> Any:
         return await self._transport.run(run_batch(self._transport.session, self._request(route, options, **parts)))
+
+    async def _wait(self, route: Route, timeout: float, **path: Any) -> Any:
+        return await self._transport.run(wait_for_job(self._transport.session, self._request(route, None, path), timeout))
 
     async def _iterate(self, route: Route, options: RequestOptions | None, **parts: Any) -> AsyncIterator[Any]:
         request = self._request(route, options, **parts)

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 from typing import Any, BinaryIO, Literal
 
 from . import _routes, models, params
-from ._codec import NOT_GIVEN, Amount, NotGiven, given
+from ._codec import NOT_GIVEN, Amount, NotGiven, Text, given
 from ._request import RequestOptions
 from ._async import AsyncCaller
 
@@ -15,7 +15,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.LedgerPage:
         """List ledgers. Requires the scope `ledgers:read`. Returns the ledgers that you have access to. `main` comes first, and the
@@ -58,13 +58,13 @@ class AsyncClientOperations(AsyncCaller):
     async def create_ledger(
         self,
         *,
-        id: str | None = None,
+        id: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         placement: Literal["together", "spread"] | None | NotGiven = NOT_GIVEN,
         shard: int | None | NotGiven = NOT_GIVEN,
         sandbox: bool | None = None,
-        time_zone: str | None = None,
-        day_ends: str | None = None,
+        time_zone: Text | None = None,
+        day_ends: Text | None = None,
         search: params.SearchRulesParams | models.SearchRules | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -99,7 +99,7 @@ class AsyncClientOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "metadata": given(metadata),
                 "placement": placement,
                 "shard": shard,
@@ -130,18 +130,18 @@ class AsyncClientOperations(AsyncCaller):
     async def reconcile(
         self,
         *,
-        id: str | None = None,
-        ledger: str | None = None,
-        account: str,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        ledger: Text | None = None,
+        account: Text,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         days_apart_max: int | None = None,
         perspective: Literal["same", "opposite"] | None = None,
-        delimiter: str | None = None,
-        date_format: str | None = None,
+        delimiter: Text | None = None,
+        date_format: Text | None = None,
         columns: params.ReconciliationInputColumns,
         retention_seconds: int | None = None,
-        csv: str,
+        csv: Text,
         options: RequestOptions | None = None,
     ) -> models.Job:
         """Reconcile an account against a CSV statement. Requires the scope `audit:run`. Starts a job on the node that receives the
@@ -167,7 +167,7 @@ class AsyncClientOperations(AsyncCaller):
             _routes.RECONCILE,
             options,
             body={
-                "id": given(id),
+                "id": id,
                 "ledger": given(ledger),
                 "account": account,
                 "from": given(from_),
@@ -185,7 +185,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def read_reconciliation(
         self,
-        reconciliation_id: str,
+        reconciliation_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.Reconciliation:
@@ -206,7 +206,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def decide_reconciliation(
         self,
-        reconciliation_id: str,
+        reconciliation_id: Text,
         *,
         decisions: Sequence[params.Decision],
         options: RequestOptions | None = None,
@@ -233,14 +233,14 @@ class AsyncClientOperations(AsyncCaller):
         self,
         file: bytes,
         *,
-        account: str,
-        ledger: str | None = None,
+        account: Text,
+        ledger: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         days_apart_max: int | None = None,
         perspective: Literal["same", "opposite"] | None = None,
         alone: bool | None = None,
-        mapping: str | None = None,
+        mapping: Text | None = None,
         retention_seconds: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.Job:
@@ -277,7 +277,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.RecordPage:
         """List shared mappings, newest first. Requires the scope `ledgers:read`. If several mappings have the same name, the newest
@@ -320,8 +320,8 @@ class AsyncClientOperations(AsyncCaller):
     async def save_mapping(
         self,
         *,
-        name: str,
-        text: str,
+        name: Text,
+        text: Text,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
         """Store a shared mapping. Requires the scope `ledgers:write`. The record can be up to 2 MiB. If it equals the newest record,
@@ -345,7 +345,7 @@ class AsyncClientOperations(AsyncCaller):
     async def read_audit_status(
         self,
         *,
-        indexes: str | None = None,
+        indexes: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.AuditStatus:
         """Get the audit status of each shard. Requires the scope `audit:read`. Shows this data centre's replicas. At the same index,
@@ -402,7 +402,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def read_audit_report(
         self,
-        report_id: str,
+        report_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.AuditReport:
@@ -457,7 +457,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         shard: int,
         *,
-        after: str | None = None,
+        after: Text | None = None,
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
@@ -487,7 +487,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         shard: int,
         *,
-        ledger: str,
+        ledger: Text,
         by_day: bool | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
@@ -568,8 +568,8 @@ class AsyncClientOperations(AsyncCaller):
 
     async def read_transfer_proof(
         self,
-        ledger: str,
-        transfer_id: str,
+        ledger: Text,
+        transfer_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.TransferProof:
@@ -620,15 +620,15 @@ class AsyncClientOperations(AsyncCaller):
 
     async def put_node(
         self,
-        node_id: str,
+        node_id: Text,
         *,
-        data_centre: str | None = None,
-        peer_address: str | None = None,
-        https_address: str | None = None,
+        data_centre: Text | None = None,
+        peer_address: Text | None = None,
+        https_address: Text | None = None,
         state: Literal["active", "draining", "gone"] | None = None,
         give_up_data_centre: bool | None = None,
         if_version: int | None = None,
-        request: str | None = None,
+        request: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
         """Add or update a node. Requires the scope `cluster:write`.
@@ -661,12 +661,12 @@ class AsyncClientOperations(AsyncCaller):
 
     async def replace_node(
         self,
-        node_id: str,
+        node_id: Text,
         *,
-        peer_address: str | None = None,
-        https_address: str | None = None,
+        peer_address: Text | None = None,
+        https_address: Text | None = None,
         if_version: int | None = None,
-        request: str | None = None,
+        request: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
         """Replace a node that lost its disk. Requires the scope `cluster:write`. Gives the node a new number, under which it copies
@@ -696,7 +696,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def trust_disk(
         self,
-        node_id: str,
+        node_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.DiskTrust:
@@ -719,7 +719,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def accept_clock(
         self,
-        node_id: str,
+        node_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.AcceptedClock:
@@ -744,9 +744,9 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         level: int,
-        without: Sequence[str] | None = None,
+        without: Sequence[Text] | None = None,
         if_version: int | None = None,
-        request: str | None = None,
+        request: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
         """Finish an upgrade. Requires the scope `cluster:write`. Raises the format level, which determines what nodes store and
@@ -774,10 +774,10 @@ class AsyncClientOperations(AsyncCaller):
         self,
         shard: int,
         *,
-        pin: str | None = None,
-        unpin: str | None = None,
+        pin: Text | None = None,
+        unpin: Text | None = None,
         if_version: int | None = None,
-        request: str | None = None,
+        request: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
         """Pin or unpin a shard. Requires the scope `cluster:write`. A pin selects the node that holds the shard within its data
@@ -838,17 +838,17 @@ class AsyncClientOperations(AsyncCaller):
 
     async def put_setting(
         self,
-        setting_id: str,
+        setting_id: Text,
         *,
-        value: str,
-        why: str | None = None,
-        ledger: str | None = None,
-        data_centre: str | None = None,
-        node: str | None = None,
+        value: Text,
+        why: Text | None = None,
+        ledger: Text | None = None,
+        data_centre: Text | None = None,
+        node: Text | None = None,
         at_once: bool | None = None,
         step_seconds: int | None = None,
         shares: Sequence[int] | None = None,
-        request: str | None = None,
+        request: Text | None = None,
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
@@ -908,10 +908,10 @@ class AsyncClientOperations(AsyncCaller):
 
     async def roll_back_change(
         self,
-        change_id: str,
+        change_id: Text,
         *,
-        why: str | None = None,
-        request: str | None = None,
+        why: Text | None = None,
+        request: Text | None = None,
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
@@ -1022,8 +1022,8 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         passed: bool,
-        summary: str | None = None,
-        request: str | None = None,
+        summary: Text | None = None,
+        request: Text | None = None,
         if_version: int | None = None,
         options: RequestOptions | None = None,
     ) -> models.ClusterChange:
@@ -1066,10 +1066,10 @@ class AsyncClientOperations(AsyncCaller):
 
     async def put_backup(
         self,
-        backup_id: str,
+        backup_id: Text,
         *,
         age_seconds: int,
-        trouble: str | None = None,
+        trouble: Text | None = None,
         history_changed: bool | None = None,
         options: RequestOptions | None = None,
     ) -> dict[str, Any]:
@@ -1113,8 +1113,8 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         seconds: int | None = None,
-        scopes: Sequence[str] | None = None,
-        ledgers: Sequence[str] | None = None,
+        scopes: Sequence[Text] | None = None,
+        ledgers: Sequence[Text] | None = None,
         options: RequestOptions | None = None,
     ) -> models.ShortToken:
         """Create a short-lived token. Requires the scope `doors:read`, which every caller has. Exchanges an API key or JWT for a
@@ -1143,7 +1143,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.KeyPage:
         """List API keys. Requires the scope `access:write`. Returns keys sorted by name, including revoked ones. You see a key only
@@ -1186,17 +1186,17 @@ class AsyncClientOperations(AsyncCaller):
     async def create_key(
         self,
         *,
-        name: str,
-        person: str | None = None,
-        scopes: Sequence[str],
-        ledgers: Sequence[str] | None = None,
+        name: Text,
+        person: Text | None = None,
+        scopes: Sequence[Text],
+        ledgers: Sequence[Text] | None = None,
         test: bool | None = None,
         expires_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         rate: int | None = None,
         burst: int | None = None,
-        sha256: str | None = None,
-        certificate_sha256: str | None = None,
-        certificate_name: str | None = None,
+        sha256: Text | None = None,
+        certificate_sha256: Text | None = None,
+        certificate_name: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.Key:
         """Create an API key. Requires the scope `access:write` and every permission that you give the key. To name a certificate,
@@ -1238,7 +1238,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def read_key(
         self,
-        key_id: str,
+        key_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.Key:
@@ -1258,7 +1258,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def revoke_key(
         self,
-        key_id: str,
+        key_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.Key:
@@ -1278,11 +1278,11 @@ class AsyncClientOperations(AsyncCaller):
 
     async def rotate_key(
         self,
-        key_id: str,
+        key_id: Text,
         *,
-        sha256: str | None = None,
-        certificate_sha256: str | None = None,
-        certificate_name: str | None = None,
+        sha256: Text | None = None,
+        certificate_sha256: Text | None = None,
+        certificate_name: Text | None = None,
         overlap_seconds: int | None = None,
         expires_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         options: RequestOptions | None = None,
@@ -1317,7 +1317,7 @@ class AsyncClientOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.BlockedTokensPage:
         """List JWT blocks. Requires the scope `access:write` on all ledgers.
@@ -1359,9 +1359,9 @@ class AsyncClientOperations(AsyncCaller):
     async def block_tokens(
         self,
         *,
-        issuer: str,
+        issuer: Text,
         claim: Literal["sub", "client_id", "jti"],
-        value: str,
+        value: Text,
         until: dt.datetime | None | NotGiven = NOT_GIVEN,
         options: RequestOptions | None = None,
     ) -> models.BlockedTokens:
@@ -1390,11 +1390,11 @@ class AsyncClientOperations(AsyncCaller):
     async def list_access_journal(
         self,
         *,
-        caller: str | None = None,
+        caller: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccessNotePage:
         """Read the access journal. Requires the scope `audit:read` on all ledgers. Shows who requested what and who was denied
@@ -1424,7 +1424,7 @@ class AsyncClientOperations(AsyncCaller):
     def iter_access_journal(
         self,
         *,
-        caller: str | None = None,
+        caller: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         limit: int | None = None,
@@ -1541,7 +1541,7 @@ class AsyncClientOperations(AsyncCaller):
 
     async def read_console_asset(
         self,
-        asset_id: str,
+        asset_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> str:
@@ -1579,8 +1579,8 @@ class AsyncLedgerOperations(AsyncCaller):
     async def change_ledger(
         self,
         *,
-        time_zone: str | NotGiven = NOT_GIVEN,
-        day_ends: str | NotGiven = NOT_GIVEN,
+        time_zone: Text | NotGiven = NOT_GIVEN,
+        day_ends: Text | NotGiven = NOT_GIVEN,
         search: params.SearchRulesParams | models.SearchRules | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -1615,8 +1615,8 @@ class AsyncLedgerOperations(AsyncCaller):
     async def open_account(
         self,
         *,
-        id: str | None = None,
-        asset: str,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        asset: Text,
         normal_side: Literal["debit", "credit"] | None = None,
         limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"] | None = None,
         overdraft: Amount | None = None,
@@ -1624,7 +1624,7 @@ class AsyncLedgerOperations(AsyncCaller):
         frozen: Literal["none"] | None = None,
         spending: params.SpendingParams | models.Spending | None | NotGiven = NOT_GIVEN,
         low_balance: Amount | None | NotGiven = NOT_GIVEN,
-        subject: str | None = None,
+        subject: Text | None = None,
         personal: Mapping[str, Any] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -1659,7 +1659,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "asset": asset,
                 "normal_side": given(normal_side),
                 "limit": given(limit),
@@ -1677,11 +1677,11 @@ class AsyncLedgerOperations(AsyncCaller):
     async def list_accounts(
         self,
         *,
-        prefix: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        subject: str | None = None,
+        prefix: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccountPage:
@@ -1718,9 +1718,9 @@ class AsyncLedgerOperations(AsyncCaller):
     def iter_accounts(
         self,
         *,
-        prefix: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        subject: str | None = None,
+        prefix: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
@@ -1765,7 +1765,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_account(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
@@ -1794,7 +1794,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def change_account(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"] | NotGiven = NOT_GIVEN,
         overdraft: Amount | NotGiven = NOT_GIVEN,
@@ -1803,7 +1803,7 @@ class AsyncLedgerOperations(AsyncCaller):
         metadata: Mapping[str, Any] | None | NotGiven = NOT_GIVEN,
         spending: params.SpendingParams | models.Spending | None | NotGiven = NOT_GIVEN,
         low_balance: Amount | None | NotGiven = NOT_GIVEN,
-        subject: str | None | NotGiven = NOT_GIVEN,
+        subject: Text | None | NotGiven = NOT_GIVEN,
         personal: Mapping[str, Any] | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -1856,7 +1856,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_balance(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
@@ -1893,7 +1893,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def list_postings(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
@@ -1902,7 +1902,7 @@ class AsyncLedgerOperations(AsyncCaller):
         until_date: dt.date | None = None,
         order: Literal["oldest_first", "newest_first"] | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.StatementPage:
@@ -1944,7 +1944,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     def iter_postings(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
@@ -1981,10 +1981,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def list_holds(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.HoldPage:
@@ -2016,7 +2016,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     def iter_holds(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         limit: int | None = None,
         consistency: Literal["strong", "snapshot", "local"] | None = None,
@@ -2042,9 +2042,9 @@ class AsyncLedgerOperations(AsyncCaller):
     async def list_events(
         self,
         *,
-        cursor: str | None = None,
-        types: str | None = None,
-        account: str | None = None,
+        cursor: Text | None = None,
+        types: Text | None = None,
+        account: Text | None = None,
         cross_ledger: bool | None = None,
         start: Literal["oldest", "newest"] | None = None,
         limit: int | None = None,
@@ -2087,7 +2087,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
-        prefix: str | None = None,
+        prefix: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.TrialBalance:
         """Get the trial balance. Requires the scope `accounts:read`. Sums all accounts of the ledger in one snapshot across all
@@ -2117,9 +2117,9 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
-        prefix: str | None = None,
+        prefix: Text | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.TrialBalanceAccounts:
         """List the accounts of a trial balance. Requires the scope `accounts:read`. Returns the rows that make up the trial balance
@@ -2152,7 +2152,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
-        prefix: str | None = None,
+        prefix: Text | None = None,
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> AsyncIterator[models.TrialBalanceAccountsItem]:
@@ -2200,7 +2200,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         strict: bool | None = None,
         classes: Sequence[params.AccountClassParams | models.AccountClass],
-        ledger: str | None = None,
+        ledger: Text | None = None,
         version: Any | None = None,
         created_at: Any | None = None,
         dry_run: bool | None = None,
@@ -2238,14 +2238,14 @@ class AsyncLedgerOperations(AsyncCaller):
     async def read_balances(
         self,
         *,
-        match: str | None = None,
-        group_by: str | None = None,
+        match: Text | None = None,
+        group_by: Text | None = None,
         unclassified: bool | None = None,
-        account: Sequence[str] | None = None,
+        account: Sequence[Text] | None = None,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.GroupBalances:
         """Sum a group of accounts. Requires the scope `accounts:read`. Returns totals for each asset, from one snapshot across all
@@ -2282,10 +2282,10 @@ class AsyncLedgerOperations(AsyncCaller):
     def iter_balances(
         self,
         *,
-        match: str | None = None,
-        group_by: str | None = None,
+        match: Text | None = None,
+        group_by: Text | None = None,
         unclassified: bool | None = None,
-        account: Sequence[str] | None = None,
+        account: Sequence[Text] | None = None,
         at: dt.datetime | None = None,
         on: dt.date | None = None,
         limit: int | None = None,
@@ -2315,7 +2315,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         overdue: bool | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.UnclearedAccounts:
         """List the accounts that have not cleared. Requires the scope `accounts:read`. Lists the accounts of classes with
@@ -2415,7 +2415,7 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.PeriodPage:
         """List closed periods, newest first. Requires the scope `ledgers:read`.
@@ -2524,7 +2524,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_account_personal(
         self,
-        account_id: str,
+        account_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.PersonalData:
@@ -2544,7 +2544,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_transfer_personal(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.PersonalData:
@@ -2564,7 +2564,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_subject_key(
         self,
-        subject_id: str,
+        subject_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.SubjectKey:
@@ -2584,7 +2584,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def erase_subject(
         self,
-        subject_id: str,
+        subject_id: Text,
         *,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -2616,7 +2616,7 @@ class AsyncLedgerOperations(AsyncCaller):
         destination: BinaryIO,
         *,
         format: Literal["csv", "ndjson", "hledger", "ledger", "beancount", "camt.053"],
-        account: str | None = None,
+        account: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         from_date: dt.date | None = None,
@@ -2655,23 +2655,23 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         related: bool | None = None,
-        account: str | None = None,
+        account: Text | None = None,
         status: Literal["pending", "posted", "voided", "expired", "refused", "planned", "executed", "lapsed"] | None = None,
         scheduled: bool | None = None,
-        code: str | None = None,
-        reference: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        reference_prefix: str | None = None,
+        code: Text | None = None,
+        reference: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
         amount_max: Amount | None = None,
         on: dt.date | None = None,
         from_date: dt.date | None = None,
         until_date: dt.date | None = None,
-        follows: str | None = None,
-        subject: str | None = None,
+        follows: Text | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.TransferPage:
         """List or search transfers. Requires the scope `transfers:read`. Results must match all filters. To read everything that is
@@ -2727,21 +2727,21 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         related: bool | None = None,
-        account: str | None = None,
+        account: Text | None = None,
         status: Literal["pending", "posted", "voided", "expired", "refused", "planned", "executed", "lapsed"] | None = None,
         scheduled: bool | None = None,
-        code: str | None = None,
-        reference: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        reference_prefix: str | None = None,
+        code: Text | None = None,
+        reference: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
         amount_max: Amount | None = None,
         on: dt.date | None = None,
         from_date: dt.date | None = None,
         until_date: dt.date | None = None,
-        follows: str | None = None,
-        subject: str | None = None,
+        follows: Text | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> AsyncIterator[models.Transfer]:
@@ -2777,26 +2777,26 @@ class AsyncLedgerOperations(AsyncCaller):
     async def post_transfer(
         self,
         *,
-        credit_account: str,
+        credit_account: Text,
         amount: Amount,
         force: bool | None = None,
-        asset: str | None | NotGiven = NOT_GIVEN,
+        asset: Text | None | NotGiven = NOT_GIVEN,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
-        subject: str | None = None,
+        subject: Text | None = None,
         personal: Mapping[str, Any] | None = None,
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         notice_seconds: int | None = None,
         conditions: Sequence[params.ConditionParams | models.Condition] | None = None,
-        debit_ledger: str | None | NotGiven = NOT_GIVEN,
-        credit_ledger: str | None | NotGiven = NOT_GIVEN,
-        id: str | None = None,
-        debit_account: str,
+        debit_ledger: Text | None | NotGiven = NOT_GIVEN,
+        credit_ledger: Text | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        debit_account: Text,
         amount_mode: Literal["exact", "up_to"] | None = None,
         min_balance: Amount | None = None,
         execute_on: dt.date | None | NotGiven = NOT_GIVEN,
@@ -2863,7 +2863,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "conditions": given(conditions),
                 "debit_ledger": debit_ledger,
                 "credit_ledger": credit_ledger,
-                "id": given(id),
+                "id": id,
                 "debit_account": debit_account,
                 "amount_mode": given(amount_mode),
                 "min_balance": given(min_balance),
@@ -2896,9 +2896,9 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_transfer(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
-        recovery: str | None = None,
+        recovery: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
         """Get a transfer. Requires the scope `transfers:read`. A hold is `pending` until it becomes `posted`, `voided` or `expired`.
@@ -2925,7 +2925,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def cancel_transfer(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -2956,16 +2956,16 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def capture_hold(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
-        amount: Amount | None = None,
+        amount: Amount | None | NotGiven = NOT_GIVEN,
         final: bool | None = None,
         over_capture: bool | None = None,
         force: bool | None = None,
@@ -3001,14 +3001,14 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
                 "effective_at": effective_at,
                 "effective_date": effective_date,
                 "concerns": concerns,
-                "amount": given(amount),
+                "amount": amount,
                 "final": given(final),
                 "over_capture": given(over_capture),
                 "force": given(force),
@@ -3018,11 +3018,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def void_hold(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -3047,7 +3047,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
@@ -3057,11 +3057,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def adjust_hold(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         amount: Amount | None = None,
         timeout_seconds: int | None = None,
@@ -3093,7 +3093,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
@@ -3128,16 +3128,16 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def refund_transfer(
         self,
-        transfer_id: str,
+        transfer_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
-        amount: Amount | None = None,
+        amount: Amount | None | NotGiven = NOT_GIVEN,
         rest: bool | None = None,
         pending: bool | None = None,
         timeout_seconds: int | None = None,
@@ -3176,14 +3176,14 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
                 "effective_at": effective_at,
                 "effective_date": effective_date,
                 "concerns": concerns,
-                "amount": given(amount),
+                "amount": amount,
                 "rest": given(rest),
                 "pending": given(pending),
                 "timeout_seconds": given(timeout_seconds),
@@ -3196,23 +3196,23 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         related: bool | None = None,
-        account: str | None = None,
+        account: Text | None = None,
         status: Literal["pending", "posted", "voided", "expired", "refused", "planned", "executed", "lapsed"] | None = None,
         scheduled: bool | None = None,
-        code: str | None = None,
-        reference: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        reference_prefix: str | None = None,
+        code: Text | None = None,
+        reference: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
         amount_max: Amount | None = None,
         on: dt.date | None = None,
         from_date: dt.date | None = None,
         until_date: dt.date | None = None,
-        follows: str | None = None,
-        subject: str | None = None,
+        follows: Text | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.TransactionPage:
         """List or search transactions. Requires the scope `transfers:read`. Takes the filters of `GET /transfers`, and returns each
@@ -3269,21 +3269,21 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         related: bool | None = None,
-        account: str | None = None,
+        account: Text | None = None,
         status: Literal["pending", "posted", "voided", "expired", "refused", "planned", "executed", "lapsed"] | None = None,
         scheduled: bool | None = None,
-        code: str | None = None,
-        reference: str | None = None,
-        metadata: Mapping[str, str] | None = None,
-        reference_prefix: str | None = None,
+        code: Text | None = None,
+        reference: Text | None = None,
+        metadata: Mapping[str, Text] | None = None,
+        reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
         amount_max: Amount | None = None,
         on: dt.date | None = None,
         from_date: dt.date | None = None,
         until_date: dt.date | None = None,
-        follows: str | None = None,
-        subject: str | None = None,
+        follows: Text | None = None,
+        subject: Text | None = None,
         limit: int | None = None,
         options: RequestOptions | None = None,
     ) -> AsyncIterator[models.Transaction]:
@@ -3319,9 +3319,9 @@ class AsyncLedgerOperations(AsyncCaller):
     async def post_transaction(
         self,
         *,
-        id: str | None = None,
-        reference: str | None | NotGiven = NOT_GIVEN,
-        code: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
@@ -3351,7 +3351,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "reference": reference,
                 "code": code,
                 "metadata": given(metadata),
@@ -3366,9 +3366,9 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
-        recovery: str | None = None,
+        recovery: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
         """Get a transaction. Requires the scope `transfers:read`. The `status` is `pending` while any of its transfers is pending.
@@ -3394,7 +3394,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def cancel_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -3425,20 +3425,20 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def capture_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
-        amount: Amount | None = None,
+        amount: Amount | None | NotGiven = NOT_GIVEN,
         final: bool | None = None,
         over_capture: bool | None = None,
         force: bool | None = None,
-        transfers: Mapping[str, Amount] | None = None,
+        transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -3474,18 +3474,18 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
                 "effective_at": effective_at,
                 "effective_date": effective_date,
                 "concerns": concerns,
-                "amount": given(amount),
+                "amount": amount,
                 "final": given(final),
                 "over_capture": given(over_capture),
                 "force": given(force),
-                "transfers": given(transfers),
+                "transfers": transfers,
                 "others": given(others),
             },
         )
@@ -3493,11 +3493,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def void_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -3522,7 +3522,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
@@ -3532,11 +3532,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def adjust_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         amount: Amount | None = None,
         timeout_seconds: int | None = None,
@@ -3568,7 +3568,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
@@ -3581,21 +3581,21 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def refund_transaction(
         self,
-        transaction_id: str,
+        transaction_id: Text,
         *,
-        id: str | None = None,
-        code: str | None | NotGiven = NOT_GIVEN,
-        reference: str | None | NotGiven = NOT_GIVEN,
+        id: Text | None | NotGiven = NOT_GIVEN,
+        code: Text | None | NotGiven = NOT_GIVEN,
+        reference: Text | None | NotGiven = NOT_GIVEN,
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
-        amount: Amount | None = None,
+        amount: Amount | None | NotGiven = NOT_GIVEN,
         rest: bool | None = None,
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         force: bool | None = None,
-        transfers: Mapping[str, Amount] | None = None,
+        transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -3632,19 +3632,19 @@ class AsyncLedgerOperations(AsyncCaller):
                 "dry_run": given(dry_run),
             },
             body={
-                "id": given(id),
+                "id": id,
                 "code": code,
                 "reference": reference,
                 "metadata": given(metadata),
                 "effective_at": effective_at,
                 "effective_date": effective_date,
                 "concerns": concerns,
-                "amount": given(amount),
+                "amount": amount,
                 "rest": given(rest),
                 "pending": given(pending),
                 "timeout_seconds": given(timeout_seconds),
                 "force": given(force),
-                "transfers": given(transfers),
+                "transfers": transfers,
                 "others": given(others),
             },
         )
@@ -3674,7 +3674,7 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.RecordPage:
         """List import reports, newest first. Requires the scope `transfers:read`.
@@ -3716,8 +3716,8 @@ class AsyncLedgerOperations(AsyncCaller):
     async def record_import(
         self,
         *,
-        file: str,
-        mapping: str,
+        file: Text,
+        mapping: Text,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
@@ -3746,9 +3746,9 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         file: bytes,
         *,
-        name: str | None = None,
-        mapping: str | None = None,
-        ready: str | None = None,
+        name: Text | None = None,
+        mapping: Text | None = None,
+        ready: Text | None = None,
         take_doubtful: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.ImportPreview:
@@ -3781,10 +3781,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def list_import_marks(
         self,
-        import_mark_id: str,
+        import_mark_id: Text,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         first_day: dt.date | None = None,
         last_day: dt.date | None = None,
         options: RequestOptions | None = None,
@@ -3814,7 +3814,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     def iter_import_marks(
         self,
-        import_mark_id: str,
+        import_mark_id: Text,
         *,
         limit: int | None = None,
         first_day: dt.date | None = None,
@@ -3841,12 +3841,12 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def record_import_marks(
         self,
-        import_mark_id: str,
+        import_mark_id: Text,
         *,
-        digest: str,
+        digest: Text,
         first_day: dt.date,
         last_day: dt.date,
-        marks: str,
+        marks: Text,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.StoredRecord:
@@ -3912,7 +3912,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_ledger_audit_report(
         self,
-        report_id: str,
+        report_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.AuditReport:
@@ -3933,7 +3933,7 @@ class AsyncLedgerOperations(AsyncCaller):
         self,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.WebhookPage:
         """List webhooks. Requires the scope `webhooks:write`. Includes webhooks that have ended. The order is unspecified.
@@ -3975,12 +3975,12 @@ class AsyncLedgerOperations(AsyncCaller):
     async def create_webhook(
         self,
         *,
-        id: str,
-        url: str,
-        types: Sequence[str] | None = None,
-        account: str | None = None,
+        id: Text,
+        url: Text,
+        types: Sequence[Text] | None = None,
+        account: Text | None = None,
         cross_ledger: bool | None | NotGiven = NOT_GIVEN,
-        unordered: Sequence[str] | None = None,
+        unordered: Sequence[Text] | None = None,
         max_events: int | None = None,
         hold_for_seconds: int | None = None,
         dry_run: bool | None = None,
@@ -4023,7 +4023,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_webhook(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
@@ -4042,11 +4042,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def change_webhook(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
-        url: str | NotGiven = NOT_GIVEN,
+        url: Text | NotGiven = NOT_GIVEN,
         status: Literal["active", "paused"] | NotGiven = NOT_GIVEN,
-        unordered: Sequence[str] | NotGiven = NOT_GIVEN,
+        unordered: Sequence[Text] | NotGiven = NOT_GIVEN,
         max_events: int | NotGiven = NOT_GIVEN,
         hold_for_seconds: int | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
@@ -4087,7 +4087,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def delete_webhook(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -4114,7 +4114,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def rotate_webhook_secret(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         overlap_seconds: int | None = None,
         dry_run: bool | None = None,
@@ -4147,10 +4147,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def replay_webhook(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         from_: dt.datetime | None = None,
-        dead_letters: Sequence[str] | None = None,
+        dead_letters: Sequence[Text] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
@@ -4183,10 +4183,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def list_dead_letters(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.DeadLetterPage:
         """List a webhook's dead letters. Requires the scopes `webhooks:write` and `events:read`. A dead letter is an event that the
@@ -4212,7 +4212,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     def iter_dead_letters(
         self,
-        webhook_id: str,
+        webhook_id: Text,
         *,
         limit: int | None = None,
         options: RequestOptions | None = None,
@@ -4289,7 +4289,7 @@ class AsyncLedgerOperations(AsyncCaller):
         *,
         status: Literal["pending", "approved", "done", "failed", "declined", "expired"] | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: Text | None = None,
         options: RequestOptions | None = None,
     ) -> models.ApprovalPage:
         """List approvals, newest first. Requires the scope `approvals:write`. With `status`, a page can be short even if more
@@ -4335,7 +4335,7 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def read_approval(
         self,
-        approval_id: str,
+        approval_id: Text,
         *,
         options: RequestOptions | None = None,
     ) -> models.Approval:
@@ -4354,10 +4354,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def approve(
         self,
-        approval_id: str,
+        approval_id: Text,
         *,
-        digest: str,
-        remark: str | None | NotGiven = NOT_GIVEN,
+        digest: Text,
+        remark: Text | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Approval:
@@ -4389,10 +4389,10 @@ class AsyncLedgerOperations(AsyncCaller):
 
     async def decline(
         self,
-        approval_id: str,
+        approval_id: Text,
         *,
-        digest: str | None = None,
-        remark: str | None | NotGiven = NOT_GIVEN,
+        digest: Text | None = None,
+        remark: Text | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Approval:

@@ -3,7 +3,7 @@ import dataclasses
 import typing
 from typing import Any
 
-from ._calls import Call, Session
+from ._calls import Call, Session, is_other_id
 from ._codec import decoder
 from ._effects import Steps
 from ._errors import ApiError, NotDoneError, OutcomeUnknownError
@@ -12,7 +12,8 @@ from ._request import Request, generated_id
 
 def _next_result(before: dict[str, Any], latest: Any, is_unsure: bool) -> dict[str, Any]:
     """`latest` is what the last call said about the item, if anything."""
-    result = {"status": "in_doubt", **(latest if isinstance(latest, dict) else {}), "id": before["id"]}
+    fits = isinstance(latest, dict) and (latest.get("status") == "invalid" or not is_other_id(latest.get("id"), before["id"]))
+    result = {"status": "in_doubt", **(latest if fits else {}), "id": before["id"]}
     # These two describe only the latest attempt.
     if result["status"] in ("aborted", "invalid") and (is_unsure or before["status"] == "in_doubt"):
         result |= {"status": "in_doubt", "retryable": None}
@@ -22,6 +23,8 @@ def _next_result(before: dict[str, Any], latest: Any, is_unsure: bool) -> dict[s
 def run_batch(session: Session, request: Request) -> Steps[list[Any]]:
     """Raises only if the call changed nothing."""
     ((name, given),) = (request.body or {}).items()
+    if session.strict and any(item.get("id", "") is None for item in given):
+        raise ValueError("an item's id is None. Pass an id, or leave it out to get a new one. Nothing was sent")
     items = [{**item, "id": generated_id(request.options) if item.get("id") is None else item["id"]} for item in given]
     results = [{"id": str(item["id"]), "status": "aborted"} for item in items]
     route = dataclasses.replace(request.route, result=dict)

@@ -1,7 +1,6 @@
 """Takes a request through its attempts, by the rules of docs/guides/clients.md."""
 import contextlib
 import dataclasses
-import json
 import math
 import random
 import re
@@ -9,18 +8,20 @@ import time
 from typing import Any
 
 from ._codec import Model, ResponseInfo, decoder
-from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps
+from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps, is_api_file, is_html
 from ._endpoints import Endpoint, Endpoints, RetryBudget, rank_of
 from ._errors import ApiError, DeclinedError, NotDoneError, OutcomeUnknownError, PaxLedgerError, RejectedError
+from ._json import loads
 from ._request import Request
 from .models import EndpointList, Problem
 
 _PAUSE_MIN, _PAUSE_MAX = 0.01, 1.0
-_ATTEMPT_MIN = 0.05
+_ATTEMPT_MIN, _ATTEMPT_MAX = 0.05, 60.0  # the range of Request-Timeout-Ms
 _GRACE = 1.0  # after the server's own deadline
 _PIECE_TIMEOUT = 60.0  # of an export
 _FAULTS_MAX = 3  # after so many, it is not a node that stops, but a fault that lasts
 _REJECTIONS_MAX = 3  # at least 2: an older server shows that a decline is stored only by replaying it
+_PAYMENT_PATH = re.compile(r"/v1/ledgers/[^/]+/(?:transfers|transactions)/([^/]+)")  # in the decline of a new payment
 _SHED_PAUSE = 0.1
 _PROBE_SHARE = 0.01  # of the requests above a cutoff are sent anyway
 
@@ -33,8 +34,12 @@ class Session:
     discover: bool
     timeout: float
     attempt_timeout: float
+    strict: bool
     budget: RetryBudget = dataclasses.field(default_factory=RetryBudget)
     is_closed: bool = False
+
+    def renewed(self) -> "Session":
+        return dataclasses.replace(self, endpoints=self.endpoints.renewed(), budget=RetryBudget())
 
     def pause(self, attempts: int, least: float, deadline: float) -> Steps[bool]:
         """Waits before a retry, longer after each attempt. False: there is no time for one."""
@@ -52,7 +57,7 @@ class Session:
         endpoint.has_bad_certificate = isinstance(outcome, Silence) and outcome.is_bad_certificate
         if isinstance(outcome, Silence) or outcome.headers.get("door-closing") == "true":
             endpoint.failed()
-        elif outcome.status < 300:
+        elif outcome.status < 300 and not is_html(outcome.headers):
             endpoint.failures = 0
         if isinstance(outcome, Reply):
             if send.url not in ("/readyz", "/v1/endpoints"):  # these are never shed, so they do not show the cutoff
@@ -74,7 +79,7 @@ class Session:
             outcome = yield from self.exchange(endpoint, Send("GET", "/v1/endpoints", {}, None, 5))
             if isinstance(outcome, Reply) and outcome.status < 500:
                 with contextlib.suppress(ValueError):
-                    listed = decoder(EndpointList)(json.loads(outcome.content)) if outcome.status == 200 else None
+                    listed = decoder(EndpointList)(loads(outcome.content)) if outcome.status == 200 else None
                 again_after = 0.5 if listed else 30
         finally:
             self.endpoints.end_discovery(listed, again_after)
@@ -82,7 +87,7 @@ class Session:
 
 def _json_of(reply: Reply) -> Any:
     try:
-        return json.loads(reply.content)
+        return loads(reply.content)
     except (ValueError, RecursionError):
         return None
 
@@ -91,6 +96,11 @@ def _has_shape(document: Any, shape: str) -> bool:
     """False for what the API would not send, such as a proxy's login page."""
     member = {"resource": ("id", str), "list": ("data", list)}.get(shape)
     return isinstance(document, dict) and (member is None or isinstance(document.get(member[0]), member[1]))
+
+
+def is_other_id(found: object, sent: str | None) -> bool:
+    """A leg, as in `order~1`, can stand for its transaction."""
+    return sent is not None and isinstance(found, str) and not (f"{found}~".startswith(f"{sent}~") or sent.startswith(f"{found}~"))
 
 
 def _error_of(reply: Reply, request_id: str | None) -> ApiError:
@@ -175,7 +185,7 @@ class Call:
 
     def _attempt(self, endpoint: Endpoint, method: str, target: str) -> Steps[Reply | Silence]:
         request = self._request
-        within = max(min(self._session.attempt_timeout, self.deadline - request.waits - time.monotonic()), _ATTEMPT_MIN)
+        within = max(min(self._session.attempt_timeout, _ATTEMPT_MAX, self.deadline - request.waits - time.monotonic()), _ATTEMPT_MIN)
         content = None if method == "GET" else self._content
         headers = {"Request-Timeout-Ms": str(math.ceil(within * 1000))}
         if content is not None:
@@ -201,12 +211,15 @@ class Call:
 
     def _after_success(self, endpoint: Endpoint, reply: Reply) -> Steps[Any]:
         route = self._request.route
-        if route.shape == "any":
+        is_from_api = is_api_file(reply.headers) or (route.result is str and "request-id" in reply.headers)
+        if route.shape == "any" and reply.status == 200 and is_from_api:
             return reply.content.decode() if route.result is str else reply.content if route.result is bytes else None
         document = _json_of(reply)
         says_in_doubt = isinstance(document, dict) and document.get("status") == "in_doubt"
         in_doubt = self._request.writes and (says_in_doubt or (reply.status == 202 and not route.accepts_202))
-        if not in_doubt and _has_shape(document, route.shape):
+        fits = route.shape != "any" and _has_shape(document, route.shape)
+        is_other = fits and is_other_id(document.get("id" if route.shape == "resource" else "account"), self._request.about)
+        if fits and not in_doubt and not is_other:
             with contextlib.suppress(ValueError):
                 result = decoder(route.result)(document)
                 if isinstance(result, Model):
@@ -215,19 +228,32 @@ class Call:
                                         header("request-id"))
                     object.__setattr__(result, "response", info)
                 return result
-        self.unsure = True
-        self._faults += not in_doubt
-        self._reason = (f"the outcome is not known yet ({reply.status})" if in_doubt
-                        else f"{endpoint.origin} responded with {reply.status}, but not with the API's JSON")
-        if not self._can_repeat or self._faults >= _FAULTS_MAX:
+        if not in_doubt:
+            return self._after_foreign(endpoint, reply, "about another id" if is_other else "not with the API's JSON")
+        self.unsure, self._reason = True, f"the outcome is not known yet ({reply.status})"
+        if not self._can_repeat:
             raise self._given_up()
         # This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
-        if in_doubt and re.fullmatch(r"/[!-~]*", location := reply.headers.get("location", "")):
+        if re.fullmatch(r"/[!-~]*", location := reply.headers.get("location", "")):
             yield from self._attempt(endpoint, "GET", location)
+        return _Retry()
+
+    def _after_foreign(self, endpoint: Endpoint, reply: Reply, how: str) -> _Retry:
+        """The response is not the API's to this request, so it says nothing about the outcome."""
+        endpoint.failed()
+        self.unsure, self._reason = True, f"{endpoint.origin} responded with {reply.status}, but {how}"
+        self._faults += 1
+        if not self._can_repeat or self._faults >= _FAULTS_MAX:
+            raise self._given_up()
         return _Retry()
 
     def _after_error(self, endpoint: Endpoint, reply: Reply) -> _Retry:
         error = self._cause = _error_of(reply, self._request.id)
+        if error.problem is None and reply.status >= 500:
+            return self._after_foreign(endpoint, reply, "not with the API's JSON")
+        declined = error.problem and _PAYMENT_PATH.fullmatch(error.problem.instance or "")
+        if declined and error.recorded and is_other_id(declined[1], self._request.about):
+            return self._after_foreign(endpoint, reply, "about another id")
         self._reason = str(error)
         if reply.status == 429 or (error.problem is not None and error.problem.retryable):
             return self._after_no_effect(endpoint, reply, error)

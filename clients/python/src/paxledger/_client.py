@@ -10,17 +10,19 @@ from . import _routes
 from ._async import AsyncToken, AsyncTransport
 from ._async_operations import AsyncClientOperations, AsyncLedgerOperations
 from ._calls import Session
+from ._codec import NOT_GIVEN, Text
+from ._connections import pool_settings
 from ._endpoints import Endpoints
 from ._operations import ClientOperations, LedgerOperations
-from ._request import Request, RequestOptions, make_request
+from ._request import Request, RequestOptions, id_text, make_request
 from ._sync import SyncTransport
-from .models import EventPage
+from .models import AuditReport, EventPage, Reconciliation
 
 _Client = TypeVar("_Client", bound="Client")
 _AsyncClient = TypeVar("_AsyncClient", bound="AsyncClient")
 _Path = str | os.PathLike[str]
 
-_EVENTS_WAIT = 20
+_EVENTS_WAIT = 10  # below the 15 s after which many proxies give up
 
 
 def _tls_context(ca_file: _Path | None, certificate_file: _Path | None, private_key_file: _Path | None) -> ssl.SSLContext:
@@ -39,12 +41,15 @@ def _settings_from_env() -> dict[str, Any]:
         raise ValueError("PAXLEDGER_ENDPOINTS is not set. Set it to the cluster's URLs, separated by commas")
     token, key_file = os.environ.get("PAXLEDGER_API_KEY"), os.environ.get("PAXLEDGER_API_KEY_FILE")
     if not token and key_file:
-        token = pathlib.Path(key_file).read_text(encoding="utf-8")
-    return {"endpoints": endpoints.split(","), "ca_file": os.environ.get("PAXLEDGER_CA") or None, "token": (token or "").strip() or None}
+        # A key is ASCII, so this also reads UTF-16, with or without a byte order mark.
+        token = pathlib.Path(key_file).read_bytes().lstrip(b"\xef\xbb\xbf\xfe\xff").replace(b"\0", b"").decode(errors="replace")
+    return {"endpoints": endpoints.split(","), "ca_file": os.environ.get("PAXLEDGER_CA") or None, "token": (token or "").strip() or None,
+            "proxy": os.environ.get("PAXLEDGER_PROXY")}
 
 
-def _ledger_name(name: str | None) -> str:
-    return (os.environ.get("PAXLEDGER_LEDGER") or "main") if name is None else name
+def _ledger_name(name: Text | None, session: Session) -> str:
+    is_default = name is NOT_GIVEN or (name is None and not session.strict)
+    return (os.environ.get("PAXLEDGER_LEDGER") or "main") if is_default else id_text(name, "the ledger's name")
 
 
 def _events_request(ledger: str, options: RequestOptions | None, cursor: str | None, start: str | None, **filters: Any) -> Request:
@@ -61,6 +66,11 @@ class Ledger(LedgerOperations):
     @property
     def name(self) -> str:
         return self._scope["ledger"]
+
+    def wait_for_audit(self, job_id: str, *, timeout: float = 3600) -> AuditReport:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: AuditReport = self._wait(_routes.READ_LEDGER_AUDIT_REPORT, timeout, report_id=job_id)
+        return job
 
     def follow_events(self, *, cursor: str | None = None, start: Literal["oldest", "newest"] | None = None, types: str = "all",
                       account: str | None = None, options: RequestOptions | None = None) -> Iterator[EventPage]:
@@ -82,6 +92,11 @@ class AsyncLedger(AsyncLedgerOperations):
     def name(self) -> str:
         return self._scope["ledger"]
 
+    async def wait_for_audit(self, job_id: str, *, timeout: float = 3600) -> AuditReport:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: AuditReport = await self._wait(_routes.READ_LEDGER_AUDIT_REPORT, timeout, report_id=job_id)
+        return job
+
     async def follow_events(self, *, cursor: str | None = None, start: Literal["oldest", "newest"] | None = None, types: str = "all",
                             account: str | None = None, options: RequestOptions | None = None) -> AsyncIterator[EventPage]:
         """See `Ledger.follow_events`."""
@@ -93,7 +108,7 @@ class AsyncLedger(AsyncLedgerOperations):
 
 
 class Client(ClientOperations):
-    """A client of all data centres of one cluster. Keep one for the life of your process. Threads can share it.
+    """A client of all data centres of one cluster. Keep one for the life of your process. Threads and forked processes can share it.
 
     Args:
         endpoints: URLs such as `https://db1.example:7101`, the nearest first.
@@ -105,27 +120,41 @@ class Client(ClientOperations):
         timeout: Seconds for a call with all its attempts. The last attempt may end a second later.
         attempt_timeout: Seconds for one attempt.
         connect_timeout: Seconds for opening a connection.
+        proxy: A forward proxy, as `http://USER:PASSWORD@HOST:PORT`.
+        strict: Raise ValueError if an id, a ledger's name, or the amount of a capture or refund is None.
     """
 
     def __init__(self, endpoints: Sequence[str], *, token: str | Callable[[], str] | None = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
-                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout)
-        super().__init__(SyncTransport(session, token, _tls_context(ca_file, certificate_file, private_key_file), connect_timeout), {})
+                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
+                 strict: bool = False) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict)
+        pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
+        super().__init__(SyncTransport(session, token, pool, connect_timeout), {})
 
     @classmethod
     def from_env(cls: type[_Client], **overrides: Any) -> _Client:
-        """Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. `overrides` go to the constructor."""
+        """Reads PAXLEDGER_ENDPOINTS, _CA, _PROXY, and _API_KEY or _API_KEY_FILE. `overrides` go to the constructor."""
         return cls(**(_settings_from_env() | overrides))
 
-    def ledger(self, name: str | None = None) -> Ledger:
+    def ledger(self, name: Text | None = NOT_GIVEN) -> Ledger:
         """The default is PAXLEDGER_LEDGER, or else `main`."""
-        return Ledger(self._transport, {"ledger": _ledger_name(name)})
+        return Ledger(self._transport, {"ledger": _ledger_name(name, self._transport.session)})
 
     @property
     def endpoints(self) -> list[str]:
         """Those that you gave, and those that were discovered."""
         return [one.origin for one in self._transport.session.endpoints.all]
+
+    def wait_for_audit(self, job_id: str, *, timeout: float = 3600) -> AuditReport:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: AuditReport = self._wait(_routes.READ_AUDIT_REPORT, timeout, report_id=job_id)
+        return job
+
+    def wait_for_reconciliation(self, job_id: str, *, timeout: float = 3600) -> Reconciliation:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: Reconciliation = self._wait(_routes.READ_RECONCILIATION, timeout, reconciliation_id=job_id)
+        return job
 
     def close(self) -> None:
         self._transport.close()
@@ -142,23 +171,35 @@ class AsyncClient(AsyncClientOperations):
 
     def __init__(self, endpoints: Sequence[str], *, token: AsyncToken = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
-                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout)
-        super().__init__(AsyncTransport(session, token, _tls_context(ca_file, certificate_file, private_key_file), connect_timeout), {})
+                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
+                 strict: bool = False) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict)
+        pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
+        super().__init__(AsyncTransport(session, token, pool, connect_timeout), {})
 
     @classmethod
     def from_env(cls: type[_AsyncClient], **overrides: Any) -> _AsyncClient:
         """See `Client.from_env`."""
         return cls(**(_settings_from_env() | overrides))
 
-    def ledger(self, name: str | None = None) -> AsyncLedger:
+    def ledger(self, name: Text | None = NOT_GIVEN) -> AsyncLedger:
         """The default is PAXLEDGER_LEDGER, or else `main`."""
-        return AsyncLedger(self._transport, {"ledger": _ledger_name(name)})
+        return AsyncLedger(self._transport, {"ledger": _ledger_name(name, self._transport.session)})
 
     @property
     def endpoints(self) -> list[str]:
         """Those that you gave, and those that were discovered."""
         return [one.origin for one in self._transport.session.endpoints.all]
+
+    async def wait_for_audit(self, job_id: str, *, timeout: float = 3600) -> AuditReport:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: AuditReport = await self._wait(_routes.READ_AUDIT_REPORT, timeout, report_id=job_id)
+        return job
+
+    async def wait_for_reconciliation(self, job_id: str, *, timeout: float = 3600) -> Reconciliation:
+        """Returns the job when it is done. Raises `JobError` if it fails, or after `timeout` seconds."""
+        job: Reconciliation = await self._wait(_routes.READ_RECONCILIATION, timeout, reconciliation_id=job_id)
+        return job
 
     async def close(self) -> None:
         await self._transport.close()

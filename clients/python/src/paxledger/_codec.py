@@ -1,21 +1,27 @@
 """Converts between JSON and the generated types."""
 import dataclasses
 import datetime as dt
+import decimal
 import enum
 import functools
 import types
 import typing
+import uuid
 from collections.abc import Callable, Mapping
 from typing import Annotated, Any, Final, TypeVar
+
+from ._json import Digits, ExactFloat
 
 T = TypeVar("T")
 
 Amount = Annotated[int, "amount"]
 """A whole number of minor units: 1050 is 10.50 in USD/2. JSON has it as a string."""
+Text = str | uuid.UUID | enum.Enum
+"""An enum member stands for its value."""
 
 
 class NotGiven(enum.Enum):
-    """The default of an argument for which `None` means JSON's null."""
+    """The default of an argument for which `None` has a meaning of its own, such as JSON's null."""
 
     NOT_GIVEN = "NOT_GIVEN"
 
@@ -110,9 +116,16 @@ def time_text(value: dt.date, name: str) -> str:
     return value.astimezone(dt.timezone.utc).isoformat(timespec="microseconds").replace("+00:00", "Z")
 
 
+def plain(value: Any) -> Any:
+    """The value that an enum member or a UUID stands for. Anything else stays as it is."""
+    if isinstance(value, enum.Enum) and value is not NOT_GIVEN:
+        value = value.value
+    return str(value) if isinstance(value, uuid.UUID) else value
+
+
 def encode(value: Any, hint: Any, name: str) -> Any:
-    """`value` of the type `hint` as JSON. What has another shape is left for the server to reject, except for an amount."""
-    if value is None:
+    """`value` of the type `hint` as JSON. It checks the types of single values, and leaves the rest to the server."""
+    if (value := plain(value)) is None:
         return None
     if hint == Amount:
         return _amount_text(value, name)
@@ -120,14 +133,18 @@ def encode(value: Any, hint: Any, name: str) -> Any:
         raise TypeError(f"{name} is a business day, so it must be a date and not a datetime")
     if isinstance(value, dt.date):
         return time_text(value, name)
+    if hint in (str, bool, int) and not isinstance(value, hint):
+        raise TypeError(f"{name} must be of type {hint.__name__}, not {type(value).__name__}. Nothing was sent")
+    if isinstance(value, ExactFloat | decimal.Decimal):
+        return Digits(value)
     if isinstance(value, Model):
         value = {key: one for key, one in vars(value).items() if one is not None and key != "response"}
     if typing.is_typeddict(hint) and isinstance(value, Mapping):
         fields = _fields(hint)
         return {key.removesuffix("_"): encode(one, fields.get(key, Any), key) for key, one in value.items() if one is not NOT_GIVEN}
-    inner = (typing.get_args(hint) or (Any,))[-1]
+    inner = _unwrapped((typing.get_args(hint) or (Any,))[-1])
     if isinstance(value, Mapping):
-        return {key: encode(one, inner, f"{name}.{key}") for key, one in value.items()}
+        return {plain(key): encode(one, inner, f"{name}.{key}") for key, one in value.items()}
     if isinstance(value, str | bytes | int | float) or not hasattr(value, "__iter__"):
         return value
     return [encode(one, inner, name) for one in value]

@@ -20,7 +20,10 @@ class Send:
     timeout: float
     """For the whole response; with a `sink`, for each piece."""
     sink: BinaryIO | None = None
-    """Takes the body of a 200."""
+    """Takes the body of a 200 of the API."""
+
+    def sink_for(self, response: httpx.Response) -> BinaryIO | None:
+        return self.sink if response.status_code == 200 and is_api_file(response.headers) else None
 
 
 @dataclasses.dataclass(frozen=True)
@@ -55,21 +58,31 @@ class Silence:
     """To the sink, so that it cannot be repeated."""
 
 
+def is_html(headers: httpx.Headers) -> bool:
+    return "html" in headers.get("content-type", "").lower()
+
+
+def is_api_file(headers: httpx.Headers) -> bool:
+    """For a body that is not JSON. A proxy's own page is HTML, or lacks the header that a node adds to every response."""
+    return "request-id" in headers and not is_html(headers)
+
+
 def silence_of(url: str, error: BaseException, has_written: bool) -> Silence:
     causes: list[BaseException] = [error]
     while (cause := causes[-1].__cause__ or causes[-1].__context__) is not None and cause not in causes:
         causes.append(cause)
     is_bad_certificate = any(isinstance(one, ssl.SSLCertVerificationError) for one in causes)
-    unsent = is_bad_certificate or isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout)
+    unsent = is_bad_certificate or isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout | httpx.ProxyError)
     # Not the text of a LocalProtocolError, which quotes a header such as Authorization.
     reason = "a header is not valid" if isinstance(error, httpx.LocalProtocolError) else str(error) or type(error).__name__
+    reason = f"the proxy responded with {reason}" if isinstance(error, httpx.ProxyError) else reason
     return Silence(f"https://{httpx.URL(url).netloc.decode()}: {reason}", not unsent, is_bad_certificate, has_written)
 
 
 def with_token(headers: Mapping[str, str], token: str | None) -> dict[str, str]:
     if token is None:
         return dict(headers)
-    token = token.strip()  # such as the line break at the end of a file
+    token = token.removeprefix("\ufeff").strip()  # a file may have a byte order mark and a line break
     if not token or not token.isascii() or not token.isprintable():
         raise ValueError("the token is empty, or has a character that a header cannot have")
     return {**headers, "Authorization": f"Bearer {token}"}

@@ -23,12 +23,14 @@ def rank_of(priority: int, mark: str | None) -> int | None:
 
 def _origin_of(url: str | None) -> str | None:
     parts = urllib.parse.urlsplit((url or "").strip())
-    return f"https://{parts.netloc.lower()}" if parts.scheme == "https" and parts.hostname else None
+    prefix = re.sub(r"^/v1(/.*)?$", "", parts.path).rstrip("/")  # /v1 is the API's own path, and not a gateway's
+    return f"https://{parts.netloc.lower()}{prefix}" if parts.scheme == "https" and parts.hostname else None
 
 
 @dataclasses.dataclass(eq=False)
 class Endpoint:
     origin: str
+    """With the path of a gateway, if any."""
     is_seed: bool
     data_centre: str | None = None
     is_spare: bool = False
@@ -70,10 +72,17 @@ class Endpoints:
         self.books_id: str | None = None
         """Of the first list. It is sent with each request from then on, so that a cluster with other data accepts none."""
         self._version = -1
-        self._discover_at = 0.0
+        # The nodes' own addresses would bypass a gateway.
+        self._discover_at = math.inf if any(urllib.parse.urlsplit(one.origin).path for one in self.all) else 0.0
         self._data_centre = data_centre
         self._turn = 0
         self._lock = threading.Lock()
+
+    def renewed(self) -> "Endpoints":
+        """A copy for a child process, which lacks the threads that hold the lock or run probes."""
+        fresh = Endpoints([one.origin for one in self.all if one.is_seed], self._data_centre)
+        fresh.all, fresh.books_id = [dataclasses.replace(one, probe_at=0) for one in self.all], self.books_id
+        return fresh
 
     def choose(self, tried: set[Endpoint], rank: int | None) -> Endpoint:
         """The best one that a call has not tried yet. Those of the preferred data centre take turns."""

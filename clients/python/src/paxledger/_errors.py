@@ -59,5 +59,16 @@ class NotDoneError(PaxLedgerError):
         return f"nothing was done: {self.reason}"
 
 
+class JobError(PaxLedgerError):
+    """A job has failed, or has not ended in time. `status` says which."""
+
+    def __init__(self, id: str | None, status: str, reason: str) -> None:
+        super().__init__(id, status, reason)
+        self.id, self.status, self.reason = id, status, reason
+
+    def __str__(self) -> str:
+        return f"the job {self.id} has the status {self.status}: {self.reason}"
+
+
 class WebhookError(PaxLedgerError):
     """The message is not known to come from the cluster. Respond with 400, and do nothing else."""

@@ -1,14 +1,23 @@
 """A request, from the arguments of a method to its bytes."""
 import dataclasses
 import datetime as dt
-import json
+import re
 import secrets
+import sys
 import time
 import urllib.parse
+import warnings
 from collections.abc import Iterator, Mapping
 from typing import Any, BinaryIO, Literal
 
-from ._codec import NOT_GIVEN, encode, time_text
+from ._codec import NOT_GIVEN, encode, plain, time_text
+from ._json import dumps
+
+_RESOURCES = re.compile(r"/v1/ledgers/\{ledger\}/(accounts|transfers|transactions|approvals|webhooks)\b")
+
+
+class FullAmountWarning(UserWarning):
+    """A capture or refund takes everything, because its `amount` is None or its `transfers` are empty."""
 
 
 def new_id() -> str:
@@ -28,7 +37,7 @@ class RequestOptions:
     """The `response.consistency_token` of an earlier call. This call is ordered after it."""
     idempotency_key: str | None = None
     """For a route whose body has no `id`. By default, the SDK generates one for each call."""
-    headers: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    headers: Mapping[str, str] = dataclasses.field(default_factory=dict, repr=False)
     """Such as `If-Match`, `traceparent` or `Sandbox-Outcome`."""
 
 
@@ -61,6 +70,8 @@ class Request:
     """What errors name, and what the priority under overload is computed from."""
     waits: float = 0
     """How long the server may hold the response back on purpose."""
+    about: str | None = None
+    """The id that the response must have."""
 
     @property
     def writes(self) -> bool:
@@ -72,27 +83,65 @@ class Request:
         return f"{self.path}?{query}" if query else self.path
 
     def content(self) -> bytes | None:
-        return self.upload if self.body is None else json.dumps(self.body, separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode()
+        return self.upload if self.body is None else dumps(self.body)
 
 
 def _pairs(query: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for name, value in query.items():
-        if isinstance(value, Mapping):
-            yield from _pairs({f"{name}.{key}": one for key, one in value.items()})
+        if isinstance(value := plain(value), Mapping):
+            yield from _pairs({f"{name}.{plain(key)}": one for key, one in value.items()})
         elif isinstance(value, bool):
             yield name, "true" if value else "false"
         elif isinstance(value, dt.date):
             yield name, time_text(value, name)
         elif isinstance(value, str | int | float):
             yield name, str(value)
+        elif isinstance(value, bytes):
+            raise TypeError(f"{name} must be text, not bytes")
         elif value is not None and value is not NOT_GIVEN:
             yield from (pair for one in value for pair in _pairs({name: one}))
 
 
-def _segment(value: object) -> str:
-    if value is None or str(value) in ("", ".", ".."):
-        raise ValueError(f"the id {value!r} cannot be used in a URL")
-    return urllib.parse.quote(str(value), safe="")
+def id_text(value: object, name: str) -> str:
+    if (value := plain(value)) is None or value is NOT_GIVEN or value == "":
+        raise ValueError(f"{name} is missing: {value!r}. Nothing was sent")
+    # An object that defines its own text, such as a date or a ULID, can be an id.
+    has_text = any("__str__" in vars(base) for base in type(value).__mro__[:-1])
+    if isinstance(value, bool | bytes | bytearray) or not (has_text or isinstance(value, int)):
+        raise TypeError(f"{name} must be a str, not {type(value).__name__}. Nothing was sent")
+    return str(value)
+
+
+def _segment(text: str) -> str:
+    """HTTP libraries and proxies remove `.` and `..` from a path, so the API has another spelling for these ids."""
+    return "~" + text if text in (".", "..") else urllib.parse.quote(text, safe="")
+
+
+def _warn(message: str) -> None:
+    """Names the line that called the SDK."""
+    level = 1
+    while sys._getframe(level).f_back and sys._getframe(level).f_globals.get("__package__") == __package__:
+        level += 1
+    warnings.warn(message, FullAmountWarning, stacklevel=level + 1)
+
+
+def _drop_missing(route: Route, fields: dict[str, Any], strict: bool) -> None:
+    """Removes the fields whose None means "not given". It usually comes from a lookup that found nothing."""
+    if route.identity == "id" and fields.get("id", "") is None:
+        if strict:
+            raise ValueError("id is None. Pass an id, or leave it out to get a new one. Nothing was sent")
+        del fields["id"]
+    if not route.path.endswith(("/capture", "/refund")):
+        return
+    missing = [name for name in ("amount", "transfers") if fields.get(name, "") in (None, {})]
+    if missing and not any(fields.get(name) for name in ("amount", "transfers", "rest")):
+        message = f"{missing[0]} is {fields[missing[0]]}, which means the full amount. If you want that, leave it out"
+        if strict:
+            raise ValueError(f"{message}. Nothing was sent")
+        _warn(f"{message}. With Client(strict=True), this is an error")
+    for name in missing:
+        if fields[name] is None:
+            del fields[name]
 
 
 def generated_id(options: RequestOptions) -> str:
@@ -102,7 +151,7 @@ def generated_id(options: RequestOptions) -> str:
 
 
 def make_request(route: Route, options: RequestOptions | None, path: Mapping[str, Any], query: Mapping[str, Any] | None = None,
-                 body: Mapping[str, Any] | None = None, upload: bytes | None = None, sink: BinaryIO | None = None) -> Request:
+                 body: Mapping[str, Any] | None = None, upload: bytes | None = None, sink: BinaryIO | None = None, strict: bool = False) -> Request:
     """Generates the id that all attempts share, unless the caller gave one."""
     options = RequestOptions() if options is None else options
     if not isinstance(options, RequestOptions):
@@ -110,11 +159,15 @@ def make_request(route: Route, options: RequestOptions | None, path: Mapping[str
     if sink is not None and not hasattr(sink, "write"):
         raise TypeError("destination must be a file that is open for writing bytes")
     fields = None if body is None else encode({name: value for name, value in body.items() if value is not NOT_GIVEN}, route.body, "body")
-    key, named = options.idempotency_key, next((str(value) for name, value in path.items() if name != "ledger"), None)
+    _drop_missing(route, fields or {}, strict)
+    ids = {name: id_text(value, name) for name, value in path.items()}
+    key, in_path = plain(options.idempotency_key), next((text for name, text in ids.items() if name != "ledger"), None)
+    named = in_path
     if fields is not None and route.identity in ("id", "request"):
         named = fields[route.identity] = fields[route.identity] if route.identity in fields else key or generated_id(options)
         key = named if route.identity == "id" and isinstance(named, str) and named.isascii() and named.isprintable() else None
     elif route.identity == "header":
         named = key = key or generated_id(options)
-    target = route.path.format_map({name: _segment(value) for name, value in path.items()}) if path else route.path
-    return Request(route, options, target, query or {}, fields, upload, sink, key, named)
+    target = route.path.format_map({name: _segment(text) for name, text in ids.items()})
+    about = (named if route.identity == "id" else in_path) if _RESOURCES.match(route.path) else None
+    return Request(route, options, target, query or {}, fields, upload, sink, key, named, about=about)

@@ -4,6 +4,8 @@
 from . import models, params
 from ._request import Route
 
+VERSION = "0.9.0"
+
 LIST_LEDGERS = Route(
     "GET", "/v1/ledgers", models.LedgerPage, None,
     writes=False, identity="itself", shape="list", accepts_202=False, priority=3)

@@ -1,6 +1,5 @@
 """Does what a call's steps ask for, blocking."""
 import dataclasses
-import ssl
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -10,23 +9,29 @@ import httpx
 
 from ._batches import run_batch
 from ._calls import Call, Session
+from ._connections import HEADERS, PerProcess
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
+from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
 
 T = TypeVar("T")
 
-# The server may close a connection that is idle for longer.
-LIMITS = httpx.Limits(max_connections=None, max_keepalive_connections=100, keepalive_expiry=20)
-
 
 class SyncTransport:
-    def __init__(self, session: Session, token: str | Callable[[], str] | None, tls: ssl.SSLContext, connect_timeout: float) -> None:
-        self.session, self._token, self._connect_timeout = session, token, connect_timeout
-        self._http = httpx.Client(verify=tls, limits=LIMITS, trust_env=False)
+    def __init__(self, session: Session, token: str | Callable[[], str] | None, pool: Mapping[str, Any], connect_timeout: float) -> None:
+        def new_pool(_: object = None) -> httpx.Client:
+            return httpx.Client(transport=httpx.HTTPTransport(**pool), headers=HEADERS, trust_env=False)
+
+        self._token, self._connect_timeout = token, connect_timeout
+        self._session, self._http = PerProcess(session, Session.renewed), PerProcess(new_pool(), new_pool)
+
+    @property
+    def session(self) -> Session:
+        return self._session.get()
 
     def close(self) -> None:
         self.session.is_closed = True
-        self._http.close()
+        self._http.get().close()
 
     def run(self, steps: Steps[T]) -> T:
         outcome = None
@@ -53,12 +58,12 @@ class SyncTransport:
             return Silence(f"no token: {error!r}")
         deadline, pieces, has_written = time.monotonic() + send.timeout, [], False
         try:
-            with self._http.stream(send.method, send.url, headers=headers, content=send.content,
-                                   timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
+            with self._http.get().stream(send.method, send.url, headers=headers, content=send.content,
+                                         timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
                 for piece in response.iter_bytes():
-                    if send.sink and response.status_code == 200:
+                    if sink := send.sink_for(response):
                         has_written = True
-                        send.sink.write(piece)
+                        sink.write(piece)
                         continue
                     pieces.append(piece)
                     if time.monotonic() > deadline:
@@ -75,7 +80,7 @@ class SyncCaller:
         self._transport, self._scope = transport, scope
 
     def _request(self, route: Route, options: RequestOptions | None, path: Mapping[str, Any] | None = None, **parts: Any) -> Request:
-        return make_request(route, options, {**self._scope, **(path or {})}, **parts)
+        return make_request(route, options, {**self._scope, **(path or {})}, strict=self._transport.session.strict, **parts)
 
     def _run(self, request: Request) -> Any:
         return self._transport.run(Call(self._transport.session, request).run())
@@ -85,6 +90,9 @@ class SyncCaller:
 
     def _batch(self, route: Route, options: RequestOptions | None, **parts: Any) -> Any:
         return self._transport.run(run_batch(self._transport.session, self._request(route, options, **parts)))
+
+    def _wait(self, route: Route, timeout: float, **path: Any) -> Any:
+        return self._transport.run(wait_for_job(self._transport.session, self._request(route, None, path), timeout))
 
     def _iterate(self, route: Route, options: RequestOptions | None, **parts: Any) -> Iterator[Any]:
         request = self._request(route, options, **parts)

@@ -1,13 +1,13 @@
 """Checks webhook messages (Standard Webhooks 1.0)."""
 import base64
 import hmac
-import json
 import re
 import time
 from collections.abc import Mapping
 
 from ._codec import decoder
 from ._errors import WebhookError
+from ._json import loads
 from .models import WebhookMessage
 
 
@@ -36,5 +36,5 @@ def verify_webhook(secret: str, headers: Mapping[str, str], body: bytes, *, tole
     wanted = b"v1," + base64.b64encode(hmac.digest(key, f"{message_id}.{timestamp}.".encode(errors="replace") + body, "sha256"))
     if not any(hmac.compare_digest(one.encode(errors="replace"), wanted) for one in _header(headers, "webhook-signature").split(" ")):
         raise WebhookError("no signature matches the secret")
-    message: WebhookMessage = decoder(WebhookMessage)(json.loads(body))
+    message: WebhookMessage = decoder(WebhookMessage)(loads(body))
     return message

@@ -37,6 +37,8 @@ class AccessNote(Model):
     """The id in the path."""
     query: str | None = None
     request_id: str | None = None
+    client_address: str | None = None
+    """The client's IP address. Present if the node has `https.trusted_proxies`."""
     transaction_id: str | None = None
     """The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases."""
     body_sha256: str | None = None

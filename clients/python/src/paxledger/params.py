@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal, Required, TypedDict
 
-from ._codec import Amount
+from ._codec import Amount, Text
 
 
 class SpendingParams(TypedDict, total=False):
@@ -38,7 +38,7 @@ class AccountChange(TypedDict, total=False):
     """
     low_balance: Amount | None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
-    subject: str | None
+    subject: Text | None
     """Personal data is encrypted for its subject. To change the subject of an account that has some, send `personal` too. A null
     subject removes both.
     """
@@ -60,24 +60,24 @@ class ApprovalRulesRequest(TypedDict, total=False):
 
 
 class ApproveRequest(TypedDict, total=False):
-    digest: Required[str]
+    digest: Required[Text]
     """The `digest` of the approval that you reviewed."""
-    remark: str | None
+    remark: Text | None
     """Free text of up to 255 bytes."""
 
 
 class BackupReport(TypedDict, total=False):
     age_seconds: Required[int]
-    trouble: str
+    trouble: Text
     history_changed: bool
     """True if the cluster no longer has entries that the writer has copied."""
 
 
 class BlockedTokensParams(TypedDict, total=False):
-    issuer: Required[str]
+    issuer: Required[Text]
     """The `iss` value of an issuer in the node's configuration file."""
     claim: Required[Literal["sub", "client_id", "jti"]]
-    value: Required[str]
+    value: Required[Text]
     until: dt.datetime | None
     """When the block ends. Null means never."""
 
@@ -89,7 +89,7 @@ class ClosePeriodRequest(TypedDict, total=False):
 
 class SearchRulesParams(TypedDict, total=False):
     """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
-    metadata: Sequence[str]
+    metadata: Sequence[Text]
     """The names of the searchable metadata fields."""
     reference: bool
     """Enables search by word prefixes of the reference."""
@@ -99,7 +99,7 @@ class SearchRulesParams(TypedDict, total=False):
 
 
 class CreateLedgerRequest(TypedDict, total=False):
-    id: str
+    id: Text
     """Required unless the `Idempotency-Key` header gives it."""
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
@@ -116,9 +116,9 @@ class CreateLedgerRequest(TypedDict, total=False):
     """Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be
     `spread`.
     """
-    time_zone: str
+    time_zone: Text
     """An IANA time zone name."""
-    day_ends: str
+    day_ends: Text
     """The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
     time on the next date. 00:00 is midnight.
     """
@@ -129,11 +129,11 @@ class CreateLedgerRequest(TypedDict, total=False):
 class Decision(TypedDict, total=False):
     action: Required[Literal["match", "explain", "reject", "reopen"]]
     """`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision."""
-    there: Sequence[str]
+    there: Sequence[Text]
     """Statement lines, identified by `name`, or by `line` if they have no name."""
-    here: Sequence[str]
+    here: Sequence[Text]
     """Transfer ids."""
-    why: str
+    why: Text
 
 
 class Decisions(TypedDict, total=False):
@@ -141,17 +141,17 @@ class Decisions(TypedDict, total=False):
 
 
 class DeclineRequest(TypedDict, total=False):
-    digest: str
+    digest: Text
     """SHA-256 in hexadecimal."""
-    remark: str | None
+    remark: Text | None
     """Free text of up to 255 bytes, which the requester sees."""
 
 
 class DrillReport(TypedDict, total=False):
     passed: Required[bool]
-    summary: str
+    summary: Text
     """Free text of up to 255 bytes."""
-    request: str
+    request: Text
     """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
@@ -164,17 +164,17 @@ class EmptySandboxRequest(TypedDict, total=False):
 
 class FormatLevelRequest(TypedDict, total=False):
     level: Required[int]
-    without: Sequence[str]
+    without: Sequence[Text]
     """Nodes to skip because they are down. They will need the newer release to rejoin."""
     if_version: int
-    request: str
+    request: Text
 
 
 class HoldAdjustment(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     amount: Amount
@@ -186,10 +186,10 @@ class HoldAdjustment(TypedDict, total=False):
 
 
 class HoldCapture(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -213,26 +213,26 @@ class ImportRecord(TypedDict, total=False):
     """The importing program's report, such as the output of `ledgerctl import --json`. The cluster does not verify it against the
     ledger.
     """
-    file: Required[str]
-    mapping: Required[str]
+    file: Required[Text]
+    mapping: Required[Text]
 
 
 class KeyRotation(TypedDict, total=False):
     """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. If you omit `expires_at`, the key's expiry is
     unchanged.
     """
-    sha256: str
-    certificate_sha256: str
-    certificate_name: str
+    sha256: Text
+    certificate_sha256: Text
+    certificate_name: Text
     overlap_seconds: int
     """How long the previous credential stays valid. Defaults to 86400."""
     expires_at: dt.datetime | None
 
 
 class LedgerChange(TypedDict, total=False):
-    time_zone: str
+    time_zone: Text
     """An IANA time zone name."""
-    day_ends: str
+    day_ends: Text
     """The cut-off: the local time at which a business day ends. A time of 12:00 or later falls on the day's own date, and an earlier
     time on the next date. 00:00 is midnight.
     """
@@ -241,22 +241,22 @@ class LedgerChange(TypedDict, total=False):
 
 
 class MappingRecord(TypedDict, total=False):
-    name: Required[str]
-    text: Required[str]
+    name: Required[Text]
+    text: Required[Text]
     """Mapping lines such as `amount = {Betrag}`."""
 
 
 class MarksRecordParams(TypedDict, total=False):
     """Fingerprints of imported rows. See `docs/internals/formats.md#imported-ids`."""
-    digest: Required[str]
+    digest: Required[Text]
     first_day: Required[dt.date]
     last_day: Required[dt.date]
-    marks: Required[str]
+    marks: Required[Text]
 
 
 class NewAccount(TypedDict, total=False):
-    id: str
-    asset: Required[str]
+    id: Text
+    asset: Required[Text]
     """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: Literal["debit", "credit"]
     """The side that increases the balance. Defaults to `credit`."""
@@ -276,7 +276,7 @@ class NewAccount(TypedDict, total=False):
     """
     low_balance: Amount | None
     """The ledger emits a `balance_low` event when the balance falls below this amount."""
-    subject: str
+    subject: Text
     """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
     """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
@@ -286,7 +286,7 @@ class NewAccount(TypedDict, total=False):
 
 class AccountClassOpenOnFirstCreditParams(TypedDict, total=False):
     """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
-    asset: Required[str]
+    asset: Required[Text]
     """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
     normal_side: Literal["debit", "credit"]
     """The default is debit for assets and expenses, and otherwise credit."""
@@ -297,12 +297,12 @@ class AccountClassOpenOnFirstCreditParams(TypedDict, total=False):
 
 class AccountClassParams(TypedDict, total=False):
     """The accounts whose ids match a pattern."""
-    match: Required[str]
+    match: Required[Text]
     """Segments that are separated by `:`. `*` matches one whole segment, and a final `` any number of them, also none. `user:1`
     never matches `user:10`.
     """
     type: Required[Literal["asset", "liability", "equity", "revenue", "expense"]]
-    name: str
+    name: Text
     """The label in reports."""
     open_on_first_credit: AccountClassOpenOnFirstCreditParams | None
     """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
@@ -316,7 +316,7 @@ class NewChart(TypedDict, total=False):
     """Whether to reject new accounts that have no class. The default is false."""
     classes: Required[Sequence[AccountClassParams]]
     """No two classes may match the same id."""
-    ledger: str
+    ledger: Text
     version: Any
     """Ignored."""
     created_at: Any
@@ -327,12 +327,12 @@ class NewKey(TypedDict, total=False):
     """Send exactly one of `sha256`, `certificate_sha256` and `certificate_name`. `ledgers` defaults to all ledgers, or to
     `sandbox-*` for a test key.
     """
-    name: Required[str]
-    person: str
+    name: Required[Text]
+    person: Text
     """The key's owner, which approvals use to tell people apart. Defaults to the key's name."""
-    scopes: Required[Sequence[str]]
+    scopes: Required[Sequence[Text]]
     """Scopes and roles. `*` grants all."""
-    ledgers: Sequence[str]
+    ledgers: Sequence[Text]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
     test: bool
     """Restricts the key to sandboxes. A secret that starts with `pxl_test_` works only for a test key. Defaults to false."""
@@ -341,11 +341,11 @@ class NewKey(TypedDict, total=False):
     """The rate limit, in requests or batch items per second."""
     burst: int
     """The number of items allowed at once. Requires `rate`."""
-    sha256: str
+    sha256: Text
     """The SHA-256 of the secret."""
-    certificate_sha256: str
+    certificate_sha256: Text
     """The SHA-256 of a client certificate in DER format."""
-    certificate_name: str
+    certificate_name: Text
     """A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`."""
 
 
@@ -358,26 +358,26 @@ class BoundsParams(TypedDict, total=False):
 
 class ConditionParams(TypedDict, total=False):
     """Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path."""
-    account: Required[str]
+    account: Required[Text]
     available: BoundsParams
     balance: BoundsParams
 
 
 class Source(TypedDict, total=False):
-    account: Required[str]
+    account: Required[Text]
     max: Amount
     """The most that this entry of `sources` pays, also over later adjustments and captures."""
 
 
 class NewLeg(TypedDict, total=False):
-    credit_account: Required[str]
+    credit_account: Required[Text]
     amount: Required[Amount]
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
     and may need approval. Not supported in a batch.
     """
-    asset: str | None
+    asset: Text | None
     """Must match the asset of both accounts. Defaults to their asset."""
     effective_at: dt.datetime | None
     """The time for accounting purposes. The money still moves immediately."""
@@ -385,12 +385,12 @@ class NewLeg(TypedDict, total=False):
     """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
     """For a correction, the day that it corrects. That day can be closed."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     """Your own reference."""
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
-    subject: str
+    subject: Text
     """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
     """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
@@ -406,11 +406,11 @@ class NewLeg(TypedDict, total=False):
     """Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
     `condition_failed`.
     """
-    debit_ledger: str | None
+    debit_ledger: Text | None
     """The debit account's ledger, if it is not the ledger in the path."""
-    credit_ledger: str | None
+    credit_ledger: Text | None
     """The credit account's ledger, if it is not the ledger in the path."""
-    debit_account: str
+    debit_account: Text
     """Required unless the leg has `sources`."""
     sources: Sequence[Source]
     """Accounts to draw from in order, each up to what it has available. The response has one leg for each source that pays. All
@@ -421,10 +421,10 @@ class NewLeg(TypedDict, total=False):
 
 
 class NewTransaction(TypedDict, total=False):
-    id: str
+    id: Text
     """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
-    reference: str | None
-    code: str | None
+    reference: Text | None
+    code: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -437,14 +437,14 @@ class NewTransaction(TypedDict, total=False):
 
 
 class NewTransfer(TypedDict, total=False):
-    credit_account: Required[str]
+    credit_account: Required[Text]
     amount: Required[Amount]
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
     and may need approval. Not supported in a batch.
     """
-    asset: str | None
+    asset: Text | None
     """Must match the asset of both accounts. Defaults to their asset."""
     effective_at: dt.datetime | None
     """The time for accounting purposes. The money still moves immediately."""
@@ -452,12 +452,12 @@ class NewTransfer(TypedDict, total=False):
     """The business day for accounting purposes. Cannot be combined with `effective_at`."""
     concerns: dt.date | None
     """For a correction, the day that it corrects. That day can be closed."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     """Your own reference."""
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
-    subject: str
+    subject: Text
     """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal: Mapping[str, Any]
     """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
@@ -473,13 +473,13 @@ class NewTransfer(TypedDict, total=False):
     """Up to 16 bounds on balances, checked just before the transfer. If one is not met, the transfer is declined with
     `condition_failed`.
     """
-    debit_ledger: str | None
+    debit_ledger: Text | None
     """The debit account's ledger, if it is not the ledger in the path."""
-    credit_ledger: str | None
+    credit_ledger: Text | None
     """The credit account's ledger, if it is not the ledger in the path."""
-    id: str
+    id: Text
     """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
-    debit_account: Required[str]
+    debit_account: Required[Text]
     amount_mode: Literal["exact", "up_to"]
     """`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`."""
     min_balance: Amount
@@ -491,18 +491,18 @@ class NewTransfer(TypedDict, total=False):
 
 
 class NewWebhook(TypedDict, total=False):
-    id: Required[str]
-    url: Required[str]
+    id: Required[Text]
+    url: Required[Text]
     """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
     do not put a secret in it.
     """
-    types: Sequence[str]
+    types: Sequence[Text]
     """The event types to deliver. Defaults to all except those of approvals."""
-    account: str
+    account: Text
     """Includes only events that involve this account."""
     cross_ledger: bool | None
     """`false` leaves out transactions that other ledgers own. True by default."""
-    unordered: Sequence[str]
+    unordered: Sequence[Text]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
     """The maximum number of events in one message. Defaults to 1."""
@@ -511,26 +511,26 @@ class NewWebhook(TypedDict, total=False):
 
 
 class NodeReplacement(TypedDict, total=False):
-    peer_address: str
+    peer_address: Text
     """An address as `host:port`. Unchanged if omitted."""
-    https_address: str
+    https_address: Text
     """An address as `host:port`. Unchanged if omitted."""
     if_version: int
-    request: str
+    request: Text
 
 
 class NodeRequest(TypedDict, total=False):
-    data_centre: str
-    peer_address: str
+    data_centre: Text
+    peer_address: Text
     """An address as `host:port`."""
-    https_address: str
+    https_address: Text
     """An address as `host:port`."""
     state: Literal["active", "draining", "gone"]
     give_up_data_centre: bool
     """Drains the node even if it is the last one in its data centre."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
-    request: str
+    request: Text
 
 
 class OpenAccountsRequest(TypedDict, total=False):
@@ -543,19 +543,19 @@ class PostTransfersRequest(TypedDict, total=False):
 
 class ReconciliationInputColumns(TypedDict, total=False):
     """Templates with column names in braces, such as `{booking}-{number}`."""
-    reference: str
-    amount: Required[str]
+    reference: Text
+    amount: Required[Text]
     """The amount in major units, such as dollars. Positive is a credit, and negative is a debit."""
-    debit: str
+    debit: Text
     """Use this if debits have their own column."""
-    date: Required[str]
+    date: Required[Text]
 
 
 class ReconciliationInput(TypedDict, total=False):
-    id: str
-    ledger: str
+    id: Text
+    ledger: Text
     """Defaults to `main`."""
-    account: Required[str]
+    account: Required[Text]
     from_: dt.datetime
     """The start of the period. Defaults to the day of the earliest line."""
     until: dt.datetime
@@ -564,9 +564,9 @@ class ReconciliationInput(TypedDict, total=False):
     """The date tolerance for matching, in days. Defaults to 3."""
     perspective: Literal["same", "opposite"]
     """Use `opposite` if a credit on the statement is a debit on your account. Defaults to `same`."""
-    delimiter: str
+    delimiter: Text
     """Defaults to a comma."""
-    date_format: str
+    date_format: Text
     """A strftime format. Defaults to `%Y-%m-%d`."""
     columns: Required[ReconciliationInputColumns]
     """Templates with column names in braces, such as `{booking}-{number}`."""
@@ -574,15 +574,15 @@ class ReconciliationInput(TypedDict, total=False):
     """Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
     is kept permanently. Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
     """
-    csv: Required[str]
+    csv: Required[Text]
     """The content of the file. Its first line names the columns."""
 
 
 class Refund(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -606,14 +606,14 @@ class Refund(TypedDict, total=False):
 
 class ReplayWebhookRequest(TypedDict, total=False):
     from_: dt.datetime
-    dead_letters: Sequence[str]
+    dead_letters: Sequence[Text]
     """The ids of the dead letters to retry."""
 
 
 class HoldItem(TypedDict, total=False):
-    id: Required[str]
-    code: str | None
-    reference: str | None
+    id: Required[Text]
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -631,11 +631,11 @@ class HoldItem(TypedDict, total=False):
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
     and may need approval. Not supported in a batch.
     """
-    capture: str
+    capture: Text
     """The id of the hold or held transaction to capture."""
-    post: str
+    post: Text
     """Another name for `capture`."""
-    void: str
+    void: Text
     """The id of the hold or held transaction to void. The item then takes no amount or date."""
 
 
@@ -644,8 +644,8 @@ class ResolveHoldsRequest(TypedDict, total=False):
 
 
 class RollbackRequest(TypedDict, total=False):
-    why: str
-    request: str
+    why: Text
+    request: Text
     """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
@@ -657,14 +657,14 @@ class RotateWebhookSecretRequest(TypedDict, total=False):
 
 
 class SettingRequest(TypedDict, total=False):
-    value: Required[str]
+    value: Required[Text]
     """The new value. An empty string removes the value."""
-    why: str
-    ledger: str
+    why: Text
+    ledger: Text
     """Restricts the value to this ledger."""
-    data_centre: str
+    data_centre: Text
     """Restricts the value to this data centre."""
-    node: str
+    node: Text
     """Restricts the value to this node."""
     at_once: bool
     """Applies the value immediately, without a staged rollout or automatic rollback."""
@@ -672,36 +672,36 @@ class SettingRequest(TypedDict, total=False):
     """The minimum duration of each step, from 1 to 86400. Defaults to 240."""
     shares: Sequence[int]
     """The percentage of accounts in each step, increasing and at most 50. Defaults to 1, 10, 50."""
-    request: str
+    request: Text
     """An idempotency key. Repeating the request has no further effect."""
     if_version: int
     """Returns 412 unless the cluster's `version` has this value."""
 
 
 class ShardRequest(TypedDict, total=False):
-    pin: str
+    pin: Text
     """The node that should hold the shard in its data centre."""
-    unpin: str
+    unpin: Text
     """The node whose pin to remove. An empty string removes all pins of the shard."""
     if_version: int
-    request: str
+    request: Text
 
 
 class TokenRequest(TypedDict, total=False):
     """`scopes` and `ledgers` default to those of the caller."""
     seconds: int
     """The token's lifetime. Defaults to 300."""
-    scopes: Sequence[str]
+    scopes: Sequence[Text]
     """Scopes and roles. `*` grants all."""
-    ledgers: Sequence[str]
+    ledgers: Sequence[Text]
     """Ledger ids, prefixes such as `shop-*`, or `*` for all ledgers."""
 
 
 class TransactionCapture(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -726,10 +726,10 @@ class TransactionCapture(TypedDict, total=False):
 
 
 class TransactionRefund(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
@@ -760,21 +760,21 @@ class TryTransfersRequest(TypedDict, total=False):
 
 
 class VoidRequest(TypedDict, total=False):
-    id: str
+    id: Text
     """The id of the new transfer. If you supply no id, the server generates one."""
-    code: str | None
-    reference: str | None
+    code: Text | None
+    reference: Text | None
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
 
 
 class WebhookChange(TypedDict, total=False):
-    url: str
+    url: Text
     """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
     do not put a secret in it.
     """
     status: Literal["active", "paused"]
-    unordered: Sequence[str]
+    unordered: Sequence[Text]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
     """The maximum number of events in one message. Defaults to 1."""

@@ -51,6 +51,7 @@ final class Batch {
 
     Item(RequestObject given, Request request) {
       sent = given.toJson();
+      request.noteMistakes(sent);
       String id = sent.computeIfAbsent("id", name -> request.generatedId()).toString();
       result = Json.MAPPER.createObjectNode().put("id", id).put("status", "aborted");
     }
@@ -64,7 +65,8 @@ final class Batch {
       boolean mayBeBooked = isUnsure || is("in_doubt");
       ObjectNode before = result;
       result = Json.MAPPER.createObjectNode().put("status", "in_doubt");
-      if (latest instanceof ObjectNode fields) {
+      boolean isOther = Request.isOtherId(latest.path("id").textValue(), before.get("id").asText());
+      if (latest instanceof ObjectNode fields && (!isOther || "invalid".equals(latest.path("status").asText()))) {
         result.setAll(fields);
       }
       result.set("id", before.get("id"));

@@ -10,12 +10,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Takes a request through its attempts, by the rules of docs/guides/clients.md. */
 final class Call {
   private static final long PAUSE_MS_MIN = 10;
   private static final long PAUSE_MS_MAX = 1000;
   private static final long ATTEMPT_MS_MIN = 50;
+  private static final long ATTEMPT_MS_MAX = 60_000;
+  private static final String NOT_JSON = "not with the API's JSON";
   /** After the server's own deadline. */
   private static final long GRACE_MS = 1000;
   /** For each piece of an export. */
@@ -27,6 +31,8 @@ final class Call {
   private static final long SHED_PAUSE_MS = 100;
   /** So many of the requests above a cutoff are sent anyway. */
   private static final double PROBE_SHARE = 0.01;
+  /** In the decline of a new payment. */
+  private static final Pattern PAYMENT_PATH = Pattern.compile("/v1/ledgers/[^/]+/(?:transfers|transactions)/([^/]+)");
 
   long deadlineMs;
   /** An attempt may have had an effect. From then on, only a recorded outcome ends a write. */
@@ -42,6 +48,9 @@ final class Call {
   private Throwable cause;
 
   Call(Transport transport, Request request) {
+    if (transport.isStrict && request.likelyMistake != null) {
+      throw new IllegalArgumentException(request.likelyMistake + ". Nothing was sent");
+    }
     this.transport = transport;
     this.request = request;
     RequestOptions options = request.options;
@@ -93,7 +102,7 @@ final class Call {
     return ThreadLocalRandom.current().nextLong(ms / 2, ms + 1);
   }
 
-  private static boolean sleep(long ms) {
+  static boolean sleep(long ms) {
     try {
       Thread.sleep(ms);
       return true;
@@ -136,7 +145,7 @@ final class Call {
     long withinMs = Math.max(Math.min(transport.attemptTimeoutMs, deadlineMs - waitsMs - Transport.nowMs()), ATTEMPT_MS_MIN);
     byte[] content = "GET".equals(method) ? null : request.content;
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    headers.put("Request-Timeout-Ms", Long.toString(withinMs));
+    headers.put("Request-Timeout-Ms", Long.toString(Math.min(withinMs, ATTEMPT_MS_MAX)));
     if (content != null) {
       headers.put("Content-Type", request.contentType);
     }
@@ -163,28 +172,45 @@ final class Call {
   private Object resultOrNull(Node node, Reply reply, JavaType type) throws Silence {
     Route route = request.route;
     if (route.shape() == Route.Shape.ANY) {
+      if (!reply.isFromNode() || reply.isHtml() && !type.hasRawClass(String.class)) {
+        afterForeign(node, reply, NOT_JSON);
+        return null;
+      }
       return type.hasRawClass(String.class) ? new String(reply.content(), StandardCharsets.UTF_8) : reply.content();
     }
     JsonNode document = Objects.requireNonNullElse(Json.<JsonNode>readOrNull(reply.content(), Json.TREE), MissingNode.getInstance());
     boolean fits = document.isObject() && (route.shape() != Route.Shape.RESOURCE || document.path("id").isTextual())
         && (route.shape() != Route.Shape.LIST || document.path("data").isArray());
     boolean isInDoubt = request.writes() && ("in_doubt".equals(document.path("status").asText()) || reply.status() == 202 && !route.accepts202());
-    Object result = fits && !isInDoubt ? Json.readOrNull(reply.content(), type) : null;
-    if (result != null) {
+    if (!isInDoubt) {
+      boolean isOther = request.isOther(document.path(document.has("id") ? "id" : "account").textValue());
+      Object result = fits && !isOther ? Json.readOrNull(reply.content(), type) : null;
+      if (result == null) {
+        afterForeign(node, reply, isOther ? "about another id" : NOT_JSON);
+      }
       return result;
     }
     isUnsure = true;
-    reason = isInDoubt ? "the outcome is not known yet (" + reply.status() + ")"
-        : node.origin + " responded with " + reply.status() + ", but not with the API's JSON";
-    if (!canRepeat() || !isInDoubt && ++faults >= FAULTS_MAX) {
+    reason = "the outcome is not known yet (" + reply.status() + ")";
+    if (!canRepeat()) {
       throw givenUp();
     }
     // This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
     String location = reply.header("Location");
-    if (isInDoubt && location != null && location.startsWith("/")) {
+    if (location != null && location.startsWith("/")) {
       attempt(node, "GET", location);
     }
     return null;
+  }
+
+  /** The response is not the API's to this request, so it says nothing about the outcome. */
+  private void afterForeign(Node node, Reply reply, String how) {
+    node.failed();
+    isUnsure = true;
+    reason = node.origin + " responded with " + reply.status() + ", but " + how;
+    if (!canRepeat() || ++faults >= FAULTS_MAX) {
+      throw givenUp();
+    }
   }
 
   /** Returns the least pause before another attempt. */
@@ -192,6 +218,12 @@ final class Call {
     ApiException error = ApiException.of(reply, request.id);
     reason = error.getMessage();
     cause = error;
+    Matcher declined = PAYMENT_PATH.matcher(error.isRecorded() ? Objects.toString(error.problem().instance(), "") : "");
+    boolean isOther = declined.matches() && request.isOther(declined.group(1));
+    if (isOther || error.problem() == null && reply.status() >= 500) {
+      afterForeign(node, reply, isOther ? "about another id" : NOT_JSON);
+      return 0;
+    }
     if (reply.status() == 429 || error.problem() != null && error.problem().retryable()) {
       return afterNoEffect(node, reply, error.code());
     }

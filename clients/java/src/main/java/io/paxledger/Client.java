@@ -1,8 +1,11 @@
 package io.paxledger;
 
+import io.paxledger.model.AuditReport;
+import io.paxledger.model.Reconciliation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -46,6 +49,16 @@ public final class Client extends ClientOperations implements AutoCloseable {
     return ledger(variable("PAXLEDGER_LEDGER").orElse("main"));
   }
 
+  /** Returns the job when it is done. Throws a {@link JobException} if it fails, or does not end in time. */
+  public AuditReport waitForAudit(String jobId, Duration timeout) {
+    return Jobs.await(jobId, timeout, this::readAuditReport, AuditReport::status, AuditReport::failure);
+  }
+
+  /** Returns the job when it is done. Throws a {@link JobException} if it fails, or does not end in time. */
+  public Reconciliation waitForReconciliation(String jobId, Duration timeout) {
+    return Jobs.await(jobId, timeout, this::readReconciliation, Reconciliation::status, Reconciliation::failure);
+  }
+
   /** Returns the configured endpoints and those that were discovered. */
   public List<String> endpoints() {
     return transport.nodes.all.stream().map(node -> node.origin).toList();
@@ -67,6 +80,8 @@ public final class Client extends ClientOperations implements AutoCloseable {
     Supplier<String> token = () -> null;
     SSLContext tls;
     String dataCentre;
+    ForwardProxy proxy;
+    boolean isStrict;
     boolean discovers = true;
     Duration timeout = Duration.ofSeconds(30);
     Duration attemptTimeout = Duration.ofSeconds(5);
@@ -75,12 +90,13 @@ public final class Client extends ClientOperations implements AutoCloseable {
     private Builder() {
     }
 
-    /** Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. */
+    /** Reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_PROXY, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE. */
     public Builder fromEnv() {
       endpoints(variable("PAXLEDGER_ENDPOINTS")
           .orElseThrow(() -> new IllegalStateException("PAXLEDGER_ENDPOINTS is not set. Set it to the cluster's URLs, separated by commas"))
           .split(","));
       variable("PAXLEDGER_CA").map(Path::of).ifPresent(this::caFile);
+      variable("PAXLEDGER_PROXY").ifPresent(this::proxy);
       variable("PAXLEDGER_API_KEY").or(() -> variable("PAXLEDGER_API_KEY_FILE").map(Builder::readKey)).ifPresent(this::token);
       return this;
     }
@@ -159,13 +175,26 @@ public final class Client extends ClientOperations implements AutoCloseable {
       return this;
     }
 
+    /** A forward proxy, as http://USER:PASSWORD@HOST:PORT. */
+    public Builder proxy(String url) {
+      proxy = new ForwardProxy(url);
+      return this;
+    }
+
+    /** Whether a call throws if its id is set to null, or if a capture or refund has an empty map of transfers. */
+    public Builder strict(boolean value) {
+      isStrict = value;
+      return this;
+    }
+
     public Client build() {
       return new Client(this);
     }
 
     private static String readKey(String file) {
       try {
-        return Files.readString(Path.of(file)).strip();
+        // A key is ASCII, so this also reads UTF-16, with or without a byte order mark.
+        return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1).replaceAll("^[\\xef\\xbb\\xbf\\xfe\\xff]+|\\x00", "").strip();
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read PAXLEDGER_API_KEY_FILE", e);
       }

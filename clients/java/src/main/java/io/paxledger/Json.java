@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -25,6 +26,8 @@ final class Json {
           .addDeserializer(LocalDate.class, parsing(LocalDate::parse)));
   static final JavaType OBJECT = MAPPER.getTypeFactory().constructMapType(Map.class, String.class, Object.class);
   static final JavaType TREE = type(JsonNode.class);
+  private static final int NUMBER_LENGTH_MAX = 400;
+  private static final int EXPONENT_LENGTH_MAX = 8;
 
   private Json() {
   }
@@ -36,10 +39,49 @@ final class Json {
   /** Returns null if the text is not JSON of that type. */
   static <T> T readOrNull(byte[] text, JavaType type) {
     try {
-      return MAPPER.readValue(text, type);
+      return MAPPER.readValue(quoteHugeNumbers(text), type);
     } catch (IOException | DateTimeException e) {
       return null;
     }
+  }
+
+  /** Metadata can have numbers that Jackson or BigDecimal reject. They become strings, so that the rest of the page can be read. */
+  private static byte[] quoteHugeNumbers(byte[] text) {
+    ByteArrayOutputStream quoted = new ByteArrayOutputStream();
+    int copied = 0;
+    int at = 0;
+    while (at < text.length) {
+      int begin = at++;
+      if (text[begin] == '"') {
+        while (at < text.length && text[at] != '"') {
+          at += text[at] == '\\' ? 2 : 1;
+        }
+        at++;
+      } else if ("-0123456789".indexOf(text[begin]) >= 0) {
+        int exponent = skip(text, at, "0123456789.");
+        at = skip(text, exponent, "0123456789eE+-");
+        if (at - begin > NUMBER_LENGTH_MAX || at - exponent > EXPONENT_LENGTH_MAX) {
+          quoted.write(text, copied, begin - copied);
+          quoted.write('"');
+          quoted.write(text, begin, at - begin);
+          quoted.write('"');
+          copied = at;
+        }
+      }
+    }
+    if (copied == 0) {
+      return text;
+    }
+    quoted.write(text, copied, text.length - copied);
+    return quoted.toByteArray();
+  }
+
+  private static int skip(byte[] text, int from, String characters) {
+    int at = from;
+    while (at < text.length && characters.indexOf(text[at]) >= 0) {
+      at++;
+    }
+    return at;
   }
 
   static byte[] write(Object value) {

@@ -1,5 +1,6 @@
 package io.paxledger;
 
+import io.paxledger.model.AuditReport;
 import io.paxledger.model.EventPage;
 import io.paxledger.model.ListEventsQuery;
 import java.time.Duration;
@@ -10,7 +11,8 @@ import java.util.stream.Stream;
  * id yourself and store it before the call.
  */
 public final class Ledger extends LedgerOperations {
-  private static final long EVENTS_WAIT_SECONDS = 20;
+  /** Below the 15 s after which many proxies give up. */
+  private static final long EVENTS_WAIT_SECONDS = 10;
 
   Ledger(Transport transport, String name) {
     super(transport, name);
@@ -18,6 +20,11 @@ public final class Ledger extends LedgerOperations {
 
   public String name() {
     return ledger;
+  }
+
+  /** Returns the job when it is done. Throws a {@link JobException} if it fails, or does not end in time. */
+  public AuditReport waitForAudit(String jobId, Duration timeout) {
+    return Jobs.await(jobId, timeout, this::readLedgerAuditReport, AuditReport::status, AuditReport::failure);
   }
 
   /**

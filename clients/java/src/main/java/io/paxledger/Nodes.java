@@ -29,7 +29,7 @@ final class Nodes {
     }
     for (String seed : seeds) {
       if (originOf(seed) == null) {
-        throw new IllegalArgumentException("'" + seed + "' is not an https URL");
+        throw new IllegalArgumentException("'" + seed + "' is not an https URL" + (seed.contains("_") ? ". Java allows no _ in a host name" : ""));
       }
     }
     this.all = seeds.stream().map(seed -> new Node(originOf(seed), true)).toList();
@@ -39,7 +39,11 @@ final class Nodes {
   private static String originOf(String url) {
     try {
       URI parsed = new URI(url == null ? "" : url.strip());
-      return "https".equals(parsed.getScheme()) && parsed.getHost() != null ? "https://" + parsed.getRawAuthority().toLowerCase(Locale.ROOT) : null;
+      if (!"https".equals(parsed.getScheme()) || parsed.getHost() == null) {
+        return null;
+      }
+      // /v1 is the API's own path, and not a gateway's.
+      return "https://" + parsed.getRawAuthority().toLowerCase(Locale.ROOT) + parsed.getRawPath().replaceFirst("^/v1(/.*)?$|/+$", "");
     } catch (URISyntaxException e) {
       return null;
     }

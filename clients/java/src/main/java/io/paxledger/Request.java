@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 /** A request, from the arguments of a generated method to its bytes. */
 final class Request {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final Pattern RESOURCES = Pattern.compile("/v1/ledgers/\\{ledger}/(accounts|transfers|transactions|approvals|webhooks)\\b");
 
   final Route route;
   final RequestOptions options;
@@ -29,7 +30,10 @@ final class Request {
   OutputStream sink;
   /** How long the server may hold the response back on purpose. */
   Duration waits = Duration.ZERO;
+  /** An argument that has a meaning but is probably a mistake, or null. */
+  String likelyMistake;
   private final String path;
+  private final String idInPath;
 
   Request(Route route, RequestOptions options, Object... pathValues) {
     this.route = route;
@@ -38,14 +42,16 @@ final class Request {
     Matcher placeholder = PLACEHOLDER.matcher(route.path());
     for (int i = 0; placeholder.find(); i++) {
       String value = Objects.toString(pathValues[i], "");
-      if (value.isEmpty() || ".".equals(value) || "..".equals(value)) {
-        throw new IllegalArgumentException("the id '" + pathValues[i] + "' cannot be used in a URL");
+      if (value.isEmpty()) {
+        throw new IllegalArgumentException(placeholder.group(1) + " is missing. Nothing was sent");
       }
       if (id == null && !"ledger".equals(placeholder.group(1))) {
         id = value;
       }
-      placeholder.appendReplacement(filled, encode(value));
+      // Proxies remove . and .. from a path, so the API has another spelling for these ids.
+      placeholder.appendReplacement(filled, ".".equals(value) || "..".equals(value) ? "~" + value : encode(value));
     }
+    idInPath = id;
     path = placeholder.appendTail(filled).toString();
     key = options.idempotencyKey;
     if (route.identity() == Route.Identity.HEADER) {
@@ -61,6 +67,7 @@ final class Request {
   Request body(Map<String, ?> given) {
     Map<String, Object> fields = new LinkedHashMap<>(given);
     boolean hasId = route.identity() == Route.Identity.ID;
+    noteMistakes(fields);
     if (hasId || route.identity() == Route.Identity.REQUEST) {
       id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? generatedId() : key).toString();
       key = hasId && id.matches("[!-~]+") ? id : null;
@@ -68,6 +75,25 @@ final class Request {
     content = Json.write(fields);
     contentType = "application/json";
     return this;
+  }
+
+  /** Of a body or an item of a batch. */
+  void noteMistakes(Map<String, ?> fields) {
+    if (fields.containsKey("id") && fields.get("id") == null) {
+      likelyMistake = "id is null. Set an id, or leave it out to get a new one";
+    } else if (fields.get("transfers") instanceof Map<?, ?> legs && legs.isEmpty()) {
+      likelyMistake = "transfers is empty, which means the full amount. If you want that, leave it out";
+    }
+  }
+
+  /** Whether a response that names this id is about another request. */
+  boolean isOther(String found) {
+    return RESOURCES.matcher(route.path()).lookingAt() && isOtherId(found, route.identity() == Route.Identity.ID ? id : idInPath);
+  }
+
+  /** A leg, as in order~1, can stand for its transaction. */
+  static boolean isOtherId(String found, String sent) {
+    return found != null && sent != null && !(found + "~").startsWith(sent + "~") && !sent.startsWith(found + "~");
   }
 
   String generatedId() {

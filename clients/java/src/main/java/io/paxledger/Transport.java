@@ -30,10 +30,12 @@ final class Transport {
   final RetryBudget budget = new RetryBudget();
   final long timeoutMs;
   final long attemptTimeoutMs;
+  final boolean isStrict;
   volatile boolean isClosed;
   private final HttpClient http;
   private final Supplier<String> token;
   private final boolean discovers;
+  private final ForwardProxy proxy;
 
   /** One HTTP request. The timeout is for the whole response; with a sink, which takes the body of a 200, it is for each piece. */
   record Exchange(String method, String target, Map<String, String> headers, byte[] content, long timeoutMs, OutputStream sink) {
@@ -44,9 +46,15 @@ final class Transport {
     timeoutMs = settings.timeout.toMillis();
     attemptTimeoutMs = settings.attemptTimeout.toMillis();
     token = settings.token;
-    discovers = settings.discovers;
+    isStrict = settings.isStrict;
+    proxy = settings.proxy;
+    // The nodes' own addresses would bypass a gateway.
+    discovers = settings.discovers && nodes.all.stream().allMatch(node -> URI.create(node.origin).getPath().isEmpty());
     // It neither follows redirects nor repeats a write, unless the system property jdk.httpclient.enableAllMethodRetry is set.
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(settings.connectTimeout);
+    if (proxy != null) {
+      builder.proxy(proxy.selector);
+    }
     http = (settings.tls == null ? builder : builder.sslContext(settings.tls)).build();
   }
 
@@ -70,7 +78,7 @@ final class Transport {
     to.hasBadCertificate = false;
     if ("true".equals(reply.header("Door-Closing"))) {
       to.failed();
-    } else if (reply.status() < 300) {
+    } else if (reply.status() < 300 && !reply.isHtml()) {
       to.succeeded();
     }
     // These two are never shed, so they do not show the cutoff.
@@ -129,6 +137,10 @@ final class Transport {
       if (nodes.booksId != null) {
         request.setHeader("Books-Id", nodes.booksId);
       }
+      if (proxy != null && proxy.authorization != null) {
+        request.setHeader("Proxy-Authorization", proxy.authorization);
+      }
+      request.setHeader("User-Agent", "paxledger-java/" + Routes.VERSION);
       exchange.headers().forEach(request::setHeader);
       return request.build();
     } catch (RuntimeException e) {
@@ -144,8 +156,12 @@ final class Transport {
     boolean streams = false;
     try {
       HttpResponse<Flow.Publisher<List<ByteBuffer>>> response = pending.get(exchange.timeoutMs(), TimeUnit.MILLISECONDS);
+      if (response.body() == null) { // The JDK returns a proxy's 407 like this.
+        throw new ConnectException("the proxy responded with " + response.statusCode());
+      }
       hasHead = true;
-      streams = exchange.sink() != null && response.statusCode() == 200;
+      Reply head = new Reply(response.statusCode(), response.headers(), null);
+      streams = exchange.sink() != null && head.isFromNode() && !head.isHtml();
       response.body().subscribe(body);
       ByteArrayOutputStream content = new ByteArrayOutputStream();
       while (body.copyPiece(streams ? exchange.sink() : content, deadlineMs - nowMs())) {
@@ -160,7 +176,8 @@ final class Transport {
       }
       Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
       boolean isUnsent = !hasHead
-          && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException || cause instanceof SSLHandshakeException);
+          && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException || cause instanceof SSLHandshakeException
+              || String.valueOf(cause.getMessage()).startsWith("Tunnel failed"));
       throw new Silence(to.origin + ": " + (e instanceof TimeoutException ? "no response in time" : cause), cause, !isUnsent, streams);
     }
   }

@@ -18,6 +18,7 @@ import java.time.Instant;
  * @param target The id in the path. May be null.
  * @param query May be null.
  * @param requestId May be null.
+ * @param clientAddress The client's IP address. Present if the node has <code>https.trusted_proxies</code>. May be null.
  * @param transactionId The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of
  * earlier releases. May be null.
  * @param bodySha256 Absent if there was no body, or if the body contained personal data. May be null.
@@ -38,6 +39,7 @@ public record AccessNote(
     @JsonProperty("target") String target,
     @JsonProperty("query") String query,
     @JsonProperty("request_id") String requestId,
+    @JsonProperty("client_address") String clientAddress,
     @JsonProperty("transaction_id") String transactionId,
     @JsonProperty("body_sha256") String bodySha256,
     @JsonProperty("status") Long status,

@@ -1,0 +1,8 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+#pragma once
+
+namespace paxledger {
+
+inline constexpr char kClientVersion[] = "0.9.0";
+
+}  // namespace paxledger
