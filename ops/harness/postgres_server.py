@@ -17,14 +17,17 @@ def postgres_program(name):
 
 
 class Postgres:
-    def __init__(self):
+    def __init__(self, primary=None):
+        """With `primary`, it is a standby of that server."""
         self.folder = tempfile.mkdtemp(prefix="paxledger-postgres-")
         self.port = free_ports(1)[0]
         self.url = f"postgresql://postgres@127.0.0.1:{self.port}/postgres"
         self.user = "nobody" if os.geteuid() == 0 else None  # the server does not run as root
         if self.user:
             shutil.chown(self.folder, self.user)
-        subprocess.run([postgres_program("initdb"), "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", "--locale=C", "data"],
+        name, *flags = (["pg_basebackup", "--dbname", primary.url, "--write-recovery-conf", "--checkpoint=fast"] if primary else
+                        ["initdb", "--auth=trust", "--username=postgres", "--encoding=UTF8", "--locale=C"])
+        subprocess.run([postgres_program(name), "--no-sync", "--pgdata=data", *flags],
                        cwd=self.folder, user=self.user, check=True, capture_output=True)
         self.start()
 

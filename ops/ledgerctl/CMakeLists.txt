@@ -19,9 +19,10 @@ paxledger_library(cli_warehouse
     warehouse/bookings.cc warehouse/journal_page.cc warehouse/open_votes.cc warehouse/row_checker.cc warehouse/schema.cc
     warehouse/shard_follower.cc warehouse/shard_windows.cc warehouse/subtrees.cc
   GROUP COLD
+    warehouse/calendar_rows.cc warehouse/compression.cc warehouse/daily_files.cc warehouse/postgres_connection.cc warehouse/postgres_rows.cc
     warehouse/export_files.cc warehouse/exporter.cc warehouse/file_destination.cc warehouse/postgres_destination.cc
     warehouse/postgres_schema.cc warehouse/source.cc warehouse/window.cc)
-target_link_libraries(cli_warehouse PUBLIC cli_core audit_proofs backup_stores txn_core absl::node_hash_map PRIVATE PostgreSQL::PostgreSQL zstd)
+target_link_libraries(cli_warehouse PUBLIC cli_core audit_proofs backup_stores txn_core absl::node_hash_map PRIVATE PostgreSQL::PostgreSQL ZLIB::ZLIB zstd)
 
 # The command groups. A library, so that a test can list the commands.
 paxledger_library(ledgerctl_commands

@@ -32,7 +32,7 @@ install(FILES ${texts}/_ledgerctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendo
 install(PROGRAMS ../certificates DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(FILES ${PROJECT_SOURCE_DIR}/services/alerts/alerts.yaml dashboard.json DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT
   server)
-install(FILES kubernetes.yaml warehouse-duckdb.sql DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
+install(FILES haproxy.cfg kubernetes.yaml nginx.conf warehouse-duckdb.sql DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server)
 install(DIRECTORY chart DESTINATION ${CMAKE_INSTALL_DATADIR}/paxledger COMPONENT server PATTERN __pycache__ EXCLUDE)
 set(manual ARCHITECTURE.md CONTRIBUTING.md LICENSE README.md SECURITY.md)
 list(TRANSFORM manual PREPEND ${PROJECT_SOURCE_DIR}/)
@@ -53,7 +53,7 @@ install(CODE "
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
 # Each is filled in at its destination, because installations that run at the same time share the build tree.
-foreach(unit paxledger paxledger-backup)
+foreach(unit paxledger paxledger-backup paxledger-export@)
   install(FILES ${unit}.service.in DESTINATION lib/systemd/system RENAME ${unit}.service COMPONENT server)
   install(CODE "
     set(programs \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
@@ -67,6 +67,7 @@ install(FILES paxledger.sysusers DESTINATION lib/sysusers.d RENAME paxledger.con
 
 install(TARGETS paxledger_client EXPORT paxledger ARCHIVE COMPONENT client)
 install(FILES ${PROJECT_SOURCE_DIR}/clients/cpp/client.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/paxledger/api COMPONENT client)
+install(FILES ${PROJECT_SOURCE_DIR}/clients/cpp/LICENSE DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/libpaxledger-dev COMPONENT client)
 install(EXPORT paxledger NAMESPACE paxledger:: FILE paxledger-targets.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/paxledger COMPONENT
   client)
 configure_package_config_file(paxledger-config.cmake.in ${PROJECT_BINARY_DIR}/paxledger-config.cmake

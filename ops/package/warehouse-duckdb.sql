@@ -3,21 +3,48 @@
 -- Amounts are text, because they have up to 39 digits. No numeric type that DuckDB can write to Parquet holds them all: DECIMAL ends at 38
 -- digits, and HUGEINT is written as a floating-point number. In queries, cast them: sum(amount::BIGNUM).
 
--- Only the files that a manifest names count, and only if no restore has undone its window.
-CREATE OR REPLACE TEMP TABLE export_files AS
-WITH manifests AS (
-  SELECT *, min(keeps_through) OVER (ORDER BY window_number DESC) AS last_kept
-  FROM read_json('manifests/' || repeat('[0-9]', 12) || '.json',
-                 columns = {window_number: 'BIGINT', keeps_through: 'BIGINT', files: 'STRUCT("table" VARCHAR, name VARCHAR)[]'})
-)
-SELECT unnest(files, recursive := true) FROM manifests WHERE last_kept IS NULL OR window_number <= last_kept;
+-- read_json needs at least one file. In place of none, it gets the first manifest, whose row is left out afterwards.
+CREATE OR REPLACE TEMP MACRO at_least_one(names) AS coalesce(names, ['manifests/000000000001.json']);
 
--- read_json needs at least one file. For a table without rows, it gets a manifest, whose row the views leave out.
-CREATE OR REPLACE TEMP MACRO files_of(wanted) AS
-  (SELECT coalesce(list(name), ['manifests/000000000001.json']) FROM export_files WHERE "table" = wanted);
+SET VARIABLE day_indexes = (SELECT at_least_one(list(file)) FROM glob('days/' || repeat('[0-9]', 12) || '.json'));
+CREATE OR REPLACE TEMP TABLE export_days AS
+FROM read_json(getvariable('day_indexes'), columns = {first_window: 'BIGINT', last_window: 'BIGINT', files: 'STRUCT("table" VARCHAR, name VARCHAR)[]'})
+WHERE last_window IS NOT NULL;
+-- If a day is missing, the windows take over from there.
+DELETE FROM export_days WHERE first_window >= (
+  SELECT min(first_window) FROM export_days WHERE first_window > 1 AND first_window - 1 NOT IN (SELECT last_window FROM export_days));
+
+-- Listing all manifests would take seconds. They are numbered without gaps, so looking for a few names finds a bound on the last one.
+CREATE OR REPLACE TEMP MACRO manifest_names(numbers) AS [printf('manifests/%012d.json', n) FOR n IN numbers];
+CREATE OR REPLACE TEMP MACRO merged_through() AS (SELECT coalesce(max(last_window), 0) FROM export_days);
+SET VARIABLE merged = merged_through();
+SET VARIABLE bound = (
+  SELECT getvariable('merged') + 2 * coalesce(max(file[-17:-6]::BIGINT) - getvariable('merged'), 1)
+  FROM glob(manifest_names([getvariable('merged') + (1::BIGINT << n) FOR n IN range(32)])));
+CREATE OR REPLACE TEMP MACRO read_manifests(first, last) AS TABLE
+SELECT unnest(from_json_strict(content, '{"window_number": "BIGINT", "keeps_through": "BIGINT", "files": [{"table": "VARCHAR", "name": "VARCHAR"}]}'))
+-- The list gathers the texts, which would otherwise be parsed one file at a time. There is no manifest 0, but read_text needs a name.
+FROM (SELECT unnest(list(content)) AS content FROM read_text(manifest_names([0] || range(first, last + 1))));
+CREATE OR REPLACE TEMP TABLE export_manifests AS FROM read_manifests(getvariable('merged') + 1, getvariable('bound'));
+CREATE OR REPLACE TEMP TABLE export_check AS
+SELECT error('a manifest is missing: run ledgerctl export verify') FROM export_manifests HAVING max(window_number) <> merged_through() + count(*);
+
+-- The windows also take over for the days that a restore has undone.
+DELETE FROM export_days WHERE last_window > (SELECT min(keeps_through) FROM export_manifests);
+SET VARIABLE still_merged = merged_through();
+INSERT INTO export_manifests FROM read_manifests(getvariable('still_merged') + 1, getvariable('merged'));
+
+-- Only the files that a day or a manifest names count, and only if no restore has undone their window.
+CREATE OR REPLACE TEMP TABLE export_files AS
+WITH manifests AS (SELECT *, min(keeps_through) OVER (ORDER BY window_number DESC) AS last_kept FROM export_manifests)
+SELECT unnest(files, recursive := true) FROM export_days
+UNION ALL SELECT unnest(files, recursive := true) FROM manifests WHERE last_kept IS NULL OR window_number <= last_kept;
+
+CREATE OR REPLACE TEMP MACRO files_of(wanted) AS (SELECT at_least_one(list(name)) FROM export_files WHERE "table" = wanted);
 SET VARIABLE transfer_files = files_of('transfers');
 SET VARIABLE line_files = files_of('statement_lines');
 SET VARIABLE account_files = files_of('account_changes');
+SET VARIABLE calendar_files = files_of('calendars');
 
 CREATE OR REPLACE TEMP VIEW transfers AS
 FROM read_json(getvariable('transfer_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
@@ -41,6 +68,11 @@ FROM read_json(getvariable('account_files'), format = 'newline_delimited', hive_
   status: 'VARCHAR', frozen: 'VARCHAR', balance_limit: 'VARCHAR', overdraft: 'VARCHAR', spending_payment: 'VARCHAR', spending_day: 'VARCHAR',
   spending_month: 'VARCHAR', low_balance: 'VARCHAR', subject: 'VARCHAR', metadata: 'JSON'})
 WHERE account IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW calendars AS
+FROM read_json(getvariable('calendar_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
+  window_number: 'BIGINT', time_zone: 'VARCHAR', begins_at: 'TIMESTAMPTZ', offset_seconds: 'BIGINT', last_date: 'DATE'})
+WHERE begins_at IS NOT NULL;
 
 CREATE OR REPLACE TEMP VIEW originals AS
 WITH RECURSIVE chain AS (
@@ -82,30 +114,38 @@ SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS 
   t.debit_ledger, t.debit_account, t.credit_ledger, t.credit_account, t.asset, t.amount,
   CASE t.effective_type WHEN 'refund' THEN '-' || t.amount ELSE t.amount END AS net_amount,
   coalesce(t.code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
-  o.original_id, o.original_code, o.original_reference
+  o.original_id, o.original_code, o.original_reference,
+  coalesce(t.effective_date, least(
+    make_timestamp(epoch_us(coalesce(t.effective_at, t.committed_at)) - coalesce(c.offset_seconds, 0) * 1000000)::DATE, c.last_date)) AS business_date
 FROM typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
+ASOF LEFT JOIN (FROM calendars QUALIFY window_number = max(window_number) OVER ()) c ON coalesce(t.effective_at, t.committed_at) >= c.begins_at
 WHERE t.posted;
 
 -- In DuckDB 1.5.1, subtracting a BIGNUM of 256 or more from an equal one returns an arbitrary number.
 CREATE OR REPLACE TEMP MACRO difference(a, b) AS CASE WHEN a::BIGNUM = b::BIGNUM THEN 0::BIGNUM ELSE a::BIGNUM - b::BIGNUM END;
 
 CREATE OR REPLACE TEMP VIEW open_holds AS
-WITH legs AS (
+WITH changes AS MATERIALIZED (
+  -- This reads the files once.
+  SELECT sequence, ledger, id, transaction_id, type, committed_at, debit_ledger, debit_account, credit_ledger, credit_account, held_as_one, asset,
+    amount, follows, final, options
+  FROM transfers WHERE type <> 'payment'
+), legs AS (
   SELECT ledger, id, transaction_id, committed_at, debit_ledger, debit_account, credit_ledger, credit_account, held_as_one, asset, amount
-  FROM transfers WHERE type = 'hold'
+  FROM changes WHERE type = 'hold'
   UNION ALL
   -- The leg of a source that was first needed later has no row.
   SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
     a.credit_account, booked.held_as_one, a.asset, '0'
-  FROM transfers a JOIN transfers booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
+  FROM changes a JOIN changes booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
   WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
 ), adjusted AS (
   SELECT ledger, follows, arg_max(amount, sequence) AS amount, max(sequence) AS sequence
-  FROM transfers WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL
+  FROM changes WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL
 ), resolved AS (
   -- Only what came after the last adjustment counts, because that can reopen a leg that has ended.
   SELECT r.ledger, r.follows, bool_or(r.final) AS final, sum(r.amount::BIGNUM) AS amount
-  FROM transfers r LEFT JOIN adjusted a USING (ledger, follows)
+  FROM changes r LEFT JOIN adjusted a USING (ledger, follows)
   WHERE r.final IS NOT NULL AND r.sequence > coalesce(a.sequence, 0) GROUP BY ALL
 ), holds AS (
   SELECT h.*, difference(coalesce(a.amount, h.amount), coalesce(r.amount, 0::BIGNUM)) AS remaining_amount
@@ -117,9 +157,9 @@ WITH legs AS (
 SELECT * REPLACE (remaining_amount::VARCHAR AS remaining_amount) FROM holds WHERE remaining_amount > 0::BIGNUM;
 
 CREATE OR REPLACE TEMP VIEW balances AS
-WITH sides AS (
-  SELECT *, debit_ledger AS side_ledger, debit_account AS account, remaining_amount::BIGNUM AS debit FROM open_holds
-  UNION ALL SELECT *, credit_ledger, credit_account, -remaining_amount::BIGNUM FROM open_holds
+WITH holds AS MATERIALIZED (FROM open_holds), sides AS (
+  SELECT *, debit_ledger AS side_ledger, debit_account AS account, remaining_amount::BIGNUM AS debit FROM holds
+  UNION ALL SELECT *, credit_ledger, credit_account, -remaining_amount::BIGNUM FROM holds
 ), held AS (
   -- Legs that are held as one count only with their net effect on an account.
   SELECT account, sum(debit) AS net FROM sides

@@ -6,6 +6,10 @@
 #include <string_view>
 
 #include "base/check.h"
+#include "base/json/canonical_json.h"
+#include "clients/cpp/src/exact_json.h"
+#include "clients/cpp/src/response_ids.h"
+#include "ops/ledgerctl/warehouse/daily_files.h"
 #include "ops/ledgerctl/warehouse/export_files.h"
 #include "ops/ledgerctl/warehouse/journal_page.h"
 #include "ops/ledgerctl/warehouse/row_checker.h"
@@ -28,15 +32,31 @@ void ReadManifest(std::string_view input) {
 void ReadRows(std::string_view input) {
   RowChecker checker("main");
   std::string lines;
-  const absl::Status read = ForEachLine(Compress(input).value_or(""), [&](std::string_view line) {
-    lines.append(line).push_back('\n');
-    if (!line.empty())
-      checker.Add(static_cast<TableNumber>(static_cast<uint8_t>(line.front()) % kTableCount), line.substr(1))
-          .IgnoreError();
-    return absl::OkStatus();
-  });
+  const absl::Status read = ForEachLine(
+      Compress(input, input.size() % 2 == 0 ? Compression::kZstd : Compression::kGzip).value_or(""),
+      [&](std::string_view line) {
+        lines.append(line).push_back('\n');
+        if (!line.empty())
+          checker
+              .Add(static_cast<TableNumber>(static_cast<uint8_t>(line.front()) % kTableCount), line.substr(1))
+              .IgnoreError();
+        return absl::OkStatus();
+      });
   Check(!read.ok() || lines == input, "the lines of a file are its text");
   checker.Root(0, checker.own_leaves() + checker.other_leaves()).IgnoreError();
+}
+
+void ReadResponse(std::string_view input) {
+  const std::string written = ExactJsonText(ParseExactJson(input));
+  if (JsonDocument document; document.Parse(input).ok())
+    Check(SameMetadata(input, written), "ledgerctl keeps what the API accepts");
+  const std::string text(input);
+  for (const HttpMethod method : {HttpMethod::kGet, HttpMethod::kPost}) {
+    IsAboutOtherId(
+        {.method = method, .target = "/v1/ledgers/main/transfers/" + text, .body = R"({"id":"a"})"}, input);
+    IsAboutOtherId({.method = method, .target = "/v1/ledgers/main/transfers/batch", .body = text},
+                   R"({"data":[{"id":"a"}]})");
+  }
 }
 
 /// Whatever a user writes stays one value in one row.
@@ -58,6 +78,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   warehouse::ParseAccountsPage(input, [](std::string_view, const paxledger::Account&) {}).IgnoreError();
   warehouse::ForEachLine(input, [](std::string_view) { return absl::OkStatus(); }).IgnoreError();
   warehouse::ReadManifest(input);
+  warehouse::ParseDayIndex(input).IgnoreError();
+  warehouse::ReadResponse(input);
   warehouse::ReadRows(input);
   warehouse::WriteRow(input);
   return 0;

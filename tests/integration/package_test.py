@@ -61,7 +61,7 @@ class PackageTest(unittest.TestCase):
 
     def test_units_are_sound(self):
         units = []
-        for name in ("paxledger.service", "paxledger-backup.service"):
+        for name in ("paxledger.service", "paxledger-backup.service", "paxledger-export@.service"):
             path = self.installed("lib", "systemd", "system", name)
             with open(path, encoding="utf-8") as file:
                 self.assertIn(f"ExecStart={self.prefix}/bin/", file.read())
@@ -76,7 +76,7 @@ class PackageTest(unittest.TestCase):
                        for prefix in prefixes]
             self.assertEqual([process.wait() for process in running], [0] * len(prefixes))
             for prefix in prefixes:
-                for name in ("paxledger.service", "paxledger-backup.service"):
+                for name in ("paxledger.service", "paxledger-backup.service", "paxledger-export@.service"):
                     with open(os.path.join(prefix, "lib", "systemd", "system", name), encoding="utf-8") as file:
                         self.assertIn(f"ExecStart={prefix}/bin/", file.read())
 

@@ -8,6 +8,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "ops/ledgerctl/warehouse/compression.h"
 #include "ops/ledgerctl/warehouse/schema.h"
 #include "ops/ledgerctl/warehouse/window.h"
 
@@ -32,14 +33,17 @@ class Destination {
   /// Stores the window after the last one, completely or not at all. After an error it may be stored.
   /// Errors: kAlreadyExists  another process has stored a window with this number
   [[nodiscard]] virtual absl::Status Commit(const Window& window) = 0;
+  /// Writes the daily files of one day before `today`. Returns whether another day waits. An error does not affect the windows.
+  [[nodiscard]] virtual absl::StatusOr<bool> MergeDay(const std::string& /*today*/) { return false; }
 };
 
 /// `url`: a folder, which is created if its parent exists, or an S3 URL.
 /// Errors: kInvalidArgument  the URL is wrong
-[[nodiscard]] absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_view url);
+[[nodiscard]] absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_view url,
+                                                                               Compression compression);
 
 bool IsPostgresUrl(std::string_view url);
-/// Creates the schema with its tables and views, unless it has them.
+/// Creates the schema with its tables and views, or adds what it lacks.
 [[nodiscard]] absl::StatusOr<std::unique_ptr<Destination>> OpenPostgresDestination(const std::string& url,
                                                                                    const std::string& schema);
 

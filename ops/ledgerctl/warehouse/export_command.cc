@@ -118,6 +118,20 @@ void ReportWindow(const Arguments& arguments, const warehouse::Window& window) {
   FlushOutput();
 }
 
+/// Between two windows it merges only one day, so that a long history does not delay new rows.
+absl::Status MergeDays(const Arguments& arguments, warehouse::Destination& destination,
+                       LogTime exported_until) {
+  // A day is left alone for a minute, in case the cluster's clock is behind this machine's.
+  const LogTime now{absl::ToUnixMicros(absl::Now() - absl::Minutes(1))};
+  const std::string today = DateText(Calendar().DateOf(std::max(now, exported_until)));
+  absl::StatusOr<bool> has_more = destination.MergeDay(today);
+  while (has_more.value_or(false) && arguments.Given("once")) has_more = destination.MergeDay(today);
+  if (has_more.ok() || absl::IsUnavailable(has_more.status()) || absl::IsDeadlineExceeded(has_more.status()))
+    return has_more.status();
+  Complain("%s: the export goes on without further daily files: %s\n", kRunName, has_more.status().message());
+  return absl::OkStatus();
+}
+
 /// Exports until it fails, or with --once until it has caught up.
 absl::Status Follow(const Arguments& arguments, Client& client, const warehouse::ExportOptions& options,
                     absl::Duration every) {
@@ -127,14 +141,18 @@ absl::Status Follow(const Arguments& arguments, Client& client, const warehouse:
     return origin.status();
   const std::string& url = arguments.Get("to");
   const absl::StatusOr<std::unique_ptr<warehouse::Destination>> destination =
-      warehouse::IsPostgresUrl(url) ? warehouse::OpenPostgresDestination(url, arguments.Get("schema"))
-                                    : warehouse::OpenFileDestination(url);
+      warehouse::IsPostgresUrl(url)
+          ? warehouse::OpenPostgresDestination(url, arguments.Get("schema"))
+          : warehouse::OpenFileDestination(url, arguments.Get("compression") == "gzip"
+                                                    ? warehouse::Compression::kGzip
+                                                    : warehouse::Compression::kZstd);
   if (!destination.ok()) return destination.status();
   warehouse::Exporter exporter(source, **destination, options);
   absl::Status done = exporter.Start();
   for (auto look = warehouse::Exporter::Look::kNo; done.ok(); look = warehouse::Exporter::Look::kFirst) {
     const absl::Time began = absl::Now();
     done = exporter.CatchUp(look);
+    if (done.ok()) done = MergeDays(arguments, **destination, exporter.last().position.until);
     if (!done.ok() || arguments.Given("once")) break;
     if (!Pause(client, every - std::clamp(absl::Now() - began, absl::ZeroDuration(), every)))
       return absl::CancelledError("stopped");
@@ -148,6 +166,11 @@ ExitCode RunExport(const Arguments& arguments) {
   if (!arguments.Given("to")) return ReportUsage(kRunName, absl::InvalidArgumentError("--to is needed"));
   if (arguments.Given("schema") && !warehouse::IsPostgresUrl(arguments.Get("to")))
     return ReportUsage(kRunName, absl::InvalidArgumentError("--schema needs a postgresql:// URL in --to"));
+  if (arguments.Get("compression") != "zstd" && arguments.Get("compression") != "gzip")
+    return ReportUsage(kRunName, absl::InvalidArgumentError("--compression must be zstd or gzip"));
+  if (arguments.Given("compression") && warehouse::IsPostgresUrl(arguments.Get("to")))
+    return ReportUsage(kRunName,
+                       absl::InvalidArgumentError("--compression needs a folder or an S3 URL in --to"));
   const absl::StatusOr<absl::Duration> every = arguments.GetDuration("every");
   if (!every.ok()) return ReportUsage(kRunName, every.status());
   const absl::StatusOr<uint64_t> window_size = arguments.GetNumber("window-size", 1, 1'000'000);
@@ -193,6 +216,7 @@ void ReportVerified(const Arguments& arguments, const warehouse::VerifiedExport&
                             {"until", warehouse::TimeText(result.until)},
                             {"windows", result.windows},
                             {"undone_windows", result.undone_windows},
+                            {"days", result.days},
                             {"transfers", result.rows[warehouse::kTransfers]},
                             {"statement_lines", result.rows[warehouse::kStatementLines]},
                             {"account_changes", result.rows[warehouse::kAccountChanges]},
@@ -209,6 +233,7 @@ void ReportVerified(const Arguments& arguments, const warehouse::VerifiedExport&
       result.rows[warehouse::kTransfers], result.rows[warehouse::kStatementLines],
       result.rows[warehouse::kAccountChanges], result.windows - result.undone_windows);
   if (result.undone_windows > 0) Say("%d more windows were undone after a restore\n", result.undone_windows);
+  if (result.days > 0) Say("the daily files of %d days have the same rows as their windows\n", result.days);
   for (const auto& [asset, sum] : result.sums)
     Say("%s: debits %s, credits %s (in minor units)\n", asset, sum.debits.Text(), sum.credits.Text());
   Say("the tree heads cover %d posted transfers, and %d transfers of other ledgers\n",
@@ -276,6 +301,7 @@ CliCommand ExportCommand() {
               {{"to", "URL", "", "a folder, s3://BUCKET/PREFIX or postgresql://USER@HOST/DATABASE (required)",
                 kPath},
                {"schema", "NAME", "paxledger", "the PostgreSQL schema; each ledger needs its own"},
+               {"compression", "NAME", "zstd", "of new files: zstd, or gzip for BigQuery"},
                {"once", "", "", "exit after exporting the existing data"},
                {"every", "DURATION", "10s", "how often to write new rows"},
                {"window-size", "N", "50000",
@@ -283,7 +309,7 @@ CliCommand ExportCommand() {
                {"from", "URL", "", "a folder or s3://BUCKET/PREFIX (required)", kPath},
                {"key", "FILE", "", "the public signing keys of the data centres, in PEM format"}}),
           kExitCodes,
-          {{"run", "to schema once every window-size", RunExport, {Excludes("once", "every")}},
+          {{"run", "to schema compression once every window-size", RunExport, {Excludes("once", "every")}},
            {"verify", "from key", RunVerify}}};
 }
 

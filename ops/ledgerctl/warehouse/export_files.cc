@@ -1,7 +1,5 @@
 #include "ops/ledgerctl/warehouse/export_files.h"
 
-#include <zstd.h>
-
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -14,12 +12,13 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
+#include "base/digest.h"
+#include "ops/ledgerctl/cli/json_read.h"
 
 namespace paxledger::warehouse {
 namespace {
 
 constexpr char kManifestFolder[] = "manifests/";
-constexpr size_t kLineBytesMax = 1 << 20;  // far above the limits of a transfer
 
 /// A mistyped PostgreSQL URL, or libpq's `keyword=value` form. Either may have a password.
 bool IsMeantForPostgres(absl::string_view url) {
@@ -27,6 +26,25 @@ bool IsMeantForPostgres(absl::string_view url) {
       "postgres:", "postgresql:", "host=", "hostaddr=", "port=", "dbname=", "user=", "password=", "service="};
   return std::ranges::any_of(kStarts,
                              [&](absl::string_view start) { return absl::StartsWithIgnoreCase(url, start); });
+}
+
+absl::Status ReadRowFile(backup::Store& store, const boost::json::object& file, const LineVisitor& visit) {
+  const std::string name = JsonText(file, "name");
+  if (name.find("..") != std::string::npos) return absl::DataLossError("the name leads out of the export");
+  const absl::StatusOr<std::string> bytes = store.Get(name);
+  if (!bytes.ok()) return bytes.status();
+  // The rows come first, because they say more exactly what is wrong.
+  uint64_t rows = 0;
+  absl::Status read = ForEachLine(*bytes, [&](std::string_view row) {
+    ++rows;
+    return visit(row);
+  });
+  if (!read.ok()) return read;
+  if (const auto stated = static_cast<uint64_t>(JsonInteger(file, "rows")); rows != stated)
+    return absl::DataLossError(absl::StrCat("it has ", rows, " rows, and its manifest says ", stated));
+  if (Sha256(*bytes).hex() != JsonText(file, "sha256"))
+    return absl::DataLossError("its SHA-256 is not the one in its manifest");
+  return absl::OkStatus();
 }
 
 }  // namespace
@@ -73,44 +91,49 @@ std::string FilePrefix(std::string_view table, std::string_view day, uint64_t wi
   return absl::StrFormat("%s/day=%s/%012d-", ToAbsl(table), ToAbsl(day), window);
 }
 
-absl::StatusOr<std::string> Compress(std::string_view text) {
-  const std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> context(ZSTD_createCCtx(), ZSTD_freeCCtx);
-  ZSTD_CCtx_setParameter(context.get(), ZSTD_c_compressionLevel, 1);
-  std::string compressed;
-  std::vector<char> piece(ZSTD_CStreamOutSize());
-  ZSTD_inBuffer in{text.data(), text.size(), 0};
-  for (size_t left = 1; left != 0;) {
-    ZSTD_outBuffer out{piece.data(), piece.size(), 0};
-    left = ZSTD_compressStream2(context.get(), &out, &in, ZSTD_e_end);
-    if (ZSTD_isError(left) != 0)
-      return absl::InternalError(absl::StrCat("compression failed: ", ZSTD_getErrorName(left)));
-    compressed.append(piece.data(), out.pos);
-  }
-  return compressed;
+absl::Status PutRowFile(backup::Store& store, const RowFile& file, boost::json::array* files) {
+  const absl::StatusOr<std::string> bytes = Compress(file.text, file.compression);
+  if (!bytes.ok()) return bytes.status();
+  const std::string sha256 = Sha256(*bytes).hex();
+  // Two writers never give one name to different contents.
+  const std::string name =
+      absl::StrCat(file.prefix, sha256.substr(0, 16),
+                   file.compression == Compression::kGzip ? ".ndjson.gz" : ".ndjson.zst");
+  files->push_back(boost::json::object{{"table", file.table},
+                                       {"name", name},
+                                       {"rows", std::ranges::count(file.text, '\n')},
+                                       {"bytes", bytes->size()},
+                                       {"sha256", sha256}});
+  return store.Put(name, *bytes);
 }
 
-absl::Status ForEachLine(std::string_view compressed,
-                         const std::function<absl::Status(std::string_view)>& visit) {
-  const std::unique_ptr<ZSTD_DCtx, decltype(&ZSTD_freeDCtx)> context(ZSTD_createDCtx(), ZSTD_freeDCtx);
-  std::vector<char> piece(ZSTD_DStreamOutSize());
-  std::string text;
-  ZSTD_inBuffer in{compressed.data(), compressed.size(), 0};
-  for (size_t left = 1; left != 0 || in.pos < in.size;) {
-    ZSTD_outBuffer out{piece.data(), piece.size(), 0};
-    left = ZSTD_decompressStream(context.get(), &out, &in);
-    const bool is_cut = left != 0 && in.pos == in.size && out.pos == 0;
-    if (ZSTD_isError(left) != 0 || is_cut) return absl::DataLossError("it is not a complete Zstandard file");
-    text.append(piece.data(), out.pos);
-    size_t begin = 0;
-    for (size_t end = text.find('\n'); end != std::string::npos;
-         begin = end + 1, end = text.find('\n', begin)) {
-      if (absl::Status visited = visit(std::string_view(text).substr(begin, end - begin)); !visited.ok())
-        return visited;
-    }
-    text.erase(0, begin);
-    if (text.size() > kLineBytesMax) return absl::DataLossError("it has a line that is too long to be a row");
+absl::Status InFile(const std::string& name, const absl::Status& status) {
+  if (absl::IsNotFound(status)) return absl::DataLossError(absl::StrCat(name, " is missing"));
+  return absl::IsDataLoss(status) ? absl::DataLossError(absl::StrCat(name, ": ", status.message())) : status;
+}
+
+absl::Status ReadRows(backup::Store& store, const boost::json::object& manifest, std::string_view table,
+                      const LineVisitor& visit) {
+  for (const boost::json::object& file : JsonObjects(manifest, "files")) {
+    if (JsonText(file, "table") != table) continue;
+    if (const absl::Status read = ReadRowFile(store, file, visit); !read.ok())
+      return InFile(JsonText(file, "name"), read);
   }
-  return text.empty() ? absl::OkStatus() : absl::DataLossError("its last line is incomplete");
+  return absl::OkStatus();
+}
+
+void RemoveUnlisted(backup::Store& store, const std::string& first, const std::string& last,
+                    const boost::json::object& manifest) {
+  const std::vector<boost::json::object> files = JsonObjects(manifest, "files");
+  const std::string prefix(first.begin(), std::ranges::mismatch(first, last).in1);
+  for (const backup::StoredObject& object :
+       store.List(prefix).value_or(std::vector<backup::StoredObject>{})) {
+    if (object.name < first || object.name.substr(0, last.size()) > last) continue;
+    const auto names_it = [&](const boost::json::object& file) {
+      return JsonText(file, "name") == object.name;
+    };
+    if (std::ranges::none_of(files, names_it)) store.Remove(object.name).IgnoreError();
+  }
 }
 
 }  // namespace paxledger::warehouse

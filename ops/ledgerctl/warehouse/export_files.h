@@ -1,7 +1,7 @@
 #pragma once
 
+#include <boost/json.hpp>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -9,8 +9,9 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "ops/backup/stores/store.h"
+#include "ops/ledgerctl/warehouse/compression.h"
 
-/// The names and the compression of an export's files, for its writer and its verifier.
+/// Names, writes and reads an export's files, for its writer and its verifier.
 namespace paxledger::warehouse {
 
 /// As `backup::OpenStore`. It also takes a relative path, and reads the current version of each S3 object, as other programs do.
@@ -24,10 +25,22 @@ std::string ManifestName(uint64_t window);
 /// The beginning of the name of a window's file: "transfers/day=2026-03-31/000000000007-".
 std::string FilePrefix(std::string_view table, std::string_view day, uint64_t window);
 
-[[nodiscard]] absl::StatusOr<std::string> Compress(std::string_view text);
-/// Calls `visit` with each line of a compressed file, until it fails.
-/// Errors: kDataLoss  the file is damaged; those of `visit`
-[[nodiscard]] absl::Status ForEachLine(std::string_view compressed,
-                                       const std::function<absl::Status(std::string_view)>& visit);
+struct RowFile {
+  std::string_view table;
+  std::string prefix;  // of its name
+  std::string_view text;
+  Compression compression = Compression::kZstd;
+};
+/// Stores it, and adds it to the `files` of a manifest.
+[[nodiscard]] absl::Status PutRowFile(backup::Store& store, const RowFile& file, boost::json::array* files);
+/// Visits the rows of the table's files that `manifest` lists.
+/// Errors: kDataLoss  a file is missing, or is not as the manifest says; those of `visit` and the store
+[[nodiscard]] absl::Status ReadRows(backup::Store& store, const boost::json::object& manifest,
+                                    std::string_view table, const LineVisitor& visit);
+/// Removes the files from the prefix `first` to the prefix `last` that `manifest` does not list, as far as the store allows it.
+void RemoveUnlisted(backup::Store& store, const std::string& first, const std::string& last,
+                    const boost::json::object& manifest);
+/// Makes a missing or damaged file a kDataLoss with its name.
+absl::Status InFile(const std::string& name, const absl::Status& status);
 
 }  // namespace paxledger::warehouse

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/digest.h"
 #include "ledger/calendar.h"
+#include "ops/ledgerctl/warehouse/calendar_rows.h"
 #include "ops/ledgerctl/warehouse/shard_follower.h"
 #include "txn/shard/placement.h"
 
@@ -128,6 +129,15 @@ absl::Status Exporter::CheckOrigin() {
   return absl::AbortedError("the cluster was restored, or the ledger was emptied");
 }
 
+const Calendar* Exporter::NewCalendar() const {
+  const LedgerRules& rules = (*std::ranges::max_element(shards_, {}, [](const auto& shard) {
+                               return shard->rules().version;
+                             }))->rules();
+  return rules.version == 0 || CalendarSha256(rules.calendar) == window_.head.position.calendar_sha256
+             ? nullptr
+             : &rules.calendar;
+}
+
 // Asking for a moment makes the shards write entries, so an export of a quiet ledger only looks.
 absl::StatusOr<bool> Exporter::IsIdle() {
   for (const std::unique_ptr<ShardFollower>& shard : shards_) {
@@ -137,7 +147,7 @@ absl::StatusOr<bool> Exporter::IsIdle() {
     if (!shard->is_at_end() || shard->FirstRowTime().has_value() || !shard->open_votes().empty())
       return false;
   }
-  return added_ < options_.window_size;
+  return added_ < options_.window_size && NewCalendar() == nullptr;
 }
 
 absl::Status Exporter::Advance(ShardFollower& shard, LogTime moment, absl::Duration* waited) {
@@ -191,7 +201,8 @@ absl::Status Exporter::WriteWindows(LogTime until) {
     // Without rows, a window still frees the hashes of other ledgers and moves the position. The first one shows that the
     // ledger is empty.
     const bool has_rows = first.has_value() && *first <= until;
-    if (!has_rows && added_ < options_.window_size && window_.head.number != 0) break;
+    if (!has_rows && added_ < options_.window_size && window_.head.number != 0 && NewCalendar() == nullptr)
+      break;
     const Date day = Calendar().DateOf(
         has_rows ? std::max(*first, LogTime{window_.head.position.until.value + 1}) : until);
     if (absl::Status written = WriteWindow(std::min(until, LogTime{Calendar().EndOf(day).value - 1}), day);
@@ -207,6 +218,10 @@ absl::Status Exporter::WriteWindow(LogTime until, Date day) {
   ++window_.head.number;
   window_.day = DateText(day);
   window_.after = std::exchange(position.until, until);
+  if (const Calendar* calendar = NewCalendar()) {
+    WriteCalendarRows(*calendar, &window_);
+    position.calendar_sha256 = CalendarSha256(*calendar);
+  }
   for (size_t i = 0; i < shards_.size(); ++i) {
     position.shards[i] = shards_[i]->TakeRows(&window_);
     if (!destination_.keeps_proofs()) continue;

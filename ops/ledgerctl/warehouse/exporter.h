@@ -55,6 +55,8 @@ class Exporter {
   absl::StatusOr<bool> IsInJournals(const Position& position);
   absl::Status UndoAfterRestore();
   absl::Status CheckOrigin();
+  /// Null if the export has the ledger's calendar, or the ledger never had rules.
+  const Calendar* NewCalendar() const;
   absl::StatusOr<bool> IsIdle();
   absl::Status Advance(ShardFollower& shard, LogTime moment, absl::Duration* waited);
   absl::Status WriteWindows(LogTime until);

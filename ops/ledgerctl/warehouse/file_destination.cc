@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/digest.h"
 #include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/warehouse/daily_files.h"
 #include "ops/ledgerctl/warehouse/destination.h"
 #include "ops/ledgerctl/warehouse/export_files.h"
 
@@ -16,7 +17,8 @@ namespace {
 
 class FileDestination : public Destination {
  public:
-  explicit FileDestination(std::unique_ptr<backup::Store> store) : store_(std::move(store)) {}
+  FileDestination(std::unique_ptr<backup::Store> store, Compression compression)
+      : store_(std::move(store)), compression_(compression), merger_(*store_, compression) {}
 
   RowFormat row_format() const override { return RowFormat::kNdjson; }
   bool keeps_proofs() const override { return true; }
@@ -30,6 +32,7 @@ class FileDestination : public Destination {
     absl::StatusOr<WindowHead> head = Parse(*number, *text);
     if (!head.ok()) return head.status();
     previous_sha256_ = Sha256(*text).hex();
+    last_window_ = *number;
     Tidy(*head, "");
     return *std::move(head);
   }
@@ -57,12 +60,23 @@ class FileDestination : public Destination {
     manifest["trees"] = window.trees;
     const std::string text = boost::json::serialize(manifest) + "\n";
     const absl::Status created = store_->Create(ManifestName(window.head.number), text);
-    if (created.ok()) previous_sha256_ = Sha256(text).hex();
+    if (created.ok()) {
+      previous_sha256_ = Sha256(text).hex();
+      last_window_ = window.head.number;
+    }
     // A killed process, or the loser of a race, has left files for this number.
     const bool is_first = !std::exchange(has_committed_, true);
     if (absl::IsAlreadyExists(created)) Tidy({window.head.number, {}, std::nullopt}, window.day);
     if (created.ok() && (is_first || window.head.keeps_through.has_value())) Tidy(window.head, window.day);
     return created;
+  }
+
+  absl::StatusOr<bool> MergeDay(const std::string& today) override {
+    absl::Status done;
+    if (std::exchange(planned_on_, today) != today) done = merger_.Plan(last_window_, today);
+    if (merger_.has_work()) done = merger_.MergeNext();
+    if (!done.ok()) return done;
+    return merger_.has_work();
   }
 
  private:
@@ -78,18 +92,9 @@ class FileDestination : public Destination {
   absl::Status PutRows(const Window& window, size_t table, boost::json::array* files) {
     const RowWriter& rows = window.rows[table];
     if (rows.rows() == 0) return absl::OkStatus();
-    const absl::StatusOr<std::string> bytes = Compress(rows.text());
-    if (!bytes.ok()) return bytes.status();
-    const std::string sha256 = Sha256(*bytes).hex();
-    // Two writers never give one name to different contents.
-    const std::string name = absl::StrCat(FilePrefix(Tables()[table].name, window.day, window.head.number),
-                                          sha256.substr(0, 16), ".ndjson.zst");
-    files->push_back(boost::json::object{{"table", Tables()[table].name},
-                                         {"name", name},
-                                         {"rows", rows.rows()},
-                                         {"bytes", bytes->size()},
-                                         {"sha256", sha256}});
-    return store_->Put(name, *bytes);
+    const std::string_view name = Tables()[table].name;
+    return PutRowFile(
+        *store_, {name, FilePrefix(name, window.day, window.head.number), rows.text(), compression_}, files);
   }
 
   boost::json::object ManifestOrEmpty(uint64_t number) {
@@ -100,6 +105,7 @@ class FileDestination : public Destination {
   /// Takes the files that do not count out of the tables' folders. Only manifests say what counts, so a failure, as in a locked bucket,
   /// does no harm.
   void Tidy(const WindowHead& head, const std::string& day) {
+    if (head.keeps_through.has_value()) merger_.NoteRestore();
     for (uint64_t undone = head.keeps_through.value_or(head.number) + 1; undone < head.number; ++undone) {
       for (const boost::json::object& file : JsonObjects(ManifestOrEmpty(undone), "files")) {
         const std::string name = JsonText(file, "name");
@@ -110,28 +116,26 @@ class FileDestination : public Destination {
     }
     const boost::json::object manifest = ManifestOrEmpty(head.number);
     if (manifest.empty()) return;
-    const std::vector<boost::json::object> files = JsonObjects(manifest, "files");
     for (const TableSchema& table : Tables()) {
       const std::string prefix =
           FilePrefix(table.name, day.empty() ? JsonText(manifest, "day") : day, head.number);
-      for (const backup::StoredObject& object :
-           store_->List(prefix).value_or(std::vector<backup::StoredObject>{})) {
-        const auto names_it = [&](const boost::json::object& file) {
-          return JsonText(file, "name") == object.name;
-        };
-        if (std::ranges::none_of(files, names_it)) store_->Remove(object.name).IgnoreError();
-      }
+      RemoveUnlisted(*store_, prefix, prefix, manifest);
     }
   }
 
   std::unique_ptr<backup::Store> store_;
+  Compression compression_;
+  DayMerger merger_;
+  std::string planned_on_;  // the day on which `merger_` last looked for work
+  uint64_t last_window_ = 0;
   std::string previous_sha256_;
   bool has_committed_ = false;
 };
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_view url) {
+absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_view url,
+                                                                 Compression compression) {
   if (const std::string folder = FolderOfUrl(url); !folder.empty()) {
     std::error_code error;
     std::filesystem::create_directory(folder, error);
@@ -144,7 +148,7 @@ absl::StatusOr<std::unique_ptr<Destination>> OpenFileDestination(std::string_vie
   }
   absl::StatusOr<std::unique_ptr<backup::Store>> store = OpenExportStore(url);
   if (!store.ok()) return store.status();
-  return std::make_unique<FileDestination>(*std::move(store));
+  return std::make_unique<FileDestination>(*std::move(store), compression);
 }
 
 }  // namespace paxledger::warehouse

@@ -32,6 +32,19 @@ CREATE INDEX ON transfers (ledger, follows) WHERE follows IS NOT NULL;
 CREATE INDEX ON transfers (committed_at) WHERE type = 'hold';
 )sql";
 
+constexpr char kRejectedRows[] =
+    "CREATE TABLE rejected_rows (window_number bigint, table_name text, row_key text, column_name text, "
+    "value text, reason text);";
+
+// Whoever may use `transfers` may use a new table in the same way. Otherwise an exporter that does not own the schema would stop.
+constexpr char kCopyGrants[] = R"sql(
+DO $$ DECLARE given record; BEGIN
+  FOR given IN SELECT (aclexplode(relacl)).* FROM pg_class WHERE oid = 'transfers'::regclass LOOP
+    EXECUTE format('GRANT %s ON $table TO %s', given.privilege_type, CASE given.grantee WHEN 0 THEN 'PUBLIC' ELSE given.grantee::regrole::text END);
+  END LOOP;
+END $$;
+)sql";
+
 // Before format level 13, the exporter wrote a confirmed refund as `capture`, and an undone one as `refund`.
 constexpr char kTypedTransfers[] = R"sql((
   SELECT t.*, CASE
@@ -80,7 +93,11 @@ SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS 
   t.debit_ledger, t.debit_account, t.credit_ledger, t.credit_account, t.asset, t.amount,
   CASE t.effective_type WHEN 'refund' THEN -t.amount ELSE t.amount END AS net_amount,
   coalesce(t.code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
-  o.original_id, o.original_code, o.original_reference
+  o.original_id, o.original_code, o.original_reference,
+  coalesce(t.effective_date, (
+    SELECT least((coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC' - c.offset_seconds * interval '1 second')::date, c.last_date)
+    FROM calendars c WHERE c.window_number = (SELECT max(window_number) FROM calendars) AND c.begins_at <= coalesce(t.effective_at, t.committed_at)
+    ORDER BY c.begins_at DESC LIMIT 1), (coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC')::date) AS business_date
 FROM $typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
 WHERE t.posted;
 
@@ -141,28 +158,62 @@ FROM statement_lines
 ORDER BY account, day, sequence DESC;
 )sql";
 
-}  // namespace
-
-std::string PostgresTablesSql() {
-  std::string sql;
-  for (const TableSchema& table : Tables()) {
-    if (table.primary_key.empty()) continue;
-    absl::StrAppend(&sql, "CREATE TABLE ", ToAbsl(table.name), " (");
-    for (const Column& column : table.columns)
-      absl::StrAppend(&sql, ToAbsl(column.name), " ", kSqlTypes.at(static_cast<size_t>(column.type)), ", ");
-    absl::StrAppend(&sql, "PRIMARY KEY (", ToAbsl(table.primary_key), "));\n");
-  }
-  return sql + kOtherTables;
+std::string Declaration(const Column& column) {
+  return absl::StrCat(ToAbsl(column.name), " ", kSqlTypes.at(static_cast<size_t>(column.type)));
 }
 
-std::string PostgresViewsSql(ExistingViews existing) {
+std::string CreateTableSql(const TableSchema& table) {
+  std::string sql = absl::StrCat("CREATE TABLE ", ToAbsl(table.name), " (");
+  for (const Column& column : table.columns) absl::StrAppend(&sql, Declaration(column), ", ");
+  return absl::StrCat(sql, "PRIMARY KEY (", ToAbsl(table.primary_key), "));\n");
+}
+
+std::string AddColumnsSql(const std::string& name, const TableSchema& table,
+                          const std::set<std::string>& existing) {
+  std::string sql;
+  for (const Column& column : table.columns) {
+    if (!existing.contains(std::string(column.name)))
+      absl::StrAppend(&sql, "ALTER TABLE ", name, " ADD COLUMN ", Declaration(column), ";\n");
+  }
+  return sql;
+}
+
+std::string ViewsSql() {
   std::vector<std::string> types;
   for (int type = 0; type <= static_cast<int>(TransferType::kScheduledVoid); ++type)
     types.emplace_back(TypeName(static_cast<TransferType>(type)));
   return absl::StrReplaceAll(
-      kViews, {{" OR REPLACE", existing == ExistingViews::kReplace ? " OR REPLACE" : ""},
-               {"$typed_transfers", kTypedTransfers},
+      kViews, {{"$typed_transfers", kTypedTransfers},
                {"$types_by_precedence", absl::StrCat("ARRAY['", absl::StrJoin(types, "', '"), "']")}});
+}
+
+}  // namespace
+
+std::string PostgresMigrationSql(ExistingColumns existing) {
+  std::string sql;
+  if (!existing.contains("export_windows")) {
+    for (const TableNumber table : kDataTables) sql += CreateTableSql(Tables()[table]);
+    return absl::StrCat(sql, kOtherTables, kRejectedRows,
+                        absl::StrReplaceAll(ViewsSql(), {{" OR REPLACE", ""}}));
+  }
+  // Each of our tables has this column. Creating one whose name a user has taken fails.
+  const auto lacks = [&existing](const std::string& name) {
+    return !existing[name].contains("window_number");
+  };
+  const auto grants = [](const std::string& name) {
+    return absl::StrReplaceAll(kCopyGrants, {{"$table", name}});
+  };
+  for (const TableNumber number : kDataTables) {
+    const TableSchema& table = Tables()[number];
+    const std::string name(table.name);
+    // The other tables cannot start empty.
+    sql += number == kCalendars && lacks(name) ? CreateTableSql(table) + grants(name)
+                                               : AddColumnsSql(name, table, existing[name]);
+  }
+  if (!lacks("undone_transfers"))
+    sql += AddColumnsSql("undone_transfers", Tables()[kTransfers], existing["undone_transfers"]);
+  if (lacks("rejected_rows")) sql += kRejectedRows + grants("rejected_rows");
+  return existing["posted_transfers"].contains("business_date") ? sql : sql + ViewsSql();
 }
 
 }  // namespace paxledger::warehouse

@@ -1,19 +1,19 @@
 #pragma once
 
-#include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 
 namespace paxledger::warehouse {
 
-enum class ExistingViews : uint8_t { kFail, kReplace };
+/// Returns a table or view and one of its columns in each row, for the first schema of the search path.
+inline constexpr char kListColumnsSql[] =
+    "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON "
+    "n.oid = relnamespace "
+    "WHERE nspname = current_schema() AND attnum > 0 AND NOT attisdropped";
+using ExistingColumns = std::map<std::string, std::set<std::string>>;
 
-/// The statements that create an export's tables in the first schema of the search path.
-std::string PostgresTablesSql();
-/// The statements that create its views there, or update those of an earlier release in place.
-std::string PostgresViewsSql(ExistingViews existing);
-
-/// Returns a row if the views need no update. It looks for their newest column.
-inline constexpr char kFindCurrentViewsSql[] =
-    "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass('posted_transfers') AND attname = 'net_amount'";
+/// The statements that create an export in that schema, or bring one of an earlier release up to date. Empty if nothing is missing.
+std::string PostgresMigrationSql(ExistingColumns existing);
 
 }  // namespace paxledger::warehouse

@@ -40,13 +40,15 @@ std::string_view RowChecker::Value(std::string_view column) const {
 }
 
 absl::Status RowChecker::Add(TableNumber table, std::string_view row) {
-  if (!document_.Parse(row).ok() || !document_.root().is_object()) return Wrong("a row is not a JSON object");
+  if (!document_.ParseRecord(row).ok() || !document_.root().is_object())
+    return Wrong("a row is not a JSON object");
   values_.clear();
   for (auto member = document_.root().begin(); member != document_.root().end(); ++member) {
     const std::string_view name = (*member).text();
     const JsonValue value = *++member;
     if (value.kind() != JsonKind::kNull) values_.emplace_back(name, value.text());
   }
+  if (table == kCalendars) return absl::OkStatus();
   if (table == kTransfers) return AddTransfer();
   if (table == kStatementLines) return AddLine();
   return table == kAccountChanges ? AddAccountChange() : AddHash();

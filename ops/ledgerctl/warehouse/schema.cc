@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/json/json_string.h"
+#include "base/json/quote_numbers.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
 
@@ -82,6 +83,12 @@ constexpr Column kAccountColumns[] = {
 constexpr Column kTreeColumns[] = {
     {"shard", kInteger}, {"leaf_index", kInteger}, {"level", kInteger}, {"hash"}, {"pending", kBoolean}};
 
+constexpr Column kCalendarColumns[] = {{"window_number", kInteger},
+                                       {"time_zone"},
+                                       {"begins_at", kTime},
+                                       {"offset_seconds", kInteger},
+                                       {"last_date", kDate}};
+
 void AppendCopyText(std::string* out, std::string_view text) {
   for (const char c : text) {
     if (c == '\\') {
@@ -109,6 +116,12 @@ std::string WithoutZeroEscapes(std::string_view json) {
   return text;
 }
 
+/// Likewise, a number that `numeric` cannot hold fails every cast to jsonb. No metadata reaches that with an exponent of four digits.
+bool MayExceedNumeric(std::string_view number) {
+  const size_t digits = number.find_first_not_of("eE+-0", number.find_first_of("eE"));
+  return digits != std::string_view::npos && number.size() - digits > 4;
+}
+
 }  // namespace
 
 const std::array<TableSchema, kTableCount>& Tables() {
@@ -117,6 +130,7 @@ const std::array<TableSchema, kTableCount>& Tables() {
       {"statement_lines", kLineColumns, "account, sequence"},
       {"account_changes", kAccountColumns, "account, version"},
       {"tree_hashes", kTreeColumns, ""},
+      {"calendars", kCalendarColumns, "window_number, begins_at"},
   }};
   return kTables;
 }
@@ -169,6 +183,12 @@ RowWriter& RowWriter::Integer(uint64_t number) {
   return EndValue();
 }
 
+RowWriter& RowWriter::Signed(int64_t number) {
+  BeginValue();
+  AppendInt64(&text_, number);
+  return EndValue();
+}
+
 RowWriter& RowWriter::Money(Uint128 amount) {
   BeginValue();
   if (format_ == RowFormat::kNdjson) text_.push_back('"');
@@ -187,7 +207,7 @@ RowWriter& RowWriter::Json(std::string_view json) {
   if (json.empty()) return Null();
   BeginValue();
   if (format_ == RowFormat::kCopyText) {
-    AppendCopyText(&text_, WithoutZeroEscapes(json));
+    AppendCopyText(&text_, WithoutZeroEscapes(QuoteNumbers(json, MayExceedNumeric)));
     return EndValue();
   }
   // Metadata is kept as the client wrote it. A line break in valid JSON is only white space.

@@ -25,7 +25,17 @@ struct TableSchema {
   std::string_view primary_key;  // empty: only files have the table
 };
 
-enum TableNumber : uint8_t { kTransfers, kStatementLines, kAccountChanges, kTreeHashes, kTableCount };
+enum TableNumber : uint8_t {
+  kTransfers,
+  kStatementLines,
+  kAccountChanges,
+  kTreeHashes,
+  kCalendars,
+  kTableCount
+};
+/// Those that analysts query.
+inline constexpr std::array<TableNumber, 4> kDataTables = {kTransfers, kStatementLines, kAccountChanges,
+                                                           kCalendars};
 const std::array<TableSchema, kTableCount>& Tables();
 
 enum class RowFormat : uint8_t {
@@ -44,6 +54,7 @@ class RowWriter {
   /// The same for a value that needs no escaping, such as an amount, a time or a hash.
   RowWriter& Plain(std::string_view text);
   RowWriter& Integer(uint64_t number);
+  RowWriter& Signed(int64_t number);
   RowWriter& Money(Uint128 amount);
   RowWriter& Flag(bool flag);  // tidy:allow(bool) it is the value
   /// Null if it is empty.

@@ -43,6 +43,8 @@ class ShardFollower {
   LogTime clock() const { return clock_; }
   /// Every row with this time or an earlier one was read.
   LogTime closed_until() const;
+  /// The newest that were read.
+  const LedgerRules& rules() const { return rules_.back().rules; }
   OpenVotes& open_votes() { return open_votes_; }
   /// The earliest time of a row that waits.
   std::optional<LogTime> FirstRowTime() const;

@@ -1,21 +1,18 @@
 #include "ops/ledgerctl/warehouse/verifier.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "base/merkle.h"
 #include "ops/ledgerctl/audit/proof_file.h"
 #include "ops/ledgerctl/cli/json_read.h"
+#include "ops/ledgerctl/warehouse/daily_files.h"
 #include "ops/ledgerctl/warehouse/export_files.h"
 #include "ops/ledgerctl/warehouse/row_checker.h"
 
 namespace paxledger::warehouse {
 namespace {
-
-absl::Status In(const std::string& file, const absl::Status& status) {
-  if (absl::IsNotFound(status)) return absl::DataLossError(absl::StrCat(file, " is missing"));
-  return absl::IsDataLoss(status) ? absl::DataLossError(absl::StrCat(file, ": ", status.message())) : status;
-}
 
 class Verifier {
  public:
@@ -23,17 +20,23 @@ class Verifier {
       : store_(store), trusted_(trusted) {}
 
   absl::StatusOr<VerifiedExport> Run() {
+    // Before the manifests, so that a running exporter cannot add a day whose windows are not seen.
+    absl::StatusOr<std::vector<DayIndex>> days = ReadDayIndexes(store_);
+    if (!days.ok()) return days.status();
+    days_ = *std::move(days);
     const absl::StatusOr<uint64_t> last = LastManifestNumber(store_);
     if (!last.ok()) return last.status();
     if (*last == 0)
       return absl::NotFoundError("there is no export: the folder manifests/ is missing or empty");
-    result_.windows = *last;
+    result_.windows = std::max(*last, days_.empty() ? 0 : days_.back().last_window);
     const absl::StatusOr<std::vector<Link>> links = ReadChain();
     if (!links.ok()) return links.status();
     checker_ = RowChecker(result_.ledger);
     for (const Link& link : *links) {
+      if (absl::Status checked = CheckDaysBefore(link.number); !checked.ok()) return checked;
       if (absl::Status checked = CheckWindow(link); !checked.ok()) return checked;
     }
+    if (absl::Status checked = CheckDaysBefore(*last + 1); !checked.ok()) return checked;
     if (!checker_.LinesMatchTransfers())
       return absl::DataLossError("the statement lines do not match the posted transfers");
     result_.undone_windows = *last - links->size();
@@ -55,14 +58,18 @@ class Verifier {
     for (uint64_t number = 1; number <= result_.windows; ++number) {
       const std::string name = ManifestName(number);
       const absl::StatusOr<std::string> text = store_.Get(name);
-      if (!text.ok()) return In(name, text.status());
+      if (!text.ok()) return InFile(name, text.status());
       const absl::StatusOr<WindowHead> head = ParseWindowHead(*text);
-      if (!head.ok()) return In(name, head.status());
+      if (!head.ok()) return InFile(name, head.status());
       const boost::json::object manifest = ParseManifest(*text).value_or(boost::json::object{});
       if (head->number != number || JsonText(manifest, "previous_sha256") != result_.last_manifest_sha256)
         return absl::DataLossError(
             absl::StrCat(name, " does not follow the manifest before it: one of the two was changed"));
       while (!links.empty() && links.back().number > head->keeps_through.value_or(number)) links.pop_back();
+      // Readers ignore the days that a window after all days undoes.
+      while (!days_.empty() && days_.back().last_window < number &&
+             days_.back().last_window > head->keeps_through.value_or(number))
+        days_.pop_back();
       links.push_back({number, Sha256(*text)});
       result_.last_manifest_sha256 = links.back().sha256.hex();
       result_.ledger = JsonText(manifest, "ledger");
@@ -74,21 +81,22 @@ class Verifier {
   absl::Status CheckWindow(const Link& link) {
     const std::string name = ManifestName(link.number);
     const absl::StatusOr<std::string> text = store_.Get(name);
-    if (!text.ok()) return In(name, text.status());
+    if (!text.ok()) return InFile(name, text.status());
     const absl::StatusOr<WindowHead> head = ParseWindowHead(*text);
     if (!head.ok() || Sha256(*text) != link.sha256)
       return absl::DataLossError(absl::StrCat(name, " changed during the check"));
     const boost::json::object manifest = ParseManifest(*text).value_or(boost::json::object{});
-    for (const TableNumber table : {kAccountChanges, kTransfers, kStatementLines, kTreeHashes}) {
+    for (const TableNumber table : {kAccountChanges, kTransfers, kStatementLines, kTreeHashes, kCalendars}) {
       const uint64_t before = result_.rows[table];
-      for (const boost::json::object& file : JsonObjects(manifest, "files")) {
-        if (JsonText(file, "table") != Tables()[table].name) continue;
-        if (absl::Status checked = CheckFile(table, file); !checked.ok())
-          return In(JsonText(file, "name"), checked);
-      }
+      absl::Status read = ReadRows(store_, manifest, Tables()[table].name, [&](std::string_view row) {
+        ++result_.rows[table];
+        if (result_.days < days_.size()) day_rows_[table] = Sha256(day_rows_[table].view(), row);
+        return checker_.Add(table, row);
+      });
+      if (!read.ok()) return read;
       const auto stated =
           static_cast<uint64_t>(JsonInteger(JsonObject(manifest, "counts"), Tables()[table].name));
-      if (table != kTreeHashes && result_.rows[table] - before != stated) {
+      if (table < kTreeHashes && result_.rows[table] - before != stated) {
         return absl::DataLossError(absl::StrCat(name, " counts ", stated, " rows in ",
                                                 ToAbsl(Tables()[table].name), ", but its files have ",
                                                 result_.rows[table] - before));
@@ -96,7 +104,7 @@ class Verifier {
     }
     if (!head->keeps_through.has_value()) {
       if (absl::Status checked = CheckTrees(head->position, JsonObjects(manifest, "trees")); !checked.ok())
-        return In(name, checked);
+        return InFile(name, checked);
     }
     const Sums sums = checker_.EndWindow();
     if (SumsJson(sums) != JsonArray(manifest, "sums"))
@@ -108,23 +116,23 @@ class Verifier {
     return absl::OkStatus();
   }
 
-  absl::Status CheckFile(TableNumber table, const boost::json::object& file) {
-    const std::string name = JsonText(file, "name");
-    if (name.find("..") != std::string::npos) return absl::DataLossError("the name leads out of the export");
-    const absl::StatusOr<std::string> bytes = store_.Get(name);
-    if (!bytes.ok()) return bytes.status();
-    // The rows come first, because they say more exactly what is wrong.
-    uint64_t rows = 0;
-    absl::Status read = ForEachLine(*bytes, [&](std::string_view row) {
-      ++rows;
-      return checker_.Add(table, row);
-    });
-    if (!read.ok()) return read;
-    result_.rows[table] += rows;
-    if (const auto stated = static_cast<uint64_t>(JsonInteger(file, "rows")); rows != stated)
-      return absl::DataLossError(absl::StrCat("it has ", rows, " rows, and its manifest says ", stated));
-    if (Sha256(*bytes).hex() != JsonText(file, "sha256"))
-      return absl::DataLossError("its SHA-256 is not the one in its manifest");
+  /// Compares the files of each day that ends before window `next` with the rows of its windows.
+  absl::Status CheckDaysBefore(uint64_t next) {
+    for (; result_.days < days_.size() && days_[result_.days].last_window < next; ++result_.days) {
+      const DayIndex& day = days_[result_.days];
+      for (const TableNumber table : kDataTables) {
+        Digest found;
+        absl::Status read = ReadRows(store_, day.json, Tables()[table].name, [&found](std::string_view row) {
+          found = Sha256(found.view(), row);
+          return absl::OkStatus();
+        });
+        if (!read.ok()) return read;
+        if (found != std::exchange(day_rows_[table], {}))
+          return absl::DataLossError(absl::StrCat(DayIndexName(day.first_window), ": its ",
+                                                  ToAbsl(Tables()[table].name), " are not those of windows ",
+                                                  day.first_window, " to ", day.last_window));
+      }
+    }
     return absl::OkStatus();
   }
 
@@ -159,6 +167,8 @@ class Verifier {
   backup::Store& store_;
   const std::vector<audit::PublicKey>& trusted_;
   RowChecker checker_{""};
+  std::vector<DayIndex> days_;
+  std::array<Digest, kTableCount> day_rows_{};  // a hash chain of the rows since the last day
   VerifiedExport result_;
 };
 

@@ -17,6 +17,7 @@ struct VerifiedExport {
   std::string ledger;
   uint64_t windows = 0;  // with those that a restore has undone
   uint64_t undone_windows = 0;
+  uint64_t days = 0;  // whose daily files equal their windows
   LogTime until;
   std::string last_manifest_sha256;
   std::array<uint64_t, kTableCount> rows{};

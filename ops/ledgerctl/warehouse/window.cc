@@ -32,6 +32,7 @@ boost::json::object PositionJson(const Position& position) {
           {"until_us", position.until.value},
           {"transfers", position.transfers},
           {"statement_lines", position.lines},
+          {"calendar_sha256", position.calendar_sha256},
           {"shards", std::move(shards)}};
 }
 
@@ -46,7 +47,8 @@ Position ReadPosition(const boost::json::object& from) {
                     LogTime{JsonInteger(from, "until_us")},
                     Unsigned(from, "transfers"),
                     Unsigned(from, "statement_lines"),
-                    {}};
+                    {},
+                    JsonText(from, "calendar_sha256")};
   for (const boost::json::object& one : JsonObjects(from, "shards")) {
     position.shards.push_back(
         {ShardId{static_cast<uint32_t>(Unsigned(one, "shard"))}, LogIndex{Unsigned(one, "through")},
@@ -62,7 +64,8 @@ Position ReadPosition(const boost::json::object& from) {
 
 Window::Window(RowFormat format)
     : rows{RowWriter(kTransfers, format), RowWriter(kStatementLines, format),
-           RowWriter(kAccountChanges, format), RowWriter(kTreeHashes, format)} {}
+           RowWriter(kAccountChanges, format), RowWriter(kTreeHashes, format),
+           RowWriter(kCalendars, format)} {}
 
 void Window::Clear() {
   for (RowWriter& table : rows) table.Clear();

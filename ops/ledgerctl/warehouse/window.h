@@ -40,6 +40,7 @@ struct Position {
   uint64_t transfers = 0;  // the rows so far
   uint64_t lines = 0;
   std::vector<ShardPosition> shards;
+  std::string calendar_sha256{};  // of the last one in `calendars`; empty: not known
 };
 
 struct AssetSums {
