@@ -1,6 +1,8 @@
 import { defineConfig } from "vite";
 
 export default defineConfig({
+  // A gateway may serve the console below a path.
+  base: "./",
   publicDir: false,
   build: {
     target: "es2022",

@@ -28,7 +28,8 @@ def main():
     options = json.loads(sys.argv[1])
     with Cluster(shards=options["shards"], extra_config=options["config"]) as cluster:
         for name in cluster.names:
-            cluster.write_config(name, https=cluster.config(name)["https"] | {"advertise": f"127.0.0.1:{cluster.https[name]}"})
+            https = cluster.config(name)["https"] | options["config"].get("https", {})
+            cluster.write_config(name, https=https | {"advertise": https["listen"]})
         cluster.start()
         cluster.wait_ready()
         for name in cluster.names:

@@ -57,7 +57,7 @@ class ConsoleDoorTest(unittest.TestCase):
         status, headers, page = self.get(name, "/", Accept=BROWSER)
         self.assertEqual((status, headers["Content-Type"]), (200, "text/html; charset=utf-8"), page)
         self.assertEqual((headers["Vary"], headers.get_all("Cache-Control")), ("Accept", ["no-store"]))
-        self.assertNotRegex(page.decode(), r"<style|style=|<script(?![^>]* src=\"/assets/)|https?://")
+        self.assertNotRegex(page.decode(), r"<style|style=|<script(?![^>]* src=\"\./assets/)|https?://")
         until(lambda: all(door in policy() for door in doors), 30, f"{name} knows all doors")
         self.assertEqual(policy(), "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
                                    f"connect-src 'self' {' '.join(doors)}; base-uri 'none'; form-action 'none'; "
@@ -71,7 +71,7 @@ class ConsoleDoorTest(unittest.TestCase):
             self.assertNotIn(b"console", text)
 
     def check_assets(self):
-        wanted = set(re.findall(r'"/assets/([^"]+)"', self.get("dc1", "/", Accept=BROWSER)[2].decode()))
+        wanted = set(re.findall(r'"\./assets/([^"]+)"', self.get("dc1", "/", Accept=BROWSER)[2].decode()))
         self.assertLessEqual({".js", ".css"}, {os.path.splitext(name)[1] for name in wanted})
         packed_bytes = {}
         while wanted:

@@ -10,9 +10,9 @@ function targetOf(route: string, args: object): string {
   const path = route.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = String(left.get(name) ?? "");
     left.delete(name);
-    // A browser would take these for steps in the path, and call another route.
-    if (/^\.{0,2}$/.test(value)) throw new Problem({ code: "not_found", status: 404 });
-    return encodeURIComponent(value);
+    if (value === "") throw new Problem({ code: "not_found", status: 404 });
+    // A browser removes . and .. from a path, so the API has another spelling for these ids.
+    return value === "." || value === ".." ? `~${value}` : encodeURIComponent(value);
   });
   const query = [...left].flatMap(([name, values]) =>
     [values].flat().flatMap((value) => (value === undefined || value === null ? [] : [`${encodeURIComponent(name)}=${encodeURIComponent(value)}`])),

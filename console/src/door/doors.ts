@@ -1,3 +1,5 @@
+import { declinedId, expectedId, isOtherId } from "../../../clients/typescript/src/ids";
+import { parseJson } from "../../../clients/typescript/src/json";
 import { Cell, keep, recall } from "./cell";
 import { Problem, proxyResponse } from "./problem";
 import type { Method, Schemas } from "./types";
@@ -34,10 +36,13 @@ export interface Reply {
 const SERVER_MS = 5000;
 const WAY_MS = 2000;
 
+/** The endpoint that served this page, with the path of a gateway. */
+export const HOME = new URL(".", location.href).href.slice(0, -1);
+
 /** All doors of the cluster, as last heard. */
 export const doors = new Cell<Schemas["DoorList"] | undefined>(recall("sessionStorage", "doors"));
 /** The address of the door that answered last, and is asked first. */
-export const doorInUse = new Cell(location.origin);
+export const doorInUse = new Cell(HOME);
 
 export function learnDoors(list: Schemas["DoorList"]): void {
   keep("sessionStorage", "doors", list);
@@ -47,13 +52,13 @@ export function learnDoors(list: Schemas["DoorList"]): void {
 function inOrder(): string[] {
   const listed = doors.value?.data ?? [];
   const urls = (active: boolean) => listed.flatMap((door) => (door.url && (door.state === "active") === active ? [new URL(door.url).origin] : []));
-  return [...new Set([doorInUse.value, ...urls(true), location.origin, ...urls(false)])];
+  return [...new Set([doorInUse.value, ...urls(true), HOME, ...urls(false)])];
 }
 
 /** Undefined for anything but a JSON object, such as a proxy's own page. */
 async function documentOf(body: Blob): Promise<object | undefined> {
   try {
-    const parsed: unknown = JSON.parse(await body.text());
+    const parsed = parseJson(await body.text());
     return typeof parsed === "object" && parsed !== null ? parsed : undefined;
   } catch {
     return undefined;
@@ -61,9 +66,16 @@ async function documentOf(body: Blob): Promise<object | undefined> {
 }
 
 async function problemOf(request: Request, { ok, status, headers }: Response, body: Blob): Promise<Problem | undefined> {
-  // A read may return a file. The API responds to everything else with a JSON object.
-  if (ok) return request.method === "get" || (await documentOf(body)) ? undefined : proxyResponse(status);
+  const sent = typeof request.body === "string" ? (JSON.parse(request.body) as { id?: unknown }).id : undefined;
+  const about = expectedId(request.method.toUpperCase(), request.target, sent);
+  if (ok) {
+    // A read may return a file, which has the header that a node adds to every response. The API responds to everything else with a JSON object.
+    if (request.method === "get" && about === undefined && headers.has("Request-Id")) return undefined;
+    const named: { id?: unknown; account?: unknown } | undefined = await documentOf(body);
+    return named && !isOtherId(named.id ?? named.account, about) ? undefined : proxyResponse(status);
+  }
   const said: (Partial<Schemas["Problem"]> & { recorded?: boolean }) | undefined = await documentOf(body);
+  if (said?.recorded && isOtherId(declinedId(said), about)) throw new Error("This request has no response: that one is about another id.");
   if (typeof said?.code !== "string") return status >= 500 ? new Problem({ code: "no_answer", status, detail: `HTTP status ${status}` }) : proxyResponse(status);
   // Older servers do not send `recorded`, but they mark a stored decline as a replay when it is sent again.
   return new Problem({ ...said, code: said.code, status, recorded: said.recorded === true || headers.get("Idempotent-Replayed") === "true" });
@@ -75,7 +87,7 @@ async function askDoor(door: string, request: Request, secret: string, options: 
     headers.set("Content-Type", typeof request.body === "string" ? "application/json" : "application/octet-stream");
   if (options.timeoutMs) headers.set("Request-Timeout-Ms", String(options.timeoutMs));
   // An address may come to belong to another cluster.
-  if (doors.value && door !== location.origin) headers.set("Books-Id", doors.value.books);
+  if (doors.value && door !== HOME) headers.set("Books-Id", doors.value.books);
 
   const end = new AbortController();
   const abort = () => end.abort();
@@ -85,7 +97,8 @@ async function askDoor(door: string, request: Request, secret: string, options: 
   let timer = setTimeout(abort, patience + (request.body instanceof Blob ? request.body.size / 100 : 0));
   try {
     const init = { method: request.method.toUpperCase(), headers, body: request.body, signal: end.signal };
-    const answer = await fetch(door + request.target, { ...init, cache: "no-store", credentials: "omit", redirect: "error" });
+    // The cookies are for a proxy that authenticates staff. The API ignores them.
+    const answer = await fetch(door + request.target, { ...init, cache: "no-store", credentials: "same-origin", redirect: "error" });
     const parts: BlobPart[] = [];
     const reader = answer.body?.getReader();
     for (let part = await reader?.read(); part?.value; part = await reader?.read()) {

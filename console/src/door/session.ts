@@ -1,18 +1,20 @@
 import { Cell, keep, recall } from "./cell";
 import { askDoors, doors, jsonOf, learnDoors, type Options, type Reply, type Request } from "./doors";
 import { absent, asProblem, Problem } from "./problem";
-import { noteSignOut } from "./single-sign-on";
+import { noteSignOut, type RefreshGrant, refreshSignOn, type SignOn } from "./single-sign-on";
 import type { Schemas, Scope } from "./types";
 
+type Caller = Schemas["Caller"] & { displayName?: string };
+
 export interface Session {
-  caller: Schemas["Caller"];
+  caller: Caller;
   /** The token is no longer taken. The page stays, with what was typed, until the person signs in again. */
   ended?: boolean;
 }
 
 /** What is stored in the tab and handed to other tabs: never the key. */
 interface Pass {
-  caller: Schemas["Caller"];
+  caller: Caller;
   token: string;
   /** By this browser's clock. */
   until: number;
@@ -28,6 +30,10 @@ const tabs = new BroadcastChannel("session");
 let pass: Pass | undefined;
 // A short token makes no other, so renewing takes the key. It stays in this variable alone, and goes with a reload.
 let key: string | undefined;
+// Only one tab may have it, because a provider ends the session if a refresh token is used twice.
+let refresh: RefreshGrant | undefined;
+// Counts sign-ins and sign-outs, so that a late response cannot revive an earlier session.
+let generation = 0;
 let renewing: Promise<void> | undefined;
 
 function tell(message: Message): void {
@@ -51,26 +57,30 @@ async function readDoors(secret: string): Promise<void> {
   if (list) learnDoors(list);
 }
 
+async function renewTokens(isCurrent: () => boolean): Promise<void> {
+  const fresh = refresh && (await refreshSignOn(refresh));
+  if (!isCurrent()) return;
+  if (fresh) ({ accessToken: key, refresh } = fresh);
+  if (!key || !pass) return;
+  const next = { caller: pass.caller, ...(await shortToken(key)) };
+  if (!isCurrent()) return;
+  take(next);
+  tell({ kind: "pass", pass: next });
+}
+
 function renew(): Promise<void> {
-  const [secret, old] = [key, pass];
-  if (!secret || !old) return Promise.resolve();
-  renewing ??= shortToken(secret)
-    .then((made) => {
-      if (key !== secret) return;
-      const next = { ...made, caller: old.caller };
-      take(next);
-      tell({ kind: "pass", pass: next });
-    })
+  const began = generation;
+  renewing ??= renewTokens(() => generation === began)
     .catch((thrown) => {
-      if (key === secret && !asProblem(thrown).passes) key = undefined;
+      if (generation === began && !asProblem(thrown).passes) key = refresh = undefined;
     })
     .finally(() => (renewing = undefined));
   return renewing;
 }
 
-export async function signIn(secret: string): Promise<void> {
+export async function signIn(secret: string, signOn: Omit<SignOn, "accessToken"> = {}): Promise<void> {
   if (!/^[\x21-\x7e]+$/.test(secret)) throw new Problem({ code: "unauthenticated", status: 401 });
-  const [caller, made] = await Promise.all([
+  const [self, made] = await Promise.all([
     askDoors({ method: "get", target: "/v1/access/self" }, secret).then(jsonOf<Schemas["Caller"]>),
     // A cluster that makes no short tokens is called with the key itself, from this tab alone.
     shortToken(secret).catch((thrown) => {
@@ -78,6 +88,9 @@ export async function signIn(secret: string): Promise<void> {
     }),
     readDoors(secret),
   ]);
+  const caller = { ...self, displayName: signOn.name };
+  generation += 1;
+  refresh = signOn.refresh;
   key = secret;
   pass = made ? { ...made, caller } : undefined;
   keep("sessionStorage", "pass", pass);
@@ -86,7 +99,8 @@ export async function signIn(secret: string): Promise<void> {
 }
 
 function forget(): void {
-  key = pass = undefined;
+  generation += 1;
+  key = pass = refresh = undefined;
   keep("sessionStorage", "pass", undefined);
 }
 
@@ -112,6 +126,11 @@ export function resumeSession(): void {
   const kept = recall<Pass>("sessionStorage", "pass");
   if (kept && kept.until > Date.now()) take(kept);
   else tell({ kind: "wanted" });
+  // The refresh token is stored only while the page reloads, so that a duplicated tab does not copy it.
+  refresh = pass && recall("sessionStorage", "refresh");
+  keep("sessionStorage", "refresh", undefined);
+  addEventListener("pagehide", () => keep("sessionStorage", "refresh", refresh));
+  addEventListener("pageshow", () => keep("sessionStorage", "refresh", undefined));
   setInterval(() => {
     if (pass && pass.until - Date.now() < RENEW_BEFORE_MS) void renew();
   }, 30_000);
@@ -121,6 +140,7 @@ let doorsVersionAsked = -1;
 
 /** Sends a request as who is signed in, to whichever door answers. */
 export async function send(request: Request, options: Options = {}): Promise<Reply> {
+  if (request.needsCredential && refresh) await renew();
   const secret = request.needsCredential ? key : (pass?.token ?? key);
   if (!secret) return { status: 401, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "unauthenticated", status: 401 }), doubt: false };
   let reply = await askDoors(request, secret, options);
@@ -147,13 +167,13 @@ export async function send(request: Request, options: Options = {}): Promise<Rep
 
 /** Whether this tab still has the key or JWT with which the user signed in. A reload loses it. */
 export function hasCredential(): boolean {
-  return key !== undefined;
+  return key !== undefined || refresh !== undefined;
 }
 
 /** The name to show for whoever is signed in. The `person` of a token is its issuer's URL and its subject, which is too long for that. */
 export function userName(): string | undefined {
   const caller = session.value?.caller;
-  return caller?.source === "issuer" ? caller.name : caller?.person;
+  return caller?.source === "issuer" ? (caller.displayName ?? caller.name) : caller?.person;
 }
 
 /** Whether who is signed in has all of these scopes. */

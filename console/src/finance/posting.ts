@@ -1,4 +1,5 @@
 // Posts the new rows of a file. Each request may come twice: the ids are made of the rows.
+import { isOtherId } from "../../../clients/typescript/src/ids";
 import { call, request } from "../door/calls";
 import { Cell } from "../door/cell";
 import { importUnsettled } from "../door/deeds";
@@ -83,7 +84,8 @@ class Run {
       const reply = await send(request("post", "/v1/ledgers/{ledger}/transfers/batch", { ledger: this.ledger }, { transfers: open }), PATIENT);
       const data = reply.problem ? undefined : (await jsonOf<{ data?: Item[] }>(reply)).data;
       open.forEach((transfer, index) => {
-        const item = data?.[index];
+        const found = data?.[index];
+        const item = found?.status !== "invalid" && isOtherId(found?.id, transfer.id) ? undefined : found;
         if (reply.doubt || (!reply.problem && (!item || item.status === "in_doubt"))) this.unsure.add(transfer);
         if (!item || !isItemSettled(item, this.unsure.has(transfer))) return;
         outcomes.set(transfer, item);

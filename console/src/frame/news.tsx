@@ -1,6 +1,6 @@
 import { useCell } from "../door/cell";
 import { deeds, dismiss, isOpen, placesShown } from "../door/deeds";
-import { doorInUse, doors } from "../door/doors";
+import { doorInUse, doors, HOME } from "../door/doors";
 import { DeedNews } from "../parts/deed";
 import { Notice } from "../parts/notice";
 
@@ -13,9 +13,9 @@ export function News() {
   const elsewhere = Object.entries(useCell(deeds)).filter(([place]) => !shown.includes(place));
   return (
     <div class="news">
-      {inUse !== location.origin && (
+      {inUse !== HOME && (
         <Notice>
-          {nameOf(location.origin) ?? "The data centre that served this page"} did not respond. Connected to <a href={`${inUse}/${location.hash}`}>{nameOf(inUse) ?? inUse}</a> instead.
+          {nameOf(HOME) ?? "The data centre that served this page"} did not respond. Connected to <a href={`${inUse}/${location.hash}`}>{nameOf(inUse) ?? inUse}</a> instead.
         </Notice>
       )}
       {elsewhere.map(([place, { wish, outcome, href }]) => (

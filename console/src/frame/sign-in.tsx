@@ -22,9 +22,9 @@ export function resumeSingleSignOn(): void {
   if (!isReturning()) return;
   attempt.set({ isBusy: true });
   const finish = async () => {
-    const { token, hash } = await finishSignIn();
+    const { accessToken, hash, ...signOn } = await finishSignIn();
     if (hash) go(hash, "replace");
-    await signIn(token);
+    await signIn(accessToken, signOn);
     attempt.set({});
   };
   finish().catch(fail);

@@ -38,7 +38,7 @@ export default function Overview(props: PageProps) {
         data.length === 0 ? (
           <>
             <Headline title={`No payments yet in ${ledger}.`}>
-              This ledger has no accounts. Create accounts and payments with <a href="/docs">the API</a>.
+              This ledger has no accounts. Create accounts and payments with <a href="docs">the API</a>.
             </Headline>
             <OpenAccount ledger={ledger} />
           </>

@@ -50,7 +50,7 @@ export default function Accounts({ ledger, query: { prefix, match, cursor }, zon
     <>
       {isEmpty ? (
         <Headline title={`No accounts yet in ${ledger}.`}>
-          Create an account with <a href="/docs">the API</a> or with <code>ledgerctl account create</code>.
+          Create an account with <a href="docs">the API</a> or with <code>ledgerctl account create</code>.
         </Headline>
       ) : match ? (
         <Headline about={<a href={href(ledger, "accounts")}>All accounts</a>} title={<>Accounts that match <Text>{match}</Text></>} />

@@ -32,7 +32,7 @@ function Beginning({ ledger, rules, zone }: PageProps) {
   if (accounts.data?.data.length === 0)
     return (
       <Headline title={`No payments yet in ${ledger}.`}>
-        This ledger has no accounts. Create accounts and payments with <a href="/docs">the API</a>.
+        This ledger has no accounts. Create accounts and payments with <a href="docs">the API</a>.
       </Headline>
     );
   return (

@@ -35,6 +35,9 @@ export function recordedAuthor({ author }: { author?: Schemas["Author"] }): Comp
 /** Falls back on the name that the console wrote into the metadata. Any other client could have written that too. */
 export function authorOf(transaction: Transaction): ComponentChildren {
   const user: unknown = transaction.metadata?.console_user;
+  const { caller, person } = transaction.author ?? {};
+  // Of a person who signed on, the ledger knows only the issuer's URL and a subject, such as a UUID.
+  if (typeof user === "string" && person?.startsWith("https://")) return <><Text>{user}</Text> <span class="lesser">(console) as <Text>{caller}</Text></span></>;
   return recordedAuthor(transaction) ?? (typeof user === "string" && <><Text>{user}</Text> <span class="lesser">(console)</span></>);
 }
 
