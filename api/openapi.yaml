@@ -1254,6 +1254,8 @@ paths:
         - $ref: "#/components/parameters/Request-Id"
         - $ref: "#/components/parameters/traceparent"
         - $ref: "#/components/parameters/tracestate"
+        - $ref: "#/components/parameters/X-Request-Id"
+        - $ref: "#/components/parameters/X-Forwarded-For"
       requestBody:
         required: true
         content:
@@ -3839,6 +3841,18 @@ components:
       description: Valid on any request. The server logs and returns it. It defaults to `X-Request-Id`. Without a valid id, the server generates one
       schema: {type: string}
       example: checkout-77
+    X-Request-Id:
+      name: X-Request-Id
+      in: header
+      description: Valid on any request. A proxy's id for the request, which is used if there is no `Request-Id`
+      schema: {type: string}
+      example: 7f3a9c
+    X-Forwarded-For:
+      name: X-Forwarded-For
+      in: header
+      description: Valid on any request. The client's address for the access journal. It counts only from a proxy in `https.trusted_proxies`
+      schema: {type: string}
+      example: 192.0.2.7
     tracestate:
       name: tracestate
       in: header

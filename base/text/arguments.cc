@@ -55,7 +55,13 @@ absl::StatusOr<Arguments> Arguments::Parse(std::vector<Flag> known, const std::v
     } else if (equals != std::string::npos) {
       out.values_[name] = word.substr(equals + 1);
     } else if (i + 1 < words.size()) {
-      out.values_[name] = words[++i];
+      const std::string& value = words[++i];
+      // An empty variable in `--reference $REFERENCE --dry-run` must not turn the dry run into a payment.
+      if (value.starts_with("--") && out.given_.contains(value.substr(2, value.find('=') - 2)))
+        return absl::InvalidArgumentError(absl::StrCat("--", name,
+                                                       " needs a value, but is followed by the flag ", value,
+                                                       ". If that is its value, write --", name, "=", value));
+      out.values_[name] = value;
     } else {
       return absl::InvalidArgumentError(absl::StrCat("--", name, " needs a value"));
     }

@@ -55,6 +55,8 @@ class Safety(ClientCase):
         for language, driver in self.sdks.items():
             with self.subTest(language):
                 self.assertEqual(set(self.output(*driver, "mistakes", endpoints=f"https://127.0.0.1:{port}").splitlines()), {"stopped"})
+        without_value = "transfer create --debit bank --credit shop --amount 1 --reference --dry-run".split()
+        self.assertEqual(self.attempt(program("ledgerctl"), *without_value, endpoints=f"https://127.0.0.1:{port}").returncode, 2)
         self.assertEqual((folder / "access.log").read_text(), "")
 
     def test_a_missing_amount_still_refunds_everything_and_warns(self):

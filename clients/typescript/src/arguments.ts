@@ -37,14 +37,24 @@ export class ArgumentChecks {
     checkOptionTypes(options ?? {});
     const unknown = Object.keys(options ?? {}).find((name) => !(name in OPTION_TYPES));
     if (unknown !== undefined) this.#report(`there is no option ${unknown}`);
+    if (this.strict && "idempotencyKey" in (options ?? {})) expectKind(options?.idempotencyKey, ["string"], "idempotencyKey");
+  }
+
+  batch(items: readonly { id?: string }[], options: CallOptions): void {
+    this.options(options);
+    if (options.idempotencyKey !== undefined && items.some(({ id }) => id === undefined)) this.#report("a batch ignores idempotencyKey: give each item an id");
   }
 
   /** `path` is that of the request, whose body or batch item `given` is. */
   body(path: string, given: unknown): void {
     expectKind(given, ["object"], "the body");
     const body = given as { id?: unknown; amount?: unknown; rest?: unknown; void?: unknown; transfers?: object | null };
+    const inherited = ["amount", "transfers", "pending", "final", "execute_on"].find((name) => name in body && !Object.hasOwn(body, name));
+    if (inherited !== undefined) throw new TypeError(`${inherited} is inherited, so JSON would leave it out: pass a plain object; nothing was sent`);
     if ("id" in body) expectKind(body.id, ["string", "bigint", ...(this.strict ? [] : ["undefined", "null"])], "id");
     if (!/\/(capture|post|refund|reverse|holds\/batch)$/.test(path) || body.void !== undefined) return;
+    expectKind(body.transfers ?? {}, ["object"], "transfers");
+    if (typeof body.amount === "function") expectKind(body.amount, ["bigint"], "amount");
     const legs = Object.values(body.transfers ?? {});
     if (legs.includes(undefined)) return this.#report("a leg's amount is undefined, so the leg counts as not named");
     if (body.amount !== undefined || body.rest === true || legs.length > 0) return;

@@ -21,7 +21,7 @@ const EVENTS_WAIT_S = 10; // below the 15 s after which many proxies give up
 
 /** The result of a batch item after one more attempt. `latest` is undefined if that attempt brought no result for it. */
 function nextResult({ id, status, recovery }: Item, latest: Item | undefined): Item {
-  const fits = latest?.status === "invalid" || !isOtherId(latest?.id, String(id));
+  const fits = latest?.status === "invalid" || !isOtherId(latest?.id, id);
   const reported: Item = { status: "in_doubt", ...(fits ? latest : {}), id };
   const result = status === "in_doubt" ? afterUnsureAttempt(reported) : reported;
   return result.status === "in_doubt" && recovery !== undefined ? { recovery, ...result } : result;
@@ -36,7 +36,7 @@ export class Ledger extends LedgerOperations {
 
   constructor(calls: Calls, name: string) {
     super(calls, name);
-    this.#path = `/v1/ledgers/${segment(name)}`;
+    this.#path = `/v1/ledgers/${segment(name, "the ledger's name")}`;
   }
 
   /** To a key that may not read accounts the answer is a receipt. */
@@ -229,11 +229,11 @@ export class Ledger extends LedgerOperations {
   }
 
   async #batch(kind: "accounts" | "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
-    this.calls.checks.options(options);
+    this.calls.checks.batch(items, options);
     const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
       this.calls.checks.body(`/${kind}/batch`, fields);
-      const id = fields.id ?? generatedId(options);
+      const id = String(fields.id ?? generatedId(options));
       const result: Item = { id, status: "aborted" };
       return { sent: { ...fields, id }, result };
     });

@@ -14,11 +14,11 @@ export interface Operation extends Pick<Plan, "method" | "path" | "query" | "sha
 }
 
 /** An id as part of a path. */
-export function segment(id: string | number): string {
+export function segment(id: string | number, name = "the id"): string {
   // An object that defines its own text, such as a UUID class, can be an id.
   const hasText = typeof id === "object" && id !== null && !Array.isArray(id) && !String(id).startsWith("[object ");
-  if (!hasText && !Number.isSafeInteger(id)) expectKind(id, ["string", "bigint"], "the id");
-  if (id === "") throw new TypeError("the id is empty; nothing was sent");
+  if (!hasText && !Number.isSafeInteger(id)) expectKind(id, ["string", "bigint"], name);
+  if (id === "") throw new TypeError(`${name} is empty; nothing was sent`);
   // HTTP libraries and proxies remove . and .. from a path, so the API has another spelling for these ids.
   return id === "." || id === ".." ? `~${id}` : encodeURIComponent(id);
 }

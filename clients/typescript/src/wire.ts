@@ -11,13 +11,10 @@ export function makeId(): string {
 
 /** JSON with `bigint`s as decimal strings. Throws a RangeError for a number that is rounded, or that JSON would turn into null. */
 export function toJson(body: unknown): string {
-  return JSON.stringify(body, (name, value: unknown) => {
+  return JSON.stringify(body, function (this: Record<string, unknown>, name, value: unknown) {
+    if (value === null && this[name] instanceof Date) throw new TypeError(`${name} is an invalid date; nothing was sent`);
     if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) {
       throw new RangeError(`${name}: ${value} cannot be represented exactly as a number; use a bigint or a string`);
-    }
-    // JSON.stringify would leave it out, or write {}. Either can mean "the full amount".
-    if (["amount", "transfers"].includes(name) && (typeof value === "function" || value instanceof Map || value instanceof Promise)) {
-      throw new TypeError(`${name} is a function, a Map or a Promise; nothing was sent`);
     }
     return typeof value === "bigint" ? value.toString() : value;
   });

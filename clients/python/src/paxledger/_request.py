@@ -160,6 +160,8 @@ def make_request(route: Route, options: RequestOptions | None, path: Mapping[str
         raise TypeError("destination must be a file that is open for writing bytes")
     fields = None if body is None else encode({name: value for name, value in body.items() if value is not NOT_GIVEN}, route.body, "body")
     _drop_missing(route, fields or {}, strict)
+    if strict and options.idempotency_key == "":
+        raise ValueError("idempotency_key is empty. Nothing was sent")
     ids = {name: id_text(value, name) for name, value in path.items()}
     key, in_path = plain(options.idempotency_key), next((text for name, text in ids.items() if name != "ledger"), None)
     named = in_path
