@@ -29,7 +29,7 @@ void ReadManifest(std::string_view input) {
 }
 
 /// The first byte of each line chooses its table.
-void ReadRows(std::string_view input) {
+void CheckRows(std::string_view input) {
   RowChecker checker("main");
   std::string lines;
   const absl::Status read = ForEachLine(
@@ -80,7 +80,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   warehouse::ReadManifest(input);
   warehouse::ParseDayIndex(input).IgnoreError();
   warehouse::ReadResponse(input);
-  warehouse::ReadRows(input);
+  warehouse::CheckRows(input);
   warehouse::WriteRow(input);
   return 0;
 }
