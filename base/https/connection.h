@@ -198,6 +198,7 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   int64_t began_us = 0;              // the exchange
   bool reads_location = false;       // it reads the Location of a 202, so its answer is not the request's
   bool streams = false;              // the body is given on as it comes
+  bool wants_html = false;           // otherwise a page is not given on
   int64_t expires_us = 0;            // when opening, or the exchange, has taken too long
   int64_t idle_since_us = 0;
 
@@ -368,7 +369,7 @@ inline void ClientConnection::Take(size_t bytes) {
     if (error) return Lose({"not HTTP: " + error.message()});
   }
   if (streams && parser_->is_header_done() && parser_->get().result() == boost::beast::http::status::ok &&
-      HasRequestId() && !IsHtml()) {
+      HasRequestId() && (wants_html || !IsHtml())) {
     std::string piece;
     piece.swap(parser_->get().body());
     if (!piece.empty()) owner_.OnPiece(*this, piece);

@@ -60,7 +60,7 @@ let full;
 walk("the keyboard check finds a control that Tab skips", async ({ open }) => {
   const page = await open("rita", "#/main/accounts");
   await page.getByRole("link", { name: "the API" }).evaluate((link) => (link.tabIndex = -1));
-  assert.deepEqual(await unreachableControls(page), ['<a href="/docs" tabindex="-1">the API</a>']);
+  assert.deepEqual(await unreachableControls(page), ['<a href="docs" tabindex="-1">the API</a>']);
 });
 
 walk("in a new cluster, each page says what is missing", async ({ open }) => {

@@ -54,20 +54,24 @@ bool MayHideEffect(const ClientCall& call, const ClientResponse& response) {
   return call.kind == WriteKind::kAdministrative && code == "unavailable";
 }
 
+bool WantsHtml(const ClientRequest& request) {
+  return !request.target.starts_with("/v1/") || absl::StrContains(request.accept, "html") ||
+         absl::StrContains(request.target, "format=html");
+}
+
 /// Whether something other than the API responded, or the API to another request.
 bool IsForeign(const ClientCall& call, const ClientResponse& response, const ClientAnswer& answer) {
   const ClientRequest& request = call.request;
   const bool is_of_api = request.target.starts_with("/v1/");
   if (answer.http_status >= 500) return is_of_api && ProblemCode(answer.body).empty();
   if (answer.http_status >= 300) return IsRecordedDecline(answer) && IsAboutOtherId(request, answer.body);
-  if (response.is_html)
-    return !response.has_request_id || (is_of_api && !absl::StrContains(request.accept, "html"));
+  if (response.is_html) return !response.has_request_id || !WantsHtml(request);
   if (request.on_piece) return !response.has_request_id;
   const bool may_be_file = request.method == HttpMethod::kGet || !request.accept.empty();
   if (!IsApiDocument(call.kind, answer.body)) return !may_be_file || (is_of_api && !response.has_request_id);
-  // The canned payment of a program's own tests has neither of these.
-  const bool is_test_double = call.kind == WriteKind::kPayment && !response.has_request_id &&
-                              !absl::StrContains(answer.body, "\"transaction_id\"");
+  // A canned response of a program's own tests has neither of these. Every response of a node has the first.
+  const bool is_test_double =
+      !response.has_request_id && !absl::StrContains(answer.body, "\"transaction_id\"");
   return !is_test_double && IsAboutOtherId(request, answer.body);
 }
 
@@ -363,6 +367,7 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   connection.began_us = now_us;
   connection.reads_location = !call->location.empty();
   connection.streams = static_cast<bool>(request.on_piece);
+  connection.wants_html = connection.streams && WantsHtml(request);
   endpoints_[connection.endpoint]->watch.Sent(now_us);
   connection.expires_us = std::min(
       call->deadline_us, now_us + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace));
