@@ -44,6 +44,7 @@
 #include "rocksdb/sst_file_manager.h"
 #include "rocksdb/sst_file_writer.h"
 #include "rocksdb/write_batch.h"
+#include "rocksdb/write_buffer_manager.h"
 
 // RocksDB 8 moved the definition of Cache.
 #if __has_include("rocksdb/advanced_cache.h")
@@ -402,12 +403,21 @@ class RocksEngine::State {
     if (!status.ok()) on_error_->Stop("assembling a group of writes", status);
   }
 
+  /// When the memtables are full, RocksDB flushes one of them, and blocks the writer until they are below the limit. If that one is too
+  /// small, nothing flushes another, and the writer waits for ever.
+  void FlushOverfullMemtables() {
+    const rocksdb::WriteBufferManager& memory = *setup_.database.write_buffer_manager;
+    for (int i = 0; i < kTableCount && memory.mutable_memtable_memory_usage() >= memory.buffer_size(); ++i)
+      FlushMemtable(static_cast<Table>(i));
+  }
+
   void Commit(bool sync) {
     int64_t begin_us = clock_.MonotonicMicros();
     rocksdb::Status status;
     if (group_.Count() > 0) {
       rocksdb::WriteOptions options;
       options.sync = sync;
+      FlushOverfullMemtables();
       std::lock_guard lock(write_mutex_);
       deletions_->Begin();
       status = db_->Write(options, &group_);
@@ -637,7 +647,7 @@ class RocksEngine::State {
     rocksdb::FlushOptions how;
     how.allow_write_stall = true;
     rocksdb::Status status = db_->Flush(how, family(table));
-    if (!status.ok()) on_error_->Stop("flushing rows before a file is ingested", status);
+    if (!status.ok()) on_error_->Stop("flushing rows from memory", status);
   }
 
   std::unique_ptr<DataDirectory> directory_;

@@ -310,6 +310,19 @@ TEST_F(RocksEngineTest, MemoryAndWriteAheadLogStayInTheirBounds) {
   EXPECT_LT(log_bytes, size_t{96} << 20);
 }
 
+TEST_F(RocksEngineTest, WritesGoOnAfterOneThatOverfillsSeveralTables) {
+  ASSERT_TRUE(TryOpen(size_t{24} << 20).ok());
+  // Each table stays below the size at which it is flushed by itself. All together are over the limit by more than one table.
+  EngineBatch batch;
+  for (size_t i = 0; i < size_t{34} * kTableCount; ++i)
+    batch.Add(EngineBatch::Put{static_cast<Table>(i % kTableCount), absl::StrCat("key", i),
+                               std::string(50'000, 'm')});
+  bool is_written = false;
+  engine_->Write(std::move(batch), Durability::kLazy, [&] { is_written = true; });
+  RunUntil([&] { return is_written; });
+  PutSynced(Table::kLog, "next", "row");
+}
+
 /// Rule 19 of consensus.md: damage is harmless, or said to be there, wherever it is.
 TEST_F(RocksEngineTest, DamageToTheWriteAheadLogNeverLosesSyncedRowsInSilence) {
   ASSERT_TRUE(TryOpen().ok());
