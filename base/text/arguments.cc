@@ -57,7 +57,7 @@ absl::StatusOr<Arguments> Arguments::Parse(std::vector<Flag> known, const std::v
     } else if (i + 1 < words.size()) {
       const std::string& value = words[++i];
       // An empty variable in `--reference $REFERENCE --dry-run` must not turn the dry run into a payment.
-      if (value.starts_with("--") && out.given_.contains(value.substr(2, value.find('=') - 2)))
+      if (value == "--dry-run")
         return absl::InvalidArgumentError(absl::StrCat("--", name,
                                                        " needs a value, but is followed by the flag ", value,
                                                        ". If that is its value, write --", name, "=", value));

@@ -92,7 +92,7 @@ std::vector<Flag> WithConnectionFlags(std::vector<Flag> own) {
                  "the CA certificate that signed the nodes' certificates"});
   own.push_back({"api-key-file", "FILE", FromEnvironment("PAXLEDGER_API_KEY_FILE", "var/dev/api-key"),
                  "the file with your API key; or put the key in PAXLEDGER_API_KEY"});
-  own.push_back({"proxy", "URL", "",
+  own.push_back({"proxy", "PROXY", "",
                  "a forward proxy, as http://HOST:PORT; with a password, put the URL in PAXLEDGER_PROXY"});
   own.push_back({"ledger", "NAME", FromEnvironment("PAXLEDGER_LEDGER", "main"), "the ledger to use"});
   own.push_back({"json", "", "", "print JSON instead of text"});
