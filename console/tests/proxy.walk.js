@@ -47,7 +47,7 @@ walk("it shows any id and every digit, and no response about another id", async 
   await page.getByText("Metadata").click();
   await sees(page, /1234567890123456789.*1e99999999999.*0\.12345678901234567890/);
   await visit(page, "#/main/account/.");
-  await sees(page, ". has a balance");
+  await sees(page, ". is overdrawn by 5.00");
   balancer.rewrite = (path) => path.replace("/accounts/bob", "/accounts/alice");
   await visit(page, "#/main/account/bob");
   assert.doesNotMatch(await sees(page, /proxy/), /5\.00/);

@@ -633,12 +633,16 @@ class Failures(Case):
         self.enterContext(mock.patch.dict(os.environ, AWS_ACCESS_KEY_ID=ADMIN, AWS_SECRET_ACCESS_KEY=PASSWORD))
         url = f"s3://warehouse/main?endpoint={minio.endpoint}"
         self.book()
-        exporters = [self.follow(url), self.follow(url)]
         paid = iter(range(100_000))
         log = pathlib.Path(self.cluster.folder, "exporters.log")
-        until(lambda: self.pay(f"more-{next(paid)}", 1) and log.read_text().count("another process") >= 3, 120, "they have raced")
-        for exporter in exporters:
-            exporter.kill()
+        # An exporter that keeps losing says so only once, so each round has new ones.
+        for _ in range(3):
+            log.write_text("")
+            exporters = [self.follow(url), self.follow(url)]
+            until(lambda: self.pay(f"more-{next(paid)}", 1) and "another process" in log.read_text(), 120, "one has lost a window")
+            for exporter in exporters:
+                exporter.kill()
+                exporter.wait()
         self.export(url)
         self.assertEqual(self.verify(url, "--key", self.keys).get("transfers"), 5 + next(paid))
         names = minio.versions("main/manifests/")
