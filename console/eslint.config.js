@@ -2,7 +2,7 @@ import js from "@eslint/js";
 import typescript from "typescript-eslint";
 
 export default typescript.config(
-  { ignores: ["dist/", "src/door/contract.ts"] },
+  { ignores: ["dist/", "src/*/contract.ts"] },
   js.configs.recommended,
   typescript.configs.recommended,
   {
@@ -17,6 +17,6 @@ export default typescript.config(
       ],
     },
   },
-  // These run in Node, and parts of the walks in the page.
+  // These run in Node, and parts of the browser tests run in the page.
   { files: ["*.js", "tests/**/*.js"], rules: { "no-undef": "off" } },
 );

@@ -1,7 +1,7 @@
 import { defineConfig } from "vite";
 
 export default defineConfig({
-  // A gateway may serve the console below a path.
+  // A reverse proxy may serve the console under a path prefix.
   base: "./",
   publicDir: false,
   build: {

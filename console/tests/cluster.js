@@ -1,4 +1,4 @@
-// A real cluster for one file of walks, through cluster_driver.py.
+// A real cluster for one file of browser tests, through cluster_driver.py.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -8,7 +8,7 @@ import https from "node:https";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
-/** The people of the walks, and their rights. Each has the key `key-of-NAME`. */
+/** The users in the browser tests, and their permissions. Each has the key `key-of-NAME`. */
 export const PEOPLE = {
   sam: ["reader", "corrector", "payer"], // support
   sue: ["reader", "corrector", "payer"], // a second pair of eyes
@@ -51,9 +51,9 @@ export async function startCluster({ people = {}, config = {}, shards = 3 } = {}
     new Promise((resolve, reject) => {
       const type = body === undefined ? {} : { "Content-Type": "application/json" };
       const sent = https.request(urls[at] + path, { method, agent, headers: { Authorization: `Bearer ${as ? keyOf(as) : key}`, ...type, ...headers } });
-      sent.on("error", reject).on("response", async (answer) => {
-        const text = Buffer.concat(await answer.toArray()).toString();
-        resolve({ status: answer.statusCode, body: text && /json/.test(answer.headers["content-type"]) ? JSON.parse(text) : text });
+      sent.on("error", reject).on("response", async (response) => {
+        const text = Buffer.concat(await response.toArray()).toString();
+        resolve({ status: response.statusCode, body: text && /json/.test(response.headers["content-type"]) ? JSON.parse(text) : text });
       });
       sent.end(body === undefined || Buffer.isBuffer(body) ? body : JSON.stringify(body));
     });
@@ -63,14 +63,14 @@ export async function startCluster({ people = {}, config = {}, shards = 3 } = {}
     ca,
     folder,
     call,
-    /** The body of an answer that has to be good. What was not carried out, or is not known, is sent again. */
+    /** Returns the body of a response that must be successful. Retries if the request was not processed or its outcome is unknown. */
     async must(method, path, body, options) {
-      const answer = await until(async () => {
+      const response = await until(async () => {
         const said = await call(method, path, body, options);
         return !said.body?.retryable && said.body?.status !== "in_doubt" && said;
       }, `${method} ${path}`);
-      assert.ok(answer.status < 300, `${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
-      return answer.body;
+      assert.ok(response.status < 300, `${method} ${path}: ${response.status} ${JSON.stringify(response.body)}`);
+      return response.body;
     },
     /** The node that owns this shard, as a running node sees it. */
     ownerOf: (shard) => tell("owner", shard, Object.keys(urls).find((name) => !down.has(name))),

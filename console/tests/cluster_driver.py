@@ -33,7 +33,7 @@ def main():
         cluster.start()
         cluster.wait_ready()
         for name in cluster.names:
-            until(lambda: all("url" in door for door in cluster.call(name, "GET", "/v1/doors")[1]["data"]), 60, f"{name} knows all doors")
+            until(lambda: all("url" in endpoint for endpoint in cluster.call(name, "GET", "/v1/doors")[1]["data"]), 60, f"{name} knows all endpoints")
         urls = {name: f"https://127.0.0.1:{port}" for name, port in cluster.https.items()}
         print(json.dumps({"urls": urls, "ca": cluster.ca, "key": KEY, "folder": cluster.folder}), flush=True)
         for line in sys.stdin:

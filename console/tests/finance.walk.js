@@ -71,15 +71,15 @@ walk("the month is read for any day, closed by its name, and downloaded", async 
   assert.match((await downloaded(page, "Download CSV")).text, /"customer:000","EUR","credit",0\.00,2\.50,12400\.00,12397\.50/);
 });
 
-walk("under four eyes a month stays open until a second person approves, and can be asked for anew", async ({ cluster, open }) => {
+walk("with an approval policy, a month stays open until a second person approves, and closing it can be requested again", async ({ cluster, open }) => {
   await makeLedger(cluster, "strict", ["bank", "shop"], [["2025-11-03", "bank", "shop", "100"]]);
   await cluster.must("PUT", "/v1/ledgers/strict/four-eyes", { periods: true });
   const page = await open("fiona", "#/strict/month?on=2025-11-30");
-  const ask = async (news) => {
+  const ask = async (notice) => {
     await press(page, "Close November 2025");
     await page.getByLabel("Type “November 2025”").fill("November 2025");
     await press(page, "Request approval");
-    await sees(page, news);
+    await sees(page, notice);
   };
   await ask("Waiting for approval. Nothing was changed yet");
   const [{ id, digest }] = (await cluster.must("GET", "/v1/ledgers/strict/approvals")).data;
@@ -95,7 +95,7 @@ walk("under four eyes a month stays open until a second person approves, and can
   assert.deepEqual((await cluster.must("GET", "/v1/ledgers/strict/periods")).data.map(({ through }) => through), ["2025-11-30"]);
 });
 
-walk("a file is previewed, posted once, and its refused rows are mended", async ({ cluster, open }) => {
+walk("a file is previewed, posted once, and its rejected rows are fixed", async ({ cluster, open }) => {
   await makeLedger(cluster, "giro", ["bank"]);
   const file = [
     "Buchungstag;Verwendungszweck;Betrag",
@@ -151,7 +151,7 @@ walk("a file is previewed, posted once, and its refused rows are mended", async 
   await sees(page, "This file cannot be imported.");
 });
 
-walk("a question of the reader is answered, and a row that the books have refused comes back under a new id", async ({ cluster, open }) => {
+walk("a question of the reader is answered, and a row that the ledger has declined comes back under a new id", async ({ cluster, open }) => {
   await makeLedger(cluster, "wallets", [{ id: "ann", limit: "debits_must_not_exceed_credits" }, "shop", "fees"], [["2025-01-01", "shop", "ann", "200000"]]);
   const page = await open("fiona", "#/wallets/import");
   await choose(page, "orders.csv", "date,text,amount,fee\n2025-03-01,one,1.500,1\n2025-03-02,two,1.500,1\n");
@@ -179,7 +179,7 @@ walk("a question of the reader is answered, and a row that the books have refuse
   await sees(page, "1 payment was posted. 1 row: 1 posted.");
   assert.deepEqual([await balance(cluster, "wallets", "ann"), await balance(cluster, "wallets", "fees")], ["0", "200"]);
 
-  // Money moves, though the fee that follows is refused.
+  // Money moves, although the fee that follows is declined.
   await cluster.must("POST", "/v1/ledgers/wallets/accounts", { id: "till", asset: "EUR/2", limit: "debits_must_not_exceed_credits" });
   await choose(page, "small.csv", "date,text,amount,fee\n2025-03-05,three,1,2\n");
   await page.getByLabel("Fee account").fill("fees");
@@ -281,7 +281,7 @@ walk("a statement's difference is explained and its open lines are worked throug
   await sees(page, /3 Apr 2026.*1 line is open\. On open lines, the bank has 5\.00 EUR more than the ledger\./);
 });
 
-walk("an import outlives its data centre and lost answers, and pays each row once", async ({ cluster, open }) => {
+walk("an import outlives its data centre and lost responses, and pays each row once", async ({ cluster, open }) => {
   await makeLedger(cluster, "large", ["bank", "outside", "probe"]);
   const [shard] = (await cluster.must("POST", "/v1/ledgers/large/transfers", { id: "probe", debit_account: "outside", credit_account: "probe", amount: "1" })).shards;
   const owner = await cluster.ownerOf(shard);
@@ -289,7 +289,7 @@ walk("an import outlives its data centre and lost answers, and pays each row onc
   await choose(page, "many.csv", `date,text,amount\n${Array.from({ length: 1201 }, (_, index) => `2025-03-13,row ${index},1.00\n`).join("")}`);
   await nameAccounts(page, "bank", "outside");
   await sees(page, "Rows 1 to 100 of 1 201");
-  // The batches are carried out, and no answer arrives.
+  // The batches are processed, but no response arrives.
   let losing = true;
   await page.route("**/transfers/batch", async (route) => {
     if (!losing) return route.fallback();

@@ -1,11 +1,11 @@
-// What the Health page concludes, in states that a walk cannot bring about at will.
+// What the Health page concludes, in states that a browser test cannot produce reliably.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { source } from "./source.js";
 
 const { healthOf, verdictOf } = await source("operations/health.ts");
-const { lately, remember, sumsAt } = await source("operations/figures.ts");
+const { lately, remember, sumsAt } = await source("operations/metrics.ts");
 const { entryOf, VARIABLES } = await source("operations/runbook-text.ts");
 
 const NAMES = ["dc1", "dc2", "dc3"];
@@ -16,8 +16,8 @@ function view(node, hears) {
 }
 const whole = NAMES.map((name) => view(name, NAMES.filter((other) => other !== name)));
 const alerts = (name, severity, ...nodes) => new Map(nodes.map((node) => [node, { node, data: [{ name, severity, state: "firing", since: "" }] }]));
-const said = (survey, figures) => {
-  const { tone, title, more } = verdictOf(healthOf(survey), figures);
+const said = (survey, metrics) => {
+  const { tone, title, more } = verdictOf(healthOf(survey), metrics);
   return `${tone}: ${title} ${more}`;
 };
 

@@ -45,7 +45,7 @@ walk("an audit is run once, and its page is saved and verified", async ({ cluste
   await check(page, "safety");
 });
 
-walk("a setting is changed and taken back, and the journal says by whom", async ({ cluster, open }) => {
+walk("a setting is changed and rolled back, and the journal says by whom", async ({ cluster, open }) => {
   const values = async () => (await cluster.must("GET", "/v1/cluster/settings")).values.map(({ name, value }) => `${name}=${value}`);
   const page = await open("otto", "#/main/changes");
   await sees(page, "No settings have been changed.");
@@ -92,7 +92,7 @@ walk("a role is shown nothing that it may not do", async ({ open }) => {
 });
 
 walk("what is in doubt is listed with its shards", async ({ cluster, open }) => {
-  // A sound cluster ends each doubt before a page could show it, so the answer is played.
+  // A healthy cluster resolves in-doubt transactions before a page can show them, so the response is mocked.
   const page = await open("root", "#/main/runbook");
   const data = [{ ledger: "main", id: "pay-7", shards: [0, 2], due_at: "2026-03-31T12:00:05.000000Z" }];
   await page.route(`${cluster.urls.dc1}/v1/audit/in-doubt`, (route) => route.fulfill({ json: { node: "dc1", data } }));

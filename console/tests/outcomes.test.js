@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { source } from "./source.js";
 
-const { isItemSettled, isSettled } = await source("door/outcomes.ts");
+const { isItemSettled, isSettled } = await source("api/outcomes.ts");
 
 test("an invalid item is final only if no earlier attempt may have booked it", () => {
   const settled = (unsure) => ["posted", "refused", "invalid", "aborted", "in_doubt"].filter((status) => isItemSettled({ status }, unsure));

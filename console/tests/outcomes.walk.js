@@ -68,7 +68,7 @@ walk("a decline that is not recorded leaves a booked refund unknown, also on oth
   assert.doesNotMatch(await sees(page, /Unable to confirm whether money moved\..*dated_before_payment/), CLAIMS_NOTHING_HAPPENED);
   await check(page, "unknown-after-rejection");
   await page.getByRole("link", { name: "Accounts", exact: true }).click();
-  await sees(page.locator(".news"), "Unable to confirm whether money moved.");
+  await sees(page.locator(".global-notices"), "Unable to confirm whether money moved.");
 });
 
 walk("a recorded decline settles a refund whose first attempt was lost", async ({ cluster, open }) => {
@@ -97,7 +97,7 @@ walk("a proxy's 404 is not shown as a payment that does not exist", async ({ clu
   assert.doesNotMatch(await sees(page, "A proxy responded instead of the ledger. (HTTP status 404)"), /not found/);
 });
 
-walk("an import does not count booked rows as refused after a lost response", async ({ cluster, open }) => {
+walk("an import does not count booked rows as declined after a lost response", async ({ cluster, open }) => {
   const page = await open("fiona", "#/main/import");
   const buffer = Buffer.from("date,text,amount\n2025-03-13,first,1.00\n2025-03-13,second,2.00\n");
   await page.locator("input[type=file]").setInputFiles({ name: "two.csv", mimeType: "text/plain", buffer });

@@ -25,7 +25,7 @@ const walk = walks({
       balancer.turns.set(url, (balancer.turns.get(url) ?? 0) + 1);
       const node = Object.values(cluster.urls)[balancer.isSticky ? 0 : balancer.turns.get(url) % 3];
       const forwarded = https.request(node + balancer.rewrite(url.slice("/ledger".length)), { method, headers, agent });
-      request.pipe(forwarded.on("error", () => response.destroy()).on("response", (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers))));
+      request.pipe(forwarded.on("error", () => response.destroy()).on("response", (upstream) => upstream.pipe(response.writeHead(upstream.statusCode, upstream.headers))));
     });
     for (const id of [".", "alice"]) await cluster.must("POST", "/v1/ledgers/main/accounts", { id, asset: "EUR/2" });
     const metadata = `{"order":1234567890123456789,"huge":1e99999999999,"deep":${"[".repeat(30)}0.12345678901234567890${"]".repeat(30)}}`;

@@ -111,7 +111,7 @@ walk("a token is renewed in time, and who is signed out keeps what was typed", a
   const everywhere = async (status) => {
     const headers = { Authorization: "Bearer temporary" };
     for (const at of Object.keys(cluster.urls))
-      await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { at, headers })).status === status, `${at} answers the key with ${status}`);
+      await until(async () => (await cluster.call("GET", "/v1/access/self", undefined, { at, headers })).status === status, `${at} responds to the key with ${status}`);
   };
   await everywhere(200);
   const page = await open();
@@ -200,7 +200,7 @@ walk("a payment is refunded in parts, and a double click or a second tab pays on
   assert.equal(await refunded(cluster, "pay-1"), "1050");
 });
 
-walk("a refund that the books refuse says why, one that a program has made meanwhile is not made again, and the rest is paid", async ({ cluster, open }) => {
+walk("a refund that the ledger declines says why, one that a program has made meanwhile is not made again, and the rest is paid", async ({ cluster, open }) => {
   await pay(cluster, "paper", "300", { credit_account: "kiosk" });
   const page = await open("sam", "#/main/payment/paper");
   await fillRefund(page, "3");
@@ -223,11 +223,11 @@ walk("a refund that the books refuse says why, one that a program has made meanw
   await headline(page, "3.00 EUR was paid out of bank for kiosk.");
 });
 
-walk("refusals, holds and plans are told in plain words", async ({ cluster, open }) => {
-  const refuse = (id, more) =>
-    until(async () => (await cluster.call("POST", `${MAIN}/transfers`, { id, debit_account: "bob", credit_account: "shop", amount: "1999", ...more })).status === 422, `${id} is refused`);
-  await refuse("no-funds", { reference: "concert" });
-  await refuse("typo", { debit_account: "alcie" });
+walk("declines, holds and scheduled transfers are described in plain words", async ({ cluster, open }) => {
+  const createDeclined = (id, more) =>
+    until(async () => (await cluster.call("POST", `${MAIN}/transfers`, { id, debit_account: "bob", credit_account: "shop", amount: "1999", ...more })).status === 422, `${id} is declined`);
+  await createDeclined("no-funds", { reference: "concert" });
+  await createDeclined("typo", { debit_account: "alcie" });
   await pay(cluster, "car", "5000", { credit_account: "hotel", pending: true });
   await cluster.must("POST", `${MAIN}/transfers/car/post`, { id: "car-paid", amount: "3000" });
   await cluster.must("POST", `${MAIN}/transfers/car-paid/reverse`, { id: "car-back", amount: "500" });
@@ -407,7 +407,7 @@ walk("a large refund waits for a second person, who declines or approves", async
   assert.doesNotMatch(await sees(page, /The full amount was refunded\..*Request approved\. The change was applied\./), /Nothing was changed/);
 });
 
-walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid once", async ({ cluster, open }) => {
+walk("a refund whose responses are lost is unknown, outlasts a reload, and is paid once", async ({ cluster, open }) => {
   await pay(cluster, "lost", "900");
   const page = await open("sam", "#/main/payment/lost");
   await fillRefund(page, "2");
@@ -417,8 +417,8 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
     await cluster.call("POST", new URL(route.request().url()).pathname, route.request().postDataJSON(), { as: "sam" });
     await route.abort();
   };
-  let answers = [busy];
-  await page.route("**/reverse", (route) => (answers.length > 1 ? answers.shift() : answers[0])(route));
+  let responses = [busy];
+  await page.route("**/reverse", (route) => (responses.length > 1 ? responses.shift() : responses[0])(route));
   await submit(page).click();
   assert.doesNotMatch(await sees(page, "The last attempt was not processed."), /Nothing was changed/);
   // The button is away during each try, and might go between the press and the release of a real click.
@@ -429,13 +429,13 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   assert.equal(await refunded(cluster, "lost"), "0");
 
   // A 503 to a repeat proves nothing about the try before it.
-  answers = [lost, inDoubt, busy];
+  responses = [lost, inDoubt, busy];
   await page.setViewportSize({ width: 360, height: 480 });
   await submit(page).evaluate((one) => one.scrollIntoView({ block: "end" }));
   await submit(page).click();
   await sees(page.getByRole("alert"), /Outcome unknown\. (Checking|Still checking) whether money moved/);
-  const news = await page.getByRole("alert").boundingBox();
-  assert.ok(news.y >= 0 && news.y < 440, "on a small screen the news comes into sight");
+  const notice = await page.getByRole("alert").boundingBox();
+  assert.ok(notice.y >= 0 && notice.y < 440, "on a small screen the notice scrolls into view");
   await check(page, "unknown");
   page.on("dialog", (warning) => warning.accept());
   await page.reload();
@@ -444,9 +444,9 @@ walk("a refund whose answers are lost is unknown, outlasts a reload, and is paid
   await page.route("**/accounts?*", busy);
   await visit(page, "#/main/accounts?prefix=a");
   assert.doesNotMatch(await sees(page, "Unable to load accounts."), /Nothing was changed/);
-  await sees(page.locator(".news"), /Refund 2.00 EUR to alice: .* whether money moved/);
-  answers = [(route) => route.fallback()];
-  await sees(page.locator(".news"), "Done.");
+  await sees(page.locator(".global-notices"), /Refund 2.00 EUR to alice: .* whether money moved/);
+  responses = [(route) => route.fallback()];
+  await sees(page.locator(".global-notices"), "Done.");
   assert.equal(await refunded(cluster, "lost"), "200");
 });
 

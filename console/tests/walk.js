@@ -1,4 +1,4 @@
-// What a walk needs: a cluster, Chromium, pages on which somebody is signed in, and the checks that hold for every page.
+// What a browser test needs: a cluster, Chromium, pages on which somebody is signed in, and the checks that hold for every page.
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

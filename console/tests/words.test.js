@@ -60,7 +60,7 @@ test("times and business days are the ledger's", () => {
 });
 
 test("a spreadsheet runs no text of a user", async () => {
-  const text = await csvFile([["=A1", " @x", "\tx", 'a"b\nc', { figure: "-1.50" }, null]]).text();
+  const text = await csvFile([["=A1", " @x", "\tx", 'a"b\nc', { numeric: "-1.50" }, null]]).text();
   assert.equal(text.replace("\ufeff", ""), `"'=A1","' @x","'\tx","a""b\nc",-1.50,\r\n`);
   const inner = await csvFile([["a;=A1;b", "a\n +1", 'a\t"@x', "\u200b=A1", "＝A1", "a-b; c, d\r\ne"]]).text();
   assert.equal(inner.replace("\ufeff", ""), `"a;'=A1;b","a\n' +1","a\t'""@x","'\u200b=A1","'＝A1","a-b; c, d\r\ne"\r\n`);

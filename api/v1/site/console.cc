@@ -47,7 +47,7 @@ std::string PercentEncoded(std::string_view text) {
   return encoded;
 }
 
-/// console/src/door/single-sign-on.ts reads these.
+/// console/src/api/single-sign-on.ts reads these.
 std::string SignInTags(std::span<const ConsoleSignIn> sign_ins) {
   std::string tags;
   for (const ConsoleSignIn& one : sign_ins) {

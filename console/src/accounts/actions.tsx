@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
-import { request } from "../door/calls";
-import { type Deed, renewable, useDeed } from "../door/deeds";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
-import { DeedNews } from "../parts/deed";
+import { request } from "../api/calls";
+import { type Mutation, renewable, useMutation } from "../api/mutations";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
+import { MutationStatus } from "../parts/mutation-status";
 import { AmountField, Choice, typedAmount } from "../parts/fields";
 import { Form, useOpenForm } from "../parts/form";
 import { PaymentLink } from "../support/links";
@@ -18,22 +18,22 @@ type Change = Schemas["AccountChange"];
 interface Props {
   ledger: string;
   account: Account;
-  deed: Deed<unknown>;
+  mutation: Mutation<unknown>;
   onClose: () => void;
 }
 
-function change({ ledger, account: { id }, deed }: Props, what: string, body: Change): void {
-  deed.run({ what, whether: "the account was changed", ...renewable(request("patch", "/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, body)) });
+function change({ ledger, account: { id }, mutation }: Props, what: string, body: Change): void {
+  mutation.run({ what, whether: "the account was changed", ...renewable(request("patch", "/v1/ledgers/{ledger}/accounts/{id}", { ledger, id }, body)) });
 }
 
 function FreezeForm(props: Props) {
-  const { account, deed, onClose } = props;
+  const { account, mutation, onClose } = props;
   const [frozen, setFrozen] = useState<Account["frozen"]>(account.frozen === "none" ? "both" : "none");
   const [out, into] = account.normal_side === "credit" ? (["debits", "credits"] as const) : (["credits", "debits"] as const);
   const options = { both: "All payments", [out]: `Outgoing payments (${out})`, [into]: `Incoming payments (${into})`, none: "Nothing" } as Record<Account["frozen"], string>;
   const what = `${frozen === "none" ? "Unfreeze" : "Freeze"} ${account.id}`;
   return (
-    <Form title="Freeze or unfreeze" button={what} deed={deed} onClose={onClose} onSubmit={frozen === account.frozen ? undefined : () => change(props, what, { frozen })}>
+    <Form title="Freeze or unfreeze" button={what} mutation={mutation} onClose={onClose} onSubmit={frozen === account.frozen ? undefined : () => change(props, what, { frozen })}>
       <Choice label="Block" value={frozen} options={options} onChange={setFrozen} />
       <p class="lesser">A freeze also blocks new holds and captures. Existing holds can still be voided or expire. No money moves.</p>
     </Form>
@@ -44,7 +44,7 @@ const AMOUNTS = { overdraft: "Overdraft", payment: "Limit per payment", day: "Da
 type Name = keyof typeof AMOUNTS;
 
 function LimitsForm(props: Props) {
-  const { account, deed, onClose } = props;
+  const { account, mutation, onClose } = props;
   const { asset, spending } = account;
   const before: Record<Name, string | null> = { overdraft: account.overdraft === "0" ? null : account.overdraft, payment: spending?.payment?.toString() ?? null, day: spending?.day?.toString() ?? null, month: spending?.month?.toString() ?? null };
   const [limit, setLimit] = useState(account.limit);
@@ -62,26 +62,26 @@ function LimitsForm(props: Props) {
   };
   const isReady = Object.keys(body).length > 0 && names.every((name) => valueOf(name) !== undefined);
   return (
-    <Form title="Change limits" button="Save limits" deed={deed} onClose={onClose} onSubmit={isReady ? () => change(props, `Change the limits of ${account.id}`, body) : undefined}>
+    <Form title="Change limits" button="Save limits" mutation={mutation} onClose={onClose} onSubmit={isReady ? () => change(props, `Change the limits of ${account.id}`, body) : undefined}>
       <Choice label="Balance limit" value={limit} options={limitOptions(account.normal_side)} onChange={setLimit} />
       {names.map((name) => (
-        <AmountField key={name} label={AMOUNTS[name]} asset={asset} value={textOf(name)} onInput={(text) => setTexts({ ...texts, [name]: text })} placeholder="None" readOnly={deed.busy} />
+        <AmountField key={name} label={AMOUNTS[name]} asset={asset} value={textOf(name)} onInput={(text) => setTexts({ ...texts, [name]: text })} placeholder="None" readOnly={mutation.busy} />
       ))}
     </Form>
   );
 }
 
 export function AccountActions({ ledger, account, today }: { ledger: string; account: Account; today: string }) {
-  const deed = useDeed<Schemas["Transfer"]>("account", ledger, account.id);
-  const [form, show] = useOpenForm<"freeze" | "limits" | "adjustment">(deed);
-  const props = { ledger, account, deed, onClose: () => show() };
+  const mutation = useMutation<Schemas["Transfer"]>("account", ledger, account.id);
+  const [form, show] = useOpenForm<"freeze" | "limits" | "adjustment">(mutation);
+  const props = { ledger, account, mutation, onClose: () => show() };
   const button = (which: NonNullable<typeof form>, words: string) => (
-    <button type="button" aria-expanded={form === which} aria-disabled={deed.busy} onClick={() => show(which)}>{words} …</button>
+    <button type="button" aria-expanded={form === which} aria-disabled={mutation.busy} onClick={() => show(which)}>{words} …</button>
   );
   const [changes, posts] = [may("accounts:correct"), may("transfers:post", "transfers:read")];
   if (account.status === "closed" || !(changes || posts)) return null;
   const done = ({ id }: Schemas["Transfer"]) =>
-    deed.wish?.request.method === "patch" ? "The account was changed." : <>The <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink> was posted.</>;
+    mutation.input?.request.method === "patch" ? "The account was changed." : <>The <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink> was posted.</>;
   return (
     <>
       <div class="actions no-print">
@@ -92,7 +92,7 @@ export function AccountActions({ ledger, account, today }: { ledger: string; acc
       {form === "freeze" && <FreezeForm {...props} />}
       {form === "limits" && <LimitsForm {...props} />}
       {form === "adjustment" && <TransferForm {...props} today={today} />}
-      <DeedNews deed={deed} done={done} refused={declineText} />
+      <MutationStatus mutation={mutation} done={done} failed={declineText} />
     </>
   );
 }

@@ -1,6 +1,6 @@
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import { DayChart } from "../parts/day-chart";
 import { Shown } from "../parts/shown";
 import { codeOf } from "../words/amounts";

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 
 type Limit = Schemas["Account"]["limit"];
 

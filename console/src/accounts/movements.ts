@@ -1,6 +1,6 @@
-import { get, type PageOf } from "../door/calls";
-import { asProblem } from "../door/problem";
-import type { Schemas } from "../door/types";
+import { get, type PageOf } from "../api/calls";
+import { asProblem } from "../api/problem";
+import type { Schemas } from "../api/types";
 import { addDays } from "../words/days";
 
 /** An account's totals at the end of a range of business days, and in `before`, at its start. */

@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
-import { request } from "../door/calls";
-import { type Deed, useDeed } from "../door/deeds";
-import { readClasses } from "../door/lists";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import { DeedNews } from "../parts/deed";
+import { request } from "../api/calls";
+import { type Mutation, useMutation } from "../api/mutations";
+import { readClasses } from "../api/lists";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import { MutationStatus } from "../parts/mutation-status";
 import { Choice, Field } from "../parts/fields";
 import { Checkbox, Form, useOpenForm } from "../parts/form";
 import { AccountLink } from "../support/links";
@@ -20,7 +20,7 @@ function usualScale(code: string): string {
   return String(/^[A-Z]{3}$/.test(code) ? new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions().maximumFractionDigits : 2);
 }
 
-function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknown>; onClose: () => void }) {
+function OpenForm({ ledger, mutation, onClose }: { ledger: string; mutation: Mutation<unknown>; onClose: () => void }) {
   const classes = useRead((signal) => readClasses(ledger, signal), [ledger]).data ?? [];
   const [name, setName] = useState("");
   const [typedCode, setCode] = useState("");
@@ -36,10 +36,10 @@ function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknow
   const normal_side = chosenSide ?? sideOf(ofClass?.type);
   const [isCode, isScale] = [/^[A-Z0-9]{1,16}$/.test(code), /^\d\d?$/.test(typedScale)];
   const body = { id, asset: `${code}/${Number(typedScale)}`, normal_side, limit: hasFloor ? floorOf(normal_side) : ("none" as const) };
-  const open = () => deed.run({ what: `Open ${id}`, whether: "the account was opened", request: request("post", "/v1/ledgers/{ledger}/accounts", { ledger }, body) });
+  const open = () => mutation.run({ what: `Open ${id}`, whether: "the account was opened", request: request("post", "/v1/ledgers/{ledger}/accounts", { ledger }, body) });
   const hint = ofClass ? `Class: ${ofClass.name ?? ofClass.match} (${ofClass.type}).` : id && classes.length > 0 ? "No class of the chart matches this name." : "Such as user:ann:cash.";
   return (
-    <Form title="Open an account" button="Open account" deed={deed} onClose={onClose} onSubmit={isId(id) && isCode && isScale ? open : undefined}>
+    <Form title="Open an account" button="Open account" mutation={mutation} onClose={onClose} onSubmit={isId(id) && isCode && isScale ? open : undefined}>
       <Field label="Account name" value={name} onInput={setName} maxLength={128} hint={hint} wrong={id !== "" && !isId(id) && "Use only letters, digits and . : @ _ -"} />
       <Field label="Currency" value={typedCode} onInput={setCode} maxLength={16} hint="Such as EUR." wrong={code !== "" && !isCode && "Use only letters and digits."} />
       <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint={isOther ? `The other ${code} accounts have ${used[0]}. This account could not pay them.` : "2 for EUR and USD, 0 for JPY."} wrong={!isScale && "Enter a whole number."} />
@@ -51,16 +51,16 @@ function OpenForm({ ledger, deed, onClose }: { ledger: string; deed: Deed<unknow
 }
 
 export function OpenAccount({ ledger }: { ledger: string }) {
-  const deed = useDeed<{ id: string }>("open account", ledger);
-  const [form, show] = useOpenForm<true>(deed);
+  const mutation = useMutation<{ id: string }>("open account", ledger);
+  const [form, show] = useOpenForm<true>(mutation);
   if (!may("accounts:open")) return null;
   return (
     <>
       <div class="actions no-print">
-        <button type="button" aria-expanded={form ?? false} aria-disabled={deed.busy} onClick={() => show(true)}>Open an account …</button>
+        <button type="button" aria-expanded={form ?? false} aria-disabled={mutation.busy} onClick={() => show(true)}>Open an account …</button>
       </div>
-      {form && <OpenForm ledger={ledger} deed={deed} onClose={() => show()} />}
-      <DeedNews deed={deed} done={({ id }) => <>The account <AccountLink ledger={ledger} id={id} /> is open.</>} />
+      {form && <OpenForm ledger={ledger} mutation={mutation} onClose={() => show()} />}
+      <MutationStatus mutation={mutation} done={({ id }) => <>The account <AccountLink ledger={ledger} id={id} /> is open.</>} />
     </>
   );
 }

@@ -1,5 +1,5 @@
-import { get } from "../door/calls";
-import type { Args, Schemas } from "../door/types";
+import { get } from "../api/calls";
+import type { Args, Schemas } from "../api/types";
 
 export type Sum = Schemas["GroupSum"];
 export type AccountType = Schemas["AccountType"];

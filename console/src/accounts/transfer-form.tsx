@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
-import { call, request } from "../door/calls";
-import type { Deed } from "../door/deeds";
-import { useRead } from "../door/read";
-import { requestId } from "../door/request-id";
-import { may, userName } from "../door/session";
-import type { Schemas } from "../door/types";
+import { call, request } from "../api/calls";
+import type { Mutation } from "../api/mutations";
+import { useRead } from "../api/read";
+import { requestId } from "../api/request-id";
+import { may, userName } from "../api/session";
+import type { Schemas } from "../api/types";
 import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
@@ -33,12 +33,12 @@ interface Props {
   today: string;
   /** Without it, the form posts a manual adjustment. */
   line?: BankLine;
-  deed: Deed<Schemas["Transfer"]>;
+  mutation: Mutation<Schemas["Transfer"]>;
   onClose: () => void;
 }
 
 /** Posts one transfer between this account and another one, after a preview. */
-export function TransferForm({ ledger, account: { id, asset, normal_side }, today, line, deed, onClose }: Props) {
+export function TransferForm({ ledger, account: { id, asset, normal_side }, today, line, mutation, onClose }: Props) {
   const [side, setSide] = useState(line?.side ?? normal_side);
   const [text, setText] = useState("");
   const [typedOther, setOther] = useState("");
@@ -69,7 +69,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
 
   const what = `${line ? "Book" : "Post"} ${amount ? amountText(amount, asset) : "adjustment"}`;
   const send = (sent: NonNullable<typeof fields>) =>
-    deed.run(async () => {
+    mutation.run(async () => {
       const body = { id: (await findId()).id, ...sent, reference };
       // Other metadata starts a new approval. The id must stay, or a colleague could post the same transfer under the old one.
       const post = (declined?: string) =>
@@ -80,18 +80,18 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
   const wrong = other === id ? "Enter a different account." : other !== "" && !isId(other) && "An account name has only letters, digits and . : @ _ -";
   const isReady = fields && trial.data?.preview && (line ?? reference);
   return (
-    <Form title={line ? "Book this bank line" : "Manual adjustment"} button={trial.data?.waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={isReady ? () => send(fields) : undefined}>
+    <Form title={line ? "Book this bank line" : "Manual adjustment"} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={isReady ? () => send(fields) : undefined}>
       {line ? (
         <p>This {side}s <Text>{id}</Text> with {amountText(line.amount, asset)}.</p>
       ) : (
         <>
           <Choice label="Direction" value={side} options={directions} onChange={setSide} />
-          <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={amount === 0n && "Enter an amount greater than zero."} readOnly={deed.busy} />
+          <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={amount === 0n && "Enter an amount greater than zero."} readOnly={mutation.busy} />
         </>
       )}
-      <Field label={side === "debit" ? "Account to credit" : "Account to debit"} value={typedOther} onInput={setOther} maxLength={128} wrong={wrong} hint="The full name of the other account." readOnly={deed.busy} />
+      <Field label={side === "debit" ? "Account to credit" : "Account to debit"} value={typedOther} onInput={setOther} maxLength={128} wrong={wrong} hint="The full name of the other account." readOnly={mutation.busy} />
       <DayField label="Effective date" value={day} onChange={setDay} />
-      <ReasonField label={line ? "Reference" : "Reason (required)"} value={reason} onInput={setReason} readOnly={deed.busy} />
+      <ReasonField label={line ? "Reference" : "Reason (required)"} value={reason} onInput={setReason} readOnly={mutation.busy} />
       {may("transfers:force") && <Checkbox checked={force} onChange={setForce}>Skip balance and spending limits</Checkbox>}
       <div class="preview" aria-live="polite">
         {isSettled && (

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { readClasses } from "../door/lists";
-import { useRead } from "../door/read";
+import { readClasses } from "../api/lists";
+import { useRead } from "../api/read";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Shown } from "../parts/shown";
@@ -49,8 +49,8 @@ export function ChartTree({ ledger, none }: { ledger: string; none?: ComponentCh
               empty="No accounts yet."
               columns={[
                 { head: "Class", cell: ({ name, isType }) => (isType ? <strong>{name}</strong> : <span class="child">{name}</span>) },
-                { head: "Accounts", figures: true, cell: (row) => countText(row.sums.reduce((count, { accounts }) => count + accounts, 0)) },
-                { head: "Balance", figures: true, cell: (row) => <Balances {...row} /> },
+                { head: "Accounts", numeric: true, cell: (row) => countText(row.sums.reduce((count, { accounts }) => count + accounts, 0)) },
+                { head: "Balance", numeric: true, cell: (row) => <Balances {...row} /> },
               ]}
             />
           ) : none

@@ -1,9 +1,9 @@
 import { useMemo, useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { ledgerOf } from "../door/lists";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { ledgerOf } from "../api/lists";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Copy } from "../parts/buttons";
@@ -61,7 +61,7 @@ function EventTable({ ledger, zone, caption, rows, empty }: PageProps & { captio
         { head: "Time", cell: ({ at }) => <span class="nowrap">{timeText(at, zone, "seconds")}</span> },
         { head: "Event", cell: ({ type }) => EVENT_TYPES[type] ?? type },
         { head: "Subject", cell: subject },
-        { head: "Amount", figures: true, cell: ({ transaction, approval }) => (transaction ? <Total ledger={ledger} transaction={transaction} /> : approval && movedText(approval)) },
+        { head: "Amount", numeric: true, cell: ({ transaction, approval }) => (transaction ? <Total ledger={ledger} transaction={transaction} /> : approval && movedText(approval)) },
         { head: "Data", cell: (event) => <Json event={event} /> },
       ]}
     />

@@ -1,13 +1,13 @@
 import { useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { type Deed, useDeed, type Wish } from "../door/deeds";
-import type { Request } from "../door/doors";
-import { useRead } from "../door/read";
-import { hasCredential, may, reaches } from "../door/session";
-import type { Schemas, Scope } from "../door/types";
+import { get, request } from "../api/calls";
+import { type Mutation, useMutation, type MutationInput } from "../api/mutations";
+import type { Request } from "../api/endpoints";
+import { useRead } from "../api/read";
+import { hasCredential, may, reaches } from "../api/session";
+import type { Schemas, Scope } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { SignIn } from "../frame/sign-in";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Field } from "../parts/fields";
 import { Checkbox, Form, useOpenForm } from "../parts/form";
 import { Headline } from "../parts/headline";
@@ -50,28 +50,28 @@ async function rotation(id: string, isTest: boolean): Promise<Request> {
   return { ...request("post", "/v1/access/keys/{id}/rotate", { id }, { sha256: await hashOfNewSecret(isTest) }), needsCredential: true };
 }
 
-function hashIn(wish: Wish | undefined): string | undefined {
-  return typeof wish?.request.body === "string" ? (JSON.parse(wish.request.body) as { sha256?: string }).sha256 : undefined;
+function hashIn(input: MutationInput | undefined): string | undefined {
+  return typeof input?.request.body === "string" ? (JSON.parse(input.request.body) as { sha256?: string }).sha256 : undefined;
 }
 
 interface FormProps {
-  deed: Deed<unknown>;
+  mutation: Mutation<unknown>;
   onClose: () => void;
 }
 
-function CreateForm({ ledger, isTest, deed, onClose }: FormProps & { ledger: string; isTest: boolean }) {
+function CreateForm({ ledger, isTest, mutation, onClose }: FormProps & { ledger: string; isTest: boolean }) {
   const [typed, setName] = useState("");
   const [person, setPerson] = useState("");
   const [scopes, setScopes] = useState<string[]>([]);
   const [hasAll, setAll] = useState(false);
   const name = typed.trim();
   const create = () =>
-    deed.run(async () => {
+    mutation.run(async () => {
       const body = { name, person: person.trim() || undefined, scopes, ledgers: [hasAll ? "*" : ledger], test: isTest, sha256: await hashOfNewSecret(isTest) };
       return { what: `Create the key ${name}`, whether: "the key was created", request: { ...request("post", "/v1/access/keys", {}, body), needsCredential: true } };
     });
   return (
-    <Form title="Create an API key" button="Create key" deed={deed} onClose={onClose} onSubmit={isId(name) && scopes.length > 0 ? create : undefined}>
+    <Form title="Create an API key" button="Create key" mutation={mutation} onClose={onClose} onSubmit={isId(name) && scopes.length > 0 ? create : undefined}>
       <Field label="Key name" value={typed} onInput={setName} maxLength={64} hint="Such as checkout-service." wrong={name !== "" && !isId(name) && "Use only letters, digits and . : @ _ -"} />
       <Field label="Owner (optional)" value={person} onInput={setPerson} maxLength={64} hint="Approvals treat keys with the same owner as one person." />
       <fieldset>
@@ -85,23 +85,23 @@ function CreateForm({ ledger, isTest, deed, onClose }: FormProps & { ledger: str
   );
 }
 
-function ChangeForm({ of: { name: id, test }, action, deed, onClose }: FormProps & { of: Key; action: "Rotate" | "Revoke" }) {
+function ChangeForm({ of: { name: id, test }, action, mutation, onClose }: FormProps & { of: Key; action: "Rotate" | "Revoke" }) {
   const what = `${action} ${id}`;
   const send = () =>
-    deed.run(async () => ({
+    mutation.run(async () => ({
       what,
       whether: "the key was changed",
       request: action === "Revoke" ? request("delete", "/v1/access/keys/{id}", { id }) : await rotation(id, test),
     }));
   return (
-    <Form title={`${action} an API key`} button={what} deed={deed} onClose={onClose} onSubmit={send}>
+    <Form title={`${action} an API key`} button={what} mutation={mutation} onClose={onClose} onSubmit={send}>
       <p>{action === "Revoke" ? "Programs that use this key lose access within seconds. This cannot be undone." : "The key gets a new secret. The current one keeps working for 24 hours."}</p>
     </Form>
   );
 }
 
-function NewSecret({ deed: { wish, outcome } }: { deed: Deed<unknown> }) {
-  const hash = hashIn(wish);
+function NewSecret({ mutation: { input, outcome } }: { mutation: Mutation<unknown> }) {
+  const hash = hashIn(input);
   const mayExist = outcome?.kind === "done" || outcome?.kind === "waits" || (outcome?.kind === "failed" && outcome.doubt);
   if (!hash || !mayExist) return null;
   const secret = secrets.get(hash);
@@ -110,18 +110,18 @@ function NewSecret({ deed: { wish, outcome } }: { deed: Deed<unknown> }) {
 
 export default function Keys({ ledger, rules, zone, query: { cursor } }: PageProps) {
   const read = useRead((signal) => get("/v1/access/keys", { cursor }, { signal }), [cursor]);
-  const deed = useDeed<unknown>("api keys");
-  const [form, show] = useOpenForm<"create" | { of: Key; action: "Rotate" | "Revoke" }>(deed);
+  const mutation = useMutation<unknown>("api keys");
+  const [form, show] = useOpenForm<"create" | { of: Key; action: "Rotate" | "Revoke" }>(mutation);
   const isRevoking = form !== "create" && form?.action === "Revoke";
-  const mustSignIn = !hasCredential() && ((form !== undefined && !isRevoking) || (deed.busy && deed.wish?.request.needsCredential));
+  const mustSignIn = !hasCredential() && ((form !== undefined && !isRevoking) || (mutation.busy && mutation.input?.request.needsCredential));
   const button = (of: Key, action: "Rotate" | "Revoke") => (
-    <button type="button" aria-disabled={deed.busy} aria-label={`${action} ${of.name} …`} onClick={() => show({ of, action })}>{action}</button>
+    <button type="button" aria-disabled={mutation.busy} aria-label={`${action} ${of.name} …`} onClick={() => show({ of, action })}>{action}</button>
   );
   return (
     <>
       <Headline title="API keys">Programs use these keys to call the API. Keys in a node's configuration file are not listed.</Headline>
       <div class="actions">
-        <button type="button" class={form ? undefined : "primary"} aria-expanded={form === "create"} aria-disabled={deed.busy} onClick={() => show("create")}>Create a key …</button>
+        <button type="button" class={form ? undefined : "primary"} aria-expanded={form === "create"} aria-disabled={mutation.busy} onClick={() => show("create")}>Create a key …</button>
       </div>
       {mustSignIn && (
         <div class="panel">
@@ -129,10 +129,10 @@ export default function Keys({ ledger, rules, zone, query: { cursor } }: PagePro
           <SignIn />
         </div>
       )}
-      {!mustSignIn && form === "create" && <CreateForm ledger={ledger} isTest={Boolean(rules?.sandbox)} deed={deed} onClose={() => show()} />}
-      {!mustSignIn && form && form !== "create" && <ChangeForm key={form.action + form.of.name} {...form} deed={deed} onClose={() => show()} />}
-      <DeedNews deed={deed} done={() => `The key was ${deed.wish?.request.method === "delete" ? "revoked" : deed.wish?.request.target.endsWith("/rotate") ? "rotated" : "created"}.`} refused={({ code }) => (code === "idempotency_conflict" ? "Another key has this name, or had it before it was revoked." : undefined)} />
-      <NewSecret deed={deed} />
+      {!mustSignIn && form === "create" && <CreateForm ledger={ledger} isTest={Boolean(rules?.sandbox)} mutation={mutation} onClose={() => show()} />}
+      {!mustSignIn && form && form !== "create" && <ChangeForm key={form.action + form.of.name} {...form} mutation={mutation} onClose={() => show()} />}
+      <MutationStatus mutation={mutation} done={() => `The key was ${mutation.input?.request.method === "delete" ? "revoked" : mutation.input?.request.target.endsWith("/rotate") ? "rotated" : "created"}.`} failed={({ code }) => (code === "idempotency_conflict" ? "Another key has this name, or had it before it was revoked." : undefined)} />
+      <NewSecret mutation={mutation} />
       <Shown read={read} doing="Loading keys">
         {(page) => (
           <>

@@ -1,13 +1,13 @@
 import { useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { type Deed, deedId, useDeed } from "../door/deeds";
-import type { Request } from "../door/doors";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { type Mutation, mutationId, useMutation } from "../api/mutations";
+import type { Request } from "../api/endpoints";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { DayField } from "../parts/fields";
 import { Form, useOpenForm } from "../parts/form";
 import { Headline } from "../parts/headline";
@@ -29,19 +29,19 @@ const LETTER_STATUSES = { dead: "Failed", replaying: "Retrying", received: "Deli
 
 interface Props extends PageProps {
   webhook: Webhook;
-  deed: Deed<Webhook>;
+  mutation: Mutation<Webhook>;
 }
 
-function send(deed: Deed<Webhook>, what: string, sent: Request): void {
-  deed.run({ what, whether: "the webhook was changed", request: sent });
+function send(mutation: Mutation<Webhook>, what: string, sent: Request): void {
+  mutation.run({ what, whether: "the webhook was changed", request: sent });
 }
 
-function ReplayForm({ ledger, id, deed, onClose }: Props & { onClose: () => void }) {
+function ReplayForm({ ledger, id, mutation, onClose }: Props & { onClose: () => void }) {
   const today = wallClock(Date.now(), "UTC").day;
   const [day, setDay] = useState(today);
   const what = `Send events since ${dayText(day)} again`;
   return (
-    <Form title="Replay events" button={what} deed={deed} onClose={onClose} onSubmit={() => send(deed, what, request("post", `${ROUTE}/replay`, { ledger, id }, { from: `${day}T00:00:00Z` }))}>
+    <Form title="Replay events" button={what} mutation={mutation} onClose={onClose} onSubmit={() => send(mutation, what, request("post", `${ROUTE}/replay`, { ledger, id }, { from: `${day}T00:00:00Z` }))}>
       <DayField label="Start date (UTC)" value={day} max={today} onChange={setDay} />
       <p class="lesser">Your server gets these events a second time, with the same ids. New events wait until they are sent.</p>
     </Form>
@@ -49,22 +49,22 @@ function ReplayForm({ ledger, id, deed, onClose }: Props & { onClose: () => void
 }
 
 function Actions(props: Props) {
-  const { ledger, id, webhook, deed } = props;
-  const [form, show] = useOpenForm<"replay" | "rotate" | "delete">(deed);
+  const { ledger, id, webhook, mutation } = props;
+  const [form, show] = useOpenForm<"replay" | "rotate" | "delete">(mutation);
   const onClose = () => show();
   const isPaused = webhook.status === "paused";
-  const pause = () => send(deed, `${isPaused ? "Resume" : "Pause"} ${id}`, request("patch", ROUTE, { ledger, id }, { status: isPaused ? "active" : "paused" }));
+  const pause = () => send(mutation, `${isPaused ? "Resume" : "Pause"} ${id}`, request("patch", ROUTE, { ledger, id }, { status: isPaused ? "active" : "paused" }));
   const rotate = () =>
-    deed.run(async () => {
-      const headers = { "Idempotency-Key": await deedId("rotate", ledger, id, webhook.created_at, webhook.old_secret_until ?? "") };
+    mutation.run(async () => {
+      const headers = { "Idempotency-Key": await mutationId("rotate", ledger, id, webhook.created_at, webhook.old_secret_until ?? "") };
       return { what: `Rotate the secret of ${id}`, whether: "the secret was rotated", request: request("post", `${ROUTE}/rotate`, { ledger, id }, {}, headers) };
     });
-  const button = (which: NonNullable<typeof form>, words: string) => <button type="button" aria-expanded={form === which} aria-disabled={deed.busy} onClick={() => show(which)}>{words} …</button>;
+  const button = (which: NonNullable<typeof form>, words: string) => <button type="button" aria-expanded={form === which} aria-disabled={mutation.busy} onClick={() => show(which)}>{words} …</button>;
   return (
     <>
       {(isPaused || webhook.status === "active") && (
         <div class="actions">
-          {may("events:read") && <button type="button" aria-disabled={deed.busy} onClick={(event) => event.detail < 2 && pause()}>{isPaused ? "Resume" : "Pause"}</button>}
+          {may("events:read") && <button type="button" aria-disabled={mutation.busy} onClick={(event) => event.detail < 2 && pause()}>{isPaused ? "Resume" : "Pause"}</button>}
           {may("events:read") && button("replay", "Replay events")}
           {may("events:read") && button("rotate", "Rotate secret")}
           {button("delete", "Delete")}
@@ -72,23 +72,23 @@ function Actions(props: Props) {
       )}
       {form === "replay" && <ReplayForm {...props} onClose={onClose} />}
       {form === "rotate" && (
-        <Form title="Rotate the signing secret" button="Create a new secret" deed={deed} onClose={onClose} onSubmit={rotate}>
+        <Form title="Rotate the signing secret" button="Create a new secret" mutation={mutation} onClose={onClose} onSubmit={rotate}>
           <p>For 24 hours, messages are signed with both the old and the new secret.</p>
         </Form>
       )}
       {form === "delete" && (
-        <Form title="Delete the webhook" button={`Delete ${id}`} deed={deed} onClose={onClose} onSubmit={() => send(deed, `Delete ${id}`, request("delete", ROUTE, { ledger, id }))}>
+        <Form title="Delete the webhook" button={`Delete ${id}`} mutation={mutation} onClose={onClose} onSubmit={() => send(mutation, `Delete ${id}`, request("delete", ROUTE, { ledger, id }))}>
           <p>Events that were not delivered yet are never sent. This cannot be undone.</p>
         </Form>
       )}
-      <DeedNews deed={deed} done={({ secret }) => <>{deed.wish?.request.target.endsWith("/replay") ? "The events will be sent again." : "The webhook was changed."} {secret && <Secret secret={secret} />}</>} />
+      <MutationStatus mutation={mutation} done={({ secret }) => <>{mutation.input?.request.target.endsWith("/replay") ? "The events will be sent again." : "The webhook was changed."} {secret && <Secret secret={secret} />}</>} />
     </>
   );
 }
 
-function FailedEvents({ ledger, id, zone, webhook, deed, query: { cursor } }: Props) {
+function FailedEvents({ ledger, id, zone, webhook, mutation, query: { cursor } }: Props) {
   const read = useRead((signal) => get(`${ROUTE}/dead-letters`, { ledger, id, cursor }, { signal }), [ledger, id, cursor], EVERY_MS);
-  const retry = (letter: Schemas["DeadLetter"]) => send(deed, `Retry event ${letter.event_id}`, request("post", `${ROUTE}/replay`, { ledger, id }, { dead_letters: [letter.id] }));
+  const retry = (letter: Schemas["DeadLetter"]) => send(mutation, `Retry event ${letter.event_id}`, request("post", `${ROUTE}/replay`, { ledger, id }, { dead_letters: [letter.id] }));
   return (
     <Shown read={read} doing="Loading failed events">
       {(page) => (
@@ -104,7 +104,7 @@ function FailedEvents({ ledger, id, zone, webhook, deed, query: { cursor } }: Pr
               { head: "Time", cell: ({ at }) => timeText(at, zone) },
               { head: "Last error", cell: ({ trouble }) => trouble && deliveryErrorText(trouble) },
               { head: "Status", cell: ({ status }) => LETTER_STATUSES[status] },
-              webhook.status === "active" && { head: "Actions", cell: (letter) => letter.status === "dead" && <button type="button" aria-disabled={deed.busy} onClick={() => retry(letter)}>Retry</button> },
+              webhook.status === "active" && { head: "Actions", cell: (letter) => letter.status === "dead" && <button type="button" aria-disabled={mutation.busy} onClick={() => retry(letter)}>Retry</button> },
             ]}
           />
           <Pager page={page} />
@@ -145,10 +145,10 @@ function Details(props: Props) {
 export default function WebhookPage(props: PageProps) {
   const { ledger, id } = props;
   const read = useRead(async (signal) => (isId(id) ? get(ROUTE, { ledger, id }, { signal }).catch(absent) : undefined), [ledger, id], EVERY_MS);
-  const deed = useDeed<Webhook>("webhook", ledger, id);
+  const mutation = useMutation<Webhook>("webhook", ledger, id);
   return (
     <Shown read={read} doing="Loading the webhook" whole>
-      {(webhook) => (webhook ? <Details {...props} webhook={webhook} deed={deed} /> : <Headline title={<>Webhook “<Text>{id}</Text>” was not found in {ledger}.</>} />)}
+      {(webhook) => (webhook ? <Details {...props} webhook={webhook} mutation={mutation} /> : <Headline title={<>Webhook “<Text>{id}</Text>” was not found in {ledger}.</>} />)}
     </Shown>
   );
 }

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 
 export const EVENT_TYPES: Record<Schemas["EventType"], string> = {

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { type BankLine, TransferForm } from "../accounts/transfer-form";
-import { useDeed } from "../door/deeds";
-import type { Schemas } from "../door/types";
-import { DeedNews } from "../parts/deed";
+import { useMutation } from "../api/mutations";
+import type { Schemas } from "../api/types";
+import { MutationStatus } from "../parts/mutation-status";
 import { useOpenForm } from "../parts/form";
 import { Badge } from "../parts/notice";
 import { PaymentLink } from "../support/links";
@@ -27,28 +27,28 @@ function bankLineOf(result: Result, line: Line, booked: Line[]): BankLine {
 /** The button for the row of a bank line that has no transfer, and the form that books it. */
 export function useBooking(result: Result, side: Side): { button: (line: Line) => ComponentChildren; form: ComponentChildren } {
   const { ledger, account: id, asset } = result;
-  const deed = useDeed<Schemas["Transfer"]>("book line", ledger, id);
-  const [line, show] = useOpenForm<Line>(deed);
+  const mutation = useMutation<Schemas["Transfer"]>("book line", ledger, id);
+  const [line, show] = useOpenForm<Line>(mutation);
   const [booked, setBooked] = useState<string[]>([]);
   const nameOf = (one: Line) => one.name ?? String(one.line);
   useLayoutEffect(() => {
-    if (line && deed.outcome?.kind === "done") setBooked([...booked, nameOf(line)]);
-  }, [deed.outcome]);
+    if (line && mutation.outcome?.kind === "done") setBooked([...booked, nameOf(line)]);
+  }, [mutation.outcome]);
   const button = (one: Line) =>
     booked.includes(nameOf(one)) ? (
       <Badge tone="good">Booked</Badge>
     ) : (
-      <button type="button" aria-disabled={deed.busy} onClick={() => show(one)}>
+      <button type="button" aria-disabled={mutation.busy} onClick={() => show(one)}>
         Book<span class="spoken"> {amountText(one.amount, asset)} of {dayText(one.date)}</span>
       </button>
     );
   const form = (
     <>
-      {line && <TransferForm key={nameOf(line)} ledger={ledger} account={{ id, asset, normal_side: side }} today={line.date} line={bankLineOf(result, line, result.missing_here.filter((one) => booked.includes(nameOf(one))))} deed={deed} onClose={() => show()} />}
-      <DeedNews
-        deed={deed}
+      {line && <TransferForm key={nameOf(line)} ledger={ledger} account={{ id, asset, normal_side: side }} today={line.date} line={bankLineOf(result, line, result.missing_here.filter((one) => booked.includes(nameOf(one))))} mutation={mutation} onClose={() => show()} />}
+      <MutationStatus
+        mutation={mutation}
         done={(transfer) => <>The line was booked as <PaymentLink ledger={ledger} id={transfer.id}>a transfer</PaymentLink>. Compare the statement again to match it.</>}
-        refused={(problem) => (problem.code === "idempotency_conflict" ? "This line was already booked. Compare the statement again to match it." : declineText(problem))}
+        failed={(problem) => (problem.code === "idempotency_conflict" ? "This line was already booked. Compare the statement again to match it." : declineText(problem))}
       />
     </>
   );

@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
-import { request } from "../door/calls";
-import { renewable, useDeed } from "../door/deeds";
-import { readFourEyes } from "../door/lists";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { request } from "../api/calls";
+import { renewable, useMutation } from "../api/mutations";
+import { readApprovalPolicy } from "../api/lists";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Dialog } from "../parts/dialog";
 import { Field } from "../parts/fields";
 import { addDays, dayText } from "../words/days";
@@ -20,9 +20,9 @@ interface Props {
 }
 
 export function Closing({ ledger, through, closedThrough }: Props) {
-  const deed = useDeed<Schemas["Period"]>("close", ledger);
+  const mutation = useMutation<Schemas["Period"]>("close", ledger);
   const closes = may("periods:close");
-  const needsTwo = useRead(async (signal) => (closes ? readFourEyes(ledger, signal) : undefined), [ledger, closes]).data?.periods;
+  const needsTwo = useRead(async (signal) => (closes ? readApprovalPolicy(ledger, signal) : undefined), [ledger, closes]).data?.periods;
   // The day is fixed when the question is put, whatever the page reads meanwhile.
   const [asked, setAsked] = useState<string>();
   const [typed, setTyped] = useState("");
@@ -36,19 +36,19 @@ export function Closing({ ledger, through, closedThrough }: Props) {
     event.preventDefault();
     if (!namesPeriod(typed, day)) return setTried(true);
     const sent = request("post", "/v1/ledgers/{ledger}/periods", { ledger }, { through: day });
-    deed.run({ what: `Close ${periodName(day)}`, whether: `${periodName(day)} is closed`, ...renewable(sent) });
+    mutation.run({ what: `Close ${periodName(day)}`, whether: `${periodName(day)} is closed`, ...renewable(sent) });
     ask(undefined);
   };
   return (
     <>
-      <DeedNews
-        deed={deed}
+      <MutationStatus
+        mutation={mutation}
         done={(period) => <>{periodName(period.through)} is closed. <a href={href(ledger, "period", period.through)}>View report</a></>}
       />
       {through && (
         <div class="actions no-print">
           {closes ? (
-            <button type="button" class="primary next" aria-disabled={deed.busy} onClick={() => deed.busy || ask(through)}>
+            <button type="button" class="primary next" aria-disabled={mutation.busy} onClick={() => mutation.busy || ask(through)}>
               Close {periodName(through)}
             </button>
           ) : (

@@ -1,5 +1,5 @@
 // The lines of a reconciliation by what is to be done with them, and what they add up to.
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { scaleOf } from "../words/amounts";
 
 export type Side = "debit" | "credit";
@@ -22,7 +22,7 @@ export function sumOf(lines: Line[], side: Side): bigint {
   return lines.reduce((sum, line) => sum + (line.side === side ? 1n : -1n) * BigInt(line.amount), 0n);
 }
 
-/** What the bank has more than the books. */
+/** The bank's amount minus the ledger's amount. */
 export function differenceOf(groups: Group[], side: Side): bigint {
   return groups.reduce((sum, { there, here }) => sum + sumOf(there, side) - sumOf(here, side), 0n);
 }

@@ -1,21 +1,21 @@
 import { useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import { Choice } from "../parts/fields";
 import { Notice } from "../parts/notice";
 import { oneLine } from "../parts/text";
 import { type Mapping, optionsAsked, parseMapping } from "./mapping";
 import { ReadingFields } from "./reading";
-import type { Wish } from "./trial";
+import type { Upload } from "./trial";
 
 const READY = {
   adyen: "Adyen", alipay: "Alipay", braintree: "Braintree", checkout: "Checkout.com", paypal: "PayPal", revolut: "Revolut",
   sparkasse: "Sparkasse", square: "Square", stripe: "Stripe", wechat: "WeChat Pay", wise: "Wise",
 };
 
-interface Pattern extends Pick<Wish, "ready"> {
+interface Pattern extends Pick<Upload, "ready"> {
   name: string;
   mapping?: Mapping;
 }
@@ -37,16 +37,16 @@ async function assetOf(ledger: string, { credit, debit }: Mapping): Promise<stri
   return ((await read(credit?.trim())) ?? (await read(debit?.trim())))?.asset;
 }
 
-/** A proposed amount is never posted unseen: it stands in the form, with its fee, and counts as given once that is sent. */
+/** The user always sees a proposed amount before it is posted. The form shows it with its fee, and submitting the form confirms it. */
 function firstDraft(mapping: Mapping, preview: Schemas["ImportPreview"]): Mapping {
   const { amount, fee } = preview.lacking?.includes("amount") ? parseMapping(preview.mapping) : {};
   return { ...(amount && { amount }), ...(fee && { fee }), ...mapping };
 }
 
-export function ImportForm({ ledger, wish, preview, onWish }: { ledger: string; wish: Wish; preview: Schemas["ImportPreview"]; onWish: (wish: Wish) => void }) {
-  const [mapping, setMapping] = useState(() => firstDraft(wish.mapping, preview));
-  const [ready, setReady] = useState(wish.ready);
-  const [chosen, setChosen] = useState(wish.ready ? READY[wish.ready] : "");
+export function ImportForm({ ledger, upload, preview, onUpload }: { ledger: string; upload: Upload; preview: Schemas["ImportPreview"]; onUpload: (upload: Upload) => void }) {
+  const [mapping, setMapping] = useState(() => firstDraft(upload.mapping, preview));
+  const [ready, setReady] = useState(upload.ready);
+  const [chosen, setChosen] = useState(upload.ready ? READY[upload.ready] : "");
   const [wrong, setWrong] = useState("");
   const kept = useRead((signal) => readPatterns(ledger, signal), [ledger]);
   const patterns: Pattern[] = [...(kept.data ?? []), ...Object.entries(READY).map(([key, name]) => ({ name, ready: key as keyof typeof READY }))];
@@ -62,7 +62,7 @@ export function ImportForm({ ledger, wish, preview, onWish }: { ledger: string; 
     if (!mapping.credit || !mapping.debit) return setWrong("Enter the account to credit and the account to debit.");
     const asset = mapping.asset ?? (await assetOf(ledger, mapping));
     if (!asset) return setWrong("Neither account was found. Check the account names, or enter an asset such as EUR/2.");
-    onWish({ ...wish, ready, mapping: { ...mapping, asset } });
+    onUpload({ ...upload, ready, mapping: { ...mapping, asset } });
   };
   const asked = preview.status === "asks" ? optionsAsked(preview.why) : [];
   const hasFees = Boolean(mapping.fee ?? parseMapping(preview.mapping).fee);

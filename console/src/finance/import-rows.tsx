@@ -7,7 +7,7 @@ import { counted } from "../words/amounts";
 import { dayText } from "../words/days";
 import { inWords } from "./mapping";
 import { Kinds, LongTable } from "./parts";
-import { type Fate, isSpent, refusalText, type TriedRow } from "./trial";
+import { type Fate, isSpent, rejectionText, type TriedRow } from "./trial";
 
 const FATES: [Fate, string, Tone?][] = [["new", "New"], ["here", "Posted"], ["refused", "Rejected", "bad"], ["doubt", "Possible duplicate", "wait"], ["skipped", "Skipped"]];
 
@@ -24,7 +24,7 @@ function whatFor(tried: TriedRow): string {
 function Outcome({ ledger, tried }: { ledger: string; tried: TriedRow }) {
   const [, name, tone] = FATES.find(([fate]) => fate === tried.fate) ?? [];
   if (tried.fate === "here") return <a href={href(ledger, "payment", mainPart(tried)?.id)}>{name}</a>;
-  const why = tried.refusal ? refusalText(tried) : inWords(tried.row.why?.replace(/^line \d+[:,] /, "") ?? "");
+  const why = tried.rejection ? rejectionText(tried) : inWords(tried.row.why?.replace(/^line \d+[:,] /, "") ?? "");
   return (
     <>
       <Badge tone={tone}>{name}</Badge> <Text>{why.charAt(0).toUpperCase() + why.slice(1)}</Text>
@@ -52,8 +52,8 @@ export function Sums({ rows, asset }: { rows: TriedRow[]; asset: string }) {
         rows={[...sums]}
         columns={[
           { head: "Account", cell: ([account]) => <Text>{account}</Text> },
-          { head: "Debits", figures: true, cell: ([, { debits }]) => <Amount of={debits} asset={asset} /> },
-          { head: "Credits", figures: true, cell: ([, { credits }]) => <Amount of={credits} asset={asset} /> },
+          { head: "Debits", numeric: true, cell: ([, { debits }]) => <Amount of={debits} asset={asset} /> },
+          { head: "Credits", numeric: true, cell: ([, { credits }]) => <Amount of={credits} asset={asset} /> },
         ]}
       />
     </div>
@@ -78,8 +78,8 @@ export function Rows({ ledger, rows, asset }: { ledger: string; rows: TriedRow[]
           rows.some(({ row }) => row.day) && { head: "Date", cell: ({ row }) => row.day && dayText(row.day) },
           { head: "Debit", cell: (tried) => mainPart(tried) && <span class="name">{mainPart(tried)?.debit_account}</span> },
           { head: "Credit", cell: (tried) => mainPart(tried) && <span class="name">{mainPart(tried)?.credit_account}</span> },
-          { head: "Amount", figures: true, cell: ({ row }) => row.payment && <Amount of={String(row.payment.transfer.amount)} asset={asset} /> },
-          rows.some(({ row }) => row.fee) && { head: "Fee", figures: true, cell: ({ row }) => row.fee && <Amount of={String(row.fee.transfer.amount)} asset={asset} /> },
+          { head: "Amount", numeric: true, cell: ({ row }) => row.payment && <Amount of={String(row.payment.transfer.amount)} asset={asset} /> },
+          rows.some(({ row }) => row.fee) && { head: "Fee", numeric: true, cell: ({ row }) => row.fee && <Amount of={String(row.fee.transfer.amount)} asset={asset} /> },
           { head: "Description", cell: (tried) => whatFor(tried) && <span class="purpose"><Text>{whatFor(tried)}</Text></span> },
           { head: "Status", cell: (tried) => <Outcome ledger={ledger} tried={tried} /> },
         ]}

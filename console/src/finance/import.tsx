@@ -1,14 +1,14 @@
 import { useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { Cell, useCell } from "../door/cell";
-import { useDeed } from "../door/deeds";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { Cell, useCell } from "../api/cell";
+import { useMutation } from "../api/mutations";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { arrival } from "../frame/router";
 import { Download } from "../parts/buttons";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Choice } from "../parts/fields";
 import { Headline } from "../parts/headline";
 import { Notice } from "../parts/notice";
@@ -22,11 +22,11 @@ import { ImportForm } from "./import-form";
 import { Rows, Sums } from "./import-rows";
 import { inWords, optionOf, parseMapping } from "./mapping";
 import { FileDrop, once } from "./parts";
-import { deskOf, notePosting, postFile, type Posting, postings } from "./posting";
-import { type Fate, idsHaveShifted, type Plan, rejectsFile, type Trial, tryFile, type Wish } from "./trial";
+import { importKeyOf, notePosting, postFile, type Posting, postings } from "./posting";
+import { type Fate, idsHaveShifted, type ImportPlan, rejectsFile, type Trial, tryFile, type Upload } from "./trial";
 
 /** By caller and ledger, the file that is being looked at; it waits while the person looks at a payment. */
-const wishes = new Cell<Record<string, (Wish & { number: number }) | undefined>>({});
+const uploads = new Cell<Record<string, (Upload & { number: number }) | undefined>>({});
 
 const LIMITS = { none: "No limit", debits_must_not_exceed_credits: "Debits cannot exceed credits", credits_must_not_exceed_debits: "Credits cannot exceed debits" };
 const NAMES_SHOWN = 8;
@@ -46,9 +46,9 @@ function Earlier({ ledger, zone, cursor }: { ledger: string; zone: string; curso
               { head: "Date", cell: ({ kept_at }) => timeText(kept_at, zone) },
               { head: "File", cell: ({ record }) => <Text>{String(record.file)}</Text> },
               { head: "Imported by", cell: ({ who }) => <Text>{who}</Text> },
-              { head: "Rows", figures: true, cell: ({ record }) => count(record.rows) },
-              { head: "Posted", figures: true, cell: ({ record }) => count(record.accepted) },
-              { head: "Rejected", figures: true, cell: ({ record }) => count(record.refused) },
+              { head: "Rows", numeric: true, cell: ({ record }) => count(record.rows) },
+              { head: "Posted", numeric: true, cell: ({ record }) => count(record.accepted) },
+              { head: "Rejected", numeric: true, cell: ({ record }) => count(record.refused) },
             ]}
           />
           <Pager page={page} />
@@ -58,15 +58,15 @@ function Earlier({ ledger, zone, cursor }: { ledger: string; zone: string; curso
   );
 }
 
-function Progress({ desk, posting }: { desk: string; posting: Posting }) {
-  const { file, total, posted, refused, unknown, problem, state } = posting;
+function Progress({ importKey, posting }: { importKey: string; posting: Posting }) {
+  const { file, total, posted, declined, unknown, problem, state } = posting;
   return (
     <>
       <Headline about={<Text>{file}</Text>} title={`Posting ${counted(total, "payment")} …`}>
         Keep this tab open. If you close it, upload the same file again to continue. No payment is posted twice.
       </Headline>
-      <progress aria-label="Payments with a known outcome" max={total} value={posted + refused} />
-      <p role="status">{countText(posted)} of {countText(total)} confirmed as posted{refused > 0 && `, ${countText(refused)} declined`}.</p>
+      <progress aria-label="Payments with a known outcome" max={total} value={posted + declined} />
+      <p role="status">{countText(posted)} of {countText(total)} confirmed as posted{declined > 0 && `, ${countText(declined)} declined`}.</p>
       {problem && (
         <Notice tone="wait" urgent>
           {unknown > 0 && <strong>Outcome unknown. Checking whether money moved for {counted(unknown, "row")}. </strong>}
@@ -74,37 +74,37 @@ function Progress({ desk, posting }: { desk: string; posting: Posting }) {
         </Notice>
       )}
       <div class="actions">
-        <button type="button" aria-disabled={state === "stopping"} onClick={once(() => notePosting(desk, { ...posting, state: "stopping" }))}>Stop posting</button>
+        <button type="button" aria-disabled={state === "stopping"} onClick={once(() => notePosting(importKey, { ...posting, state: "stopping" }))}>Stop posting</button>
       </div>
     </>
   );
 }
 
 /** What a posting that has ended did not get done. */
-function Aftermath({ posting: { total, posted, refused, unknown, feesRefused, problem } }: { posting: Posting }) {
-  const unsent = total - posted - refused - unknown;
-  if (posted === total && feesRefused === 0 && !problem) return null;
+function Aftermath({ posting: { total, posted, declined, unknown, feesDeclined, problem } }: { posting: Posting }) {
+  const unsent = total - posted - declined - unknown;
+  if (posted === total && feesDeclined === 0 && !problem) return null;
   return (
     <Notice tone={unknown > 0 ? "wait" : "bad"} urgent>
       {unknown > 0 && <strong>Outcome unknown. Unable to confirm whether money moved for {counted(unknown, "row")}. </strong>}
-      {refused > 0 && `The ledger declined ${counted(refused, "row")} that passed the preview. `}
-      {feesRefused > 0 && `${counted(feesRefused, "payment was posted without its fee", "payments were posted without their fees")}. `}
+      {declined > 0 && `The ledger declined ${counted(declined, "row")} that passed the preview. `}
+      {feesDeclined > 0 && `${counted(feesDeclined, "payment was posted without its fee", "payments were posted without their fees")}. `}
       {unsent > 0 && `${counted(unsent, "row was", "rows were")} not sent. `}
-      {posted + refused === total && problem && "Unable to save the import report. "}
+      {posted + declined === total && problem && "Unable to save the import report. "}
       {problem && problemText(problem)} The table shows the current status of each row. You can post again without creating duplicates.
     </Notice>
   );
 }
 
 function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string[]; asset: string }) {
-  const deed = useDeed<{ data: Schemas["OpenedItem"][] }>("open accounts", ledger);
+  const mutation = useMutation<{ data: Schemas["OpenedItem"][] }>("open accounts", ledger);
   const [limit, setLimit] = useState<keyof typeof LIMITS>("none");
   const what = `Create ${counted(accounts.length, "account")} in ${codeOf(asset)}`;
   const open = () =>
-    deed.run({ what, whether: "the accounts were created", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
+    mutation.run({ what, whether: "the accounts were created", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
   return (
     <>
-      <DeedNews deed={deed} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} ready to use.`} />
+      <MutationStatus mutation={mutation} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} ready to use.`} />
       {accounts.length > 0 && (
         <Notice tone="wait">
           <strong>Accounts not found in {ledger}:</strong> <Text>{accounts.slice(0, NAMES_SHOWN).join(", ")}</Text>
@@ -112,7 +112,7 @@ function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string
           {may("accounts:open") && (
             <div class="filters">
               <Choice label="Balance limit" value={limit} options={LIMITS} onChange={setLimit} />
-              <button type="button" aria-disabled={deed.busy} onClick={open}>{what}</button>
+              <button type="button" aria-disabled={mutation.busy} onClick={open}>{what}</button>
             </div>
           )}
         </Notice>
@@ -123,28 +123,28 @@ function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string
 
 interface StepProps {
   ledger: string;
-  wish: Wish;
+  upload: Upload;
   trial: Trial;
-  onWish: (wish: Wish) => void;
+  onUpload: (upload: Upload) => void;
 }
 
-function TakeDoubtful({ wish, onWish, children }: Pick<StepProps, "wish" | "onWish"> & { children: string }) {
+function TakeDoubtful({ upload, onUpload, children }: Pick<StepProps, "upload" | "onUpload"> & { children: string }) {
   return (
     <label class="check">
-      <input type="checkbox" checked={wish.takesDoubtful} onChange={(event) => onWish({ ...wish, takesDoubtful: event.currentTarget.checked })} />
+      <input type="checkbox" checked={upload.takesDoubtful} onChange={(event) => onUpload({ ...upload, takesDoubtful: event.currentTarget.checked })} />
       {children}
     </label>
   );
 }
 
-const About = ({ ledger, wish }: StepProps) => <><Text>{wish.file.name}</Text> into {ledger}</>;
+const About = ({ ledger, upload }: StepProps) => <><Text>{upload.file.name}</Text> into {ledger}</>;
 const Findings = ({ trial }: StepProps) => <>{trial.preview.findings?.map((finding) => <Notice tone="wait"><Text>{finding}</Text></Notice>)}</>;
 
 function Question(props: StepProps) {
   const { status, why = "", lacking = [] } = props.trial.preview;
   const unreadable = status === "unreadable";
   const needsAccounts = !unreadable && lacking.length > 0;
-  const cause = inWords(why.startsWith(`${props.wish.file.name}: `) ? why.slice(props.wish.file.name.length + 2) : why);
+  const cause = inWords(why.startsWith(`${props.upload.file.name}: `) ? why.slice(props.upload.file.name.length + 2) : why);
   const title = unreadable ? "This file cannot be imported." : needsAccounts ? "Choose the accounts and amount column." : "More information is needed to read this file.";
   return (
     <>
@@ -178,8 +178,8 @@ function postedText({ posted, unknown }: Posting): string {
   return `${posted > 0 ? `At least ${counted(posted, "payment was", "payments were")} posted. ` : ""}The outcome of ${counted(unknown, "payment")} is unknown.`;
 }
 
-function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?: Posting }) {
-  const { ledger, wish, trial } = props;
+function Preview({ plan, posting, ...props }: StepProps & { plan: ImportPlan; posting?: Posting }) {
+  const { ledger, upload, trial } = props;
   const [changing, setChanging] = useState(false);
   const of = (...fates: Fate[]) => trial.rows.filter(({ fate }) => fates.includes(fate));
   const [fresh, here, doubtful, rejects] = [of("new").length, of("here").length, of("doubt").length, of("refused", "doubt")];
@@ -193,7 +193,7 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
   const parts: [number, string][] = [[fresh, "new"], [here, posting ? "posted" : "already posted"], [of("refused").length, "rejected"], [doubtful, doubtful === 1 ? "possible duplicate" : "possible duplicates"], [of("skipped").length, "skipped"]];
   const post = () => {
     arrival.headline = true;
-    void postFile(ledger, wish.file.name, trial, plan).then(() => (arrival.headline = true));
+    void postFile(ledger, upload.file.name, trial, plan).then(() => (arrival.headline = true));
   };
   return (
     <>
@@ -215,11 +215,11 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
       <Findings {...props} />
       {shifted && <Notice tone="bad">The IDs are based on row numbers, and one already belongs to a different payment. Posting this file would repeat earlier payments. Remove the rows that were already imported, and stop using row numbers as IDs.</Notice>}
       <Missing ledger={ledger} accounts={trial.missing} asset={plan.asset} />
-      {(doubtful > 0 || wish.takesDoubtful) && <TakeDoubtful {...props}>Post possible duplicates as new payments, even though they may already be posted</TakeDoubtful>}
+      {(doubtful > 0 || upload.takesDoubtful) && <TakeDoubtful {...props}>Post possible duplicates as new payments, even though they may already be posted</TakeDoubtful>}
       <div class="actions">
         {fresh > 0 && !shifted && !changing && <button type="button" class="primary next" onClick={once(post)}>Post {counted(fresh, "payment")}</button>}
         {rejects.length > 0 && (
-          <Download name={`${wish.file.name.replace(/\.\w+$/, "")}-rejects.csv`} file={() => rejectsFile(plan, rejects)}>
+          <Download name={`${upload.file.name.replace(/\.\w+$/, "")}-rejects.csv`} file={() => rejectsFile(plan, rejects)}>
             Download {counted(rejects.length, "row")} to fix
           </Download>
         )}
@@ -231,7 +231,7 @@ function Preview({ plan, posting, ...props }: StepProps & { plan: Plan; posting?
 }
 
 function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { number: number; posting?: Posting }) {
-  const read = useRead((signal) => tryFile(props.ledger, props.wish, signal), [props.ledger, number]);
+  const read = useRead((signal) => tryFile(props.ledger, props.upload, signal), [props.ledger, number]);
   return (
     <>
       {posting && !read.at && <p role="status">{counted(posting.posted, "payment is", "payments are")} confirmed as posted.</p>}
@@ -245,21 +245,21 @@ function Tried({ number, posting, ...props }: Omit<StepProps, "trial"> & { numbe
 }
 
 export default function Import({ ledger, zone, query }: PageProps) {
-  const desk = deskOf(ledger);
-  const wish = useCell(wishes)[desk];
-  const posting = useCell(postings)[desk];
-  const onWish = (next: Wish) => {
+  const importKey = importKeyOf(ledger);
+  const upload = useCell(uploads)[importKey];
+  const posting = useCell(postings)[importKey];
+  const onUpload = (next: Upload) => {
     arrival.headline = true;
-    notePosting(desk, undefined);
-    wishes.set({ ...wishes.value, [desk]: { ...next, number: (wishes.value[desk]?.number ?? 0) + 1 } });
+    notePosting(importKey, undefined);
+    uploads.set({ ...uploads.value, [importKey]: { ...next, number: (uploads.value[importKey]?.number ?? 0) + 1 } });
   };
   // Rejects come back under the mapping of their file; any other file may be another account's.
   const onFile = (file: File) => {
-    const same = wish && /-rejects\b/.test(file.name);
-    onWish({ file, mapping: same ? wish.mapping : {}, ready: same ? wish.ready : undefined, takesDoubtful: false });
+    const same = upload && /-rejects\b/.test(file.name);
+    onUpload({ file, mapping: same ? upload.mapping : {}, ready: same ? upload.ready : undefined, takesDoubtful: false });
   };
-  if (posting && posting.state !== "ended") return <Progress desk={desk} posting={posting} />;
-  if (!wish)
+  if (posting && posting.state !== "ended") return <Progress importKey={importKey} posting={posting} />;
+  if (!upload)
     return (
       <>
         <Headline title="Import payments">You can review every row before it is posted. Rows that were already posted are skipped.</Headline>
@@ -270,7 +270,7 @@ export default function Import({ ledger, zone, query }: PageProps) {
   return (
     <>
       <p class="aside"><FileDrop small onFile={onFile} /></p>
-      <Tried key={`${wish.number} ${posting?.begun}`} ledger={ledger} wish={wish} number={wish.number} posting={posting} onWish={onWish} />
+      <Tried key={`${upload.number} ${posting?.begun}`} ledger={ledger} upload={upload} number={upload.number} posting={posting} onUpload={onUpload} />
     </>
   );
 }

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { allRows, get, getFile } from "../door/calls";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { allRows, get, getFile } from "../api/calls";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -33,8 +33,8 @@ async function trialBalanceFile(ledger: string, on: string): Promise<Blob> {
   );
   const line = (row: AccountRow) => {
     const more = excess(row);
-    const figures = [row.debits_posted, row.credits_posted, more > 0n ? more : 0n, more < 0n ? -more : 0n];
-    return [ledger, on, row.account, codeOf(row.asset), ...figures.map((minor) => ({ figure: plainAmount(minor, row.asset) }))];
+    const amounts = [row.debits_posted, row.credits_posted, more > 0n ? more : 0n, more < 0n ? -more : 0n];
+    return [ledger, on, row.account, codeOf(row.asset), ...amounts.map((minor) => ({ numeric: plainAmount(minor, row.asset) }))];
   };
   return csvFile([["ledger", "day", "account", "currency", "debits", "credits", "debit balance", "credit balance"], ...rows.map(line)]);
 }
@@ -74,10 +74,10 @@ function Accounts({ ledger, on, prefix, cursor }: { ledger: string; on: string; 
             empty={page.has_more ? "No results on this page. Go to the next page." : prefix ? <>No account names start with “<Text>{prefix}</Text>”.</> : undefined}
             columns={[
               { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
-              { head: "Debits", figures: true, cell: (row) => <Amount of={row.debits_posted} asset={row.asset} /> },
-              { head: "Credits", figures: true, cell: (row) => <Amount of={row.credits_posted} asset={row.asset} /> },
-              { head: "Debit balance", figures: true, cell: (row) => excess(row) > 0n && <Amount of={excess(row)} asset={row.asset} /> },
-              { head: "Credit balance", figures: true, cell: (row) => excess(row) < 0n && <Amount of={-excess(row)} asset={row.asset} /> },
+              { head: "Debits", numeric: true, cell: (row) => <Amount of={row.debits_posted} asset={row.asset} /> },
+              { head: "Credits", numeric: true, cell: (row) => <Amount of={row.credits_posted} asset={row.asset} /> },
+              { head: "Debit balance", numeric: true, cell: (row) => excess(row) > 0n && <Amount of={excess(row)} asset={row.asset} /> },
+              { head: "Credit balance", numeric: true, cell: (row) => excess(row) < 0n && <Amount of={-excess(row)} asset={row.asset} /> },
             ]}
           />
           <Pager page={page} />
@@ -150,10 +150,10 @@ export default function Month({ ledger, query, zone, rules }: PageProps) {
         rows={sums.data?.data ?? []}
         columns={[
           { head: "Accounts", cell: (sum) => `${counted(sum.accounts, "account")} in ${codeOf(sum.asset)}` },
-          { head: "Debits", figures: true, cell: (sum) => <Amount of={sum.debits_posted} asset={sum.asset} /> },
-          { head: "Credits", figures: true, cell: (sum) => <Amount of={sum.credits_posted} asset={sum.asset} /> },
-          { head: "Debit balances", figures: true, cell: (sum) => <Amount of={sum.debit_balances} asset={sum.asset} /> },
-          { head: "Credit balances", figures: true, cell: (sum) => <Amount of={sum.credit_balances} asset={sum.asset} /> },
+          { head: "Debits", numeric: true, cell: (sum) => <Amount of={sum.debits_posted} asset={sum.asset} /> },
+          { head: "Credits", numeric: true, cell: (sum) => <Amount of={sum.credits_posted} asset={sum.asset} /> },
+          { head: "Debit balances", numeric: true, cell: (sum) => <Amount of={sum.debit_balances} asset={sum.asset} /> },
+          { head: "Credit balances", numeric: true, cell: (sum) => <Amount of={sum.credit_balances} asset={sum.asset} /> },
         ]}
       />
       {fits && <Accounts ledger={ledger} on={on} prefix={query.prefix} cursor={query.cursor} />}

@@ -21,9 +21,9 @@ interface LongTableProps<Row> {
 
 /** A table of rows that are all here, a hundred at a time. */
 export function LongTable<Row>({ rows, ...table }: LongTableProps<Row>) {
-  const [wished, setPage] = useState(0);
+  const [requestedPage, setPage] = useState(0);
   const last = Math.max(0, Math.ceil(rows.length / PAGE_ROWS) - 1);
-  const page = Math.min(wished, last);
+  const page = Math.min(requestedPage, last);
   const first = page * PAGE_ROWS;
   const shown = rows.slice(first, first + PAGE_ROWS);
   return (
@@ -59,7 +59,7 @@ export function Kinds<Kind extends string>({ kinds, value, onChange }: { kinds: 
 export function FileDrop({ onFile, small, children }: { onFile: (file: File) => void; small?: boolean; children?: ComponentChildren }) {
   const [over, setOver] = useState(false);
   const [failed, setFailed] = useState(false);
-  // A copy: what was previewed is what is posted, even if the file on disk is saved anew meanwhile.
+  // Copy the file, so that the previewed content is posted even if the file on disk changes.
   const take = (file: File | undefined) =>
     file?.arrayBuffer().then((bytes) => onFile(new File([bytes], file.name)), () => setFailed(true));
   const latest = useRef(take);

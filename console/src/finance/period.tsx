@@ -1,8 +1,8 @@
 import { type AccountMovement, readMovements } from "../accounts/movements";
-import { get, getFile } from "../door/calls";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get, getFile } from "../api/calls";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -22,13 +22,13 @@ type Row = Report["accounts"][number];
 type Props = PageProps & { period: Schemas["Period"] };
 
 const REPORT = "/v1/ledgers/{ledger}/periods/{id}/report";
-const PATIENT = { timeoutMs: 25_000 };
+const LONG_TIMEOUT = { timeoutMs: 25_000 };
 
 function reportFile({ ledger, from, through, accounts }: Report): Blob {
-  const figures = (row: Row) => [row.opening, row.debits, row.credits, row.closing].map((minor) => ({ figure: plainAmount(minor, row.asset) }));
+  const amounts = (row: Row) => [row.opening, row.debits, row.credits, row.closing].map((minor) => ({ numeric: plainAmount(minor, row.asset) }));
   return csvFile([
     ["ledger", "from", "through", "account", "currency", "side", "opening", "debits", "credits", "closing"],
-    ...accounts.map((row) => [ledger, from, through, row.account, codeOf(row.asset), row.normal_side, ...figures(row)]),
+    ...accounts.map((row) => [ledger, from, through, row.account, codeOf(row.asset), row.normal_side, ...amounts(row)]),
   ]);
 }
 
@@ -54,10 +54,10 @@ function Accounts({ ledger, query: { cursor }, period: { from, through: until } 
             empty={page.has_more ? "The accounts on this page had no activity. Choose Next to see more." : cursor ? "No other account had any activity." : "No activity up to the end of this period."}
             columns={[
               { head: "Account", cell: (row) => <a href={statement(row)}><Text>{row.account}</Text></a> },
-              { head: "Opening", figures: true, cell: (row) => <Balance of={row.before.balance} row={row} /> },
-              { head: "Debits", figures: true, cell: change("debits_posted") },
-              { head: "Credits", figures: true, cell: change("credits_posted") },
-              { head: "Closing", figures: true, cell: (row) => <Balance of={row.balance} row={row} /> },
+              { head: "Opening", numeric: true, cell: (row) => <Balance of={row.before.balance} row={row} /> },
+              { head: "Debits", numeric: true, cell: change("debits_posted") },
+              { head: "Credits", numeric: true, cell: change("credits_posted") },
+              { head: "Closing", numeric: true, cell: (row) => <Balance of={row.balance} row={row} /> },
             ]}
           />
           <Pager page={page} />
@@ -77,8 +77,8 @@ function Closed(props: Props) {
         This report is final and includes every transfer dated in the period. Book corrections in the open period.
       </Headline>
       <div class="actions close">
-        <Download primary name={`${name}.csv`} file={() => get(REPORT, { ledger, id: through }, PATIENT).then(reportFile)}>Download CSV</Download>
-        <Download name={`${name}.json`} file={() => getFile(REPORT, { ledger, id: through }, PATIENT)}>Download JSON</Download>
+        <Download primary name={`${name}.csv`} file={() => get(REPORT, { ledger, id: through }, LONG_TIMEOUT).then(reportFile)}>Download CSV</Download>
+        <Download name={`${name}.json`} file={() => getFile(REPORT, { ledger, id: through }, LONG_TIMEOUT)}>Download JSON</Download>
       </div>
       <Accounts {...props} />
       <h2>Verification</h2>

@@ -8,7 +8,7 @@ interface Props {
   /** What the file proved or proposed, where it could be read. */
   found?: Mapping;
   columns?: string[];
-  /** The options that stand in front; all others are folded away. */
+  /** The options that are always visible. The others are collapsed. */
   first: string[];
   purpose: "import" | "reconcile";
 }

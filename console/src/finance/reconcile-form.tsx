@@ -1,11 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { deedId, useDeed, type Wish } from "../door/deeds";
-import { Problem } from "../door/problem";
-import { session } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { mutationId, useMutation, type MutationInput } from "../api/mutations";
+import { Problem } from "../api/problem";
+import { session } from "../api/session";
+import type { Schemas } from "../api/types";
 import { go, href, place } from "../frame/router";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Choice, Field } from "../parts/fields";
 import { type Mapping, mappingText } from "./mapping";
 import { ReadingFields } from "./reading";
@@ -34,7 +34,7 @@ export function comparisonOf(id: string): Comparison | undefined {
   return caller === session.value?.caller.name ? comparison : undefined;
 }
 
-async function wishOf(comparison: Comparison): Promise<Wish> {
+async function mutationInputOf(comparison: Comparison): Promise<MutationInput> {
   const { ledger, file, sides } = comparison;
   if (file.size > FILE_BYTES_MAX) throw new Problem({ code: "body_too_large", detail: "the maximum size of a statement is 64 MiB" });
   const [account, earlier, digest] = await Promise.all([
@@ -45,8 +45,9 @@ async function wishOf(comparison: Comparison): Promise<Wish> {
   // A bank credits what comes in; an account whose side is debit is debited by it.
   const perspective = sides !== "own" ? sides : account.normal_side === "debit" ? "opposite" : "same";
   const args = { ledger, account: account.id, perspective, mapping: mappingText(comparison.mapping) } as const;
-  // Lists show the id alone, so it says what it is of. With the newest before it, the same file can be compared anew once the books have changed.
-  const hash = await deedId("", JSON.stringify(args), new Uint8Array(digest).join(), earlier.data[0]?.id ?? "");
+  // Lists show only the id, so it names the account and the file. It depends on the previous job,
+  // so the same file can be compared again after the ledger changes.
+  const hash = await mutationId("", JSON.stringify(args), new Uint8Array(digest).join(), earlier.data[0]?.id ?? "");
   const id = `${account.id.slice(0, 24)}@${file.name.replace(/[^\w.-]+/g, "_").slice(0, 28)}${hash.slice(0, 11)}`;
   hold(id, comparison);
   const sent = request("post", "/v1/audit/statements", args, file, { "Idempotency-Key": id });
@@ -55,19 +56,19 @@ async function wishOf(comparison: Comparison): Promise<Wish> {
 
 /** Begins a comparison, and goes to its page. */
 export function useCompare(ledger: string) {
-  const deed = useDeed<Schemas["Job"]>("compare", ledger);
-  const begun = deed.outcome?.kind === "done" && deed.outcome.answer.id;
+  const mutation = useMutation<Schemas["Job"]>("compare", ledger);
+  const begun = mutation.outcome?.kind === "done" && mutation.outcome.response.id;
   useEffect(() => {
     if (!begun) return;
-    deed.dismiss();
+    mutation.dismiss();
     go(href(ledger, "reconcile", begun));
   }, [begun]);
-  return { deed, compare: (comparison: Comparison) => deed.run(() => wishOf(comparison)) };
+  return { mutation, compare: (comparison: Comparison) => mutation.run(() => mutationInputOf(comparison)) };
 }
 
 export function CompareForm({ first, asked = [] }: { first: Comparison; asked?: string[] }) {
   const [draft, setDraft] = useState(first);
-  const { deed, compare } = useCompare(first.ledger);
+  const { mutation, compare } = useCompare(first.ledger);
   return (
     <form class="reading" onSubmit={(event) => (event.preventDefault(), compare({ ...draft, file: first.file }))}>
       <div class="options">
@@ -76,9 +77,9 @@ export function CompareForm({ first, asked = [] }: { first: Comparison; asked?: 
       </div>
       <ReadingFields purpose="reconcile" mapping={draft.mapping} onChange={(mapping) => setDraft({ ...draft, mapping })} first={asked} />
       <div class="actions">
-        <button class="primary" aria-disabled={deed.busy}>Compare</button>
+        <button class="primary" aria-disabled={mutation.busy}>Compare</button>
       </div>
-      <DeedNews deed={deed} done={() => "Comparing …"} />
+      <MutationStatus mutation={mutation} done={() => "Comparing …"} />
     </form>
   );
 }

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { request } from "../door/calls";
-import { useDeed } from "../door/deeds";
-import { ledgerOf } from "../door/lists";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { request } from "../api/calls";
+import { useMutation } from "../api/mutations";
+import { ledgerOf } from "../api/lists";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Field } from "../parts/fields";
 import { Badge } from "../parts/notice";
 import { Text } from "../parts/text";
@@ -96,18 +96,18 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
 export function Lines({ id, kind, groups, result, side, zone }: Props) {
   const { ledger, asset } = result;
   const booking = useBooking(result, side);
-  const deed = useDeed<unknown>("decide", id);
+  const mutation = useMutation<unknown>("decide", id);
   const [keys, setKeys] = useState<string[]>([]);
   // A line that is reopened later does not come back chosen.
   useLayoutEffect(() => {
-    if (deed.outcome?.kind === "done") setKeys([]);
-  }, [deed.outcome]);
+    if (mutation.outcome?.kind === "done") setKeys([]);
+  }, [mutation.outcome]);
   const chosen = kind === "open" && keys.length > 0 ? groups.filter((group) => keys.includes(keyOf(group))) : [];
   const decides = may("audit:run");
   const decide = (what: string, decisions: Decision[]) =>
-    deed.run({ what, whether: "the decision was saved", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
+    mutation.run({ what, whether: "the decision was saved", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
   const action = (words: string, act: Decision["action"], some: Group[], primary?: boolean) => (
-    <button type="button" class={primary ? "primary" : undefined} aria-disabled={deed.busy} onClick={once(() => decide(words, some.map((group) => ({ action: act, ...namesOf([group]) }))))}>
+    <button type="button" class={primary ? "primary" : undefined} aria-disabled={mutation.busy} onClick={once(() => decide(words, some.map((group) => ({ action: act, ...namesOf([group]) }))))}>
       {words}
     </button>
   );
@@ -126,10 +126,10 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
   const list = (lines: Line[]) => <LineList lines={lines} ledger={ledger} asset={asset} side={side} />;
   return (
     <>
-      <DeedNews
-        deed={deed}
+      <MutationStatus
+        mutation={mutation}
         done={() => "The decision was saved under your name. No money moved."}
-        refused={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "A decision was already saved for these lines, possibly by another user. The page shows their current status." : undefined)}
+        failed={(problem) => (problem.status === 400 && problem.errors.length === 0 ? "A decision was already saved for these lines, possibly by another user. The page shows their current status." : undefined)}
       />
       {booking.form}
       <LongTable
@@ -141,7 +141,7 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
           kind === "open" && { head: "Reason", cell: (group) => (decides ? pick(group) : standing(group)) },
           { head: "Bank", cell: ({ there }) => list(there) },
           { head: "Ledger", cell: ({ here }) => list(here) },
-          (kind === "open" || kind === "decided") && { head: "Difference", figures: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
+          (kind === "open" || kind === "decided") && { head: "Difference", numeric: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
           kind === "decided" && {
             head: "Decision",
             cell: ({ rule, why, who, decided_at }) => (

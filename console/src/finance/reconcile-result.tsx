@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
-import { getFile } from "../door/calls";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { getFile } from "../api/calls";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href, setQuery } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Download } from "../parts/buttons";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Headline } from "../parts/headline";
 import { Notice, type Tone } from "../parts/notice";
 import { Facts, Table } from "../parts/table";
@@ -18,8 +18,8 @@ import { Kinds } from "./parts";
 import { comparisonOf, useCompare } from "./reconcile-form";
 import { Lines } from "./reconcile-lines";
 
-/** The account's side, and its balances as the books have them now, where the statement names its own. */
-export interface Books {
+/** The account's normal side, and the ledger's current values for the balances that the statement gives. */
+export interface LedgerBalances {
   side: Side;
   opening?: bigint;
   closing?: bigint;
@@ -28,7 +28,7 @@ export interface Books {
 interface Props {
   job: Schemas["Job"];
   result: Schemas["ReconciliationResult"];
-  books: Books;
+  balances: LedgerBalances;
   zone: string;
   show?: string;
 }
@@ -36,20 +36,20 @@ interface Props {
 interface Sum {
   name: string;
   bank: bigint;
-  books: bigint;
+  ledger: bigint;
 }
 
 const KINDS: [Kind, string][] = [["open", "Open"], ["proposed", "Proposed"], ["decided", "Decided"], ["matched", "Matched"]];
 
-function balanceRow(name: string, stated: string | undefined, books: bigint | undefined, asset: string): Sum | undefined {
+function balanceRow(name: string, stated: string | undefined, ledger: bigint | undefined, asset: string): Sum | undefined {
   const bank = statedBalance(stated, asset);
-  return bank === undefined || books === undefined ? undefined : { name, bank, books };
+  return bank === undefined || ledger === undefined ? undefined : { name, bank, ledger };
 }
 
-function verdict({ result, books: { side } }: Props, groups: Record<Kind, Group[]>, end?: Sum): { title: string; lead: string; tone?: Tone } {
+function verdict({ result, balances: { side } }: Props, groups: Record<Kind, Group[]>, end?: Sum): { title: string; lead: string; tone?: Tone } {
   const money = (minor: bigint) => amountText(minor < 0n ? -minor : minor, result.asset);
   const [open, decided] = [differenceOf(groups.open, side), differenceOf(groups.decided, side)];
-  const gap = end && end.bank - end.books;
+  const gap = end && end.bank - end.ledger;
   const rest = gap === undefined ? 0n : gap - open - decided;
   const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the ledger`;
   const lead = [
@@ -68,19 +68,19 @@ function verdict({ result, books: { side } }: Props, groups: Record<Kind, Group[
 }
 
 export function Result(props: Props) {
-  const { job, result, books, zone, show } = props;
+  const { job, result, balances, zone, show } = props;
   const { ledger, account, asset, first_day, last_day } = result;
   const groups = groupsOf(result);
-  const start = balanceRow(`Balance before ${dayText(first_day)}`, result.opening_balance, books.opening, asset);
-  const end = balanceRow(`Balance after ${dayText(last_day)}`, result.closing_balance, books.closing, asset);
+  const start = balanceRow(`Balance before ${dayText(first_day)}`, result.opening_balance, balances.opening, asset);
+  const end = balanceRow(`Balance after ${dayText(last_day)}`, result.closing_balance, balances.closing, asset);
   const { title, lead, tone } = verdict(props, groups, end);
   const sums = KINDS.filter(([kind]) => groups[kind].length > 0).reverse().map(([kind, name]) => ({
     name: `${name} lines`,
-    bank: sumOf(groups[kind].flatMap(({ there }) => there), books.side),
-    books: sumOf(groups[kind].flatMap(({ here }) => here), books.side),
+    bank: sumOf(groups[kind].flatMap(({ there }) => there), balances.side),
+    ledger: sumOf(groups[kind].flatMap(({ here }) => here), balances.side),
   }));
   const kind = (KINDS.find(([one]) => one === show) ?? KINDS.find(([one]) => groups[one].length > 0))?.[0] ?? "open";
-  const { deed, compare } = useCompare(ledger);
+  const { mutation, compare } = useCompare(ledger);
   const comparison = comparisonOf(job.id);
   const saved = (type: string) => () => getFile("/v1/audit/reconciliations/{id}", { id: job.id }, { headers: { Accept: type }, timeoutMs: 25_000 });
   const name = `reconciliation-${account}-${last_day}`;
@@ -98,21 +98,21 @@ export function Result(props: Props) {
           rows={[start ?? [], sums, end ?? []].flat()}
           columns={[
             { head: "Item", cell: (sum) => (sum === end ? <strong>{sum.name}</strong> : sum.name) },
-            { head: "Bank", figures: true, cell: (sum) => amount(sum, sum.bank) },
-            { head: "Ledger", figures: true, cell: (sum) => amount(sum, sum.books) },
-            { head: "Difference", figures: true, cell: (sum) => <Amount of={sum.bank - sum.books} asset={asset} signed /> },
+            { head: "Bank", numeric: true, cell: (sum) => amount(sum, sum.bank) },
+            { head: "Ledger", numeric: true, cell: (sum) => amount(sum, sum.ledger) },
+            { head: "Difference", numeric: true, cell: (sum) => <Amount of={sum.bank - sum.ledger} asset={asset} signed /> },
           ]}
         />
       </div>
       <Kinds kinds={KINDS.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
-      <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={books.side} zone={zone} />
+      <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={balances.side} zone={zone} />
       <div class="actions close">
         <Download name={`${name}.csv`} file={saved("text/csv")}>Download CSV</Download>
         <Download name={`${name}.html`} file={saved("text/html")}>Download HTML report</Download>
-        {comparison && <button type="button" aria-disabled={deed.busy} onClick={() => compare(comparison)}>Compare again</button>}
+        {comparison && <button type="button" aria-disabled={mutation.busy} onClick={() => compare(comparison)}>Compare again</button>}
         {!may("audit:run") && <span class="lesser">You do not have permission to match or explain lines.</span>}
       </div>
-      <DeedNews deed={deed} done={() => "Comparing …"} />
+      <MutationStatus mutation={mutation} done={() => "Comparing …"} />
       <details>
         <summary>File details</summary>
         <Facts

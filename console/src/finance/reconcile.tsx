@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Headline } from "../parts/headline";
@@ -15,7 +15,7 @@ import { addDays, timeText, zoneText } from "../words/days";
 import { inWords, optionsAsked } from "./mapping";
 import { FileDrop } from "./parts";
 import { type Comparison, CompareForm, comparisonOf } from "./reconcile-form";
-import { type Books, Result } from "./reconcile-result";
+import { type LedgerBalances, Result } from "./reconcile-result";
 
 const POLL_MS = 300;
 const STATES = { waiting: "Queued", running: "In progress", done: "Completed", failed: "Failed" };
@@ -63,7 +63,7 @@ function Start({ ledger, zone, rules, query }: PageProps) {
   );
 }
 
-async function readBooks({ ledger, account: id, first_day, last_day, opening_balance, closing_balance }: Schemas["ReconciliationResult"], signal: AbortSignal): Promise<Books> {
+async function readLedgerBalances({ ledger, account: id, first_day, last_day, opening_balance, closing_balance }: Schemas["ReconciliationResult"], signal: AbortSignal): Promise<LedgerBalances> {
   const balance = async (stated: string | undefined, on: string) =>
     stated === undefined ? undefined : BigInt((await get("/v1/ledgers/{ledger}/accounts/{id}/balance", { ledger, id, on }, { signal })).balances.balance);
   const [account, opening, closing] = await Promise.all([
@@ -77,7 +77,7 @@ async function readBooks({ ledger, account: id, first_day, last_day, opening_bal
 async function readEnded(id: string, signal: AbortSignal) {
   for (;;) {
     const job = await get("/v1/audit/reconciliations/{id}", { id }, { signal, timeoutMs: 25_000 }).catch(absent);
-    if (signal.aborted || (job?.status !== "waiting" && job?.status !== "running")) return { job, books: job?.result && (await readBooks(job.result, signal)) };
+    if (signal.aborted || (job?.status !== "waiting" && job?.status !== "running")) return { job, balances: job?.result && (await readLedgerBalances(job.result, signal)) };
     await new Promise((wake) => setTimeout(wake, POLL_MS));
   }
 }
@@ -100,9 +100,9 @@ function One({ ledger, id, zone, query }: PageProps) {
   const read = useRead((signal) => readEnded(id, signal), [id]);
   return (
     <Shown read={read} doing="Comparing" whole>
-      {({ job, books }) =>
-        job?.result && books ? (
-          <Result job={job} result={job.result} books={books} zone={zone} show={query.show} />
+      {({ job, balances }) =>
+        job?.result && balances ? (
+          <Result job={job} result={job.result} balances={balances} zone={zone} show={query.show} />
         ) : job ? (
           <Failed ledger={ledger} job={job} />
         ) : (

@@ -1,12 +1,12 @@
-// What each row of a file would come to, as the books stand.
-import { call, get } from "../door/calls";
-import { isItemSettled } from "../door/outcomes";
-import { absent, Problem } from "../door/problem";
-import type { Schemas } from "../door/types";
+// Predicts the outcome of each row of a file, given the current state of the ledger.
+import { call, get } from "../api/calls";
+import { isItemSettled } from "../api/outcomes";
+import { absent, Problem } from "../api/problem";
+import type { Schemas } from "../api/types";
 import { codeText } from "../words/problems";
 import { type Mapping, mappingText } from "./mapping";
 
-export type Plan = Schemas["ImportPlan"];
+export type ImportPlan = Schemas["ImportPlan"];
 export type Item = Schemas["PostedItem"];
 export type Transfer = Schemas["NewTransfer"];
 export type Fate = "new" | "here" | "refused" | "doubt" | "skipped";
@@ -14,15 +14,15 @@ export type Fate = "new" | "here" | "refused" | "doubt" | "skipped";
 export interface TriedRow {
   row: Schemas["ImportRow"];
   fate: Fate;
-  /** Of a new row, its parts that are not in the books yet. */
+  /** The transfers of a new row that are not in the ledger yet. */
   fresh: Schemas["ImportedTransfer"][];
-  /** What the books said against it, and of which part. */
-  refusal?: { item: Item; part: "payment" | "fee" };
-  /** Its fee is refused, and its payment is in the books. */
+  /** Why the ledger rejected the row, and which of its transfers it rejected. */
+  rejection?: { item: Item; part: "payment" | "fee" };
+  /** The fee is rejected, but the payment is in the ledger. */
   paid?: boolean;
 }
 
-export interface Wish {
+export interface Upload {
   file: File;
   mapping: Mapping;
   ready?: "adyen" | "alipay" | "braintree" | "checkout" | "paypal" | "revolut" | "sparkasse" | "square" | "stripe" | "wechat" | "wise";
@@ -45,7 +45,7 @@ export function inBatches<T>(all: T[], size = BATCH): T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, index) => all.slice(index * size, (index + 1) * size));
 }
 
-function judge(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow {
+function evaluateRow(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow {
   if (row.standing !== "payment") return { row, fate: FATES[row.standing], fresh: [] };
   const fresh: TriedRow["fresh"] = [];
   for (const part of ["payment", "fee"] as const) {
@@ -54,14 +54,14 @@ function judge(row: Schemas["ImportRow"], items: Map<Transfer, Item>): TriedRow 
     if (!item) continue;
     // Each is tried alone, so a fee does not find the money that its payment will bring.
     const funded = fresh.length > 0 && item.code === "insufficient_funds" && !item.replayed;
-    if (item.status !== "posted" && !funded) return { row, fate: "refused", fresh: [], refusal: { item, part }, paid: one === row.fee && Boolean(row.payment) && fresh.length === 0 };
+    if (item.status !== "posted" && !funded) return { row, fate: "refused", fresh: [], rejection: { item, part }, paid: one === row.fee && Boolean(row.payment) && fresh.length === 0 };
     if (!item.replayed) fresh.push(one);
   }
   return { row, fate: fresh.length > 0 ? "new" : "here", fresh };
 }
 
 async function missingAccounts(ledger: string, rows: TriedRow[], signal: AbortSignal): Promise<string[]> {
-  const lacking = rows.filter(({ refusal }) => refusal?.item.code?.endsWith("account_not_found"));
+  const lacking = rows.filter(({ rejection }) => rejection?.item.code?.endsWith("account_not_found"));
   const parts = lacking.flatMap(({ row }) => [row.payment, row.fee]);
   const named = new Set(parts.flatMap((part) => (part ? [part.transfer.debit_account, part.transfer.credit_account] : [])));
   const missing: string[] = [];
@@ -73,7 +73,7 @@ async function missingAccounts(ledger: string, rows: TriedRow[], signal: AbortSi
 }
 
 /** Changes nothing. Throws a `Problem`. */
-export async function tryFile(ledger: string, { file, mapping, ready, takesDoubtful }: Wish, signal: AbortSignal): Promise<Trial> {
+export async function tryFile(ledger: string, { file, mapping, ready, takesDoubtful }: Upload, signal: AbortSignal): Promise<Trial> {
   if (file.size > FILE_BYTES_MAX) return { preview: { status: "unreadable", why: "the file is larger than 8 MiB. Split it, or use ledgerctl import." }, rows: [], missing: [] };
   const options = { signal, timeoutMs: 25_000 };
   const args = { ledger, name: [...file.name].slice(-60).join(""), mapping: mappingText(mapping), ready, take_doubtful: takesDoubtful };
@@ -88,40 +88,40 @@ export async function tryFile(ledger: string, { file, mapping, ready, takesDoubt
       items.set(transfer, item);
     });
   }
-  const rows = preview.plan?.rows.map((row) => judge(row, items)) ?? [];
+  const rows = preview.plan?.rows.map((row) => evaluateRow(row, items)) ?? [];
   return { preview, rows, missing: await missingAccounts(ledger, rows, signal) };
 }
 
-const isConflict = ({ refusal }: TriedRow) => refusal?.item.code === "idempotency_conflict";
+const isConflict = ({ rejection }: TriedRow) => rejection?.item.code === "idempotency_conflict";
 
 /** With ids that count rows, one that is taken shows that all have shifted: old payments would be paid again. */
-export function idsHaveShifted(plan: Plan, rows: TriedRow[]): boolean {
+export function idsHaveShifted(plan: ImportPlan, rows: TriedRow[]): boolean {
   return plan.ids_count_rows && rows.some(isConflict);
 }
 
-/** Whether the books keep the refusal under the transfer's id, so that only a new id can mend it. */
+/** Whether the ledger stores the decline under the transfer's id, so that a retry needs a new id. */
 export function isSpent(tried: TriedRow): boolean {
-  return Boolean(tried.refusal?.item.replayed) && !isConflict(tried);
+  return Boolean(tried.rejection?.item.replayed) && !isConflict(tried);
 }
 
-export function refusalText(tried: TriedRow): string {
-  const { item, part } = tried.refusal ?? {};
+export function rejectionText(tried: TriedRow): string {
+  const { item, part } = tried.rejection ?? {};
   const cause = isConflict(tried) ? "The ID belongs to a different payment, or was cancelled." : codeText(item?.code ?? "invalid_field");
   return part === "fee" ? `${tried.paid ? "The payment was posted without its fee" : "Fee"}: ${cause}` : cause;
 }
 
-/** As `ledgerctl import --rejects` writes them, to be mended and dropped again. The door has made the cells safe for spreadsheets. */
-export function rejectsFile(plan: Plan, rows: TriedRow[]): Blob {
+/** The rows in the format of `ledgerctl import --rejects`, for the user to fix and upload again. The server has made the cells safe for spreadsheets. */
+export function rejectsFile(plan: ImportPlan, rows: TriedRow[]): Blob {
   const line = (tried: TriedRow) => {
-    const { row, refusal } = tried;
+    const { row, rejection } = tried;
     const fields = [...(row.reject ?? [])];
-    if (!refusal) return fields;
+    if (!rejection) return fields;
     // A file's own column may have one of these names; ours come last.
     const set = (column: string, field: string) => (fields[plan.reject_columns.lastIndexOf(column)] = field);
-    set("code", refusal.item.code ?? "refused");
-    set("_why", `"line ${row.line}: ${refusalText(tried)}"`);
-    if (isSpent(tried)) set(refusal.part === "fee" ? "_fee_id" : "_id", (row[refusal.part]?.again_id ?? "").replace(/^[-@]/, "'$&"));
-    else if (isConflict(tried) && refusal.part === "payment" && !plan.given_back) ["_id", "_fee_id"].forEach((column) => set(column, ""));
+    set("code", rejection.item.code ?? "refused");
+    set("_why", `"line ${row.line}: ${rejectionText(tried)}"`);
+    if (isSpent(tried)) set(rejection.part === "fee" ? "_fee_id" : "_id", (row[rejection.part]?.again_id ?? "").replace(/^[-@]/, "'$&"));
+    else if (isConflict(tried) && rejection.part === "payment" && !plan.given_back) ["_id", "_fee_id"].forEach((column) => set(column, ""));
     return fields;
   };
   return new Blob(["\ufeff", ...[plan.reject_columns, ...rows.map(line)].map((fields) => `${fields.join(",")}\r\n`)], { type: "text/csv" });

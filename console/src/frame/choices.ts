@@ -1,4 +1,4 @@
-import { Cell, keep, recall } from "../door/cell";
+import { Cell, keep, recall } from "../api/cell";
 
 /** What a person chose for this browser. */
 export interface Choices {

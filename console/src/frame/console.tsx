@@ -1,10 +1,10 @@
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { useCell } from "../door/cell";
-import { listLedgers } from "../door/lists";
-import { useRead } from "../door/read";
-import { reaches, session, signOut, userName } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useCell } from "../api/cell";
+import { listLedgers } from "../api/lists";
+import { useRead } from "../api/read";
+import { reaches, session, signOut, userName } from "../api/session";
+import type { Schemas } from "../api/types";
 import { Dialog } from "../parts/dialog";
 import { Headline } from "../parts/headline";
 import { Notice } from "../parts/notice";
@@ -12,7 +12,7 @@ import { Loading, Shown } from "../parts/shown";
 import { knownZone, timeText, zoneText } from "../words/days";
 import { Head } from "./head";
 import { Help } from "./help";
-import { News } from "./news";
+import { GlobalNotices } from "./global-notices";
 import type { Page, PageProps } from "./page";
 import { GROUPS, isAllowed, loadPage, PAGES, viewOf } from "./pages";
 import { go, href, place, type Place } from "./router";
@@ -128,7 +128,7 @@ export function Console() {
           <Head at={at} stays={current ?? ""} />
           <Menu ledger={at.ledger} current={current} />
           <main>
-            <News />
+            <GlobalNotices />
             <Content at={at} page={page} />
           </main>
         </div>

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { isMine, listLedgers, readWaiting } from "../door/lists";
-import { useRead } from "../door/read";
-import { may, signOut, userName } from "../door/session";
+import { isMine, listLedgers, readWaiting } from "../api/lists";
+import { useRead } from "../api/read";
+import { may, signOut, userName } from "../api/session";
 import { Text } from "../parts/text";
 import { helpShown } from "./keyboard";
 import { arrival, go, href, type Place } from "./router";

@@ -1,4 +1,4 @@
-import { useCell } from "../door/cell";
+import { useCell } from "../api/cell";
 import { Dialog } from "../parts/dialog";
 import { Choice } from "../parts/fields";
 import { choices, choose } from "./choices";

@@ -1,4 +1,4 @@
-import { Cell } from "../door/cell";
+import { Cell } from "../api/cell";
 import { choices } from "./choices";
 
 export const helpShown = new Cell(false);

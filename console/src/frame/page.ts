@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import type { Schemas, Scope } from "../door/types";
+import type { Schemas, Scope } from "../api/types";
 import type { Query } from "./router";
 
 export interface PageProps {

@@ -1,6 +1,6 @@
 import type { ComponentType } from "preact";
 import { pages as developers } from "../developers/pages";
-import { may, reaches } from "../door/session";
+import { may, reaches } from "../api/session";
 import { pages as finance } from "../finance/pages";
 import { pages as operations } from "../operations/pages";
 import { pages as support } from "../support/pages";

@@ -1,8 +1,8 @@
-import { Cell } from "../door/cell";
+import { Cell } from "../api/cell";
 
 export type Query = Record<string, string | undefined>;
 
-/** `#/ledger/page/id?query`: what stands behind `#` reaches no log. */
+/** `#/ledger/page/id?query`: the text after `#` reaches no server log. */
 export interface Place {
   ledger: string;
   page: string;

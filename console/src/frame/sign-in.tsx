@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { Cell, useCell } from "../door/cell";
-import { asProblem, Problem } from "../door/problem";
-import { signIn } from "../door/session";
-import { beginSignIn, finishSignIn, isReturning, type Provider, providers } from "../door/single-sign-on";
+import { Cell, useCell } from "../api/cell";
+import { asProblem, Problem } from "../api/problem";
+import { signIn } from "../api/session";
+import { beginSignIn, finishSignIn, isReturning, type Provider, providers } from "../api/single-sign-on";
 import { Notice } from "../parts/notice";
 import { Text } from "../parts/text";
 import { problemText } from "../words/problems";
 import { go } from "./router";
 
-/** How a single sign-on stands. */
+/** The status of a single sign-on. */
 const attempt = new Cell<{ isBusy?: boolean; failure?: string }>({});
 
 function fail(thrown: unknown): void {

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { hrefWith, setQuery } from "../frame/router";
 import { Field } from "../parts/fields";

@@ -1,19 +1,19 @@
 import { useEffect } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { deedId, useDeed } from "../door/deeds";
-import { absent } from "../door/problem";
-import { type Read, useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Answer, Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { mutationId, useMutation } from "../api/mutations";
+import { absent } from "../api/problem";
+import { type Read, useRead } from "../api/read";
+import { may } from "../api/session";
+import type { ResponseBody, Schemas } from "../api/types";
 import { href, setQuery } from "../frame/router";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Badge, Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { timeText } from "../words/days";
 import { listText, VERDICTS } from "./words";
 
-export type Reports = Answer<"get", "/v1/audit/reports">;
+export type Reports = ResponseBody<"get", "/v1/audit/reports">;
 
 const JOB_EVERY_MS = 1000;
 
@@ -44,19 +44,19 @@ function Job({ id, ledger, onEnd }: { id: string; ledger: string; onEnd: () => v
 }
 
 export function Audits({ read, job, ledger, zone }: { read: Read<Reports | undefined>; job?: string; ledger: string; zone: string }) {
-  const deed = useDeed<Schemas["Job"]>("audit");
-  const begun = deed.outcome?.kind === "done" ? deed.outcome.answer.id : undefined;
+  const mutation = useMutation<Schemas["Job"]>("audit");
+  const begun = mutation.outcome?.kind === "done" ? mutation.outcome.response.id : undefined;
   // In the address the job outlives a reload.
   useEffect(() => void (begun && setQuery({ job: begun })), [begun]);
   const run = () =>
-    deed.run(async () => {
+    mutation.run(async () => {
       const newest = read.data?.data[0]?.id ?? "";
-      // Pressed again while it runs it is the same audit. One that ended without a report must not stand in the way of the next.
-      let key = await deedId("audit", newest);
+      // A second click during an audit refers to the same audit. An audit that ended without a report must not block the next one.
+      let key = await mutationId("audit", newest);
       for (;;) {
         const known = (await get("/v1/audit/reports/{id}", { id: key }).catch(() => undefined)) as Schemas["AuditJob"] | undefined;
         if (known?.status !== "failed" && known?.status !== "done") break;
-        key = await deedId("audit", key);
+        key = await mutationId("audit", key);
       }
       return { what: "Run an audit", whether: "the audit started", beginsJob: true, request: request("post", "/v1/audit/reports", {}, {}, { "Idempotency-Key": key }) };
     });
@@ -65,13 +65,13 @@ export function Audits({ read, job, ledger, zone }: { read: Read<Reports | undef
       <h2 id="audits">Audits</h2>
       {may("audit:run") ? (
         <div class="actions">
-          <button type="button" class="primary" aria-disabled={deed.busy} onClick={run}>Run an audit</button>
+          <button type="button" class="primary" aria-disabled={mutation.busy} onClick={run}>Run an audit</button>
           <span class="lesser small">An audit recalculates all balances from the journal, and compares the data centres.</span>
         </div>
       ) : (
         <p class="lesser">You do not have permission to run audits.</p>
       )}
-      {!begun && <DeedNews deed={deed} />}
+      {!begun && <MutationStatus mutation={mutation} />}
       {job && <Job id={job} ledger={ledger} onEnd={read.again} />}
       <Shown read={read} doing="Loading reports">
         {(reports) => (

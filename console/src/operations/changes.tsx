@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { deedId, useDeed } from "../door/deeds";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { mutationId, useMutation } from "../api/mutations";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Headline } from "../parts/headline";
 import { Badge, Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
@@ -41,12 +41,12 @@ function State({ change }: { change: Change }) {
   return <><Badge>Rolled back</Badge> <Text>{change.verdict}</Text></>;
 }
 
-/** Only the last change of a value that came into force can be taken back. */
+/** Only the last change of a value that took effect can be rolled back. */
 function mayBeUndone(change: Change, all: Change[]): boolean {
   return change === all.find((one) => one.state !== "taken_back" && one.name === change.name && whereText(one) === whereText(change));
 }
 
-function Answer({ changes, said, zone }: { changes: Change[]; said: (change: Change, value: string) => string; zone: string }) {
+function ResponseBody({ changes, said, zone }: { changes: Change[]; said: (change: Change, value: string) => string; zone: string }) {
   const about = `Times in ${zoneText(zone)}`;
   const last = changes.find(({ state }) => state === "under_way") ?? changes[0];
   if (!last) return <Headline about={about} title="No settings have been changed.">All settings have their default values.</Headline>;
@@ -58,7 +58,7 @@ function Answer({ changes, said, zone }: { changes: Change[]; said: (change: Cha
 
 export default function Changes({ ledger, zone }: PageProps) {
   const read = useRead(readAll, [], EVERY_MS);
-  const deed = useDeed<unknown>("setting");
+  const mutation = useMutation<unknown>("setting");
   const [editing, edit] = useState<Setting>();
   const mayChange = may("cluster:write");
   const values = (setting: Setting) => read.data?.settings.values.filter(({ name }) => name === setting.name) ?? [];
@@ -68,17 +68,17 @@ export default function Changes({ ledger, zone }: PageProps) {
     return valueText(read.data?.settings.data.find(({ name }) => name === change.name), value);
   };
 
-  const set = (setting: Setting, wish: Schemas["SettingWish"], what: string) => {
+  const set = (setting: Setting, desired: Schemas["SettingWish"], what: string) => {
     edit(undefined);
     scrollTo(0, 0);
-    deed.run(async () => {
-      const id = await deedId("set", read.data?.changes[0]?.version ?? 0, setting.name, JSON.stringify(wish));
-      return { what, whether: "the change was saved", request: request("put", "/v1/cluster/settings/{id}", { id: setting.name }, { ...wish, request: id }) };
+    mutation.run(async () => {
+      const id = await mutationId("set", read.data?.changes[0]?.version ?? 0, setting.name, JSON.stringify(desired));
+      return { what, whether: "the change was saved", request: request("put", "/v1/cluster/settings/{id}", { id: setting.name }, { ...desired, request: id }) };
     });
   };
   const undo = ({ version, name }: Change) =>
-    deed.run(async () => {
-      const body = { why: `rolls back change ${version}`, request: await deedId("undo", version) };
+    mutation.run(async () => {
+      const body = { why: `rolls back change ${version}`, request: await mutationId("undo", version) };
       return { what: `Roll back ${name}`, whether: "the change was rolled back", request: request("post", "/v1/cluster/changes/{id}/undo", { id: String(version) }, body) };
     });
 
@@ -86,9 +86,9 @@ export default function Changes({ ledger, zone }: PageProps) {
     <Shown read={read} doing="Loading settings" whole>
       {({ settings, changes }) => (
         <div class="operations">
-          <Answer changes={changes} said={said} zone={zone} />
+          <ResponseBody changes={changes} said={said} zone={zone} />
           {!mayChange && <p class="lesser">You do not have permission to change settings.</p>}
-          <DeedNews deed={deed} done={() => `Saved: ${deed.wish?.what}.`} />
+          <MutationStatus mutation={mutation} done={() => `Saved: ${mutation.input?.what}.`} />
           {settings.ignored.length > 0 && <Notice tone="wait">{settings.node} does not recognise these settings and ignores them: {listText(settings.ignored)}.</Notice>}
           <Table
             caption="History"
@@ -104,7 +104,7 @@ export default function Changes({ ledger, zone }: PageProps) {
                 head: "Actions",
                 cell: (change) =>
                   mayBeUndone(change, changes) && (
-                    <button type="button" class="nowrap" aria-disabled={deed.busy} onClick={() => undo(change)}>
+                    <button type="button" class="nowrap" aria-disabled={mutation.busy} onClick={() => undo(change)}>
                       Roll back<span class="spoken"> {change.name}</span>
                     </button>
                   ),
@@ -130,14 +130,14 @@ export default function Changes({ ledger, zone }: PageProps) {
               mayChange && {
                 head: "Actions",
                 cell: (setting) => (
-                  <button type="button" aria-disabled={deed.busy} onClick={() => deed.busy || edit(setting)}>
+                  <button type="button" aria-disabled={mutation.busy} onClick={() => mutation.busy || edit(setting)}>
                     Edit<span class="spoken"> {setting.name}</span>
                   </button>
                 ),
               },
             ]}
           />
-          {editing && <SettingForm setting={editing} value={valueOf(editing)} ledger={ledger} onSet={(wish, what) => set(editing, wish, what)} onClose={() => edit(undefined)} />}
+          {editing && <SettingForm setting={editing} value={valueOf(editing)} ledger={ledger} onSet={(desired, what) => set(editing, desired, what)} onClose={() => edit(undefined)} />}
         </div>
       )}
     </Shown>

@@ -3,7 +3,7 @@ import uPlot from "uplot";
 import { axisOf, colourOf, PLOT_HEIGHT, usePlot } from "../parts/plot";
 import { Table } from "../parts/table";
 import { timeText, wallClock } from "../words/days";
-import { figureText } from "./words";
+import { metricText } from "./words";
 
 export interface Line {
   name: string;
@@ -56,7 +56,7 @@ function optionsOf(element: HTMLElement, latest: { current: Props }, point: (ind
         grid: { show: false },
         values: (_plot, ticks) => ticks.map((tick) => wallClock(1000 * tick, latest.current.zone).time.slice(0, 5)),
       },
-      { ...axis, size: 52, space: 32, values: (_plot, ticks) => ticks.map(figureText) },
+      { ...axis, size: 52, space: 32, values: (_plot, ticks) => ticks.map(metricText) },
     ],
     series: [
       {},
@@ -79,7 +79,7 @@ function lonePoints(plot: uPlot, series: number): number[] {
 }
 
 function valueText(value: number | null | undefined): string {
-  return typeof value === "number" ? figureText(value) : "no data";
+  return typeof value === "number" ? metricText(value) : "no data";
 }
 
 function Numbers({ title, times, lines, marks, zone }: Props) {
@@ -91,7 +91,7 @@ function Numbers({ title, times, lines, marks, zone }: Props) {
       empty="No data for this time range."
       columns={[
         { head: "Minute", cell: ({ time }) => timeText(time, zone) },
-        ...lines.map(({ name, values }) => ({ head: name, figures: true, cell: ({ index }: { index: number }) => valueText(values[index]) })),
+        ...lines.map(({ name, values }) => ({ head: name, numeric: true, cell: ({ index }: { index: number }) => valueText(values[index]) })),
         marks.size > 0 && { head: "Events", cell: ({ time }) => marks.get(time) },
       ]}
     />

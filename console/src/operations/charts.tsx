@@ -1,6 +1,6 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { Chart } from "./chart";
-import { type History, MINUTE_MS, newestMinute, type Sums, sumsAt } from "./figures";
+import { type History, MINUTE_MS, newestMinute, type Sums, sumsAt } from "./metrics";
 
 /** Of nodes that have just started, the few minutes are not squeezed into a corner. */
 const MINUTES_LEAST = 6;
@@ -21,7 +21,7 @@ export function Charts({ history, nodes, changes, minutes, zone }: Props) {
   const length = Math.min(minutes, Math.max(MINUTES_LEAST, (newest - oldest) / MINUTE_MS + 1));
   const times = Array.from({ length }, (_, index) => newest - (length - 1 - index) * MINUTE_MS);
   const sums = times.map((time) => sumsAt(history, time));
-  const line = (name: string, figure: (one: Sums) => number | null) => ({ name, values: sums.map(figure) });
+  const line = (name: string, metric: (one: Sums) => number | null) => ({ name, values: sums.map(metric) });
   const rates = [...new Set(nodes.map(({ data_centre }) => data_centre))].map((name) => {
     const own = nodes.filter(({ data_centre }) => data_centre === name).map((node) => node.name);
     return { name, values: times.map((time) => sumsAt(history, time, own).perSecond) };

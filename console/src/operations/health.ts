@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 import { counted } from "../words/amounts";
 import { listText } from "./words";
@@ -12,7 +12,7 @@ export interface Survey {
   doubts?: Map<string, Schemas["DoubtList"]>;
 }
 
-export type Standing = "serving" | "unasked" | "behind" | "resting" | "draining" | "stuck" | "alone" | "away";
+export type Standing = "serving" | "unasked" | "behind" | "cordoned" | "draining" | "stuck" | "alone" | "away";
 
 export interface NodeHealth {
   node: Schemas["ClusterNode"];
@@ -35,7 +35,7 @@ export interface Health {
   nodes: NodeHealth[];
   shards: ShardHealth[];
   alerts: OpenAlert[];
-  /** The nodes that answered, and whether any of them hears enough others. */
+  /** The nodes that responded, and whether any of them can reach enough others. */
   asked: string[];
   hasQuorum: boolean;
 }
@@ -47,7 +47,7 @@ function standingOf(node: Schemas["ClusterNode"], { views, alerts }: Survey): St
   if (!own && !node.up) return "away";
   if (has("DiskFull", "DiskInDoubt")) return "stuck";
   if (has("Lagging")) return "behind";
-  if (has("NodeRests")) return "resting";
+  if (has("NodeRests")) return "cordoned";
   if (node.state === "draining") return "draining";
   return own ? "serving" : "unasked";
 }
@@ -96,7 +96,7 @@ export function verdictOf(health: Health, lately?: { payments: number; failed: n
     ...sentence(named("stuck"), "cannot use its disk", "cannot use their disks"),
   ];
   const safe = "All confirmed payments are safe.";
-  // Those that did not answer may be working with each other.
+  // The nodes that did not respond may still be working with each other.
   if (!health.hasQuorum)
     return { tone: "bad", title: `Payments are stopped at ${listText(health.asked)}.`, more: [...lost, safe, "Bring any missing node back online."].join(" ") };
   lost.push(...sentence(named("alone"), "is isolated from the other nodes", "are isolated from the other nodes"));

@@ -1,6 +1,6 @@
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Choice } from "../parts/fields";
@@ -12,15 +12,15 @@ import { Text } from "../parts/text";
 import { counted, countText } from "../words/amounts";
 import { timeText, zoneText } from "../words/days";
 import { Charts } from "./charts";
-import { type History, lately, remember, type Sums } from "./figures";
+import { type History, lately, remember, type Sums } from "./metrics";
 import { type Health, healthOf, type Standing, type Survey, verdictOf } from "./health";
 import "./operations.css";
 import { askEach, survey, unheard } from "./survey";
-import { figureText, listText } from "./words";
+import { metricText, listText } from "./words";
 
 const EVERY_MS = 5000;
-// A day of figures is long, and changes by the minute.
-const FIGURES_EVERY_MS = 15_000;
+// A day of metrics is a large response, and it changes only once a minute.
+const METRICS_EVERY_MS = 15_000;
 const DOUBTS_SHOWN = 100;
 
 // It outlives a look into the runbook.
@@ -30,7 +30,7 @@ const STANDINGS: Record<Standing, [string, Tone?]> = {
   serving: ["Serving", "good"],
   unasked: ["Up, browser cannot connect"],
   behind: ["Catching up", "wait"],
-  resting: ["Cordoned", "wait"],
+  cordoned: ["Cordoned", "wait"],
   draining: ["Draining", "wait"],
   stuck: ["Disk unusable", "bad"],
   alone: ["No quorum", "bad"],
@@ -45,8 +45,8 @@ function doubtsOf({ doubts }: Survey) {
 function Tiles({ sums, said }: { sums?: Sums; said: Survey }) {
   const known = (value: number | null | undefined, words: (value: number) => string) => (typeof value === "number" ? words(value) : "Unknown");
   const tiles = [
-    ["Payments per second", known(sums?.perSecond, figureText)],
-    ["p99 latency", sums?.payments === 0 ? "No requests" : known(sums?.p99, (ms) => `${figureText(ms)} ms`)],
+    ["Payments per second", known(sums?.perSecond, metricText)],
+    ["p99 latency", sums?.payments === 0 ? "No requests" : known(sums?.p99, (ms) => `${metricText(ms)} ms`)],
     ["Failures in the last minute", known(sums?.failed, countText)],
     ...(said.doubts ? [["Transactions in doubt", known(said.doubts.size > 0 ? doubtsOf(said).length : null, countText)]] : []),
   ];
@@ -97,8 +97,8 @@ function Places({ health, said }: { health: Health; said: Survey }) {
           { head: "Data centre", cell: ({ node }) => node.data_centre },
           health.nodes.some(({ node }) => node.name !== node.data_centre) && { head: "Node", cell: ({ node }) => node.name },
           { head: "Status", cell: ({ standing }) => <Badge tone={STANDINGS[standing][1]}>{STANDINGS[standing][0]}</Badge> },
-          { head: "Replicas", figures: true, cell: ({ node }) => `${node.replicas} of ${counted(health.shards.length, "shard")}` },
-          said.alerts !== undefined && { head: "Active alerts", figures: true, cell: ({ node }) => alertsOf(node.name) ?? "Unknown" },
+          { head: "Replicas", numeric: true, cell: ({ node }) => `${node.replicas} of ${counted(health.shards.length, "shard")}` },
+          said.alerts !== undefined && { head: "Active alerts", numeric: true, cell: ({ node }) => alertsOf(node.name) ?? "Unknown" },
         ]}
       />
       {unwell.length === 0 ? (
@@ -140,7 +140,7 @@ function Doubts({ said, zone }: { said: Survey; zone: string }) {
   );
 }
 
-async function readFigures(signal: AbortSignal) {
+async function readMetrics(signal: AbortSignal) {
   if (!may("metrics:read")) return undefined;
   const [lists, changes] = await Promise.all([askEach((options) => get("/v1/figures", {}, options), signal), get("/v1/cluster/changes", {}, { signal })]);
   remember(history, lists.values());
@@ -149,8 +149,8 @@ async function readFigures(signal: AbortSignal) {
 
 export default function Now({ ledger, query, zone }: PageProps) {
   const read = useRead(survey, [], EVERY_MS);
-  const figures = useRead(readFigures, [], FIGURES_EVERY_MS);
-  const sums = figures.problem ? undefined : figures.data?.sums;
+  const metrics = useRead(readMetrics, [], METRICS_EVERY_MS);
+  const sums = metrics.problem ? undefined : metrics.data?.sums;
   const health = read.data && healthOf(read.data);
   const verdict = read.problem
     ? { tone: "wait" as const, title: "Unable to tell whether payments are working.", more: "This browser cannot load the cluster status." }
@@ -172,7 +172,7 @@ export default function Now({ ledger, query, zone }: PageProps) {
             <Doubts said={said} zone={zone} />
             {!read.problem && <Places health={health} said={said} />}
             {may("metrics:read") ? (
-              <Shown read={figures} doing="Loading metrics">
+              <Shown read={metrics} doing="Loading metrics">
                 {(measured) => (
                   <>
                     <div class="filters">

@@ -1,5 +1,5 @@
-import { may } from "../door/session";
-import type { Scope } from "../door/types";
+import { may } from "../api/session";
+import type { Scope } from "../api/types";
 import type { Page } from "../frame/page";
 
 const OF_CLUSTER = { allLedgers: true, cluster: true };

@@ -1,7 +1,7 @@
-import { get, getFile } from "../door/calls";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get, getFile } from "../api/calls";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -42,15 +42,15 @@ interface Report {
 }
 
 async function readReport(id: string, signal: AbortSignal): Promise<Report | undefined> {
-  const answer = await get("/v1/audit/reports/{id}", { id }, { signal }).catch(absent);
-  return answer && "verdict" in answer ? (answer as unknown as Report) : undefined;
+  const response = await get("/v1/audit/reports/{id}", { id }, { signal }).catch(absent);
+  return response && "verdict" in response ? (response as unknown as Report) : undefined;
 }
 
 function Totals({ report }: { report: Report }) {
-  const amount = (head: string, figure: "debits_posted" | "credits_posted" | "held") => ({
+  const amount = (head: string, field: "debits_posted" | "credits_posted" | "held") => ({
     head,
-    figures: true,
-    cell: (sums: Sums) => <Amount of={sums[figure]} asset={sums.asset} bare />,
+    numeric: true,
+    cell: (sums: Sums) => <Amount of={sums[field]} asset={sums.asset} bare />,
   });
   return (
     <Table
@@ -60,7 +60,7 @@ function Totals({ report }: { report: Report }) {
       columns={[
         !report.totals && { head: "Ledger", cell: ({ ledger }) => ledger },
         { head: "Currency", cell: ({ asset }) => codeOf(asset) },
-        { head: "Accounts", figures: true, cell: ({ accounts }) => countText(accounts) },
+        { head: "Accounts", numeric: true, cell: ({ accounts }) => countText(accounts) },
         amount("Debits", "debits_posted"),
         amount("Credits", "credits_posted"),
         amount("On hold", "held"),

@@ -1,7 +1,7 @@
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Headline } from "../parts/headline";
@@ -34,7 +34,7 @@ async function readReadiness(signal: AbortSignal): Promise<Readiness | undefined
   return { backups, missing: unheard(lists), drills: drills.data };
 }
 
-function Answer({ ready, reports, zone }: { ready?: Readiness; reports?: Reports; zone: string }) {
+function ResponseBody({ ready, reports, zone }: { ready?: Readiness; reports?: Reports; zone: string }) {
   const about = `Times in ${zoneText(zone)}`;
   const [audit, backup, drill] = [reports?.data[0], ready?.backups[0], ready?.drills[0]];
   const audited = audit ? `The latest audit (${timeText(audit.made_at, zone)}) ${audit.verdict === "pass" ? "passed" : "was incomplete"}.` : reports && "No audits found.";
@@ -92,7 +92,7 @@ export default function Safety({ ledger, query, zone }: PageProps) {
   const main = may("cluster:read") ? ready : reports;
   return (
     <>
-      {main.at ? <Answer ready={ready.data} reports={reports.data} zone={zone} /> : main.problem && <Headline title="Unable to load this page." />}
+      {main.at ? <ResponseBody ready={ready.data} reports={reports.data} zone={zone} /> : main.problem && <Headline title="Unable to load this page." />}
       {may("cluster:read") && (
         <Shown read={ready} doing="Loading backups and drills">
           {(known) => known && <BackupsAndDrills ready={known} ledger={ledger} zone={zone} />}

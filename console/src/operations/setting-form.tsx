@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
-import { doors } from "../door/doors";
-import type { Schemas } from "../door/types";
+import { endpoints } from "../api/endpoints";
+import type { Schemas } from "../api/types";
 import { Dialog } from "../parts/dialog";
 import { Choice, Field } from "../parts/fields";
 import { countText } from "../words/amounts";
@@ -18,7 +18,7 @@ export function whereText({ ledger, data_centre, node }: Where): string {
 }
 
 function placesOf(setting: Setting, ledger: string): Where[] {
-  const listed = doors.value?.data ?? [];
+  const listed = endpoints.value?.data ?? [];
   const nodes = listed.map(({ node }) => ({ node }));
   if (setting.name === "node.rest") return nodes;
   const centres = [...new Set(listed.map(({ data_centre }) => data_centre))].map((name) => ({ data_centre: name }));
@@ -30,7 +30,7 @@ interface Props {
   /** What holds everywhere. */
   value: string;
   ledger: string;
-  onSet: (wish: Schemas["SettingWish"], what: string) => void;
+  onSet: (desired: Schemas["SettingWish"], what: string) => void;
   onClose: () => void;
 }
 

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 import { countText, decimalMark } from "../words/amounts";
 
@@ -7,8 +7,8 @@ export function listText(names: string[]): string {
   return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 
-/** A measured figure: whole from 10 on, else with up to two decimals. */
-export function figureText(value: number): string {
+/** Formats a metric: as a whole number from 10 upwards, otherwise with up to two decimals. */
+export function metricText(value: number): string {
   return value >= 10 ? countText(value) : String(Number(value.toFixed(2))).replace(".", decimalMark(globalThis.navigator?.language));
 }
 

@@ -1,7 +1,7 @@
 import { assetsOf, readSums } from "../accounts/sums";
-import { allRows, get } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { allRows, get } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Amount } from "../parts/amount";

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from "preact";
-import { get } from "../door/calls";
-import { readWaiting } from "../door/lists";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { readWaiting } from "../api/lists";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
 import type { Tone } from "../parts/notice";

@@ -1,8 +1,8 @@
 import { OpenAccount } from "../accounts/open-form";
 import { ChartTree } from "../accounts/tree";
-import { get } from "../door/calls";
-import { searchOf } from "../door/lists";
-import { useRead } from "../door/read";
+import { get } from "../api/calls";
+import { searchOf } from "../api/lists";
+import { useRead } from "../api/read";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Headline } from "../parts/headline";

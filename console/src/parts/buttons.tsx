@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { asProblem, type Problem } from "../door/problem";
+import { asProblem, type Problem } from "../api/problem";
 import { problemText } from "../words/problems";
 
 export function Copy({ text, children }: { text: string | (() => string); children: ComponentChildren }) {

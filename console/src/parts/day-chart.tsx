@@ -67,7 +67,7 @@ export function DayChart(props: Props) {
         <summary>
           View data<span class="spoken">: {title}</span>
         </summary>
-        {isOpen && <Table caption={title} rows={[...days].reverse()} columns={[{ head: "Date", cell: ({ day }) => dayText(day) }, { head: asset ? "Amount" : "Count", figures: true, cell: exact }]} />}
+        {isOpen && <Table caption={title} rows={[...days].reverse()} columns={[{ head: "Date", cell: ({ day }) => dayText(day) }, { head: asset ? "Amount" : "Count", numeric: true, cell: exact }]} />}
       </details>
     </figure>
   );

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Deed } from "../door/deeds";
-import { asProblem, type Problem } from "../door/problem";
-import { retireUnusableId } from "../door/request-id";
+import type { Mutation } from "../api/mutations";
+import { asProblem, type Problem } from "../api/problem";
+import { retireUnusableId } from "../api/request-id";
 import { Field } from "./fields";
 
 // A form cannot be sent before its preview is on the screen, so a second, hasty Enter sends nothing.
@@ -30,24 +30,24 @@ export async function dryRun<T>(sent: Promise<T>): Promise<{ result: T; declined
 }
 
 /** Which form of a page is open. It closes when the mutation ends, and the focus goes back to the page. */
-export function useOpenForm<Which>(deed: Deed<unknown>): [Which | undefined, (which?: Which) => void] {
+export function useOpenForm<Which>(mutation: Mutation<unknown>): [Which | undefined, (which?: Which) => void] {
   const [open, setOpen] = useState<Which>();
   const opener = useRef<Element | null>(null);
   useLayoutEffect(() => {
-    if (deed.outcome && !deed.busy) setOpen(undefined);
-    retireUnusableId(deed);
-  }, [deed.outcome]);
+    if (mutation.outcome && !mutation.busy) setOpen(undefined);
+    retireUnusableId(mutation);
+  }, [mutation.outcome]);
   useLayoutEffect(() => {
     if (open !== undefined || !opener.current) return;
     // After a change, the button that opened the form may be about to disappear.
-    (deed.outcome?.kind !== "done" && opener.current instanceof HTMLElement && opener.current.isConnected ? opener.current : document.querySelector<HTMLElement>("main h1"))?.focus();
+    (mutation.outcome?.kind !== "done" && opener.current instanceof HTMLElement && opener.current.isConnected ? opener.current : document.querySelector<HTMLElement>("main h1"))?.focus();
     opener.current = null;
   }, [open]);
   const show = (which?: Which) => {
-    if (deed.busy) return;
+    if (mutation.busy) return;
     if (which !== undefined) {
       opener.current = document.activeElement;
-      deed.dismiss();
+      mutation.dismiss();
     }
     setOpen(which);
   };
@@ -57,14 +57,14 @@ export function useOpenForm<Which>(deed: Deed<unknown>): [Which | undefined, (wh
 interface FormProps {
   title: string;
   button: string;
-  deed: Pick<Deed<unknown>, "busy">;
+  mutation: Pick<Mutation<unknown>, "busy">;
   /** Undefined while the form cannot be sent. */
   onSubmit?: () => void;
   onClose: () => void;
   children: ComponentChildren;
 }
 
-export function Form({ title, button, deed, onSubmit, onClose, children }: FormProps) {
+export function Form({ title, button, mutation, onSubmit, onClose, children }: FormProps) {
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => {
     if (!form.current?.contains(document.activeElement)) form.current?.querySelector<HTMLElement>("input, select, button.link")?.focus();
@@ -75,7 +75,7 @@ export function Form({ title, button, deed, onSubmit, onClose, children }: FormP
   };
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Enter" && event.repeat) event.preventDefault();
-    if (event.key !== "Escape" || deed.busy) return;
+    if (event.key !== "Escape" || mutation.busy) return;
     event.preventDefault();
     onClose();
   };
@@ -84,8 +84,8 @@ export function Form({ title, button, deed, onSubmit, onClose, children }: FormP
       <h2>{title}</h2>
       {children}
       <div class="actions">
-        <button class="primary" aria-disabled={deed.busy || !onSubmit}>{button}</button>
-        {!deed.busy && <button type="button" class="link" onClick={onClose}>Cancel</button>}
+        <button class="primary" aria-disabled={mutation.busy || !onSubmit}>{button}</button>
+        {!mutation.busy && <button type="button" class="link" onClick={onClose}>Cancel</button>}
       </div>
     </form>
   );

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 /** `good`: proven, done. `wait`: waiting or unknown. `bad`: a person is needed. */
 export type Tone = "good" | "wait" | "bad";
 
-/** News, which a screen reader speaks; at once where it is `bad` or `urgent`. */
+/** A message that screen readers announce, immediately if it is `bad` or `urgent`. */
 export function Notice({ tone, urgent, children }: { tone?: Tone; urgent?: boolean; children: ComponentChildren }) {
   return (
     <div class={`notice ${tone ?? ""}`} role={urgent || tone === "bad" ? "alert" : "status"}>

@@ -1,16 +1,16 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { useCell } from "../door/cell";
-import { deeds, importUnsettled } from "../door/deeds";
-import type { Problem } from "../door/problem";
-import { type Read, useNow } from "../door/read";
+import { useCell } from "../api/cell";
+import { mutations, importUnsettled } from "../api/mutations";
+import type { Problem } from "../api/problem";
+import { type Read, useNow } from "../api/read";
 import { place, setQuery } from "../frame/router";
 import { spanText } from "../words/days";
 import { problemText } from "../words/problems";
 import { Headline } from "./headline";
 import { Notice } from "./notice";
 
-/** Nothing for 0.2 s, so that a quick answer does not flicker. */
+/** Shows nothing for 0.2 s, so that a quick response causes no flicker. */
 export function Loading({ doing }: { doing: string }) {
   const [stage, setStage] = useState(0);
   useEffect(() => {
@@ -24,7 +24,7 @@ export function Loading({ doing }: { doing: string }) {
   );
 }
 
-/** A time that counts by itself, and is not spoken anew each second. */
+/** A duration that updates itself. Screen readers do not announce each update. */
 export function Span({ since, until }: { since?: number; until?: number }) {
   const now = useNow();
   return <span aria-live="off">{spanText((until ?? now) - (since ?? now))}</span>;
@@ -32,9 +32,9 @@ export function Span({ since, until }: { since?: number; until?: number }) {
 
 function Failure({ read, problem, doing, afterChange }: { read: Read<unknown>; problem: Problem; doing: string; afterChange?: boolean }) {
   const what = /^(?:Loading|Calculating) (.+)/.exec(doing)?.[1] ?? "the data";
-  // Beside the news of a deed, "nothing was changed" would be taken for its outcome.
+  // Next to the status of a mutation, "nothing was changed" would be mistaken for its outcome.
   const importing = useCell(importUnsettled);
-  const changed = Object.keys(useCell(deeds)).length > 0 || importing || afterChange;
+  const changed = Object.keys(useCell(mutations)).length > 0 || importing || afterChange;
   return (
     <Notice tone={problem.passes ? "wait" : "bad"}>
       {read.at ? <>This data is <Span since={read.at} /> old.</> : `Unable to load ${what}.${changed ? "" : " Nothing was changed."}`} {problemText(problem)}{" "}
@@ -55,7 +55,7 @@ interface Props<T> {
   doing: string;
   /** The page's headline is among the children, so a failure needs one of its own. */
   whole?: boolean;
-  /** It is read after a change that was no deed. */
+  /** The read follows a write that did not use `useMutation`. */
   afterChange?: boolean;
   children: (data: T) => ComponentChildren;
 }

@@ -6,8 +6,8 @@ export interface Column<Row> {
   head: string;
   cell: (row: Row) => ComponentChildren;
   /** Aligned to the right. */
-  figures?: boolean;
-  /** What stands below the column, such as a sum. */
+  numeric?: boolean;
+  /** The column's footer, such as a sum. */
   foot?: ComponentChildren;
 }
 
@@ -34,7 +34,7 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: Props<Row>
   const shown = columns.filter((column) => column !== false);
   const line = (content: (column: Column<Row>) => ComponentChildren) =>
     shown.map((column) => (
-      <td class={column.figures ? "figures" : undefined} data-head={column.head}>
+      <td class={column.numeric ? "numeric" : undefined} data-head={column.head}>
         {content(column)}
       </td>
     ));
@@ -43,8 +43,8 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: Props<Row>
       <caption>{caption}</caption>
       <thead>
         <tr>
-          {shown.map(({ head, figures }) => (
-            <th scope="col" class={figures ? "figures" : undefined}>
+          {shown.map(({ head, numeric }) => (
+            <th scope="col" class={numeric ? "numeric" : undefined}>
               {head.length > 20 ? <span class="text">{head}</span> : head}
             </th>
           ))}

@@ -10,7 +10,7 @@ export function oneLine(text: string): string {
   return text.split(UNSEEN).map((part, index) => (index % 2 ? `[${signOf(part)}]` : part)).join("");
 }
 
-/** Text that a user wrote. It cannot turn or break what stands beside it, and what would be invisible is shown by its number. */
+/** Text that a user wrote. It cannot reorder or break the text beside it, and what would be invisible is shown by its number. */
 export function Text({ children }: { children: string | null | undefined }) {
   return <bdi class="text">{(children ?? "").split(UNSEEN).map((part, index) => (index % 2 ? <span class="unseen">{signOf(part)}</span> : part))}</bdi>;
 }

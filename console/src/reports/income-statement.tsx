@@ -1,6 +1,6 @@
-import { get, getFile } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get, getFile } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { setQuery } from "../frame/router";
 import { DayField } from "../parts/fields";

@@ -1,8 +1,8 @@
 // The accounts behind one line of a report. The page's id is the pattern of their class.
 import { readMovements } from "../accounts/movements";
 import { netOf } from "../accounts/sums";
-import { readClasses } from "../door/lists";
-import { useRead } from "../door/read";
+import { readClasses } from "../api/lists";
+import { useRead } from "../api/read";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -41,7 +41,7 @@ export default function ReportAccounts({ ledger, id: match, query, rules }: Page
                 empty={found.page.has_more ? "None on this page. Choose Next to search further." : "No accounts."}
                 columns={[
                   { head: "Account", cell: ({ account }) => <AccountLink ledger={ledger} id={account} query={days} /> },
-                  { head: from ? "Amount in this period" : "Balance", figures: true, cell: ({ amount, asset }) => <Amount of={amount} asset={asset} /> },
+                  { head: from ? "Amount in this period" : "Balance", numeric: true, cell: ({ amount, asset }) => <Amount of={amount} asset={asset} /> },
                 ]}
               />
             </div>

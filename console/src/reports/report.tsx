@@ -1,8 +1,8 @@
 // What the balance sheet and the income statement share.
 import type { ComponentChildren } from "preact";
 import { type AccountType, TYPES } from "../accounts/sums";
-import { asProblem } from "../door/problem";
-import type { Schemas } from "../door/types";
+import { asProblem } from "../api/problem";
+import type { Schemas } from "../api/types";
 import { href, type Query } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Download } from "../parts/buttons";
@@ -37,7 +37,7 @@ export function ReportTable({ asset, lines }: { asset: string; lines: Line[] }) 
         rows={lines}
         columns={[
           { head: "Item", cell: ({ name, kind }) => <span class={kind === "class" ? "child" : kind}>{name}</span> },
-          { head: "Amount", figures: true, cell: ({ amount }) => amount !== undefined && <Amount of={amount} asset={asset} bare /> },
+          { head: "Amount", numeric: true, cell: ({ amount }) => amount !== undefined && <Amount of={amount} asset={asset} bare /> },
         ]}
       />
     </div>

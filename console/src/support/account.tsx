@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { AccountActions } from "../accounts/actions";
 import { BalanceChart } from "../accounts/balance-chart";
-import { get } from "../door/calls";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -38,7 +38,7 @@ function Holds({ ledger, account, zone, query: { holds: cursor } }: Props) {
               { head: "Hold", cell: (hold) => <PaymentLink ledger={hold.ledger ?? ledger} id={hold.id} /> },
               { head: "Counterparty", cell: (hold) => <AccountLink ledger={hold.counterpart_ledger ?? ledger} id={hold.counterpart} /> },
               { head: "Expires", cell: (hold) => (hold.expires_at ? timeText(hold.expires_at, zone) : "Never") },
-              { head: "Change if captured", figures: true, cell: (hold) => <Amount of={BigInt(hold.remaining_amount) * (hold.side === normal_side ? 1n : -1n)} asset={asset} signed /> },
+              { head: "Change if captured", numeric: true, cell: (hold) => <Amount of={BigInt(hold.remaining_amount) * (hold.side === normal_side ? 1n : -1n)} asset={asset} signed /> },
             ]}
           />
           <Pager page={page} name="holds" />
@@ -77,7 +77,7 @@ function Limits({ account, zone }: Props) {
   );
 }
 
-/** Rows never move by themselves: news is offered. */
+/** Rows never move by themselves: the page offers to show new ones. */
 function Movement({ ledger, account, since, onShow }: { ledger: string; account: Account; since: number; onShow: () => void }) {
   const now = useRead((signal) => get("/v1/ledgers/{ledger}/accounts/{id}", { ledger, id: account.id }, { signal }), [ledger, account.id, since], 10_000);
   if (!now.data || versionOf(now.data) === versionOf(account)) return null;
@@ -99,12 +99,12 @@ function Told({ at, again, ...props }: Props & { at: number; again: () => void }
   const then = ends.data?.[1].balances.balance;
   const stands = (minor: bigint, has: string, is: string) => <>{minor < 0n ? `${is} overdrawn by` : has} <Amount of={minor < 0n ? -minor : minor} asset={asset} /></>;
   const now = stands(balance, "has a balance of", "is");
-  const answer = !days ? now : <>{then !== undefined && stands(BigInt(then), "had a balance of", "was")} at the end of {dayText(days.until)}</>;
+  const summary = !days ? now : <>{then !== undefined && stands(BigInt(then), "had a balance of", "was")} at the end of {dayText(days.until)}</>;
   return (
     <>
       <Headline
         about={<>Account in {ledger}, as of {timeText(at, zone, "seconds")} in {zoneText(zone)}</>}
-        title={<><Text>{id}</Text> {answer}.</>}
+        title={<><Text>{id}</Text> {summary}.</>}
       >
         {days && <>It currently {now}. </>}
         {aside > 0n ? <><Amount of={aside} asset={asset} /> is reserved, and <Amount of={balances.available} asset={asset} /> is available.</> : "No funds are reserved."}

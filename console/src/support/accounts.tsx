@@ -1,8 +1,8 @@
 import { OpenAccount } from "../accounts/open-form";
 import { ChartTree } from "../accounts/tree";
-import { allRows, get } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { allRows, get } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Download } from "../parts/buttons";
@@ -30,8 +30,8 @@ async function accountsFile(ledger: string, prefix: string | undefined, match: s
     const page = await get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, cursor, limit: 1000 }, { timeoutMs: 25_000 });
     const at = new Date().toISOString();
     const data = matching(page.data, match).map((account) => {
-      const figures = [account.balances.available, account.balances.balance].map((minor) => ({ figure: plainAmount(minor, account.asset) }));
-      return [ledger, account.id, at, hindranceOf(account) ?? "Open", account.normal_side, codeOf(account.asset), ...figures];
+      const amounts = [account.balances.available, account.balances.balance].map((minor) => ({ numeric: plainAmount(minor, account.asset) }));
+      return [ledger, account.id, at, hindranceOf(account) ?? "Open", account.normal_side, codeOf(account.asset), ...amounts];
     });
     return { ...page, data };
   });

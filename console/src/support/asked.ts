@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { amountText } from "../words/amounts";
 import { dayText, isDay } from "../words/days";
 
@@ -10,7 +10,7 @@ export function refundedBy({ path }: Approval): { ledger: string; id: string; wh
   return ledger && id ? { ledger: decodeURIComponent(ledger), id: decodeURIComponent(id), whole: kind === "transactions" } : undefined;
 }
 
-/** The door's reason, with amounts as people write them where it names their asset. */
+/** The server's reason. Its amounts are formatted for display if it names their asset. */
 export function reasonText({ reason }: Pick<Approval, "reason">): string {
   const asset = /\b[A-Za-z0-9][\w.]*\/\d+\b/.exec(reason)?.[0];
   const worded = asset ? reason.replace(` of ${asset}`, "").replace(`, in ${asset}`, "").replace(/(?<=\s)\d+(?=[\s,]|$)/g, (minor) => amountText(minor, asset)) : reason;

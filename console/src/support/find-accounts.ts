@@ -1,6 +1,6 @@
-import { get } from "../door/calls";
-import { readClasses } from "../door/lists";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { readClasses } from "../api/lists";
+import type { Schemas } from "../api/types";
 import { prefixOfPattern } from "../words/patterns";
 
 type Account = Schemas["Account"];

@@ -1,8 +1,8 @@
-import { get, type PageOf } from "../door/calls";
-import { ledgerOf, searchOf } from "../door/lists";
-import { absent, asProblem, type Problem } from "../door/problem";
-import { reaches } from "../door/session";
-import type { Args, Schemas } from "../door/types";
+import { get, type PageOf } from "../api/calls";
+import { ledgerOf, searchOf } from "../api/lists";
+import { absent, asProblem, type Problem } from "../api/problem";
+import { reaches } from "../api/session";
+import type { Args, Schemas } from "../api/types";
 import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
 import { isId, isPaymentId, type Question, readingsOf } from "./question";
@@ -106,10 +106,10 @@ class Finder {
     return this.rows((cursor) => get("/v1/ledgers/{ledger}/transfers", { ledger, ...filters, limit, cursor }, { signal }));
   }
 
-  /** Refused payments are found only when they are asked for. */
+  /** The API lists declined payments only on request. */
   private async search(filters: Filters): Promise<Transfer[]> {
-    const refused = this.rules.search?.refused ? this.list({ ...filters, status: "refused" }) : [];
-    return (await Promise.all([this.list(filters), refused])).flat();
+    const declined = this.rules.search?.refused ? this.list({ ...filters, status: "refused" }) : [];
+    return (await Promise.all([this.list(filters), declined])).flat();
   }
 
   private async accounts(text: string): Promise<Schemas["Account"][]> {
@@ -133,14 +133,14 @@ class Finder {
 
   private byWords(words: string, filters: Filters): Promise<Transfer[]> {
     if (!this.rules.search?.reference) return Promise.resolve([]);
-    // The door says which texts have no word to look for, or too many: no reference begins so.
+    // The server rejects a text with no searchable word, or with too many. No reference begins with such a text.
     return this.search({ ...filters, reference_prefix: words }).catch((thrown) => {
       if (asProblem(thrown).code === "invalid_field") return [];
       throw thrown;
     });
   }
 
-  /** The books count in the smallest unit, so an amount is asked for once for each number of decimals that it may have. */
+  /** The ledger stores minor units, so this searches once for each number of decimals that the amount may have. */
   private async minors(amount: NonNullable<Question["amount"]>): Promise<string[]> {
     const some = await get("/v1/ledgers/{ledger}/accounts", { ledger: this.ledger, limit: 100 }, { signal: this.signal });
     const decimals = Math.min(30, /[.,](\d+)$/.exec(amount.digits)?.[1]?.length ?? 0);

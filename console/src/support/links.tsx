@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { may, reaches } from "../door/session";
+import { may, reaches } from "../api/session";
 import { href, place, type Query } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Text } from "../parts/text";
@@ -32,7 +32,7 @@ export function PaymentLink({ ledger, id, children, page = "payment" }: LinkProp
   return <a class="clipped" href={href(ledger, page, id)} title={id}>{name}</a>;
 }
 
-/** Of a payment that was refused before its currency was known, no decimal mark is guessed. */
+/** If a payment was declined before its currency was known, the amount has no decimal mark. */
 export function Money({ of, asset }: { of: Minor | undefined; asset: string | null | undefined }) {
   if (of === undefined) return <>an unknown amount</>;
   return asset ? <Amount of={of} asset={asset} /> : <>{countText(BigInt(of))} (minor units)</>;

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { place, type Query } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Badge } from "../parts/notice";
@@ -29,7 +29,7 @@ export function PaymentTable({ caption, rows, zone, empty }: { caption: string; 
         { head: "Debit account", cell: ({ payment }) => payment.debit_account && <span class="name"><Text>{payment.debit_account}</Text></span> },
         { head: "Credit account", cell: ({ payment }) => payment.credit_account && <span class="name"><Text>{payment.credit_account}</Text></span> },
         { head: "Reference", cell: ({ payment }) => payment.reference && <Text>{payment.reference}</Text> },
-        { head: "Amount", figures: true, cell: ({ payment }) => !isCancelled(payment) && <Money of={payment.amount} asset={payment.asset} /> },
+        { head: "Amount", numeric: true, cell: ({ payment }) => !isCancelled(payment) && <Money of={payment.amount} asset={payment.asset} /> },
       ]}
     />
   );
@@ -51,8 +51,8 @@ export function AccountTable({ rows, query }: { rows: Found["accounts"]; query?:
       columns={[
         { head: "Account", cell: ({ ledger, account }) => <AccountLink ledger={ledger} id={account.id} query={query} /> },
         { head: "Status", cell: ({ account }) => (hindranceOf(account) ? <Badge tone="wait">{hindranceOf(account)}</Badge> : "Open") },
-        { head: "Available", figures: true, cell: ({ account }) => <Amount of={account.balances.available} asset={account.asset} /> },
-        { head: "Balance", figures: true, cell: ({ account }) => <Amount of={account.balances.balance} asset={account.asset} /> },
+        { head: "Available", numeric: true, cell: ({ account }) => <Amount of={account.balances.available} asset={account.asset} /> },
+        { head: "Balance", numeric: true, cell: ({ account }) => <Amount of={account.balances.balance} asset={account.asset} /> },
       ]}
     />
   );

@@ -1,14 +1,14 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { useDeed } from "../door/deeds";
-import { useRead } from "../door/read";
-import { retireUnusableId } from "../door/request-id";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { useMutation } from "../api/mutations";
+import { useRead } from "../api/read";
+import { retireUnusableId } from "../api/request-id";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Copy } from "../parts/buttons";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
@@ -18,7 +18,7 @@ import { originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
 import { timeOf } from "./find";
-import { GiveUpForm, RefundForm, refundRefusalText } from "./follow-up";
+import { VoidForm, RefundForm, refundDeclineText } from "./payment-forms";
 import { AccountLink, Money, TransactionLink } from "./links";
 import { isPaymentId } from "./question";
 import { Sentence } from "./sentences";
@@ -29,12 +29,12 @@ import { WaitingRefunds } from "./waiting-refunds";
 
 type Transfer = Schemas["Transfer"];
 
-/** Where a person goes on from a refusal. */
-function stepAfterRefusal({ ledger, payment, debit, credit }: Story): [string, string] | undefined {
+/** The user's next step after a decline. */
+function stepAfterDecline({ ledger, payment, debit, credit }: Story): [string, string] | undefined {
   const account = (words: string, party: { ledger: string; id: string }): [string, string] | undefined =>
     may("accounts:read") && reaches(party.ledger) && party.id ? [words, href(party.ledger, "account", party.id)] : undefined;
-  const figures = payment.refusal_figures;
-  const atFault = figures?.account && { id: figures.account, ledger: figures.account_ledger ?? ledger };
+  const details = payment.refusal_figures;
+  const atFault = details?.account && { id: details.account, ledger: details.account_ledger ?? ledger };
   if (payment.refusal === "insufficient_funds") return account("View balance and holds", debit);
   if (payment.refusal === "credit_limit_exceeded") return account("View balance limit", credit);
   if (payment.refusal === "debit_account_not_found" || payment.refusal === "credit_account_not_found") {
@@ -70,21 +70,21 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
 
 function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; summary: () => string }) {
   const { ledger, payment, asset } = story;
-  const deed = useDeed<Transfer>("follow up", ledger, payment.id);
+  const mutation = useMutation<Transfer>("follow up", ledger, payment.id);
   const [form, setForm] = useState<Story>();
   const steps = useRef<HTMLDivElement>(null);
   const wasOpen = useRef(false);
   useLayoutEffect(() => {
-    if (deed.outcome && !deed.busy) setForm(undefined);
-    retireUnusableId(deed);
-  }, [deed.outcome]);
+    if (mutation.outcome && !mutation.busy) setForm(undefined);
+    retireUnusableId(mutation);
+  }, [mutation.outcome]);
   // Below the form it may be out of sight, under a headline that still says "Paid".
-  const news = useRef<HTMLDivElement>(null);
+  const notice = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (deed.outcome?.kind === "unknown") news.current?.scrollIntoView({ block: "nearest" });
-  }, [deed.outcome?.kind]);
+    if (mutation.outcome?.kind === "unknown") notice.current?.scrollIntoView({ block: "nearest" });
+  }, [mutation.outcome?.kind]);
   useLayoutEffect(() => {
-    if (wasOpen.current && !form) (deed.outcome ? document.querySelector<HTMLElement>("main h1") : steps.current?.querySelector("button"))?.focus();
+    if (wasOpen.current && !form) (mutation.outcome ? document.querySelector<HTMLElement>("main h1") : steps.current?.querySelector("button"))?.focus();
     wasOpen.current = Boolean(form);
   }, [form]);
 
@@ -94,27 +94,27 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
   const next: [string, string] | undefined =
-    payment.status === "refused" ? stepAfterRefusal(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg && !payment.follows ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
-  const Form = form && refundableOf(form.payment) > 0n ? RefundForm : GiveUpForm;
+    payment.status === "refused" ? stepAfterDecline(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg && !payment.follows ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
+  const Form = form && refundableOf(form.payment) > 0n ? RefundForm : VoidForm;
   const open = () => {
-    deed.dismiss();
+    mutation.dismiss();
     setForm(story);
   };
-  const done = (answer: Transfer) => (answer.kind === "reverse" ? <>The refund of <Money of={answer.amount} asset={asset} /> succeeded.</> : "Voided. This request moved no money.");
+  const done = (response: Transfer) => (response.kind === "reverse" ? <>The refund of <Money of={response.amount} asset={asset} /> succeeded.</> : "Voided. This request moved no money.");
   return (
     <>
-      {refundable > 0n && deed.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[payment.id, payment.transaction_id]} version={payment.refunded_amount} />}
-      {/* News stands below the form, so that the button stays under the second click of a double one. */}
-      {form && asset && <Form story={form} asset={asset} deed={deed} onClose={() => setForm(undefined)} />}
-      <div ref={news}>
-        <DeedNews deed={deed} done={done} refused={(problem) => `This request moved no money. ${refundRefusalText(problem, story)}`} />
+      {refundable > 0n && mutation.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[payment.id, payment.transaction_id]} version={payment.refunded_amount} />}
+      {/* The status is below the form, so that the button stays under the second click of a double click. */}
+      {form && asset && <Form story={form} asset={asset} mutation={mutation} onClose={() => setForm(undefined)} />}
+      <div ref={notice}>
+        <MutationStatus mutation={mutation} done={done} failed={(problem) => `This request moved no money. ${refundDeclineText(problem, story)}`} />
       </div>
       {!form && (
         <div class="actions no-print" ref={steps}>
           {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You do not have permission to {isOpen ? "void" : "refund"} payments.</span>}
           {leg && <a class={next ? "button" : "button primary next"} href={href(ledger, "transaction", originOf(payment))}>View the whole transaction</a>}
-          {(refundable > 0n || isOpen) && allowed && !deed.busy && leg && <button type="button" class="link" onClick={open}>{isOpen ? "Void" : "Refund"} only this leg</button>}
-          {(refundable > 0n || isOpen) && allowed && !deed.busy && !leg && (
+          {(refundable > 0n || isOpen) && allowed && !mutation.busy && leg && <button type="button" class="link" onClick={open}>{isOpen ? "Void" : "Refund"} only this leg</button>}
+          {(refundable > 0n || isOpen) && allowed && !mutation.busy && !leg && (
             <button type="button" class="primary next" onClick={open}>
               {isOpen ? `Void ${openNoun(payment)}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>

@@ -1,8 +1,8 @@
-import { get } from "../door/calls";
-import { asProblem } from "../door/problem";
-import { retireId } from "../door/request-id";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { asProblem } from "../api/problem";
+import { retireId } from "../api/request-id";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import { transactionOf } from "../transactions/status";
 import { refundedBy } from "./asked";
 

@@ -1,19 +1,19 @@
-import { request } from "../door/calls";
-import { useDeed } from "../door/deeds";
-import { searchOf } from "../door/lists";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
-import { DeedNews } from "../parts/deed";
+import { request } from "../api/calls";
+import { useMutation } from "../api/mutations";
+import { searchOf } from "../api/lists";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
+import { MutationStatus } from "../parts/mutation-status";
 import { Notice } from "../parts/notice";
 
 /** Says which kinds of search the ledger lacks, and lets an operator turn them on. */
 export function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
   const ledger = rules?.id ?? "";
-  const deed = useDeed("search rules", ledger);
+  const mutation = useMutation("search rules", ledger);
   const search = searchOf(rules);
   const lacks = [!search && "date", !search?.amount && "amount", !search?.reference && "partial reference", search && !search.refused && "declined status"].filter(Boolean);
   const turnOn = () =>
-    deed.run({
+    mutation.run({
       what: `Turn on full search in ${ledger}`,
       whether: "full search was turned on",
       request: request("patch", "/v1/ledgers/{ledger}", { ledger }, { search: { ...search, reference: true, amount: true, refused: true } }),
@@ -30,7 +30,7 @@ export function SearchRules({ rules }: { rules?: Schemas["Ledger"] }) {
           )}
         </Notice>
       )}
-      <DeedNews deed={deed} done={() => "Full search is on. Indexing a large ledger can take a while."} />
+      <MutationStatus mutation={mutation} done={() => "Full search is on. Indexing a large ledger can take a while."} />
     </>
   );
 }

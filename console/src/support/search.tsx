@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { get } from "../door/calls";
-import { ledgerOf, listLedgers, searchOf } from "../door/lists";
-import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
+import { get } from "../api/calls";
+import { ledgerOf, listLedgers, searchOf } from "../api/lists";
+import { useRead } from "../api/read";
+import { may, reaches } from "../api/session";
 import type { PageProps } from "../frame/page";
 import { go, href, hrefWith, setQuery } from "../frame/router";
 import { Headline } from "../parts/headline";

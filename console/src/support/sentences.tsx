@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { Text } from "../parts/text";
 import { returnsMoney, typeOf, uncapturedOf } from "../transactions/events";
 import type { Minor } from "../words/amounts";
@@ -39,13 +39,13 @@ function conditionText({ account, available, balance }: Schemas["Condition"], st
 
 const LIMITS = { payment: "per payment", day: "per day", month: "per month", overdraft: "in overdraft" };
 
-/** The rule that refused it, with account and figures as far as they were kept. */
-export function Refusal({ story, code, zone }: { story: Story; code: string; zone: string }) {
+/** The rule that declined the payment, with the account and the details if they were stored. */
+export function DeclineReason({ story, code, zone }: { story: Story; code: string; zone: string }) {
   const { ledger, payment, debit, credit, asset } = story;
-  const figures = payment.refusal_figures ?? {};
+  const details = payment.refusal_figures ?? {};
   const money = (of: Minor | undefined) => <Money of={of} asset={asset} />;
-  const atFault = figures.account ? named({ id: figures.account, ledger: figures.account_ledger ?? ledger }) : undefined;
-  const left = figures.left !== undefined && <> The maximum possible amount was {money(figures.left)}.</>;
+  const atFault = details.account ? named({ id: details.account, ledger: details.account_ledger ?? ledger }) : undefined;
+  const left = details.left !== undefined && <> The maximum possible amount was {money(details.left)}.</>;
   const those = (fits: (account: Schemas["Account"], side: string) => boolean) =>
     [debit, credit].filter((party) => party.account && fits(party.account, party === debit ? "debits" : "credits")).map((party) => <> {named(party)}</>);
   const state = (word: string, now: ComponentChildren[]) =>
@@ -59,8 +59,8 @@ export function Refusal({ story, code, zone }: { story: Story; code: string; zon
     case "spending_limit_exceeded":
       return (
         <>
-          {atFault ?? "The account"} would have exceeded its spending limit{figures.limit && figures.rule ? <> of {money(figures.limit)} {LIMITS[figures.rule]}</> : null}.{left}
-          {figures.resets_at && ` The limit resets on ${timeText(figures.resets_at, zone)}.`}
+          {atFault ?? "The account"} would have exceeded its spending limit{details.limit && details.rule ? <> of {money(details.limit)} {LIMITS[details.rule]}</> : null}.{left}
+          {details.resets_at && ` The limit resets on ${timeText(details.resets_at, zone)}.`}
         </>
       );
     case "account_frozen":
@@ -75,9 +75,9 @@ export function Refusal({ story, code, zone }: { story: Story; code: string; zon
     case "condition_failed":
       return <>{payment.conditions?.length === 1 ? "This balance condition" : "One of these balance conditions"} was not met:{payment.conditions?.map((one) => conditionText(one, story))}</>;
     case "refund_exceeds_payment":
-      return <>{codeText(code)}{figures.refundable !== undefined && <> Only {money(figures.refundable)} was left to refund.</>}</>;
+      return <>{codeText(code)}{details.refundable !== undefined && <> Only {money(details.refundable)} was left to refund.</>}</>;
     case "period_closed":
-      return <>{codeText(code)}{figures.first_open && ` The open period starts on ${dayText(figures.first_open)}.`}</>;
+      return <>{codeText(code)}{details.first_open && ` The open period starts on ${dayText(details.first_open)}.`}</>;
     default:
       return <>{codeText(code)}</>;
   }
@@ -110,10 +110,10 @@ function HoldSentence({ story, zone, sequels }: SentenceProps) {
   );
 }
 
-function PlanSentence({ story, zone }: { story: Story; zone: string }) {
+function ScheduledSentence({ story, zone }: { story: Story; zone: string }) {
   const { payment } = story;
   const day = payment.execute_on ? dayText(payment.execute_on) : "an unspecified date";
-  const tried = payment.last_refusal && <> The last attempt was declined: <Refusal story={story} code={payment.last_refusal} zone={zone} /></>;
+  const tried = payment.last_refusal && <> The last attempt was declined: <DeclineReason story={story} code={payment.last_refusal} zone={zone} /></>;
   if (payment.status === "executed") return <><Moved story={story} amount={payment.amount} />, as scheduled for {day}.</>;
   if (payment.status === "planned") return <>No money moved, and no funds are reserved. <Moved story={story} amount={payment.amount} tense="future" /> on {day}.{tried}</>;
   return <>No money moved. <Money of={payment.amount} asset={story.asset} /> was scheduled for {day}.{tried}</>;
@@ -126,11 +126,11 @@ export function Sentence({ story, zone, sequels, pendingRefund = 0n }: SentenceP
   if (payment.status === "in_doubt") return <>Checking whether money moved. The payment cannot be booked twice. This page updates automatically.</>;
   if (isCancelled(payment)) return <>No money moved. This ID was cancelled before anything was booked under it, and it cannot be used again.</>;
   if (payment.status === "aborted") return <>No money moved. The payment was not declined, and you can send it again.</>;
-  if (story.culprit) return <>No money moved, because another leg was declined: <Refusal story={story.culprit} code={payment.refusal ?? ""} zone={zone} /></>;
+  if (story.culprit) return <>No money moved, because another leg was declined: <DeclineReason story={story.culprit} code={payment.refusal ?? ""} zone={zone} /></>;
   if (payment.status === "refused")
-    return <>No money moved. {payment.debit_account ? <Refusal story={story} code={payment.refusal ?? ""} zone={zone} /> : codeText(payment.refusal ?? "")}</>;
+    return <>No money moved. {payment.debit_account ? <DeclineReason story={story} code={payment.refusal ?? ""} zone={zone} /> : codeText(payment.refusal ?? "")}</>;
   if (payment.kind === "hold") return <HoldSentence story={story} zone={zone} sequels={sequels} />;
-  if (payment.kind === "plan") return <PlanSentence story={story} zone={zone} />;
+  if (payment.kind === "plan") return <ScheduledSentence story={story} zone={zone} />;
   if (payment.kind === "void" || payment.kind === "expire") return <>No money moved. This ended {original}.</>;
   if (payment.kind === "adjust")
     return <>No money moved. This changed {payment.amount === "0" ? <>the expiry of hold {original}</> : <>hold {original} to <Money of={payment.amount} asset={asset} /></>}.</>;

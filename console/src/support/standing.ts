@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 import { changesHeldRefund, eventName, heldRefundName, isHeldRefund, returnsMoney, typeOf } from "../transactions/events";
 
@@ -17,7 +17,7 @@ export function refundedOf(payment: Transfer): bigint {
   return BigInt(payment.refunded_amount ?? (payment.reversed_by ? payment.amount : undefined) ?? 0);
 }
 
-/** A hold is refunded by its posts, and a refund is not refunded but paid anew. */
+/** A hold is refunded through its captures. A refund cannot be refunded: that needs a new payment. */
 export function refundableOf(payment: Transfer): bigint {
   const pays = payment.status === "posted" && ["payment", "capture"].includes(typeOf(payment)) && !returnsMoney(payment);
   return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
@@ -44,7 +44,7 @@ function postedWords(payment: Transfer): string {
   return refundableOf(payment) > 0n ? "Partially refunded" : "Refunded";
 }
 
-/** How a payment stands, in a few words. */
+/** The status of a payment, in a few words. */
 export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
   const partly = BigInt(payment.posted_amount ?? 0) > 0n;
   const status = statusOf(payment);

@@ -1,8 +1,8 @@
-import { allRows, get } from "../door/calls";
-import { ledgerOf } from "../door/lists";
-import { asProblem } from "../door/problem";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { allRows, get } from "../api/calls";
+import { ledgerOf } from "../api/lists";
+import { asProblem } from "../api/problem";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { setQuery } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -47,19 +47,19 @@ async function statementFile(ledger: string, account: Account, days: Days | unde
     if (asProblem(thrown).status !== 410) throw thrown;
     return readAll();
   });
-  const figure = (minor: string) => ({ figure: plainAmount(minor, asset) });
+  const amountCell = (minor: string) => ({ numeric: plainAmount(minor, asset) });
   return csvFile([
     ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance", "type"],
     ...lines.map((line) => [
       ledger, id, line.date ?? line.effective_date, line.committed_at, line.transfer_id, line.counterpart, noteOf(line, "code"), noteOf(line, "reference"), codeOf(asset),
-      line.side === "debit" ? figure(line.amount) : null, line.side === "credit" ? figure(line.amount) : null, figure(line.balance), line.type,
+      line.side === "debit" ? amountCell(line.amount) : null, line.side === "credit" ? amountCell(line.amount) : null, amountCell(line.balance), line.type,
     ]),
   ]);
 }
 
 function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, hasDates: boolean): (Column<Line> | false)[] {
   const other = normal_side === "debit" ? "credit" : "debit";
-  const side = (head: string, wanted: string): Column<Line> => ({ head, figures: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
+  const side = (head: string, wanted: string): Column<Line> => ({ head, numeric: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
   const note = (line: Line, name: "code" | "reference") => noteOf(line, name) && <Text>{noteOf(line, name)}</Text>;
   const bookBalance = ({ debits_posted, credits_posted }: Line) => {
     const debit = BigInt(debits_posted) - BigInt(credits_posted);
@@ -74,7 +74,7 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
     { head: "Reference", cell: (line) => note(line, "reference") },
     book ? side("Debit", "debit") : side("In", normal_side),
     book ? side("Credit", "credit") : side("Out", other),
-    { head: "Balance", figures: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },
+    { head: "Balance", numeric: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },
   ];
 }
 

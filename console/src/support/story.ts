@@ -1,8 +1,8 @@
-import { allRows, get } from "../door/calls";
-import { ledgerOf } from "../door/lists";
-import { absent, asProblem } from "../door/problem";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { allRows, get } from "../api/calls";
+import { ledgerOf } from "../api/lists";
+import { absent, asProblem } from "../api/problem";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import { isLeg } from "../transactions/status";
 import { refundedOf } from "./standing";
 
@@ -32,7 +32,7 @@ export const SEQUELS_MAX = 200;
 
 async function partyOf(ledger: string, id: string | undefined, signal: AbortSignal): Promise<Party> {
   const readable = id && may("accounts:read") && reaches(ledger);
-  // A refused payment may name a ledger that does not exist.
+  // A declined payment may name a ledger that does not exist.
   const unknown = (thrown: unknown) => {
     return asProblem(thrown).code === "ledger_not_found" ? undefined : absent(thrown);
   };
@@ -74,7 +74,7 @@ export async function readSequels(ledger: string, id: string, signal: AbortSigna
     .sort((one, other) => (one.committed_at ?? "").localeCompare(other.committed_at ?? ""));
 }
 
-/** Whether it is the payment that a hold or a plan led to. */
+/** Whether it is the payment that resulted from a hold or a scheduled transfer. */
 export function pays(sequel: Transfer): boolean {
   return sequel.status === "posted" && (sequel.kind === "post" || sequel.kind === undefined);
 }

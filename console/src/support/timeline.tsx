@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { Amount } from "../parts/amount";
 import { type Column, Table } from "../parts/table";
 import { Text } from "../parts/text";
@@ -47,7 +47,7 @@ export function Timeline({ story, sequels, zone }: { story: Story; sequels: Tran
   const moves = steps.some(({ moved }) => moved !== undefined);
   const column = (party: Party, side: "debit" | "credit"): Column<Step> => ({
     head: party.id,
-    figures: true,
+    numeric: true,
     cell: ({ moved }) => moved !== undefined && asset && <Amount of={changeOf(party, side, moved) ?? moved} asset={asset} signed />,
   });
   const sidesKnown = Boolean(debit.account && credit.account);
@@ -61,7 +61,7 @@ export function Timeline({ story, sequels, zone }: { story: Story; sequels: Tran
         steps.some(({ by }) => by) && { head: "By", cell: ({ by }) => by },
         moves && sidesKnown && column(debit, "debit"),
         moves && sidesKnown && column(credit, "credit"),
-        moves && !sidesKnown && { head: "Amount", figures: true, cell: ({ moved }) => moved !== undefined && <Money of={moved} asset={asset} /> },
+        moves && !sidesKnown && { head: "Amount", numeric: true, cell: ({ moved }) => moved !== undefined && <Money of={moved} asset={asset} /> },
       ]}
     />
   );

@@ -1,6 +1,6 @@
-import { readWaiting } from "../door/lists";
-import { useRead } from "../door/read";
-import { may } from "../door/session";
+import { readWaiting } from "../api/lists";
+import { useRead } from "../api/read";
+import { may } from "../api/session";
 import { href } from "../frame/router";
 import { Notice } from "../parts/notice";
 import { Text } from "../parts/text";

@@ -1,15 +1,15 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { get, request } from "../door/calls";
-import { useDeed } from "../door/deeds";
-import { isMine, readWaiting } from "../door/lists";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get, request } from "../api/calls";
+import { useMutation } from "../api/mutations";
+import { isMine, readWaiting } from "../api/lists";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href, setQuery } from "../frame/router";
 import { Amount } from "../parts/amount";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { Choice, Field } from "../parts/fields";
 import { Headline } from "../parts/headline";
 import type { Tone } from "../parts/notice";
@@ -107,26 +107,26 @@ function standing(approval: Approval, zone: string): [Tone | undefined, Componen
 
 function Decision({ approval }: { approval: Approval }) {
   const { ledger, id, digest } = approval;
-  const deed = useDeed<Approval>("decide", ledger, id);
+  const mutation = useMutation<Approval>("decide", ledger, id);
   const [remark, setRemark] = useState("");
   const asked = askedText(approval);
   const wrong = new TextEncoder().encode(remark).length > 255 && "The comment is too long. The limit is 255 bytes.";
   const decide = (verb: "approve" | "decline") => {
     if (wrong) return;
     const sent = request("post", `/v1/ledgers/{ledger}/approvals/{id}/${verb}`, { ledger, id }, { digest, remark: remark.trim() || undefined });
-    deed.run({ what: `${verb === "approve" ? "Approve" : "Decline"}: ${asked}`, whether: verb === "approve" ? "the change was applied" : "the request was declined", request: sent });
+    mutation.run({ what: `${verb === "approve" ? "Approve" : "Decline"}: ${asked}`, whether: verb === "approve" ? "the change was applied" : "the request was declined", request: sent });
   };
   return (
     <>
-      {/* An approval that the books then refused is no success; the headline tells it. */}
-      {(deed.outcome?.kind !== "done" || deed.outcome.answer.status !== "failed") && <DeedNews deed={deed} done={({ status }) => `${STATES[status]}.`} />}
-      {approval.status === "pending" && deed.outcome?.kind !== "done" && (
+      {/* An approved request that the ledger then declined is not a success. The headline reports it. */}
+      {(mutation.outcome?.kind !== "done" || mutation.outcome.response.status !== "failed") && <MutationStatus mutation={mutation} done={({ status }) => `${STATES[status]}.`} />}
+      {approval.status === "pending" && mutation.outcome?.kind !== "done" && (
         <div class="panel stack no-print">
           {isMine(approval) && <p>You cannot approve your own request.</p>}
-          <Field label="Comment (optional)" value={remark} onInput={setRemark} maxLength={255} wrong={wrong} readOnly={deed.busy} />
+          <Field label="Comment (optional)" value={remark} onInput={setRemark} maxLength={255} wrong={wrong} readOnly={mutation.busy} />
           <div class="actions">
-            {!isMine(approval) && <button type="button" class="primary" aria-disabled={deed.busy} onClick={() => decide("approve")}>Approve: {asked}</button>}
-            <button type="button" aria-disabled={deed.busy} onClick={() => decide("decline")}>{isMine(approval) ? "Withdraw request" : "Decline"}</button>
+            {!isMine(approval) && <button type="button" class="primary" aria-disabled={mutation.busy} onClick={() => decide("approve")}>Approve: {asked}</button>}
+            <button type="button" aria-disabled={mutation.busy} onClick={() => decide("decline")}>{isMine(approval) ? "Withdraw request" : "Decline"}</button>
           </div>
         </div>
       )}

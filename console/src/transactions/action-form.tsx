@@ -1,12 +1,12 @@
 // Captures, adjusts, voids or refunds all legs of a transaction.
 import { useState } from "preact/hooks";
-import { call, get, request } from "../door/calls";
-import type { Deed } from "../door/deeds";
-import { Problem } from "../door/problem";
-import { useRead } from "../door/read";
-import { requestId } from "../door/request-id";
-import { userName } from "../door/session";
-import type { Schemas } from "../door/types";
+import { call, get, request } from "../api/calls";
+import type { Mutation } from "../api/mutations";
+import { Problem } from "../api/problem";
+import { useRead } from "../api/read";
+import { requestId } from "../api/request-id";
+import { userName } from "../api/session";
+import type { Schemas } from "../api/types";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
@@ -15,7 +15,7 @@ import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { declineText } from "./decline";
-import { hasExpiredLeg, isFollowUp } from "./status";
+import { hasExpiredLeg, actsOnOriginal } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Action = "capture" | "adjust" | "void" | "refund";
@@ -40,7 +40,7 @@ const OF_PENDING_REFUND: Partial<Record<Action, Partial<Labels>>> = {
 };
 
 export function labelsOf(action: Action, transaction: Transaction): Labels {
-  return { ...ACTIONS[action], ...(isFollowUp(transaction) && OF_PENDING_REFUND[action]) };
+  return { ...ACTIONS[action], ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]) };
 }
 
 interface Props {
@@ -48,7 +48,7 @@ interface Props {
   action: Action;
   /** As it was when the form was opened. If a colleague acts meanwhile, this form must not act a second time. */
   transaction: Transaction;
-  deed: Deed<Transaction>;
+  mutation: Mutation<Transaction>;
   onClose: () => void;
 }
 
@@ -77,7 +77,7 @@ function fieldsOf(action: Action, amount: bigint, most: bigint, keepsRest: boole
 }
 
 export function ActionForm(props: Props) {
-  const { ledger, action, transaction, deed, onClose } = props;
+  const { ledger, action, transaction, mutation, onClose } = props;
   const { id, transfers: legs } = transaction;
   // The API takes `amount` in the asset of the first leg.
   const totals = transaction.totals?.find((one) => one.asset === legs[0]?.asset) ?? transaction.totals?.[0];
@@ -105,21 +105,21 @@ export function ActionForm(props: Props) {
 
   const { title, whether, note } = labelsOf(action, transaction);
   const money = amount === undefined ? "" : amountText(amount, asset);
-  const what = !money ? title : isFollowUp(transaction) ? `${title} of ${money}` : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
+  const what = !money ? title : actsOnOriginal(transaction) ? `${title} of ${money}` : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
   const send = () =>
-    deed.run(async () => {
+    mutation.run(async () => {
       const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
       return { what, whether, request: request("post", route, { ledger, id }, body) };
     });
   const isFixed = action === "capture" && hasExpiredLeg(transaction);
   const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
   return (
-    <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={trial.data?.preview && send}>
-      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={deed.busy || isFixed} focused />}
+    <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={trial.data?.preview && send}>
+      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={mutation.busy || isFixed} focused />}
       {action === "capture" && amount !== undefined && amount < most && (
         <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
       )}
-      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} />
+      <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} />
       <div class="preview" aria-live="polite">
         {isSettled && (
           <Shown read={trial} doing="Checking the request">

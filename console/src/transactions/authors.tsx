@@ -1,8 +1,8 @@
 // Who made a capture, void, adjustment or refund. Those from before format level 13 have no `author`, so a less trustworthy source is named.
 import type { ComponentChildren } from "preact";
-import { allRows, get } from "../door/calls";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { allRows, get } from "../api/calls";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
 import { Text } from "../parts/text";
 import { readRefundApprovals, refundIdOf } from "../support/refund-approvals";

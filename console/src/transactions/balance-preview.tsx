@@ -1,7 +1,7 @@
-import { get } from "../door/calls";
-import { absent } from "../door/problem";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { absent } from "../api/problem";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import { Amount } from "../parts/amount";
 import { Table } from "../parts/table";
 import { AccountName } from "../support/links";
@@ -41,11 +41,11 @@ export function BalancePreview({ preview: { rows, others } }: { preview: Preview
         rows={rows}
         columns={[
           { head: "Account", cell: (row) => <AccountName {...row} /> },
-          moves && { head: "Change", figures: true, cell: ({ effect, account }) => <Amount of={effect.balance} asset={account.asset} signed /> },
-          { head: "Balance", figures: true, cell: (row) => <Amount of={after(row, "balance")} asset={row.account.asset} /> },
+          moves && { head: "Change", numeric: true, cell: ({ effect, account }) => <Amount of={effect.balance} asset={account.asset} signed /> },
+          { head: "Balance", numeric: true, cell: (row) => <Amount of={after(row, "balance")} asset={row.account.asset} /> },
           rows.some((row) => row.effect.available !== row.effect.balance || after(row, "available") !== after(row, "balance")) && {
             head: "Available",
-            figures: true,
+            numeric: true,
             cell: (row) => <Amount of={after(row, "available")} asset={row.account.asset} />,
           },
         ]}

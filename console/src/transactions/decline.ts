@@ -1,4 +1,4 @@
-import type { Problem } from "../door/problem";
+import type { Problem } from "../api/problem";
 import { problemText } from "../words/problems";
 
 /** Why a request was not accepted, with the account that caused it if the ledger names one. */

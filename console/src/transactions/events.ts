@@ -1,5 +1,5 @@
 // What a transfer or a transaction did, and its name.
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 
 type Transaction = Schemas["Transaction"];
 type Transfer = Schemas["Transfer"];

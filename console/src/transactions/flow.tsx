@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { AccountLink, Money } from "../support/links";
 import { counted } from "../words/amounts";
 import { keyOf, type Movement, movementsOf, rolesOf } from "./movements";

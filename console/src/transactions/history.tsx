@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { get } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
@@ -91,7 +91,7 @@ export function History(props: Props) {
           steps.some(({ day }) => day) && { head: "Effective date", cell: ({ day }) => day && dayText(day) },
           { head: "Event", cell: ({ what }) => what },
           steps.some(({ by }) => by) && { head: "By", cell: ({ by }) => by },
-          { head: "Amount", figures: true, cell: ({ amount }) => amount },
+          { head: "Amount", numeric: true, cell: ({ amount }) => amount },
         ]}
       />
       {details.problem && <Shown read={details} doing="Loading the timeline">{() => null}</Shown>}

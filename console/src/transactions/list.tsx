@@ -1,9 +1,9 @@
 import { assetsOf, readSums } from "../accounts/sums";
-import { get } from "../door/calls";
-import { searchOf } from "../door/lists";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { searchOf } from "../api/lists";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { go, href, setQuery } from "../frame/router";
 import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fields";

@@ -1,5 +1,5 @@
 // What the legs of a transaction do to each account.
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import { movesMoney } from "./events";
 
 type Transfer = Schemas["Transfer"];

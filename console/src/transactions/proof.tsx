@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
-import { get, getFile } from "../door/calls";
-import { useRead } from "../door/read";
-import type { Schemas } from "../door/types";
+import { get, getFile } from "../api/calls";
+import { useRead } from "../api/read";
+import type { Schemas } from "../api/types";
 import { Download } from "../parts/buttons";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
@@ -42,7 +42,7 @@ function Proofs({ ledger, transaction }: Props) {
             empty="No money has moved, so there is nothing to prove."
             columns={[
               { head: "Transfer", cell: ({ id, event, transfer }) => <PaymentLink ledger={ledger} id={id}>{event}, leg {transfer.number + 1}</PaymentLink> },
-              { head: "Amount", figures: true, cell: ({ transfer }) => <Money of={transfer.amount} asset={transfer.asset} /> },
+              { head: "Amount", numeric: true, cell: ({ transfer }) => <Money of={transfer.amount} asset={transfer.asset} /> },
               { head: "Position", cell: ({ leaf_index, head }) => `${countText(leaf_index + 1)} of ${countText(head.tree_size)} in shard ${head.shard}` },
               { head: "Signed by", cell: ({ head }) => (head.signature ? head.data_centre : "Not signed") },
               { head: "Proof", cell: ({ id }) => <Download name={`proof-${id}.json`} file={() => getFile(ROUTE, { ledger, id })}>Download<span class="spoken"> proof of {id}</span></Download> },

@@ -1,8 +1,8 @@
-import { get, type PageOf } from "../door/calls";
-import { ledgerOf } from "../door/lists";
-import type { Args, Schemas } from "../door/types";
+import { get, type PageOf } from "../api/calls";
+import { ledgerOf } from "../api/lists";
+import type { Args, Schemas } from "../api/types";
 import { businessDay } from "../words/days";
-import { has, isFollowUp } from "./status";
+import { has, actsOnOriginal } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transactions">, "ledger" | "limit">;
@@ -20,7 +20,7 @@ export async function readTransactions(ledger: string, filters: Filters, count: 
   for (let pages = 0; page.has_more && rows.size < count && pages < PAGES_MAX; pages++) {
     // `limit` counts legs, not transactions.
     page = await get("/v1/ledgers/{ledger}/transactions", { ledger, ...filters, limit: count * 2 * (pages + 1), cursor: page.next_cursor ?? undefined }, { signal });
-    const kept = page.data.filter((row) => !isFollowUp(row) && (keep?.(row) ?? true));
+    const kept = page.data.filter((row) => !actsOnOriginal(row) && (keep?.(row) ?? true));
     // Only a read of one transaction says whether its refund is still pending.
     const complete = async (row: Transaction) => (has(row, "refunded") ? get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: row.id }, { signal }) : row);
     for (const row of await Promise.all(kept.map(complete))) rows.set(`${ledgerOf(row, ledger)} ${row.id}`, row);

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 import { refundedOf, standingOf } from "../support/standing";
 import { mainLeg, releases, returnsMoney, typeOf } from "./events";
@@ -32,7 +32,7 @@ export function hasExpiredLeg({ transfers }: Transaction): boolean {
 }
 
 /** Whether it captures, voids, adjusts or refunds another transaction. */
-export function isFollowUp({ transfers }: Transaction): boolean {
+export function actsOnOriginal({ transfers }: Transaction): boolean {
   return transfers.some(({ follows }) => follows);
 }
 
@@ -68,7 +68,7 @@ export function statusOf(transaction: Transaction): Status {
   const { status } = transaction;
   const main = mainLeg(transaction);
   if (status === "refused") return { kind: "declined", words: "Declined" };
-  if (!main || !transaction.totals || isFollowUp(transaction) || typeOf(main) === "scheduled") return statusOfTransfer({ ...(main ?? transaction), status });
+  if (!main || !transaction.totals || actsOnOriginal(transaction) || typeOf(main) === "scheduled") return statusOfTransfer({ ...(main ?? transaction), status });
   if (has(transaction, "held")) {
     const paid = transaction.transfers.every(({ kind }) => kind === "hold") ? "Partially captured" : "Partially paid";
     return { kind: "uncaptured", words: has(transaction, "refunded") ? `${paid}, with a refund` : has(transaction, "captured") ? paid : "Uncaptured" };

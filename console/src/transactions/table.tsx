@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { ledgerOf } from "../door/lists";
-import type { Schemas } from "../door/types";
+import { ledgerOf } from "../api/lists";
+import type { Schemas } from "../api/types";
 import { place } from "../frame/router";
 import { Badge } from "../parts/notice";
 import { Table } from "../parts/table";
@@ -78,7 +78,7 @@ export function TransactionTable({ caption, rows, rules, zone, empty }: Props) {
         { head: "Date", cell: (row) => <span class="nowrap">{when(row)}</span> },
         { head: "Debited", cell: (row) => <Parties accounts={roles(row).payers} /> },
         { head: "Credited", cell: (row) => <Parties accounts={roles(row).payees} /> },
-        { head: "Total", figures: true, cell: (row) => <CurrentTotal ledger={ledger} transaction={row} /> },
+        { head: "Total", numeric: true, cell: (row) => <CurrentTotal ledger={ledger} transaction={row} /> },
       ]}
     />
   );

@@ -1,16 +1,16 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { useDeed } from "../door/deeds";
-import { absent } from "../door/problem";
-import { useRead } from "../door/read";
-import { may, reaches } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { useMutation } from "../api/mutations";
+import { absent } from "../api/problem";
+import { useRead } from "../api/read";
+import { may, reaches } from "../api/session";
+import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
 import { Copy } from "../parts/buttons";
-import { DeedNews } from "../parts/deed";
+import { MutationStatus } from "../parts/mutation-status";
 import { useOpenForm } from "../parts/form";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
@@ -32,7 +32,7 @@ import { Flow } from "./flow";
 import { History } from "./history";
 import { currentLegs, heldBy } from "./movements";
 import { Proof } from "./proof";
-import { has, hasExpiredLeg, hasPendingRefund, isFollowUp, originOf, type Status, statusOf, statusOfTransfer } from "./status";
+import { has, hasExpiredLeg, hasPendingRefund, actsOnOriginal, originOf, type Status, statusOf, statusOfTransfer } from "./status";
 import { CurrentTotal, StatusBadge } from "./table";
 
 type Transaction = Schemas["Transaction"];
@@ -47,7 +47,7 @@ interface Props {
 
 function Summary({ ledger, zone, transaction, story }: Props) {
   const [first] = transaction.transfers;
-  if (first && isFollowUp(transaction) && transaction.status !== "refused") {
+  if (first && actsOnOriginal(transaction) && transaction.status !== "refused") {
     const takesBack = transaction.type === "refund_reversal";
     return <>This is part of <TransactionLink ledger={ledger} id={originOf(first)} />.{takesBack && " It takes a refund back from the payer."}</>;
   }
@@ -74,7 +74,7 @@ function refundedHead(transaction: Transaction): string {
 function Totals({ transaction }: Props) {
   const names = [["held", "On hold"], ["captured", "Paid"], ["refunded", refundedHead(transaction)], ["refundable", "Left to refund"]] as const;
   const shown = names.filter(([total]) => has(transaction, total === "refundable" ? "refunded" : total));
-  if (isFollowUp(transaction) || shown.length === 0) return null;
+  if (actsOnOriginal(transaction) || shown.length === 0) return null;
   return (
     <dl class="tiles">
       {shown.map(([total, name]) => (
@@ -88,19 +88,19 @@ function Totals({ transaction }: Props) {
 }
 
 function Actions({ ledger, transaction }: Props) {
-  const deed = useDeed<Transaction>("transaction", ledger, transaction.id);
-  const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(deed);
-  const holds: Action[] = !has(transaction, "held") ? [] : isFollowUp(transaction) || hasExpiredLeg(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
-  const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !isFollowUp(transaction) ? (["refund"] as const) : [])];
+  const mutation = useMutation<Transaction>("transaction", ledger, transaction.id);
+  const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(mutation);
+  const holds: Action[] = !has(transaction, "held") ? [] : actsOnOriginal(transaction) || hasExpiredLeg(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
+  const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !actsOnOriginal(transaction) ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
   const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
-  const done = () => labelsOf(deed.wish?.request.target.split("/").at(-1) as Action, transaction).done;
+  const done = () => labelsOf(mutation.input?.request.target.split("/").at(-1) as Action, transaction).done;
   return (
     <>
-      {possible.includes("refund") && deed.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
+      {possible.includes("refund") && mutation.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
       <div class="actions no-print">
         {allowed.map((action, index) => (
-          <button key={action} type="button" class={index === 0 && !form ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={deed.busy} onClick={() => show({ action, transaction })}>
+          <button key={action} type="button" class={index === 0 && !form ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={mutation.busy} onClick={() => show({ action, transaction })}>
             {labelsOf(action, transaction).title} …
           </button>
         ))}
@@ -110,8 +110,8 @@ function Actions({ ledger, transaction }: Props) {
         ))}
         <Copy text={() => location.href}>Copy link</Copy>
       </div>
-      {form && <ActionForm key={form.action} ledger={ledger} {...form} deed={deed} onClose={() => show()} />}
-      <DeedNews deed={deed} done={done} refused={(problem) => `This request moved no money. ${declineText(problem)}`} />
+      {form && <ActionForm key={form.action} ledger={ledger} {...form} mutation={mutation} onClose={() => show()} />}
+      <MutationStatus mutation={mutation} done={done} failed={(problem) => `This request moved no money. ${declineText(problem)}`} />
     </>
   );
 }
@@ -120,9 +120,9 @@ function Legs({ ledger, transaction }: Props) {
   const { transfers, refused_transfer } = transaction;
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
   const hasHolds = transfers.some((leg) => typeOf(leg) === "hold" && leg.committed_at);
-  const figure = (head: string, of: (leg: Schemas["Transfer"]) => Minor | undefined): Column<Schemas["Transfer"]> => ({
+  const amountColumn = (head: string, of: (leg: Schemas["Transfer"]) => Minor | undefined): Column<Schemas["Transfer"]> => ({
     head,
-    figures: true,
+    numeric: true,
     cell: (leg) => !releases(leg) && of(leg) !== undefined && <Money of={of(leg)} asset={leg.asset} />,
   });
   return (
@@ -136,10 +136,10 @@ function Legs({ ledger, transaction }: Props) {
         { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
         new Set(transfers.map((leg) => `${typeOf(leg)} ${leg.status}`)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
         transfers.some((leg) => noteOf(leg, "code")) && { head: "Code", cell: (leg) => <Text>{noteOf(leg, "code")}</Text> },
-        figure(hasHolds ? "Original amount" : "Amount", ({ amount }) => amount),
-        transfers.some(heldBy) && figure("On hold", heldBy),
-        hasHolds && figure("Captured", ({ captured, posted_amount }) => captured ?? posted_amount),
-        transfers.some(({ refunded = "0" }) => refunded !== "0") && figure(refundedHead(transaction), ({ refunded }) => refunded),
+        amountColumn(hasHolds ? "Original amount" : "Amount", ({ amount }) => amount),
+        transfers.some(heldBy) && amountColumn("On hold", heldBy),
+        hasHolds && amountColumn("Captured", ({ captured, posted_amount }) => captured ?? posted_amount),
+        transfers.some(({ refunded = "0" }) => refunded !== "0") && amountColumn(refundedHead(transaction), ({ refunded }) => refunded),
       ]}
     />
   );

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 
 /** An amount in the smallest unit, as the API writes it or as a number to reckon with. */
 export type Minor = Schemas["Amount"] | bigint;

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 
 export const MONTHS = ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"];
 const DAY_MS = 86_400_000;

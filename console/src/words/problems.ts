@@ -1,4 +1,4 @@
-import type { Problem } from "../door/problem";
+import type { Problem } from "../api/problem";
 
 // The contract's codes are the keys, so a code without a sentence does not compile.
 const SENTENCES: Record<Problem["code"], string> = {
@@ -78,7 +78,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   unexpected_amount: "The amount on hold has changed.",
 };
 
-// Only the door's own words say what is wrong with these.
+// For these codes, only the server's message says what is wrong.
 const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large", "unavailable"];
 
 /** A code that only a newer node knows is shown as it is. */

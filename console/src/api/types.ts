@@ -19,10 +19,10 @@ export type Body<M extends Method, P extends keyof paths> =
   | Blob;
 
 type JsonOf<R> = R extends { content: { "application/json": infer Json } } ? Json : never;
-type Answers<R> = [keyof R & (200 | 201)] extends [never] ? JsonOf<R[keyof R & 202]> : JsonOf<R[keyof R & (200 | 201)]>;
+type SuccessBody<R> = [keyof R & (200 | 201)] extends [never] ? JsonOf<R[keyof R & 202]> : JsonOf<R[keyof R & (200 | 201)]>;
 
-/** What a call answers when it went well. */
-export type Answer<M extends Method, P extends keyof paths> = paths[P][M] extends { responses: infer R } ? Answers<R> : never;
+/** The body of a successful response. */
+export type ResponseBody<M extends Method, P extends keyof paths> = paths[P][M] extends { responses: infer R } ? SuccessBody<R> : never;
 
 export type Scope =
   | `access:write`

@@ -19,8 +19,8 @@ export interface Options {
   signal?: AbortSignal;
   /** How long the server may work on it; 5 s unless said. */
   timeoutMs?: number;
-  /** The `url` of the one door to ask, for what each node knows of itself. */
-  door?: string;
+  /** Sends the request only to the endpoint with this `url`, to read that node's own state. */
+  endpoint?: string;
   headers?: Record<string, string>;
 }
 
@@ -36,23 +36,23 @@ export interface Reply {
 const SERVER_MS = 5000;
 const WAY_MS = 2000;
 
-/** The endpoint that served this page, with the path of a gateway. */
+/** The endpoint that served this page, with the path prefix of a reverse proxy. */
 export const HOME = new URL(".", location.href).href.slice(0, -1);
 
-/** All doors of the cluster, as last heard. */
-export const doors = new Cell<Schemas["DoorList"] | undefined>(recall("sessionStorage", "doors"));
-/** The address of the door that answered last, and is asked first. */
-export const doorInUse = new Cell(HOME);
+/** The last known list of the cluster's endpoints. */
+export const endpoints = new Cell<Schemas["DoorList"] | undefined>(recall("sessionStorage", "doors"));
+/** The address of the endpoint that responded last. It is tried first. */
+export const endpointInUse = new Cell(HOME);
 
-export function learnDoors(list: Schemas["DoorList"]): void {
+export function storeEndpoints(list: Schemas["DoorList"]): void {
   keep("sessionStorage", "doors", list);
-  doors.set(list);
+  endpoints.set(list);
 }
 
 function inOrder(): string[] {
-  const listed = doors.value?.data ?? [];
-  const urls = (active: boolean) => listed.flatMap((door) => (door.url && (door.state === "active") === active ? [new URL(door.url).origin] : []));
-  return [...new Set([doorInUse.value, ...urls(true), HOME, ...urls(false)])];
+  const listed = endpoints.value?.data ?? [];
+  const urls = (active: boolean) => listed.flatMap((endpoint) => (endpoint.url && (endpoint.state === "active") === active ? [new URL(endpoint.url).origin] : []));
+  return [...new Set([endpointInUse.value, ...urls(true), HOME, ...urls(false)])];
 }
 
 /** Undefined for anything but a JSON object, such as a proxy's own page. */
@@ -81,33 +81,33 @@ async function problemOf(request: Request, { ok, status, headers }: Response, bo
   return new Problem({ ...said, code: said.code, status, recorded: said.recorded === true || headers.get("Idempotent-Replayed") === "true" });
 }
 
-async function askDoor(door: string, request: Request, secret: string, options: Options): Promise<Omit<Reply, "doubt">> {
+async function sendToEndpoint(endpoint: string, request: Request, secret: string, options: Options): Promise<Omit<Reply, "doubt">> {
   const headers = new Headers({ Authorization: `Bearer ${secret}`, ...request.headers, ...options.headers });
   if (request.body !== undefined && !headers.has("Content-Type"))
     headers.set("Content-Type", typeof request.body === "string" ? "application/json" : "application/octet-stream");
   if (options.timeoutMs) headers.set("Request-Timeout-Ms", String(options.timeoutMs));
   // An address may come to belong to another cluster.
-  if (doors.value && door !== HOME) headers.set("Books-Id", doors.value.books);
+  if (endpoints.value && endpoint !== HOME) headers.set("Books-Id", endpoints.value.books);
 
   const end = new AbortController();
   const abort = () => end.abort();
   options.signal?.addEventListener("abort", abort);
   // Only silence is limited: a download may take as long as it flows, and a file has time to go up.
-  const patience = (options.timeoutMs ?? SERVER_MS) + WAY_MS;
-  let timer = setTimeout(abort, patience + (request.body instanceof Blob ? request.body.size / 100 : 0));
+  const idleTimeoutMs = (options.timeoutMs ?? SERVER_MS) + WAY_MS;
+  let timer = setTimeout(abort, idleTimeoutMs + (request.body instanceof Blob ? request.body.size / 100 : 0));
   try {
     const init = { method: request.method.toUpperCase(), headers, body: request.body, signal: end.signal };
     // The cookies are for a proxy that authenticates staff. The API ignores them.
-    const answer = await fetch(door + request.target, { ...init, cache: "no-store", credentials: "same-origin", redirect: "error" });
+    const response = await fetch(endpoint + request.target, { ...init, cache: "no-store", credentials: "same-origin", redirect: "error" });
     const parts: BlobPart[] = [];
-    const reader = answer.body?.getReader();
+    const reader = response.body?.getReader();
     for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
       parts.push(part.value);
       clearTimeout(timer);
-      timer = setTimeout(abort, patience);
+      timer = setTimeout(abort, idleTimeoutMs);
     }
-    const body = new Blob(parts, { type: answer.headers.get("Content-Type") ?? "" });
-    return { status: answer.status, headers: answer.headers, body, problem: await problemOf(request, answer, body) };
+    const body = new Blob(parts, { type: response.headers.get("Content-Type") ?? "" });
+    return { status: response.status, headers: response.headers, body, problem: await problemOf(request, response, body) };
   } catch {
     return { status: 0, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "no_answer" }) };
   } finally {
@@ -116,15 +116,15 @@ async function askDoor(door: string, request: Request, secret: string, options: 
   }
 }
 
-/** Asks one door after the other until one has an answer. The request must bear being sent twice. */
-export async function askDoors(request: Request, secret: string, options: Options = {}): Promise<Reply> {
+/** Tries each endpoint in turn until one responds. The request must be idempotent. */
+export async function sendWithFailover(request: Request, secret: string, options: Options = {}): Promise<Reply> {
   let doubt = false;
   let best: Omit<Reply, "doubt"> | undefined;
-  for (const door of options.door ? [options.door] : inOrder()) {
+  for (const endpoint of options.endpoint ? [options.endpoint] : inOrder()) {
     if (best && options.signal?.aborted) break;
-    const reply = await askDoor(door, request, secret, options);
+    const reply = await sendToEndpoint(endpoint, request, secret, options);
     if (reply.status !== 0 && reply.status < 500 && reply.problem?.code !== "proxy_response") {
-      if (!options.door && door !== doorInUse.value) doorInUse.set(door);
+      if (!options.endpoint && endpoint !== endpointInUse.value) endpointInUse.set(endpoint);
       return { ...reply, doubt };
     }
     doubt ||= !reply.problem?.retryable && (reply.status < 400 || reply.status >= 500);

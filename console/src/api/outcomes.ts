@@ -1,4 +1,4 @@
-// Which successful responses settle a write (docs/clients.md). "Unsure" means that an earlier attempt may have had an effect.
+// Which successful responses settle a write (docs/guides/clients.md). "Unsure" means that an earlier attempt may have had an effect.
 
 /** Whether an item of a batch has its final result. `invalid` describes only the latest attempt, and `aborted` is sent again. */
 export function isItemSettled(item: { status: string } | undefined, unsure: boolean): boolean {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useCell } from "./cell";
-import { deedsEnded } from "./deeds";
+import { mutationsEnded } from "./mutations";
 import { asProblem, type Problem } from "./problem";
 import { session } from "./session";
 
@@ -18,8 +18,8 @@ export interface Read<T> {
 const RETRY_MS = [1000, 2000, 4000];
 
 /**
- * Reads now, anew when `about` changes, and again after each deed, each `everyMs` while the tab is seen, and after a failure that may pass.
- * A result is never shown for another `about` than its own.
+ * Reads now, when `about` changes, after each mutation, every `everyMs` while the tab is visible, and after a temporary failure.
+ * A result is shown only for the `about` that it was read for.
  */
 export function useRead<T>(read: (signal: AbortSignal) => Promise<T>, about: unknown[], everyMs?: number): Read<T> {
   const subject = JSON.stringify(about);
@@ -27,7 +27,7 @@ export function useRead<T>(read: (signal: AbortSignal) => Promise<T>, about: unk
   const [asked, setAsked] = useState(0);
   const latest = useRef(read);
   latest.current = read;
-  const ended = useCell(deedsEnded);
+  const ended = useCell(mutationsEnded);
   const signedIn = useCell(session);
 
   useEffect(() => {
@@ -65,7 +65,7 @@ export function useRead<T>(read: (signal: AbortSignal) => Promise<T>, about: unk
   return { ...(state.subject === subject ? state : {}), again: () => setAsked((count) => count + 1) };
 }
 
-/** The time, anew each `everyMs`. */
+/** The current time, updated every `everyMs`. */
 export function useNow(everyMs = 1000): number {
   const [, tick] = useState(0);
   useEffect(() => {

@@ -1,7 +1,7 @@
-import { jsonOf, type Options, type Request } from "./doors";
+import { jsonOf, type Options, type Request } from "./endpoints";
 import { Problem } from "./problem";
 import { send } from "./session";
-import type { Answer, Args, Body, Method, Route } from "./types";
+import type { ResponseBody, Args, Body, Method, Route } from "./types";
 
 type Value = string | number | boolean | null | undefined;
 
@@ -20,7 +20,7 @@ function targetOf(route: string, args: object): string {
   return query.length > 0 ? `${path}?${query.join("&")}` : path;
 }
 
-/** A request of the contract, not sent yet: what a deed is made of. */
+/** Builds an API request for a mutation, without sending it. */
 export function request<M extends Method, P extends Route<M>>(
   method: M,
   route: P,
@@ -40,7 +40,7 @@ const SNAPSHOT_ROUTES = new Set<Route<"get">>([
 ]);
 
 /** Reads; an account, its balance and its holds with `consistency=snapshot`. Throws a `Problem`. */
-export async function get<P extends Route<"get">>(route: P, args: Args<"get", P>, options?: Options): Promise<Answer<"get", P>> {
+export async function get<P extends Route<"get">>(route: P, args: Args<"get", P>, options?: Options): Promise<ResponseBody<"get", P>> {
   if (SNAPSHOT_ROUTES.has(route)) {
     const reply = await send({ method: "get", target: targetOf(route, { ...args, consistency: "snapshot" }) }, options);
     // During an upgrade the request may reach an older node. That node rejects the parameter, and its default is a snapshot read.
@@ -49,14 +49,14 @@ export async function get<P extends Route<"get">>(route: P, args: Args<"get", P>
   return jsonOf(await send({ method: "get", target: targetOf(route, args) }, options));
 }
 
-/** For what changes no books and may be done twice, as a dry run or a preview; all else is a deed. Throws a `Problem`. */
+/** Sends a request that changes no data and can be repeated, such as a dry run or a preview. Use a mutation for other writes. Throws a `Problem`. */
 export async function call<M extends Method, P extends Route<M>>(
   method: M,
   route: P,
   args: Args<M, P>,
   body?: Body<M, P>,
   options?: Options,
-): Promise<Answer<M, P>> {
+): Promise<ResponseBody<M, P>> {
   return jsonOf(await send(request(method, route, args, body), options));
 }
 

@@ -1,13 +1,13 @@
 import { useEffect } from "preact/hooks";
 import { Cell, keep, recall, useCell } from "./cell";
-import { jsonOf, type Request } from "./doors";
+import { jsonOf, type Request } from "./endpoints";
 import { isSettled } from "./outcomes";
 import { asProblem, type Problem } from "./problem";
 import { send, session } from "./session";
 import type { Schemas } from "./types";
 
 /** A write that may be sent any number of times with one effect. */
-export interface Wish {
+export interface MutationInput {
   /** As on its button: "Refund 4.00 EUR to alice". */
   what: string;
   /** Ends "Checking whether …": "money moved". */
@@ -26,13 +26,13 @@ export type Outcome<T> =
   | { kind: "retrying"; problem: Problem; nextTry: number }
   | { kind: "unknown"; since: number }
   /** `already`: it had been done before this tab asked. */
-  | { kind: "done"; answer: T; already: boolean }
+  | { kind: "done"; response: T; already: boolean }
   /** `doubt`, here and below: an earlier attempt may have had an effect, and this response says nothing about it. */
   | { kind: "waits"; approval: Schemas["ApprovalLink"]; doubt: boolean }
   | { kind: "failed"; problem: Problem; doubt: boolean };
 
 export interface Entry<T = unknown> {
-  wish?: Wish;
+  input?: MutationInput;
   outcome: Outcome<T>;
   /** The page on which it was begun. */
   href: string;
@@ -40,17 +40,21 @@ export interface Entry<T = unknown> {
   caller?: string;
 }
 
+// A reload may load another release of the console, so the storage key and the stored field names must not change.
+const STORAGE_KEY = "deeds";
+type StoredEntry = [place: string, entry: Omit<Entry, "input"> & { wish?: MutationInput }];
+
 const REPEAT_MS = [500, 1000, 2000];
 // After so many rejections by the API the page stops, and says that the outcome is not known. An older server needs two to show a stored decline.
 const REJECTIONS_MAX = 3;
 
-/** By place, the deeds of this tab. */
-export const deeds = new Cell<Record<string, Entry>>({});
-/** Grows when a deed ends, so that what is shown is read again. */
-export const deedsEnded = new Cell(0);
+/** The mutations of this tab, by place. */
+export const mutations = new Cell<Record<string, Entry>>({});
+/** Increases when a mutation ends, so that pages reload their data. */
+export const mutationsEnded = new Cell(0);
 /** Whether an import of this tab is running, or ended with rows whose outcome is unknown. */
 export const importUnsettled = new Cell(false);
-/** The places whose deeds a page shows now. */
+/** The places whose mutations a page currently shows. */
 export const placesShown = new Cell<string[]>([]);
 
 export function isOpen(outcome: Outcome<unknown> | undefined): boolean {
@@ -58,32 +62,32 @@ export function isOpen(outcome: Outcome<unknown> | undefined): boolean {
 }
 
 function note(place: string, entry: Entry | undefined): void {
-  const all = { ...deeds.value };
+  const all = { ...mutations.value };
   if (entry) all[place] = entry;
   else delete all[place];
   // Written before anything is sent: a reload in the middle of a request leaves its outcome unknown too.
   const unsure = Object.entries(all).filter(
-    ([, { wish, outcome }]) => wish && !(wish.request.body instanceof Blob) && (outcome.kind === "working" || outcome.kind === "unknown"),
+    ([, { input, outcome }]) => input && !(input.request.body instanceof Blob) && (outcome.kind === "working" || outcome.kind === "unknown"),
   );
-  keep("sessionStorage", "deeds", unsure);
-  deeds.set(all);
+  keep("sessionStorage", STORAGE_KEY, unsure.map(([key, { input, ...rest }]): StoredEntry => [key, { wish: input, ...rest }]));
+  mutations.set(all);
 }
 
-/** Takes an ended deed off the page, or stops one of which no try was carried out. */
+/** Removes a finished mutation from the page, or stops one whose attempts had no effect. */
 export function dismiss(place: string): void {
-  const kind = deeds.value[place]?.outcome.kind;
+  const kind = mutations.value[place]?.outcome.kind;
   if (kind !== "working" && kind !== "unknown") note(place, undefined);
 }
 
 /** `unsure`: an earlier attempt may have had an effect. A `Problem` means that it can be tried again, and that no attempt had an effect. */
-async function attempt(wish: Wish, unsure: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {
-  const reply = await send(wish.request, { timeoutMs: wish.timeoutMs });
+async function attempt(input: MutationInput, unsure: boolean): Promise<Outcome<unknown> | Problem | "unknown"> {
+  const reply = await send(input.request, { timeoutMs: input.timeoutMs });
   const doubt = unsure || reply.doubt;
   const problem = reply.problem;
   if (!problem) {
-    const answer = await jsonOf<object>(reply);
-    if ((reply.status === 202 && !wish.beginsJob) || !isSettled(wish.request.target, answer, doubt)) return "unknown";
-    return { kind: "done", answer, already: !doubt && reply.headers.get("Idempotent-Replayed") === "true" };
+    const response = await jsonOf<object>(reply);
+    if ((reply.status === 202 && !input.beginsJob) || !isSettled(input.request.target, response, doubt)) return "unknown";
+    return { kind: "done", response, already: !doubt && reply.headers.get("Idempotent-Replayed") === "true" };
   }
   if (problem.passes || problem.status === 401) return doubt ? "unknown" : problem;
   // A browser resends a request by itself when a reused connection closes, so even a proxy's first response may follow a lost one.
@@ -97,26 +101,26 @@ function isUnrecorded(outcome: Outcome<unknown>): boolean {
 }
 
 /** After a lost response, the declined approval may be this request's own, so nothing is renewed then. */
-function renewalOf(wish: Wish, outcome: Outcome<unknown>): Wish | undefined {
+function renewalOf(input: MutationInput, outcome: Outcome<unknown>): MutationInput | undefined {
   if (outcome.kind !== "failed" || outcome.doubt || outcome.problem.code !== "approval_decided" || !outcome.problem.approval) return undefined;
-  const request = wish.afterDecline?.(outcome.problem.approval.id);
-  return request && JSON.stringify(request) !== JSON.stringify(wish.request) ? { ...wish, request } : undefined;
+  const request = input.afterDecline?.(outcome.problem.approval.id);
+  return request && JSON.stringify(request) !== JSON.stringify(input.request) ? { ...input, request } : undefined;
 }
 
 /** For a request that may need approval and has no id of its own. */
-export function renewable(request: Request): Pick<Wish, "request" | "afterDecline"> {
+export function renewable(request: Request): Pick<MutationInput, "request" | "afterDecline"> {
   return { request, afterDecline: (approvalId) => ({ ...request, headers: { ...request.headers, "Idempotency-Key": `after-${approvalId}` } }) };
 }
 
-async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: number): Promise<void> {
+async function retryUntilSettled(place: string, entry: Entry, input: MutationInput, unknownSince?: number): Promise<void> {
   for (let tries = 0, rejections = 0; ; tries++) {
     const wait = REPEAT_MS[tries] ?? 5000;
     let outcome: Outcome<unknown> | undefined;
     if (session.value?.caller.name === entry.caller) {
       if (!unknownSince) note(place, { ...entry, outcome: { kind: "working" } });
-      const said = await attempt(wish, unknownSince !== undefined).catch(() => "unknown" as const);
-      const renewed = said !== "unknown" && "kind" in said && renewalOf(wish, said);
-      if (renewed) return pursue(place, { ...entry, wish: renewed }, renewed);
+      const said = await attempt(input, unknownSince !== undefined).catch(() => "unknown" as const);
+      const renewed = said !== "unknown" && "kind" in said && renewalOf(input, said);
+      if (renewed) return retryUntilSettled(place, { ...entry, input: renewed }, renewed);
       if (said === "unknown") unknownSince ??= Date.now();
       else if ("kind" in said && isUnrecorded(said) && ++rejections < REJECTIONS_MAX) unknownSince ??= Date.now();
       else if ("kind" in said) outcome = said;
@@ -126,73 +130,74 @@ async function pursue(place: string, entry: Entry, wish: Wish, unknownSince?: nu
     outcome ??= { kind: "unknown", since: unknownSince ?? Date.now() };
     const noted = { ...entry, outcome };
     note(place, noted);
-    if (!isOpen(outcome)) return deedsEnded.set(deedsEnded.value + 1);
+    if (!isOpen(outcome)) return mutationsEnded.set(mutationsEnded.value + 1);
     await new Promise((wake) => setTimeout(wake, wait));
-    if (deeds.value[place] !== noted) return;
+    if (mutations.value[place] !== noted) return;
   }
 }
 
-async function begin(place: string, make: Wish | (() => Promise<Wish>)): Promise<void> {
-  if (isOpen(deeds.value[place]?.outcome)) return;
+async function begin(place: string, make: MutationInput | (() => Promise<MutationInput>)): Promise<void> {
+  if (isOpen(mutations.value[place]?.outcome)) return;
   const entry: Entry = { outcome: { kind: "working" }, href: location.hash, caller: session.value?.caller.name };
   note(place, entry);
-  let wish: Wish;
+  let input: MutationInput;
   try {
-    wish = typeof make === "function" ? await make() : make;
+    input = typeof make === "function" ? await make() : make;
   } catch (thrown) {
     note(place, { ...entry, outcome: { kind: "failed", problem: asProblem(thrown), doubt: false } });
-    return deedsEnded.set(deedsEnded.value + 1);
+    return mutationsEnded.set(mutationsEnded.value + 1);
   }
-  await pursue(place, { ...entry, wish }, wish);
+  await retryUntilSettled(place, { ...entry, input }, input);
 }
 
 /** Takes up what a reload interrupted, and warns before the tab is closed on an unknown outcome. */
-export function resumeDeeds(): void {
-  for (const [place, entry] of recall<[string, Entry][]>("sessionStorage", "deeds") ?? []) {
+export function resumeMutations(): void {
+  for (const [place, { wish: input, ...rest }] of recall<StoredEntry[]>("sessionStorage", STORAGE_KEY) ?? []) {
+    const entry: Entry = { ...rest, input };
     const since = entry.outcome.kind === "unknown" ? entry.outcome.since : Date.now();
     note(place, { ...entry, outcome: { kind: "unknown", since } });
-    if (entry.wish) void pursue(place, entry, entry.wish, since);
+    if (entry.input) void retryUntilSettled(place, entry, entry.input, since);
   }
   addEventListener("beforeunload", (event) => {
-    if (Object.values(deeds.value).some(({ outcome }) => isOpen(outcome))) event.preventDefault();
+    if (Object.values(mutations.value).some(({ outcome }) => isOpen(outcome))) event.preventDefault();
   });
 }
 
-export interface Deed<T> {
+export interface Mutation<T> {
   place: string;
-  wish?: Wish;
+  input?: MutationInput;
   outcome?: Outcome<T>;
   /** Under way, or not known: `run` does nothing meanwhile. */
   busy: boolean;
-  run: (wish: Wish | (() => Promise<Wish>)) => void;
+  run: (input: MutationInput | (() => Promise<MutationInput>)) => void;
   dismiss: () => void;
 }
 
-/** The one deed at a time of a place, such as `["refund", ledger, id]`. It goes on when the page is left. */
-export function useDeed<T>(...where: string[]): Deed<T> {
+/** Runs one mutation at a time for a place, such as `["refund", ledger, id]`. The mutation continues after the user leaves the page. */
+export function useMutation<T>(...where: string[]): Mutation<T> {
   const place = JSON.stringify(where);
-  const entry = useCell(deeds)[place] as Entry<T> | undefined;
+  const entry = useCell(mutations)[place] as Entry<T> | undefined;
   useEffect(() => {
     placesShown.set([...placesShown.value, place]);
     return () => {
       placesShown.set(placesShown.value.filter((other) => other !== place));
-      const outcome = deeds.value[place]?.outcome;
+      const outcome = mutations.value[place]?.outcome;
       // An outcome that is not known stays on every page until the person hides it.
       if (outcome && !isOpen(outcome) && !("doubt" in outcome && outcome.doubt)) dismiss(place);
     };
   }, [place]);
   return {
     place,
-    wish: entry?.wish,
+    input: entry?.input,
     outcome: entry?.outcome,
     busy: isOpen(entry?.outcome),
-    run: (wish) => void begin(place, wish),
+    run: (input) => void begin(place, input),
     dismiss: () => dismiss(place),
   };
 }
 
-/** An id that whoever means the same deed makes too: `kind-` and 32 digits of a hash of the parts. */
-export async function deedId(kind: string, ...parts: (string | number)[]): Promise<string> {
+/** A deterministic id for a mutation: `kind-` and 32 digits of a hash of the parts. */
+export async function mutationId(kind: string, ...parts: (string | number)[]): Promise<string> {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(JSON.stringify(parts))));
   return `${kind}-${Array.from(digest.slice(0, 16), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
 }

@@ -10,8 +10,8 @@ export function listLedgers(): Promise<Schemas["Ledger"][]> {
   return may("ledgers:read") ? allRows((cursor) => get("/v1/ledgers", { limit: PAGE, cursor }), PAGE) : Promise.resolve([]);
 }
 
-/** What waits for a second person. Undefined where the role or the cluster cannot tell; the door enforces it all the same. */
-export async function readFourEyes(ledger: string, signal: AbortSignal): Promise<Schemas["FourEyes"] | undefined> {
+/** Reads which requests need approval. Undefined if the role or the cluster cannot provide the policy; the server still enforces it. */
+export async function readApprovalPolicy(ledger: string, signal: AbortSignal): Promise<Schemas["FourEyes"] | undefined> {
   if (!may("ledgers:read")) return undefined;
   return get("/v1/ledgers/{ledger}/four-eyes", { ledger }, { signal }).catch((thrown) => {
     if (asProblem(thrown).passes && asProblem(thrown).code !== "upgrade_unfinished") throw thrown;

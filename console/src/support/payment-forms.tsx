@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
-import { call, get, request } from "../door/calls";
-import type { Deed } from "../door/deeds";
-import { Problem } from "../door/problem";
-import { useRead } from "../door/read";
-import { requestId } from "../door/request-id";
-import type { Schemas } from "../door/types";
+import { call, get, request } from "../api/calls";
+import type { Mutation } from "../api/mutations";
+import { Problem } from "../api/problem";
+import { useRead } from "../api/read";
+import { requestId } from "../api/request-id";
+import type { Schemas } from "../api/types";
 import { Amount } from "../parts/amount";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
@@ -20,10 +20,10 @@ import { changeOf, payerOf, type Story } from "./story";
 type Transfer = Schemas["Transfer"];
 
 interface Props {
-  /** As it stood when the form was opened: what a colleague does meanwhile must not make a second refund out of the same wish. */
+  /** The payment when the form was opened. A colleague's later action must not turn the same request into a second refund. */
   story: Story;
   asset: string;
-  deed: Deed<Transfer>;
+  mutation: Mutation<Transfer>;
   onClose: () => void;
 }
 
@@ -36,7 +36,7 @@ async function nextId(kind: string, { ledger, payment }: Story): Promise<string>
   return id;
 }
 
-export function refundRefusalText(problem: Problem, story: Story): string {
+export function refundDeclineText(problem: Problem, story: Story): string {
   if (problem.code === "approval_decided") return "The approval request for this refund was declined or has expired.";
   const short = problem.code === "insufficient_funds" ? story.credit : problem.code === "credit_limit_exceeded" ? story.debit : undefined;
   const lessens = short && changeOf(short, short === story.credit ? "debit" : "credit", 1n) === -1n;
@@ -44,7 +44,7 @@ export function refundRefusalText(problem: Problem, story: Story): string {
 }
 
 /** Undefined if the ledger would accept the request. */
-async function refusalOf(sent: Promise<unknown>): Promise<Problem | undefined> {
+async function declineOf(sent: Promise<unknown>): Promise<Problem | undefined> {
   return (await dryRun(sent)).declined;
 }
 
@@ -62,7 +62,7 @@ function RefundPreview({ story, asset, amount }: { story: Story; asset: string; 
   );
 }
 
-export function RefundForm({ story, asset, deed, onClose }: Props) {
+export function RefundForm({ story, asset, mutation, onClose }: Props) {
   const { ledger, payment } = story;
   const most = refundableOf(payment);
   const [text, setText] = useState(amountText(most, asset, { bare: true }));
@@ -79,31 +79,31 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
     if (tried === undefined) return undefined;
     const body = { id: `trial-${crypto.randomUUID()}`, amount: part(tried) };
     const run = await dryRun(call("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id, dry_run: true }, body, { signal }));
-    return run.declined ? { refusal: run.declined } : { waits: Boolean(run.result.approval_needed) };
+    return run.declined ? { decline: run.declined } : { waits: Boolean(run.result.approval_needed) };
   }, [String(tried)]);
 
   const sides = [story.debit.account?.normal_side, story.credit.account?.normal_side];
   const whither = sides[0] && sides[0] === sides[1] ? ` to ${payerOf(story).payer.id}` : "";
   const what = amount === undefined ? "Refund" : `Refund ${amountText(amount, asset)}${whither}`;
   const refund = (minor: bigint) =>
-    deed.run(async () => {
+    mutation.run(async () => {
       await retireUnapprovedIds(ledger, payment.transaction_id);
       const body = { id: await nextId("refund", story), amount: part(minor), reference: reason.trim() || undefined };
       return { what, whether: "money moved", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/reverse", { ledger, id: payment.id }, body) };
     });
-  const wouldWork = tried === amount && trial.data && !trial.data.refusal;
+  const wouldWork = tried === amount && trial.data && !trial.data.decline;
   const waits = wouldWork && trial.data?.waits;
   return (
-    <Form title="Refund" button={waits ? `Request approval: ${what}` : what} deed={deed} onClose={onClose} onSubmit={amount === undefined || !wouldWork || !isMeant ? undefined : () => refund(amount)}>
-      <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={deed.busy} focused />
-      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} />
+    <Form title="Refund" button={waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={amount === undefined || !wouldWork || !isMeant ? undefined : () => refund(amount)}>
+      <AmountField label="Amount" asset={asset} value={text} onInput={setText} wrong={wrong} hint={`Up to ${amountText(most, asset)}.`} readOnly={mutation.busy} focused />
+      <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} />
       {isLeg(payment) && <Checkbox checked={isMeant} onChange={setMeant}>I want to refund only this leg. The other legs of the transaction stay as they are.</Checkbox>}
       <div class="preview" aria-live="polite">
         {amount !== undefined && tried === amount && (
           <Shown read={trial} doing="Checking the request">
             {(said) =>
-              said?.refusal ? (
-                <span class="bad">This request would be declined. {refundRefusalText(said.refusal, story)}</span>
+              said?.decline ? (
+                <span class="bad">This request would be declined. {refundDeclineText(said.decline, story)}</span>
               ) : (
                 <>{waits && "After a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
               )
@@ -115,25 +115,25 @@ export function RefundForm({ story, asset, deed, onClose }: Props) {
   );
 }
 
-export function GiveUpForm({ story, asset, deed, onClose }: Props) {
+export function VoidForm({ story, asset, mutation, onClose }: Props) {
   const { ledger, payment } = story;
   const [reason, setReason] = useState("");
   const settled = useSettled(true);
-  const isPlan = payment.kind === "plan";
+  const isScheduled = payment.kind === "plan";
   const amount = amountText(payment.remaining_amount ?? payment.amount ?? 0n, asset);
-  const trial = useRead((signal) => refusalOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
+  const trial = useRead((signal) => declineOf(call("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id, dry_run: true }, {}, { signal })), []);
   const what = `Void ${openNoun(payment)} of ${amount}`;
-  const giveUp = () =>
-    deed.run(async () => {
+  const submitVoid = () =>
+    mutation.run(async () => {
       const body = { id: await nextId("void", story), reference: reason.trim() || undefined };
       return { what, whether: "it was voided", request: request("post", "/v1/ledgers/{ledger}/transfers/{id}/void", { ledger, id: payment.id }, body) };
     });
   return (
-    <Form title={`Void ${openNoun(payment)}`} button={what} deed={deed} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? giveUp : undefined}>
-      <ReasonField value={reason} onInput={setReason} readOnly={deed.busy} focused />
+    <Form title={`Void ${openNoun(payment)}`} button={what} mutation={mutation} onClose={onClose} onSubmit={settled && trial.at && !trial.data ? submitVoid : undefined}>
+      <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} focused />
       <div class="preview" aria-live="polite">
         <Shown read={trial} doing="Checking the request">
-          {(refusal) => (refusal ? <span class="bad">This request would be declined. {problemText(refusal)}</span> : `No money moves. ${amount} will not be paid${isPlan ? "" : ", and will no longer be reserved"}.`)}
+          {(decline) => (decline ? <span class="bad">This request would be declined. {problemText(decline)}</span> : `No money moves. ${amount} will not be paid${isScheduled ? "" : ", and will no longer be reserved"}.`)}
         </Shown>
       </div>
     </Form>

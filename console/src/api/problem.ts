@@ -30,7 +30,7 @@ export class Problem extends Error {
     this.account = said.account;
   }
 
-  /** Whether waiting may mend it. */
+  /** Whether a later retry may succeed. */
   get passes(): boolean {
     if (this.code === "proxy_response") return this.status < 300 || this.status === 408 || this.status === 429;
     return this.retryable || this.code === "no_answer" || this.status >= 500;

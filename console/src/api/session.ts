@@ -1,5 +1,5 @@
 import { Cell, keep, recall } from "./cell";
-import { askDoors, doors, jsonOf, learnDoors, type Options, type Reply, type Request } from "./doors";
+import { sendWithFailover, endpoints, jsonOf, storeEndpoints, type Options, type Reply, type Request } from "./endpoints";
 import { absent, asProblem, Problem } from "./problem";
 import { noteSignOut, type RefreshGrant, refreshSignOn, type SignOn } from "./single-sign-on";
 import type { Schemas, Scope } from "./types";
@@ -48,13 +48,13 @@ function take(next: Pass): void {
 
 async function shortToken(secret: string): Promise<Omit<Pass, "caller">> {
   const request: Request = { method: "post", target: "/v1/access/tokens", body: JSON.stringify({ seconds: TOKEN_SECONDS }) };
-  const made = await jsonOf<Schemas["ShortToken"]>(await askDoors(request, secret));
+  const made = await jsonOf<Schemas["ShortToken"]>(await sendWithFailover(request, secret));
   return { token: made.access_token, until: Date.now() + 1000 * made.expires_in };
 }
 
-async function readDoors(secret: string): Promise<void> {
-  const list = await jsonOf<Schemas["DoorList"]>(await askDoors({ method: "get", target: "/v1/doors" }, secret)).catch(absent);
-  if (list) learnDoors(list);
+async function readEndpoints(secret: string): Promise<void> {
+  const list = await jsonOf<Schemas["DoorList"]>(await sendWithFailover({ method: "get", target: "/v1/doors" }, secret)).catch(absent);
+  if (list) storeEndpoints(list);
 }
 
 async function renewTokens(isCurrent: () => boolean): Promise<void> {
@@ -81,12 +81,12 @@ function renew(): Promise<void> {
 export async function signIn(secret: string, signOn: Omit<SignOn, "accessToken"> = {}): Promise<void> {
   if (!/^[\x21-\x7e]+$/.test(secret)) throw new Problem({ code: "unauthenticated", status: 401 });
   const [self, made] = await Promise.all([
-    askDoors({ method: "get", target: "/v1/access/self" }, secret).then(jsonOf<Schemas["Caller"]>),
+    sendWithFailover({ method: "get", target: "/v1/access/self" }, secret).then(jsonOf<Schemas["Caller"]>),
     // A cluster that makes no short tokens is called with the key itself, from this tab alone.
     shortToken(secret).catch((thrown) => {
       if (![403, 409].includes(asProblem(thrown).status)) throw thrown;
     }),
-    readDoors(secret),
+    readEndpoints(secret),
   ]);
   const caller = { ...self, displayName: signOn.name };
   generation += 1;
@@ -98,7 +98,7 @@ export async function signIn(secret: string, signOn: Omit<SignOn, "accessToken">
   if (pass) tell({ kind: "pass", pass });
 }
 
-function forget(): void {
+function clearSession(): void {
   generation += 1;
   key = pass = refresh = undefined;
   keep("sessionStorage", "pass", undefined);
@@ -107,7 +107,7 @@ function forget(): void {
 /** In all tabs. */
 export function signOut(): void {
   noteSignOut();
-  forget();
+  clearSession();
   session.set(undefined);
   tell({ kind: "out" });
 }
@@ -119,7 +119,7 @@ export function resumeSession(): void {
     if (data.kind === "pass" && (!session.value || session.value.caller.name === data.pass.caller.name) && data.pass.until > (pass?.until ?? 0))
       take(data.pass);
     if (data.kind === "out") {
-      forget();
+      clearSession();
       session.set(undefined);
     }
   };
@@ -136,31 +136,31 @@ export function resumeSession(): void {
   }, 30_000);
 }
 
-let doorsVersionAsked = -1;
+let endpointsVersionRequested = -1;
 
-/** Sends a request as who is signed in, to whichever door answers. */
+/** Sends a request as the signed-in user, to any endpoint that responds. */
 export async function send(request: Request, options: Options = {}): Promise<Reply> {
   if (request.needsCredential && refresh) await renew();
   const secret = request.needsCredential ? key : (pass?.token ?? key);
   if (!secret) return { status: 401, headers: new Headers(), body: new Blob(), problem: new Problem({ code: "unauthenticated", status: 401 }), doubt: false };
-  let reply = await askDoors(request, secret, options);
+  let reply = await sendWithFailover(request, secret, options);
   if (reply.status === 401 && request.needsCredential && pass) key = undefined;
-  else if (reply.status === 401 && !options.door) {
+  else if (reply.status === 401 && !options.endpoint) {
     await renew();
     const renewed = pass?.token ?? key;
     if (renewed && renewed !== secret) {
-      const again = await askDoors(request, renewed, options);
+      const again = await sendWithFailover(request, renewed, options);
       reply = { ...again, doubt: again.doubt || reply.doubt };
     }
     if (reply.status === 401 && session.value && renewed === (pass?.token ?? key)) {
-      forget();
+      clearSession();
       session.set({ ...session.value, ended: true });
     }
   }
   const version = Number(reply.headers.get("Doors-Version") ?? -1);
-  if (!reply.problem && version > Math.max(doors.value?.version ?? -1, doorsVersionAsked)) {
-    doorsVersionAsked = version;
-    readDoors(pass?.token ?? secret).catch(() => (doorsVersionAsked = -1));
+  if (!reply.problem && version > Math.max(endpoints.value?.version ?? -1, endpointsVersionRequested)) {
+    endpointsVersionRequested = version;
+    readEndpoints(pass?.token ?? secret).catch(() => (endpointsVersionRequested = -1));
   }
   return reply;
 }

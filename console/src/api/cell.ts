@@ -26,21 +26,21 @@ export function useCell<T>(cell: Cell<T>): T {
   return cell.value;
 }
 
-type Shelf = "sessionStorage" | "localStorage";
+type StorageArea = "sessionStorage" | "localStorage";
 
-/** A browser may refuse storage, or have it full; the console then works without a memory. */
-export function recall<T>(shelf: Shelf, name: string): T | undefined {
+/** Browser storage may be disabled or full. The console then works without it. */
+export function recall<T>(area: StorageArea, name: string): T | undefined {
   try {
-    return (JSON.parse(window[shelf].getItem(name) ?? "null") as T | null) ?? undefined;
+    return (JSON.parse(window[area].getItem(name) ?? "null") as T | null) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-export function keep(shelf: Shelf, name: string, value: unknown): void {
+export function keep(area: StorageArea, name: string, value: unknown): void {
   try {
-    window[shelf].removeItem(name);
-    if (value !== undefined) window[shelf].setItem(name, JSON.stringify(value));
+    window[area].removeItem(name);
+    if (value !== undefined) window[area].setItem(name, JSON.stringify(value));
   } catch {
     // See `recall`.
   }

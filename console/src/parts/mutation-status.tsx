@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { get } from "../door/calls";
-import { type Deed, deedsEnded, type Wish } from "../door/deeds";
-import type { Problem } from "../door/problem";
-import { useNow, useRead } from "../door/read";
-import { may } from "../door/session";
-import type { Schemas } from "../door/types";
+import { get } from "../api/calls";
+import { type Mutation, mutationsEnded, type MutationInput } from "../api/mutations";
+import type { Problem } from "../api/problem";
+import { useNow, useRead } from "../api/read";
+import { may } from "../api/session";
+import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
 import { problemText } from "../words/problems";
 import { Copy } from "./buttons";
@@ -14,15 +14,15 @@ import { Span } from "./shown";
 
 const LONG_MS = 30_000;
 
-function Unknown({ wish, since }: { wish?: Wish; since: number }) {
+function Unknown({ input, since }: { input?: MutationInput; since: number }) {
   const long = useNow() - since > LONG_MS;
-  const sent = wish?.request;
-  const report = [`Outcome unknown since ${new Date(since).toISOString()}: ${wish?.what}`, `${sent?.method.toUpperCase()} ${sent?.target}`];
+  const sent = input?.request;
+  const report = [`Outcome unknown since ${new Date(since).toISOString()}: ${input?.what}`, `${sent?.method.toUpperCase()} ${sent?.target}`];
   return (
     <Notice tone="wait" urgent>
-      {wish?.what}:{" "}
+      {input?.what}:{" "}
       <strong>
-        Outcome unknown. {long ? "Still checking" : "Checking"} whether {wish?.whether}.
+        Outcome unknown. {long ? "Still checking" : "Checking"} whether {input?.whether}.
       </strong>{" "}
       {long ? (
         <>
@@ -46,7 +46,7 @@ const DECIDED: Record<Schemas["ApprovalStatus"], [Tone | undefined, string, stri
 };
 
 /** It may be approved at any moment, so "nothing was changed" is said only while that can be read. */
-function Waits({ approval: { ledger, id }, doubt, wish, isRenewed }: { approval: { ledger: string; id: string }; doubt: boolean; wish?: Wish; isRenewed?: boolean }) {
+function Waits({ approval: { ledger, id }, doubt, input, isRenewed }: { approval: { ledger: string; id: string }; doubt: boolean; input?: MutationInput; isRenewed?: boolean }) {
   const follows = may("approvals:write");
   const [ended, setEnded] = useState(false);
   const read = useRead(async (signal) => (follows ? get("/v1/ledgers/{ledger}/approvals/{id}", { ledger, id }, { signal }) : undefined), [ledger, id], follows && !ended ? 2000 : undefined);
@@ -54,16 +54,16 @@ function Waits({ approval: { ledger, id }, doubt, wish, isRenewed }: { approval:
   useEffect(() => {
     if (!status || status === "pending" || status === "approved") return;
     setEnded(true);
-    deedsEnded.set(deedsEnded.value + 1);
+    mutationsEnded.set(mutationsEnded.value + 1);
   }, [status]);
-  if (read.data?.replaced_by) return <Waits approval={{ ledger, id: read.data.replaced_by }} doubt={doubt} wish={wish} isRenewed />;
+  if (read.data?.replaced_by) return <Waits approval={{ ledger, id: read.data.replaced_by }} doubt={doubt} input={input} isRenewed />;
   const [tone, state, sentence] =
     status && (ended || !read.problem) ? DECIDED[status] : (["wait", "Approval requested.", "The request is processed as soon as a second person approves it."] as const);
   const link = follows && <a href={href(ledger, "waiting", id)}>View request</a>;
   if (doubt && status !== "done")
     return (
       <Notice tone="wait" urgent>
-        <strong>Outcome unknown. Unable to confirm whether {wish?.whether}.</strong> One attempt got no response, and the next one required approval. {ended && sentence} {link}
+        <strong>Outcome unknown. Unable to confirm whether {input?.whether}.</strong> One attempt got no response, and the next one required approval. {ended && sentence} {link}
       </Notice>
     );
   return (
@@ -74,22 +74,22 @@ function Waits({ approval: { ledger, id }, doubt, wish, isRenewed }: { approval:
 }
 
 interface Props<T> {
-  deed: Pick<Deed<T>, "wish" | "outcome" | "dismiss">;
+  mutation: Pick<Mutation<T>, "input" | "outcome" | "dismiss">;
   /** What is said when it is done. */
-  done?: (answer: T) => ComponentChildren;
-  /** Better words for a refusal than its code's, where the page has them. */
-  refused?: (problem: Problem) => ComponentChildren;
+  done?: (response: T) => ComponentChildren;
+  /** A message for a failed request, if the page has a better one than the default for the error code. */
+  failed?: (problem: Problem) => ComponentChildren;
 }
 
-/** How a deed stands. Draw it wherever its `useDeed` is. */
-export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }: Props<T>) {
+/** Shows the status of a mutation. Render it in each component that calls `useMutation`. */
+export function MutationStatus<T>({ mutation: { input, outcome, dismiss }, done, failed }: Props<T>) {
   switch (outcome?.kind) {
     case undefined:
       return null;
     case "working":
       return <Notice>Sending …</Notice>;
     case "unknown":
-      return <Unknown wish={wish} since={outcome.since} />;
+      return <Unknown input={input} since={outcome.since} />;
     case "retrying":
       // Only the last attempt is certain: the browser may have resent the request by itself after a lost response.
       return (
@@ -104,20 +104,20 @@ export function DeedNews<T>({ deed: { wish, outcome, dismiss }, done, refused }:
       return (
         <Notice tone="good">
           {outcome.already && <strong>Already completed, possibly by another user. </strong>}
-          {done?.(outcome.answer) ?? "Done."}
+          {done?.(outcome.response) ?? "Done."}
         </Notice>
       );
     case "waits":
-      return <Waits key={outcome.approval.id} approval={outcome.approval} doubt={outcome.doubt} wish={wish} />;
+      return <Waits key={outcome.approval.id} approval={outcome.approval} doubt={outcome.doubt} input={input} />;
     case "failed":
       return outcome.doubt ? (
         <Notice tone="wait" urgent>
-          <strong>Outcome unknown. Unable to confirm whether {wish?.whether}.</strong> An attempt that got no response may have succeeded. The last attempt was rejected (
+          <strong>Outcome unknown. Unable to confirm whether {input?.whether}.</strong> An attempt that got no response may have succeeded. The last attempt was rejected (
           {outcome.problem.code}). Check the current state before you try again.
         </Notice>
       ) : (
         <Notice tone="bad">
-          <strong>Request failed.</strong> {refused?.(outcome.problem) ?? problemText(outcome.problem)}
+          <strong>Request failed.</strong> {failed?.(outcome.problem) ?? problemText(outcome.problem)}
         </Notice>
       );
   }

@@ -1,4 +1,4 @@
-import type { Schemas } from "../door/types";
+import type { Schemas } from "../api/types";
 
 export const MINUTE_MS = 60_000;
 const KEPT_MS = 1440 * MINUTE_MS;
@@ -7,7 +7,7 @@ const TELLING_SECONDS = 10;
 
 type Minute = Schemas["Minute"];
 
-/** By node and by the beginning of the minute. It keeps what a node said before it died, which the node itself forgets. */
+/** Metrics by node and by the start of the minute. A node loses its metrics when it stops, but this history keeps them. */
 export type History = Map<string, Map<number, Minute>>;
 
 export function remember(history: History, lists: Iterable<Schemas["MinuteList"]>): void {
@@ -41,7 +41,7 @@ export interface Sums {
 
 export function sumsAt(history: History, from: number, nodes: string[] = [...history.keys()]): Sums {
   const minutes = nodes.flatMap((node) => history.get(node)?.get(from) ?? []);
-  const known = (figure: (minute: Minute) => number | undefined) => minutes.flatMap((minute) => figure(minute) ?? []);
+  const known = (metric: (minute: Minute) => number | undefined) => minutes.flatMap((minute) => metric(minute) ?? []);
   const sum = (values: number[]) => (values.length > 0 ? values.reduce((a, b) => a + b) : null);
   const slowest = (values: number[]) => (values.length > 0 ? Math.max(...values) / 1000 : null);
   return {

@@ -1,6 +1,6 @@
 // OpenID Connect, with the authorization code flow and PKCE. The console is a public client, and the node checks the access token.
 import { keep, recall } from "./cell";
-import { HOME } from "./doors";
+import { HOME } from "./endpoints";
 import { Problem } from "./problem";
 
 export interface Provider {

@@ -1,5 +1,5 @@
 import { get } from "./calls";
-import { type Deed, deedId } from "./deeds";
+import { type Mutation, mutationId } from "./mutations";
 import { absent } from "./problem";
 
 // Ids that this tab cannot use: their approval was declined, or another request has them.
@@ -11,7 +11,7 @@ const unusable = new Set<string>();
  */
 export async function requestId(ledger: string, kind: string, ...parts: string[]): Promise<{ id: string; isNew: boolean }> {
   for (let attempt = 0; ; attempt++) {
-    const id = await deedId(kind, ledger, ...parts, attempt);
+    const id = await mutationId(kind, ledger, ...parts, attempt);
     const status = (await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id }).catch(absent))?.status;
     if (status === "refused" || status === "cancelled") continue;
     if (status !== undefined && status !== "aborted") return { id, isNew: false };
@@ -20,9 +20,9 @@ export async function requestId(ledger: string, kind: string, ...parts: string[]
 }
 
 /** Call it when a mutation has ended. If its id can never be booked, the next attempt gets a new one. */
-export function retireUnusableId({ outcome, wish }: Pick<Deed<unknown>, "outcome" | "wish">): void {
+export function retireUnusableId({ outcome, input }: Pick<Mutation<unknown>, "outcome" | "input">): void {
   if (outcome?.kind !== "failed" || outcome.doubt || !["approval_decided", "idempotency_conflict"].includes(outcome.problem.code)) return;
-  const body = wish?.request.body;
+  const body = input?.request.body;
   if (typeof body === "string") retireId((JSON.parse(body) as { id?: string }).id);
 }
 
