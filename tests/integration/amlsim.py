@@ -21,10 +21,10 @@ def first(rows, folder):
     return paths
 
 
-def import_first(rows, cluster):
+def import_first(rows, cluster, *flags):
     """Row n is transfer aml-n; accounts are node:{nodeid}. Returns what `ledgerctl import` says of it."""
     transfers, nodes = first(rows, cluster.folder)
     return run_import(
         cluster, transfers, "--id", "aml-{row}", "--debit", "node:{sourceNodeId}", "--credit", "node:{targetNodeId}",
         "--amount", "{value}", "--asset", "USD/2", "--open-accounts", "debits_must_not_exceed_credits", "--accounts", nodes,
-        "--account-id", "node:{nodeid}", "--account-fund", "{init_balance}", "--ordered")
+        "--account-id", "node:{nodeid}", "--account-fund", "{init_balance}", "--ordered", *flags)

@@ -40,9 +40,11 @@ class Audit(unittest.TestCase):
             return (status, answer) if status not in (202, 429, 503) else None
         return until(decided, 60, f"{body} is decided")
 
-    def live(self, name, worker, rounds):
+    def live(self, name, worker, rounds, killed):
         """A customer who pays, holds, posts in parts, gives up and takes back."""
         for i in range(rounds):
+            if i == rounds // 2:
+                killed.wait()  # only a write after the kill moves the shard
             stem, payer, other = f"{name}-{worker}-{i}", f"payer-{(worker + i) % PAYERS}", f"payer-{(worker + 5 * i + 1) % PAYERS}"
             self.post(name, "", {"id": stem, "debit_account": payer, "credit_account": other, "amount": str(7 + i)})
             self.post(name, "", {"id": f"{stem}-hold", "debit_account": payer, "credit_account": "shop", "amount": "40",
@@ -59,11 +61,14 @@ class Audit(unittest.TestCase):
 
     def test_books_pass_in_every_data_centre_after_one_was_lost(self):
         takeover = Takeover(self.cluster)
-        workers = [threading.Thread(target=self.live, args=(name, worker, 12))
+        killed = threading.Event()
+        self.addCleanup(killed.set)
+        workers = [threading.Thread(target=self.live, args=(name, worker, 12, killed))
                    for worker, name in enumerate(takeover.survivors * 3)]
         for worker in workers:
             worker.start()
         takeover.kill()
+        killed.set()
         # While it is away the others are audited, and money moves.
         self.assertEqual(self.audit("--data-centre", takeover.survivors[0])["verdict"], "pass")
         takeover.assert_moved()

@@ -1,8 +1,11 @@
 """`backup verify --state` writes snapshots, and restores start from them."""
+import ctypes
+import fcntl
 import json
 import os
 import pathlib
 import re
+import signal
 import subprocess
 import time
 import unittest
@@ -12,6 +15,20 @@ from books import Books, missing
 from cluster import Cluster, program, until
 from minio_server import ADMIN, PASSWORD, Minio, needs_minio
 from s3_store import isolated_environment
+
+
+def run_until_removed(words, path):
+    """The kernel kills the program when it replaces the file at `path`, or begins to empty that folder. A test that polled could come too late."""
+    libc = ctypes.CDLL(None)
+    in_delete, in_delete_self = 0x200, 0x400
+
+    def watch():
+        events = libc.inotify_init()
+        assert libc.inotify_add_watch(events, bytes(path), in_delete | in_delete_self) >= 0
+        fcntl.fcntl(events, fcntl.F_SETOWN, os.getpid())
+        fcntl.fcntl(events, fcntl.F_SETSIG, signal.SIGKILL)
+        fcntl.fcntl(events, fcntl.F_SETFL, os.O_ASYNC)
+    return subprocess.run(words, preexec_fn=watch, close_fds=False, stdout=subprocess.DEVNULL, timeout=600, check=False)
 
 
 def flip_byte(path):
@@ -132,24 +149,13 @@ class SnapshotTest(Books, unittest.TestCase):
             self.cluster.ledgerctl("--accounts", "100", "--warmup", "1ms", "--duration", "1s", "--connections", "8", program="ledger-bench")
             self.copy()
 
-        def changed(pattern):
-            def look():
-                return [(path, path.stat().st_ino) for path in self.state.glob(pattern)]
-            before = look()
-
-            def differs():
-                try:
-                    return look() != before
-                except FileNotFoundError:
-                    return True
-            return differs
+        def files(pattern):
+            return {path: path.stat().st_mtime_ns for path in self.state.glob(pattern)}
         for pattern in ("*/commit-*", "*/audit/checkpoint"):  # during the replay, then during the audit
-            saved = changed(pattern)
-            with subprocess.Popen([program("ledgerctl"), *self.verify_words(), "--save-every", "1ms"], stdout=subprocess.DEVNULL) as check:
-                while check.poll() is None and not saved():
-                    time.sleep(0.001)
-                check.kill()
+            before = files(pattern)
+            check = run_until_removed([program("ledgerctl"), *self.verify_words(), "--save-every", "1ms"], min(before))
             self.assertEqual(check.returncode, -9)
+            self.assertNotEqual(files(pattern), before)
         result = self.verify()
         full = json.loads(self.cluster.run("ledgerctl", "backup", "verify", *self.backup.source, "--json").stdout)
         self.assertEqual((result["entries"], result["transfers"], result["new_entries"]), (full["entries"], full["transfers"], 0))

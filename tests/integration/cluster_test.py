@@ -11,6 +11,7 @@ import time
 import unittest
 
 from cluster import Cluster, until
+from metered_proxy import MeteredProxy
 from takeover import Takeover
 
 
@@ -185,20 +186,24 @@ class LosesADataCentre(unittest.TestCase):
             rejects = os.path.join(cluster.folder, "rejects.csv")
             self.write_payments(payments)
             done = {}
+            proxy = self.enterContext(MeteredProxy(cluster))
 
             def run_import():
                 done["import"] = cluster.ledgerctl(
                     "import", payments, "--id", "imp-{id}", "--debit", "from:{from}", "--credit", "to:{to}",
                     "--amount", "{amount}", "--asset", "USD/2", "--open-accounts", "debits_must_not_exceed_credits",
-                    "--fund", "exact", "--funding-account", "world", "--rejects", rejects, check=False)
+                    "--fund", "exact", "--funding-account", "world", "--rejects", rejects, "--proxy", proxy.url, check=False)
 
             worker = threading.Thread(target=run_import)
             worker.start()
             until(lambda: cluster.metric("dc1", "paxledger_clock_alarm") == 0, 10, "metrics answer")
-            until(lambda: self.committed(cluster) > 2000 or not worker.is_alive(), 60, "the import is under way")
+            while self.committed(cluster) <= 2000:
+                proxy.advance(100_000)
             takeover = Takeover(cluster)
+            proxy.advance(400_000)  # a few batches, so that the kill interrupts requests
             self.assertTrue(worker.is_alive(), f"the import ended before the kill: {done}")
             takeover.kill()
+            proxy.release()
             worker.join(timeout=300)
             result = done["import"]
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)

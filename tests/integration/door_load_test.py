@@ -113,11 +113,15 @@ class DoorLoad(unittest.TestCase):
 
         self.set(cluster, "overload.requests_min=32")
         self.set(cluster, "overload.queue_ms=1")
-        runs = []
-        crowd = threading.Thread(target=lambda: runs.append(
-            bench(cluster, "--opened", "--connections", "300", "--warmup", "1ms", "--duration", "4s")))
+        runs, over = [], threading.Event()
+
+        def overload():
+            while not over.is_set():
+                runs.append(bench(cluster, "--opened", "--connections", "300", "--warmup", "1ms", "--duration", "4s"))
+        crowd = threading.Thread(target=overload)
         crowd.start()
         self.addCleanup(crowd.join)
+        self.addCleanup(over.set)
 
         def refusal():
             status, headers, problem = ask(connection, "GET", "/v1/ledgers/main/accounts")
@@ -129,8 +133,9 @@ class DoorLoad(unittest.TestCase):
         self.assertEqual(ask(connection, "GET", "/readyz")[0], 200)
         self.set(cluster, "overload.control=off")
         self.assertEqual(cluster.metric("dc1", "paxledger_overload_level"), 640)
+        over.set()
         crowd.join()
-        self.assertEqual((runs[0]["failed"], runs[0]["refused"]), (0, 0), runs[0])
+        self.assertEqual({(run["failed"], run["refused"]) for run in runs}, {(0, 0)}, runs)
 
 
 if __name__ == "__main__":

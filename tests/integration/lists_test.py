@@ -49,7 +49,10 @@ class Lists(unittest.TestCase):
         self.addCleanup(payer.join)
         self.addCleanup(over.set)
         until(lambda: len(batches) > 3, 30, "payments run")
-        moments = [self.rows("wide", "") for _ in range(4)]
+        moments = [self.rows("wide", "") for _ in range(3)]
+        sent = len(batches)
+        until(lambda: len(batches) > sent + 1, 30, "a whole batch is booked between two reads")
+        moments.append(self.rows("wide", ""))
         over.set()
         payer.join()
         self.ask("/wide/accounts", {"id": "a070-later", "asset": "USD/2"})

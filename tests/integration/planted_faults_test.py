@@ -9,8 +9,9 @@ import time
 import unittest
 
 import amlsim
-from cluster import Cluster, by_size, until
+from cluster import Cluster, by_size
 from import_test import needs_data
+from metered_proxy import MeteredProxy
 from takeover import Takeover
 
 SHARDS = 12
@@ -31,18 +32,22 @@ class PlantedFaults(unittest.TestCase):
     def import_books(self):
         """The owner of the busiest shard is killed when half is there, and comes back."""
         result = {}
-        importing = threading.Thread(target=lambda: result.update(amlsim.import_first(ROWS, self.cluster)))
+        proxy = self.enterContext(MeteredProxy(self.cluster))
+        importing = threading.Thread(target=lambda: result.update(amlsim.import_first(ROWS, self.cluster, "--proxy", proxy.url)))
         importing.start()
 
         def half_is_there():
             # Three of five are refused.
             found = (self.cluster.call("dc1", "GET", f"/v1/ledgers/main/transfers/aml-{ROWS // 2 + n}")[0] for n in range(20))
-            return 200 in found or not importing.is_alive()
+            return 200 in found
 
-        until(half_is_there, 600, "half of the transfers are there")
+        while not half_is_there():
+            proxy.advance(10 * ROWS)  # about a tenth of the transfers
         takeover = Takeover(self.cluster)
+        proxy.advance()
         self.assertTrue(importing.is_alive(), "the import was over before the data centre died")
         takeover.kill()
+        proxy.release()
         time.sleep(1)
         takeover.assert_moved()
         self.cluster.start(takeover.owner)

@@ -10,7 +10,7 @@ import threading
 import time
 import unittest
 
-from cluster import Cluster
+from cluster import Cluster, until
 from serializability import Line, Read, Transfer, violation
 from takeover import Takeover
 
@@ -175,6 +175,8 @@ class RealProcesses(unittest.TestCase):
             cluster.start(takeover.owner)
             cluster.wait_ready(takeover.owner)
             time.sleep(3)
+            until(lambda: any(client.failure for client in clients) or min(
+                sum(len(client.transfers) for client in clients), sum(len(client.reads) for client in clients)) > 100, 60, "there is a history")
             stopping.set()
             for client in clients:
                 client.join()
