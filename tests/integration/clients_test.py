@@ -22,6 +22,7 @@ from lossy_proxy import LossyProxy
 from takeover import Takeover, shards_seen_by
 
 AMOUNT = str(2**127 - 1)  # which no float holds
+WARM_UP = "warm-up"  # payments from this account are not part of a case
 LOCATION = "/v1/ledgers/shop/transfers/pay?recovery=r1"
 
 
@@ -143,6 +144,9 @@ class Answering(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if body.get("debit_account") == WARM_UP:
+            self.answer(201, {"id": body["id"], **POSTED[1]}, {"Connection": "close"})
+            return
         self.server.attempts.append((time.monotonic(), body, self.headers["Authorization"], self.path))
         script = self.server.script
         step = script.pop(0) if len(script) > 1 else script[0]
@@ -179,6 +183,21 @@ def variables(cluster, ports):
     return {"PAXLEDGER_ENDPOINTS": ",".join(f"https://127.0.0.1:{port}" for port in ports), "PAXLEDGER_CA": cluster.ca, "PAXLEDGER_API_KEY": KEY}
 
 
+def pay_once(words, environment, warm_up):
+    """A JVM loads its TLS classes in the first request. On a busy machine that outlasts a short timeout, unless it is warmed up."""
+    with subprocess.Popen(words, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as payer:
+        def is_warm():
+            print(f"{WARM_UP} bob 1", file=payer.stdin, flush=True)
+            return payer.stdout.readline().endswith(" posted\n")
+        try:
+            if warm_up:
+                until(is_warm, 60, "the client has started")
+            output, errors = payer.communicate(f"alice bob {AMOUNT}\n", timeout=60)
+        finally:
+            payer.kill()
+    return subprocess.CompletedProcess(words, payer.returncode, output, errors)
+
+
 class ClientsTest(unittest.TestCase):
     def go_through(self, case, example, cluster):
         attempts, read, ports = [], [], []
@@ -189,8 +208,8 @@ class ClientsTest(unittest.TestCase):
                     stack.enter_context(Door([POSTED] if script == STRANGER else script, case.lookup, pem, attempts, read)).server_port]
             seconds = "3" if case.outcome in ("unknown", "not_done") else "30"
             environment = {**os.environ, **variables(cluster, ports), "PAXLEDGER_LEDGER": "shop"}
-            done = subprocess.run([*example, seconds], input=f"alice bob {AMOUNT}\n", env=environment,
-                                  capture_output=True, text=True, timeout=60, check=False)
+            connects = not all(script in (DOWN, STRANGER) for script in case.doors)
+            done = pay_once([*example, seconds], environment, warm_up=example[0] == "java" and seconds == "3" and connects)
         made, _, outcome = done.stdout.strip().partition(" ")
         self.assertEqual((done.returncode, outcome), (0, case.outcome), done.stderr)
         if outcome.startswith("refused"):  # the two have different types
