@@ -68,6 +68,33 @@ class Lint(unittest.TestCase):
         for _ in range(2):
             self.assertEqual(self.lint("--record")[0], 1)
 
+    def test_the_sample_finds_what_the_record_and_the_cache_hide(self):
+        # Neither of them notices a change of a system header.
+        self.write("build/library.h", "int Library();\n")
+        self.write("base/old.cc", "#include <build/library.h>\nint One() { return Library(); }\n")
+        self.assertEqual(self.lint("--record")[0], 0)
+        self.assertEqual(self.lint("--sample", "6")[0], 0)
+        self.write("build/library.h", "void Library();\n")
+        self.assertEqual(self.lint()[0], 0)
+        code, said = self.lint("--sample", "6")
+        self.assertEqual(code, 1)
+        self.assertIn("old.cc:2:", said)
+
+    def test_the_commit_chooses_the_sample(self):
+        headers = [f"base/part_{number}.h" for number in range(40)]
+        for header in headers:
+            self.write(header, "#pragma once\n")
+        self.write("base/old.cc", "".join(f'#include "{header}"\n' for header in headers))
+        self.assertEqual(self.lint("--record")[0], 0)
+
+        def sample():
+            return self.lint("--sample", "6")[1].splitlines()[0].split(": ")[1].split()
+        first = sample()
+        self.assertEqual(len(first), 6)
+        self.assertEqual(sample(), first)
+        self.git("-c", "user.name=lint", "-c", "user.email=lint@localhost", "commit", "--quiet", "--allow-empty", "--message=next")
+        self.assertNotEqual(sample(), first)
+
     def test_a_source_of_a_unity_file_is_read_alone(self):
         unit = os.path.join(self.root, "build/unity/base_1.cc")
         self.write("build/compile_commands.json", json.dumps([{"directory": self.root, "file": unit, "command": f"clang++-19 -std=c++20 -c {unit}"}]))
