@@ -2,6 +2,11 @@
 # labelled `full`, and builds the targets that `needs:TARGET` labels name.
 include(GoogleTest)
 
+# The tests in this list get the labels `ci` and `full`, however they are declared. ops/test --ci runs them after the others.
+set(ci_list ${PROJECT_SOURCE_DIR}/.ci/tests.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ci_list})
+file(STRINGS ${ci_list} ci_tests REGEX "^[^#]")
+
 # Optimising the text of a test takes longer than it saves. The libraries under test are optimised.
 paxledger_precompile(precompiled_test_headers OPTIONS -O0 LIBS GTest::gmock HEADERS ${common_headers} <gmock/gmock.h> <gtest/gtest.h>)
 
@@ -43,7 +48,10 @@ function(paxledger_add_test name label)
   endif()
   list(TRANSFORM ARG_NEEDS PREPEND needs: OUTPUT_VARIABLE labels)
   list(APPEND labels ${label} ${ARG_LABELS})
-  if(ARG_FULL)
+  if(name IN_LIST ci_tests)
+    list(APPEND labels ci full)
+    set_property(GLOBAL APPEND PROPERTY PAXLEDGER_CI_TESTS ${name})
+  elseif(ARG_FULL)
     list(APPEND labels full)
   endif()
   if(NOT ARG_TIMEOUT)
@@ -107,6 +115,11 @@ paxledger_add_test(Format lint COMMAND ${PROJECT_SOURCE_DIR}/ops/format --check)
 # It needs the generated headers, and takes minutes where many files are new.
 paxledger_add_test(Lint lint CORES 2 TIMEOUT 3000 NEEDS ledgerd sim_build_facts COMMAND ${PROJECT_SOURCE_DIR}/ops/lint --build
   ${PROJECT_BINARY_DIR})
+paxledger_add_test(LintSample lint FULL CORES 2 NEEDS ledgerd sim_build_facts COMMAND ${PROJECT_SOURCE_DIR}/ops/lint --sample 6 --build
+  ${PROJECT_BINARY_DIR})
+paxledger_add_test(Workflows lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci_test.py Workflows)
+set_tests_properties(Workflows PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
+paxledger_add_test(MissingPrograms lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/ci_test.py MissingPrograms)
 paxledger_add_test(LintItself lint COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 paxledger_add_test(Version lint COMMAND ${python} ${PROJECT_SOURCE_DIR}/ops/version --check)
 paxledger_add_test(UnityFiles unit COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/unit/ops/unity_test.py)
@@ -125,6 +138,14 @@ foreach(folder files sim unit integration model properties fuzz)
   add_subdirectory(${folder})
 endforeach()
 add_subdirectory(${PROJECT_SOURCE_DIR}/console/tests console)
+
+# A stale name fails a test. An error here would also stop ops/up.
+get_property(declared GLOBAL PROPERTY PAXLEDGER_CI_TESTS)
+set(stale ${ci_tests})
+list(REMOVE_ITEM stale ${declared})
+list(TRANSFORM stale PREPEND "\n.ci/tests.txt names a test that does not exist: ")
+paxledger_add_test(CiList lint COMMAND ${CMAKE_COMMAND} -E echo ${stale})
+set_tests_properties(CiList PROPERTIES FAIL_REGULAR_EXPRESSION "does not exist")
 
 # Lets ops/test find a case's program before it is built.
 get_property(programs GLOBAL PROPERTY PAXLEDGER_TEST_PROGRAMS)

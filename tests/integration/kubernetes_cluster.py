@@ -14,9 +14,9 @@ import subprocess
 import tempfile
 import threading
 import time
-import unittest
 
 from cluster import BIN, free_ports, until
+from optional_programs import require_program
 
 TOOLS = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "paxledger/kubernetes/bin"
 MISSING_IMAGE = "paxledger:missing"  # a pod with this image never starts
@@ -24,8 +24,8 @@ CONTROLLERS = "statefulset,deployment,replicaset,disruption,serviceaccount,garba
 
 
 def need(*tools):
-    if missing := [tool for tool in tools if not (TOOLS / tool).exists()]:
-        raise unittest.SkipTest(f"no {', '.join(missing)}: install micromamba, and run ops/install-packages drills")
+    for tool in tools:
+        require_program((TOOLS / tool).exists(), tool, "drills")
 
 
 def end(process):

@@ -1,4 +1,4 @@
-"""A real MinIO server on loopback, with a bucket under Object Lock. `ops/install-packages drills` installs the program."""
+"""A real MinIO server on loopback, with a bucket under Object Lock. `ops/install-packages ci` installs the program."""
 import base64
 import hashlib
 import http.client
@@ -7,17 +7,17 @@ import pathlib
 import shutil
 import subprocess
 import time
-import unittest
 import urllib.parse
 from xml.etree import ElementTree
 
 from cluster import free_ports, until
+from optional_programs import needs_program
 from s3_store import signature
 
 TOOLS = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "paxledger/minio/bin"
 MINIO = shutil.which("minio", path=str(TOOLS))
 ADMIN, PASSWORD = "test-admin", "test-admin-password"
-needs_minio = unittest.skipUnless(MINIO, "MinIO is not installed: run ops/install-packages drills")
+needs_minio = needs_program(MINIO, "MinIO", "ci")
 
 
 class Minio:

@@ -20,6 +20,7 @@ import export_files
 from backups import Backup
 from clock_shim import ShimmedClocks
 from minio_server import ADMIN, PASSWORD, Minio, needs_minio
+from optional_programs import needs_program
 from postgres_server import Postgres, postgres_program
 from releases import needs_release, unpack
 
@@ -27,7 +28,7 @@ HUGE = 2**127 - 1  # 39 digits
 TEXT = "=1+1;\t\"Zoë\" \\N\n\r\\. 🙂"
 BALANCES = ("debits_posted", "credits_posted", "debits_pending", "credits_pending", "balance", "available")
 ORIGINALS = "SELECT id, original_id, original_reference FROM originals ORDER BY id"
-needs_duckdb = unittest.skipUnless(export_files.DUCKDB, "DuckDB is not installed: run ops/install-packages test")
+needs_duckdb = needs_program(export_files.DUCKDB, "DuckDB", "test")
 
 
 def connection_flags(cluster):
