@@ -5,6 +5,7 @@ import concurrent.futures
 import http.client
 import itertools
 import json
+import threading
 import time
 import unittest
 
@@ -18,7 +19,7 @@ LIMIT = by_size(2000, 20000)
 
 
 class NeverTooMuch(Business):
-    def client(self, number, given):
+    def client(self, number, given, killed):
         """Asks for ever less until a single cent is refused. What has no answer is sent again, to the next data centre."""
         doors = itertools.islice(itertools.cycle(self.cluster.names), number, None)
         connection = self.cluster.connect(next(doors))
@@ -40,6 +41,8 @@ class NeverTooMuch(Business):
             raise AssertionError(f"no outcome of {body}")
         amounts = {"refund": 1 + number % 7, "spend": 1 + number % 19}
         for turn in itertools.count():
+            if turn == 2:
+                killed.wait(120)  # two turns of all clients reach neither limit
             for what, amount in list(amounts.items()):
                 body = {"id": f"{what}-{number}-{turn}", "amount": str(amount)}
                 said = (outcome("/transfers/pay/reverse", body) if what == "refund" else
@@ -66,13 +69,15 @@ class NeverTooMuch(Business):
                         if self.open(f"m{n}", limit="none") and len(self.pay(f"probe-{n}", 1, "alice", f"m{n}")["shards"]) > 1)
         takeover = Takeover(self.cluster, self.pay("pay", PAID, "alice", merchant)["shards"][0])  # every refund writes this shard
         given = {"refund": {}, "spend": {}}
+        killed = threading.Event()
         with concurrent.futures.ThreadPoolExecutor(CLIENTS) as pool:
-            clients = [pool.submit(self.client, number, given) for number in range(CLIENTS)]
+            clients = [pool.submit(self.client, number, given, killed) for number in range(CLIENTS)]
             end = time.monotonic() + 60
             while min(map(len, given.values())) < 20 and time.monotonic() < end:
                 time.sleep(0.001)
             takeover.kill()
             at_the_kill = {what: sum(list(amounts.values())) for what, amounts in given.items()}
+            killed.set()
             for client in clients:
                 client.result()
         self.assertTrue(0 < at_the_kill["refund"] < PAID and 0 < at_the_kill["spend"] < LIMIT, at_the_kill)
