@@ -20,12 +20,15 @@ paxledger_library(api_core
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
     v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
     v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc
-    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/client_address.cc http/server/request_parser.cc http/wire/problem.cc
+    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/client_address.cc http/wire/problem.cc
+  GROUP # the only unit of the server that compiles Beast's HTTP templates
+    http/server/request_parser.cc http/server/response_writer.cc
   GROUP PLANTED
     middleware/authentication/disclosure.cc)
 target_sources(api_core PRIVATE ${generated_headers} ${gen}/v1/requests/bodies.gen.cc)
 target_include_directories(api_core PUBLIC ${PROJECT_BINARY_DIR}/gen)
-target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_guard services_state PRIVATE absl::flat_hash_map)
+target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_guard services_state
+  PRIVATE absl::flat_hash_map Boost::headers)
 
 # Request bodies and responses of webhooks.
 paxledger_library(api_webhooks COLD v1/webhooks/wishes.cc)

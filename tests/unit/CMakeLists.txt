@@ -67,7 +67,7 @@ paxledger_test(backup_test unit SOURCES ops/backup_archive_test.cc ops/backup_aw
 paxledger_test(api_test unit SOURCES
   GROUP
     services/address_guard_test.cc services/identity_test.cc api/overload_test.cc api/request_parser_test.cc services/tracer_test.cc
-    services/vault_test.cc services/webhook_core_test.cc
+    services/vault_test.cc services/webhook_core_test.cc api/response_writer_test.cc
   GROUP
     api/nodes_behind_doors.cc
   GROUP

@@ -14,10 +14,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/http/server/client_address.h"
+#include "api/http/server/response_writer.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/common/routes.h"
 #include "base/check.h"
-#include "base/text/fields.h"
 #include "services/auth/client_certificate.h"
 
 namespace paxledger {
@@ -40,14 +40,6 @@ constexpr int kUnansweredMs = 60'000;   // after it a client that answers no pac
 // What is gathered for a client of HTTP/1.0, to say how long it is.
 constexpr size_t kGatherBytesMax = 1 << 20;
 constexpr int64_t kGatherUs = 2'000'000;
-
-constexpr std::string_view kSpeakHttps =
-    "HTTP/1.1 400 Bad Request\r\n"
-    "Content-Type: text/plain; charset=utf-8\r\n"
-    "Content-Length: 78\r\n"
-    "Connection: close\r\n"
-    "\r\n"
-    "This port speaks HTTPS. Send the request again, with https:// for its http://\n";
 
 }  // namespace
 
@@ -246,8 +238,9 @@ Task<bool> HttpConnection::Greet() {
 
 Task<void> HttpConnection::AnswerPlainHttp() {
   shared_.metrics.CountRequest(400);
+  const std::string response = HttpsRequiredResponse();
   // A new connection has room for a line; where it has not, nobody reads it.
-  (void)send(stream_.next_layer().native_handle(), kSpeakHttps.data(), kSpeakHttps.size(),
+  (void)send(stream_.next_layer().native_handle(), response.data(), response.size(),
              MSG_DONTWAIT | MSG_NOSIGNAL);
   co_await Linger();
 }
@@ -262,7 +255,7 @@ Task<bool> HttpConnection::Fill() {
   co_return !read.error;
 }
 
-std::string_view HttpConnection::Path() { return PathOf(parser_->request()); }
+std::string_view HttpConnection::Path() { return PathOf(parser_.request()); }
 
 HttpConnection::Got HttpConnection::Refuse(ApiCode code, std::string detail) {
   response_ = ProblemAt(code, Path(), std::move(detail));
@@ -272,34 +265,34 @@ HttpConnection::Got HttpConnection::Refuse(ApiCode code, std::string detail) {
 }
 
 HttpConnection::Got HttpConnection::RefuseParse() {
-  switch (parser_->refusal()) {
+  switch (parser_.refusal()) {
     case RequestParser::Refusal::kHeaderTooLarge:
       return Refuse(ApiCode::kHeaderTooLarge,
                     absl::StrCat("the headers, including chunk framing, can have at most ",
                                  limits::kHeaderBytesMax, " bytes"));
     case RequestParser::Refusal::kBodyTooLarge:
       return Refuse(ApiCode::kBodyTooLarge,
-                    absl::StrCat("a body may have at most ", BodyBytesMax(parser_->request()), " bytes"));
+                    absl::StrCat("a body may have at most ", BodyBytesMax(parser_.request()), " bytes"));
     case RequestParser::Refusal::kNone:
     case RequestParser::Refusal::kMalformed:
       break;
   }
-  return Refuse(ApiCode::kMalformedRequest, std::string(parser_->reason()));
+  return Refuse(ApiCode::kMalformedRequest, std::string(parser_.reason()));
 }
 
 Task<HttpConnection::Got> HttpConnection::ReadHead() {
-  parser_.emplace();
-  exchange_.emplace(shared_, parser_->request());
+  parser_.Reset();
+  exchange_.emplace(shared_, parser_.request());
   head_only_ = false;
   keep_alive_ = false;
   Enter(in_.size() == 0 ? Phase::kIdle : Phase::kHead,
         in_.size() == 0 ? shared_.options.idle_deadline : shared_.options.header_deadline);
   while (true) {
     if (in_.size() > 0) {
-      in_.consume(parser_->Put(Received()));
-      if (parser_->is_refused()) co_return RefuseParse();
-      if (parser_->has_head()) break;
-      const bool has_begun = parser_->has_begun() || in_.size() > 0;
+      in_.consume(parser_.Put(Received()));
+      if (parser_.is_refused()) co_return RefuseParse();
+      if (parser_.has_head()) break;
+      const bool has_begun = parser_.has_begun() || in_.size() > 0;
       // An empty line behind a request begins none, and nobody must be told that the next one came too slowly.
       if (has_begun && phase_ == Phase::kIdle) Enter(Phase::kHead, shared_.options.header_deadline);
       if (!has_begun && phase_ == Phase::kHead) Enter(Phase::kIdle, shared_.options.idle_deadline);
@@ -314,38 +307,38 @@ Task<HttpConnection::Got> HttpConnection::ReadHead() {
   }
   // No 401: a new handshake may show that the client is still trusted, and clients retry after a close.
   if (NeedsNewHandshake()) co_return Got::kNothing;
-  HttpRequest& head = parser_->request();
+  HttpRequest& head = parser_.request();
   head.certificate = certificate_;
   if (peer_.has_value())
     head.client_address = ClientAddress(*peer_, head.forwarded_for, shared_.options.trusted_proxies);
-  keep_alive_ = parser_->keep_alive();
+  keep_alive_ = parser_.keep_alive();
   head_only_ = head.method == "HEAD";
   exchange_->Open();
   co_return Got::kAll;
 }
 
 Task<HttpConnection::Got> HttpConnection::ReadBody() {
-  if (parser_->is_done()) co_return Got::kAll;
+  if (parser_.is_done()) co_return Got::kAll;
   Enter(Phase::kBody, shared_.options.body_deadline);
   const int64_t allowed_us = absl::ToInt64Microseconds(shared_.options.body_deadline);
   const int64_t began_us = shared_.api.clock.MonotonicMicros();
-  if (!parser_->request().expect.empty() && in_.size() == 0) {
-    out_ = "HTTP/1.1 100 Continue\r\n\r\n";
+  if (!parser_.request().expect.empty() && in_.size() == 0) {
+    out_ = ContinueResponse();
     IoResult written = co_await WriteAll{*this, {}};
     if (written.error) co_return Got::kNothing;
   }
   while (true) {
     if (in_.size() > 0) {
-      in_.consume(parser_->Put(Received()));
-      if (parser_->is_refused()) co_return RefuseParse();
+      in_.consume(parser_.Put(Received()));
+      if (parser_.is_refused()) co_return RefuseParse();
       const bool has_room = HoldBody();
       if (!has_room)
         co_return Refuse(ApiCode::kOverloaded,
                          "too many concurrent large requests; this attempt had no effect. Retry in a moment");
-      if (parser_->is_done()) co_return Got::kAll;
+      if (parser_.is_done()) co_return Got::kAll;
     }
     // What has come at a fair pace earns more time, so that only slow clients are cut off; silence earns none.
-    const auto received = static_cast<int64_t>(parser_->request().body.size());
+    const auto received = static_cast<int64_t>(parser_.request().body.size());
     deadline_us_ = std::min(began_us + allowed_us + received * 1'000'000 / kSlowestBytesPerSecond,
                             shared_.api.clock.MonotonicMicros() + allowed_us);
     const bool filled = co_await Fill();
@@ -357,19 +350,19 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
 }
 
 bool HttpConnection::HoldBody() {
-  const size_t bytes = parser_->request().body.size();
+  const size_t bytes = parser_.request().body.size();
   shared_.body_bytes_in_flight += bytes - body_bytes_held_;
   body_bytes_held_ = bytes;
   return bytes <= kPoliteBodyBytesMax ||
          shared_.body_bytes_in_flight <=
-             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
+             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_.request()));
 }
 
 std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
   // What has come counts, not what others announced: they may never send it.
   const bool has_room = announced <= kPoliteBodyBytesMax ||
                         shared_.body_bytes_in_flight + announced <=
-                            std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_->request()));
+                            std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_.request()));
   if (has_room) return std::nullopt;
   return ProblemAt(ApiCode::kOverloaded, Path(),
                    "too many concurrent large requests; this attempt had no effect. Retry in a moment");
@@ -393,9 +386,9 @@ Task<bool> HttpConnection::ServeOne() {
     co_return false;
   }
   const uint64_t announced =
-      parser_->is_done() ? 0 : parser_->content_length().value_or(uint64_t{limits::kBodyBytesMax});
+      parser_.is_done() ? 0 : parser_.content_length().value_or(uint64_t{limits::kBodyBytesMax});
   std::variant<Call, HttpResponse> admitted =
-      Admit(parser_->request(), Routes(), shared_.api.authenticator, shared_.api.clock);
+      Admit(parser_.request(), Routes(), shared_.api.authenticator, shared_.api.clock);
   std::optional<HttpResponse> refused;
   if (HttpResponse* problem = std::get_if<HttpResponse>(&admitted)) {
     refused = std::move(*problem);
@@ -403,11 +396,11 @@ Task<bool> HttpConnection::ServeOne() {
     refused = AdmitBody(announced);
   }
   // Who asked whether to send the body is told now, and may then send it or another request: nobody could tell which.
-  const bool asked = announced > 0 && !parser_->request().expect.empty() && in_.size() == 0;
+  const bool asked = announced > 0 && !parser_.request().expect.empty() && in_.size() == 0;
   // A short body is read in any case, and tells a retry where nothing in the head does.
   const bool by_head = asked || announced > kPoliteBodyBytesMax;
   if (by_head && !refused.has_value())
-    refused = exchange_->Judge(std::get<Call>(admitted), parser_->content_length().value_or(0));
+    refused = exchange_->Judge(std::get<Call>(admitted), parser_.content_length().value_or(0));
   if (by_head && refused.has_value()) {
     keep_alive_ = false;
     end_ = End::kLinger;
@@ -417,7 +410,7 @@ Task<bool> HttpConnection::ServeOne() {
   got = co_await ReadBody();
   if (!refused.has_value() && got == Got::kAll) {
     Call& call = std::get<Call>(admitted);
-    call.body = std::move(parser_->request().body);
+    call.body = std::move(parser_.request().body);
     if (!by_head) refused = exchange_->Judge(call, call.body.size());
     if (!refused.has_value()) refused = co_await AnswerOf(std::move(call));
   }
@@ -428,40 +421,18 @@ Task<bool> HttpConnection::ServeOne() {
   co_return written&& keep_alive_;
 }
 
-void HttpConnection::AppendHead(const HttpResponse& response, std::string* out) const {
-  out->append("HTTP/1.1 ");
-  AppendUint64(out, static_cast<uint64_t>(response.status));
-  out->append(" ").append(StatusReason(response.status));
-  out->append("\r\nDate: ").append(shared_.date);
-  if (!response.content_type.empty()) out->append("\r\nContent-Type: ").append(response.content_type);
-  if (response.stream == nullptr) {
-    out->append("\r\nContent-Length: ");
-    AppendUint64(out, response.body.size());
-  } else if (parser_->is_http_1_1()) {
-    out->append("\r\nTransfer-Encoding: chunked");
-  }
-  const bool may_be_kept = response.headers.find("Cache-Control: ") != std::string::npos;
-  out->append(may_be_kept ? "\r\n" : "\r\nCache-Control: no-store\r\n");
-  out->append(response.headers);
-  if (!keep_alive_) {
-    out->append("Connection: close\r\n");
-  } else if (!parser_->is_http_1_1()) {
-    out->append("Connection: keep-alive\r\n");
-  }
-  out->append("\r\n");
-}
-
 Task<bool> HttpConnection::Write(HttpResponse response) {
-  if (response.stream != nullptr && !parser_->is_http_1_1() && !head_only_ &&
-      !response.stream->is_endless()) {
+  if (response.stream != nullptr && !parser_.is_http_1_1() && !head_only_ && !response.stream->is_endless()) {
     response = co_await Gather(std::move(response));
   }
   if (shared_.closing) keep_alive_ = false;
   exchange_->Close(&response);
   // To a client of HTTP/1.0 the end of the connection is the end of a stream.
-  if (response.stream != nullptr && !parser_->is_http_1_1()) keep_alive_ = false;
+  if (response.stream != nullptr && !parser_.is_http_1_1()) keep_alive_ = false;
   out_.clear();
-  AppendHead(response, &out_);
+  AppendResponseHead(response,
+                     {.date = shared_.date, .is_http_1_1 = parser_.is_http_1_1(), .keep_alive = keep_alive_},
+                     &out_);
   if (!head_only_) out_.append(response.body);
   const bool written = co_await WriteOut();
   if (!written || response.stream == nullptr || head_only_) co_return written;
@@ -500,7 +471,7 @@ Task<bool> HttpConnection::WriteOut() {
 }
 
 Task<bool> HttpConnection::WriteStream(BodyStream& stream) {
-  const bool chunked = parser_->is_http_1_1();
+  const bool chunked = parser_.is_http_1_1();
   while (true) {
     Enter(Phase::kWork, absl::InfiniteDuration());
     std::optional<std::string> piece = co_await stream.Next();
@@ -512,9 +483,13 @@ Task<bool> HttpConnection::WriteStream(BodyStream& stream) {
     }
     if (ends && !chunked) co_return true;
     out_.clear();
-    if (chunked) absl::StrAppend(&out_, absl::Hex(ends ? 0 : piece->size()), "\r\n");
-    if (!ends) out_.append(*piece);
-    if (chunked) out_.append("\r\n");
+    if (ends) {
+      AppendLastBodyChunk(&out_);
+    } else if (chunked) {
+      AppendBodyChunk(*piece, &out_);
+    } else {
+      out_.append(*piece);
+    }
     const bool written = co_await WriteOut();
     if (ends || !written) co_return written;
   }

@@ -95,7 +95,6 @@ class HttpConnection {
   bool HoldBody();
   /// What stands against reading the body; nullopt: nothing.
   std::optional<HttpResponse> AdmitBody(uint64_t announced);
-  void AppendHead(const HttpResponse& response, std::string* out) const;
 
   boost::asio::ssl::stream<boost::asio::ip::tcp::socket> stream_;
   ConnectionShared& shared_;
@@ -105,7 +104,7 @@ class HttpConnection {
   std::optional<IpAddress> peer_;                         // only if the node has trusted proxies
   uint64_t authorities_version_ = 0;  // of the client CAs that it was last checked against
   bool needs_new_handshake_ = false;
-  std::optional<RequestParser> parser_;
+  RequestParser parser_;
   std::optional<Exchange> exchange_;  // of the request of `parser_`
   Permit permit_;                     // of the last request
   bool streams_ = false;              // its answer is a stream, which may go on for long

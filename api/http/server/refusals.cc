@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "api/http/server/response_writer.h"
 #include "api/http/wire/limits.h"
 #include "api/http/wire/message.h"
 #include "api/http/wire/problem.h"
-#include "base/bytes.h"
 
 namespace paxledger {
 
@@ -34,12 +34,15 @@ std::string NoRoom(size_t places, std::string_view date, std::string_view reques
   problem.detail = absl::StrCat("all ", places,
                                 " client connections of this server are in use; this attempt had no effect. "
                                 "Retry at another data centre, or retry later");
-  const HttpResponse response = RenderProblem(problem);
-  return absl::StrCat("HTTP/1.1 503 ", ToAbsl(StatusReason(503)), "\r\nDate: ", ToAbsl(date),
-                      "\r\nContent-Type: ", ToAbsl(response.content_type),
-                      "\r\nContent-Length: ", response.body.size(), "\r\nRequest-Id: ", ToAbsl(request_id),
-                      "\r\nCache-Control: no-store\r\n", response.headers, "Connection: close\r\n\r\n",
-                      response.body);
+  HttpResponse response = RenderProblem(problem);
+  const std::string problem_headers = std::exchange(response.headers, {});
+  response.AddHeader("Request-Id", request_id);
+  response.AddHeader("Cache-Control", "no-store");
+  response.headers.append(problem_headers);
+  std::string out;
+  AppendResponseHead(response, {.date = date}, &out);
+  out.append(response.body);
+  return out;
 }
 
 }  // namespace

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/beast/http/basic_parser.hpp>
+#include <boost/beast/http/error.hpp>
 #include <utility>
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
+#include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "api/http/wire/limits.h"
 #include "base/bytes.h"
@@ -13,8 +16,11 @@
 
 namespace paxledger {
 
+namespace http = boost::beast::http;
+
 namespace {
 
+constexpr std::string_view kLengthMax = "18446744073709551615";  // the largest that Beast can read
 constexpr size_t kChunkDigitsMax = 16;
 constexpr size_t kChunkLineFree = kChunkDigitsMax + 2;  // what a chunk costs without extensions
 constexpr uint64_t kBodyReserveMax = 256 << 10;         // what is announced has not come yet
@@ -103,7 +109,149 @@ std::optional<std::string> OriginForm(std::string_view target) {
   return origin;
 }
 
+bool IsSameWord(std::string_view a, std::string_view b) {
+  return a.size() == b.size() && absl::EqualsIgnoreCase(ToAbsl(a), ToAbsl(b));
+}
+
+bool EndsWithHttp1(std::string_view line) {
+  return line.substr(0, line.size() - 1).ends_with(" HTTP/1.") &&
+         absl::ascii_isdigit(static_cast<uint8_t>(line.back()));
+}
+
+/// Explains why Beast rejected a request line. Its error code alone would blame the version for a space in the URL.
+std::string_view RequestLineError(std::string_view line, boost::beast::error_code error) {
+  if (error == http::error::bad_method || line.find(' ') == line.rfind(' '))
+    return "this is not an HTTP request: it must begin with METHOD TARGET HTTP/1.1";
+  if (!EndsWithHttp1(line)) return "the HTTP version must be 1.1 or 1.0";
+  if (error == boost::system::errc::destination_address_required) return "the URL has no host";
+  return "the URL has characters that must be percent-encoded";
+}
+
+/// Says what is wrong with a header line that Beast has rejected, or that Beast does not get to see.
+std::optional<std::string_view> FieldLineError(std::string_view line) {
+  if (line.front() == ' ' || line.front() == '\t')
+    return "a header continues on another line, which is not supported";
+  const size_t colon = line.find(':');
+  if (colon == std::string_view::npos || !IsToken(line.substr(0, colon)))
+    return "a header is not \"Name: value\"";
+  if (!IsFieldText(line.substr(colon))) return "a header has control characters";
+  return std::nullopt;
+}
+
 }  // namespace
+
+/// Stores what Beast parses directly in an HttpRequest, so that unused headers cost no allocation.
+class RequestParser::BeastParser final : public http::basic_parser<true> {
+ public:
+  using Error = boost::beast::error_code;
+
+  BeastParser() { header_limit(UINT32_MAX); }  // TakeLine enforces the limit
+
+  /// Parses one line of the head, which comes without its line ending. If `raw` is not empty, it starts with that line.
+  Error PutLine(std::string_view line, std::string_view raw) {
+    // Beast needs CR LF, and one more byte that shows that the line is not folded. It does not consume that byte.
+    const size_t size = line.size() + 2;
+    std::string copy;
+    if (raw.size() <= size || raw[line.size()] != '\r' || raw[size] == ' ' || raw[size] == '\t') {
+      copy = absl::StrCat(ToAbsl(line), "\r\n\r");
+      raw = copy;
+    }
+    Error error;
+    const size_t taken = put(boost::asio::const_buffer(raw.data(), size + 1), error);
+    return taken == size && error == http::error::need_more ? Error() : error;
+  }
+
+  HttpRequest& request() { return request_; }
+  bool is_http_1_1() const { return is_http_1_1_; }
+  bool has_host() const { return (fields_seen_ & kHostSeen) != 0; }
+  bool has_length() const { return has_length_; }
+  bool is_at_chunk_end() const { return is_at_chunk_end_; }
+
+ private:
+  using Text = boost::beast::string_view;
+
+  void on_request_impl(http::verb, Text method, Text target, int version, Error& error) override {
+    std::optional<std::string> origin = OriginForm(target);
+    if (!origin.has_value()) {
+      error = make_error_code(boost::system::errc::destination_address_required);
+      return;
+    }
+    request_.method = std::string_view(method);
+    request_.target = *std::move(origin);
+    is_http_1_1_ = version == 11;
+    body_limit(BodyBytesMax(request_));
+  }
+
+  void on_field_impl(http::field known, Text name, Text value, Error&) override {
+    if (known == http::field::content_length) has_length_ = true;
+    for (size_t i = 0; i < kFields.size(); ++i) {
+      const Field& field = kFields[i];
+      if (!IsSameWord(name, field.name)) continue;
+      std::string& slot = request_.*field.value;
+      const uint32_t seen = uint32_t{1} << i;
+      const bool again = (fields_seen_ & seen) != 0;
+      fields_seen_ |= seen;
+      if (again && field.again == Again::kIgnored) return;
+      if (again && field.again == Again::kWrong) request_.repeated_header = field.name;
+      if (again && field.again == Again::kList) slot.push_back(',');
+      if (field.again != Again::kList) slot.clear();
+      slot.append(value.data(), value.size());
+      return;
+    }
+  }
+
+  void on_body_init_impl(const boost::optional<uint64_t>& length, Error&) override {
+    request_.body.reserve(static_cast<size_t>(std::min(length.value_or(0), kBodyReserveMax)));
+  }
+
+  size_t on_body_impl(Text bytes, Error&) override {
+    request_.body.append(bytes.data(), bytes.size());
+    return bytes.size();
+  }
+
+  size_t on_chunk_body_impl(uint64_t left, Text bytes, Error& error) override {
+    is_at_chunk_end_ = left == bytes.size();
+    return on_body_impl(bytes, error);
+  }
+
+  void on_response_impl(int, Text, int, Error&) override {}
+  void on_header_impl(Error&) override {}
+  void on_chunk_header_impl(uint64_t, Text, Error&) override {}
+  void on_finish_impl(Error&) override {}
+
+  HttpRequest request_;
+  uint32_t fields_seen_ = 0;  // one bit for each entry of kFields
+  bool is_http_1_1_ = false;
+  bool has_length_ = false;
+  bool is_at_chunk_end_ = false;
+};
+
+RequestParser::RequestParser() : RequestParser(std::make_unique<BeastParser>()) {}
+RequestParser::RequestParser(std::unique_ptr<BeastParser> beast) : beast_(std::move(beast)) {}
+RequestParser::RequestParser(RequestParser&&) noexcept = default;
+RequestParser& RequestParser::operator=(RequestParser&&) noexcept = default;
+RequestParser::~RequestParser() = default;
+
+void RequestParser::Reset() {
+  // A Beast parser reads only one message. An assignment would keep the memory of the last body.
+  std::destroy_at(beast_.get());
+  std::construct_at(beast_.get());
+  *this = RequestParser(std::move(beast_));
+}
+
+HttpRequest& RequestParser::request() { return beast_->request(); }
+
+bool RequestParser::is_http_1_1() const { return beast_->is_http_1_1(); }
+
+bool RequestParser::keep_alive() const {
+  // A proxy of HTTP/1.0 passes chunks on without knowing where they end (RFC 9112, 6.1).
+  return has_head() && beast_->keep_alive() && (is_http_1_1() || !beast_->chunked());
+}
+
+std::optional<uint64_t> RequestParser::content_length() const {
+  if (beast_->chunked()) return std::nullopt;
+  return beast_->content_length().value_or(0);
+}
 
 size_t RequestParser::Put(std::string_view bytes) {
   const size_t given = bytes.size();
@@ -136,17 +284,18 @@ bool RequestParser::Step(std::string_view* bytes) {
     case State::kTrailers:
       break;
   }
+  const std::string_view raw = *bytes;
   const std::optional<std::string_view> line =
       TakeLine(bytes, state_ == State::kChunkSize ? kChunkLineFree : 0);
   if (!line.has_value()) return false;
   if (state_ == State::kChunkSize) {
     OnChunkSize(*line);
   } else if (state_ == State::kStart) {
-    if (!line->empty()) OnRequestLine(*line);
-  } else if (!line->empty()) {
-    OnField(*line);
+    if (!line->empty()) OnRequestLine(*line, raw);
   } else if (state_ == State::kTrailers) {
-    state_ = State::kDone;
+    OnTrailer(*line);
+  } else if (!line->empty()) {
+    OnField(*line, raw);
   } else {
     OnHeadEnd();
   }
@@ -184,130 +333,116 @@ std::optional<std::string_view> RequestParser::TakeLine(std::string_view* bytes,
   return line;
 }
 
-void RequestParser::OnRequestLine(std::string_view line) {
-  const size_t first = line.find(' ');
-  const size_t last = line.rfind(' ');
-  if (first == last || !IsToken(line.substr(0, first)))
-    return Malformed("this is not an HTTP request: it must begin with METHOD TARGET HTTP/1.1");
-  const std::string_view target = line.substr(first + 1, last - first - 1);
-  const std::string_view version = line.substr(last + 1);
-  const bool is_http_1 = version.size() == 8 && version.starts_with("HTTP/1.") &&
-                         absl::ascii_isdigit(static_cast<uint8_t>(version.back()));
-  if (!is_http_1) return Malformed("the HTTP version must be 1.1 or 1.0");
-  if (target.empty() ||
-      std::any_of(target.begin(), target.end(), [](char c) { return c == ' ' || IsControl(c); }))
-    return Malformed("the URL has characters that must be percent-encoded");
-  std::optional<std::string> origin = OriginForm(target);
-  if (!origin.has_value()) return Malformed("the URL has no host");
-  request_.method = line.substr(0, first);
-  request_.target = *std::move(origin);
-  is_http_1_1_ = version.back() != '0';
+void RequestParser::OnRequestLine(std::string_view line, std::string_view raw) {
+  // A later minor version counts as 1.1 (RFC 9110, 2.5), but Beast would reject it.
+  const BeastParser::Error error =
+      line.back() > '1' && EndsWithHttp1(line)
+          ? beast_->PutLine(absl::StrCat(ToAbsl(line.substr(0, line.size() - 1)), "1"), {})
+          : beast_->PutLine(line, raw);
+  if (error) return Malformed(RequestLineError(line, error));
   state_ = State::kFields;
 }
 
-void RequestParser::OnField(std::string_view line) {
-  if (line.front() == ' ' || line.front() == '\t')
-    return Malformed("a header continues on another line, which is not supported");
-  const size_t colon = line.find(':');
-  const std::string_view name = line.substr(0, colon);
-  if (colon == std::string_view::npos || !IsToken(name)) return Malformed("a header is not \"Name: value\"");
-  const std::string_view value = WithoutBlanks(line.substr(colon + 1));
-  if (!IsFieldText(value)) return Malformed("a header has control characters");
-  if (state_ == State::kTrailers) return;
-  const auto is = [name](std::string_view other) {
-    return name.size() == other.size() && absl::EqualsIgnoreCase(ToAbsl(name), ToAbsl(other));
-  };
-  for (size_t i = 0; i < kFields.size(); ++i) {
-    const Field& field = kFields[i];
-    if (!is(field.name)) continue;
-    std::string& slot = request_.*field.value;
-    const uint32_t seen = uint32_t{1} << i;
-    const bool again = (fields_seen_ & seen) != 0;
-    fields_seen_ |= seen;
-    if (again && field.again == Again::kIgnored) return;
-    if (again && field.again == Again::kWrong) request_.repeated_header = field.name;
-    if (again && field.again == Again::kList) slot.push_back(',');
-    if (field.again != Again::kList) slot.clear();
-    slot.append(value);
-    return;
-  }
-  if (is("Connection")) return OnConnection(value);
-  if (is("Content-Length")) return OnContentLength(value);
-  if (!is("Transfer-Encoding")) return;
-  transfer_coding_.append(std::exchange(is_chunked_, true) ? "," : "").append(value);
+void RequestParser::OnField(std::string_view line, std::string_view raw) {
+  const std::string_view name = line.substr(0, line.find(':'));
+  const bool is_coding = IsSameWord(name, "Transfer-Encoding");
+  const bool is_connection = IsSameWord(name, "Connection");
+  const bool is_odd_length =
+      IsSameWord(name, "Content-Length") &&
+      (line.size() > name.size() + kLengthMax.size() || absl::StrContains(ToAbsl(line), ','));
+  // Beast would treat Proxy-Connection as Connection, so that header is dropped.
+  if (!is_coding && !is_connection && !is_odd_length && !IsSameWord(name, "Proxy-Connection"))
+    return ParseField(line, raw);
+  if (const auto error = FieldLineError(line)) return Malformed(*error);
+  const std::string_view value = WithoutBlanks(line.substr(name.size() + 1));
+  if (is_connection) OnConnection(value);
+  if (is_odd_length) OnContentLength(value);
+  if (is_coding)
+    (transfer_coding_.has_value() ? transfer_coding_->append(",") : transfer_coding_.emplace()).append(value);
 }
 
+void RequestParser::ParseField(std::string_view line, std::string_view raw) {
+  const BeastParser::Error error = beast_->PutLine(line, raw);
+  if (!error) return;
+  if (error == http::error::bad_content_length) return Malformed("Content-Length is not a number");
+  if (error == http::error::multiple_content_length)
+    return Malformed("Content-Length is given twice, with two values");
+  Malformed(FieldLineError(line).value_or("a header is not valid"));
+}
+
+/// Passes on only the options that matter, because Beast would reject a request for any option that is not a token.
 void RequestParser::OnConnection(std::string_view value) {
+  const auto parse = [this](std::string_view raw) { ParseField(raw.substr(0, raw.find('\r')), raw); };
   for (const absl::string_view part : absl::StrSplit(ToAbsl(value), ',')) {
-    const absl::string_view option = absl::StripAsciiWhitespace(part);
-    if (absl::EqualsIgnoreCase(option, "close")) says_close_ = true;
-    if (absl::EqualsIgnoreCase(option, "keep-alive")) says_keep_alive_ = true;
+    const std::string_view option = WithoutBlanks(ToStd(part));
+    if (IsSameWord(option, "close")) parse("Connection:close\r\n\r");
+    if (IsSameWord(option, "keep-alive")) parse("Connection:keep-alive\r\n\r");
   }
 }
 
+/// Caps each number of the list, so that a length beyond 64 bits is reported as too large, not as malformed.
 void RequestParser::OnContentLength(std::string_view value) {
-  // A proxy may join equal ones (RFC 9112, 6.3).
   for (const absl::string_view part : absl::StrSplit(ToAbsl(value), ',')) {
     const std::string_view digits = WithoutBlanks(ToStd(part));
-    const bool is_number =
-        !digits.empty() && digits.find_first_not_of("0123456789") == std::string_view::npos;
-    if (!is_number) return Malformed("Content-Length is not a number");
-    const uint64_t length = ParseUint64(digits).value_or(UINT64_MAX);
-    if (length_.value_or(length) != length)
-      return Malformed("Content-Length is given twice, with two values");
-    length_ = length;
+    const bool overflows = !digits.empty() &&
+                           digits.find_first_not_of("0123456789") == std::string_view::npos &&
+                           !ParseUint64(digits).has_value();
+    ParseField(absl::StrCat("Content-Length:", ToAbsl(overflows ? kLengthMax : digits)));
+    if (is_refused()) return;
   }
 }
 
 void RequestParser::OnHeadEnd() {
-  if (is_http_1_1_ && (fields_seen_ & kHostSeen) == 0) return Malformed("Host is missing");
-  if (!HasOnly(kHostBytes, request_.host)) return Malformed("the Host header is not a valid host");
-  if (is_chunked_) {
-    // Whoever skips what he does not know would find another end.
-    if (!absl::EqualsIgnoreCase(transfer_coding_, "chunked"))
-      return Malformed("the only Transfer-Encoding that is supported is chunked");
-    if (length_.has_value())
-      return Malformed("a request must not have both Content-Length and Transfer-Encoding");
-    if (line_end_ != LineEnd::kCrLf) return Malformed("the lines of a chunked request must end with CR LF");
-  }
-  // A proxy of HTTP/1.0 passes chunks on without knowing where they end (RFC 9112, 6.1).
-  keep_alive_ = !says_close_ && (is_http_1_1_ || (says_keep_alive_ && !is_chunked_));
-  if (!is_http_1_1_) request_.expect.clear();
-  left_ = length_.value_or(0);
-  if (left_ > BodyBytesMax(request_)) return Refuse(Refusal::kBodyTooLarge, "the body is too large");
-  request_.body.reserve(static_cast<size_t>(std::min(left_, kBodyReserveMax)));
-  state_ = is_chunked_ ? State::kChunkSize : left_ > 0 ? State::kBody : State::kDone;
+  if (is_http_1_1() && !beast_->has_host()) return Malformed("Host is missing");
+  if (!HasOnly(kHostBytes, request().host)) return Malformed("the Host header is not a valid host");
+  if (!is_http_1_1()) request().expect.clear();
+  if (!transfer_coding_.has_value()) return ParseFraming("\r\n", State::kBody);
+  // Beast skips codings that it does not know, so a proxy could find another end of the body.
+  if (!IsSameWord(*transfer_coding_, "chunked"))
+    return Malformed("the only Transfer-Encoding that is supported is chunked");
+  if (beast_->has_length())
+    return Malformed("a request must not have both Content-Length and Transfer-Encoding");
+  if (line_end_ != LineEnd::kCrLf) return Malformed("the lines of a chunked request must end with CR LF");
+  ParseFraming("Transfer-Encoding:chunked\r\n\r\n", State::kChunkSize);
 }
 
-std::optional<uint64_t> RequestParser::content_length() const {
-  if (is_chunked_) return std::nullopt;
-  return length_.value_or(0);
-}
-
+/// Drops the extensions after checking them. Beast would allow control characters in a quoted one.
 void RequestParser::OnChunkSize(std::string_view line) {
-  size_t digits = 0;
-  uint64_t size = 0;
-  while (digits < line.size() && digits <= kChunkDigitsMax &&
-         absl::ascii_isxdigit(static_cast<uint8_t>(line[digits]))) {
-    const char c = absl::ascii_tolower(static_cast<uint8_t>(line[digits++]));
-    size = size * 16 + static_cast<uint64_t>(c <= '9' ? c - '0' : c - 'a' + 10);
-  }
-  const std::string_view extensions = WithoutBlanks(line.substr(digits));
-  const bool sound = digits > 0 && digits <= kChunkDigitsMax && IsFieldText(extensions) &&
+  const std::string_view digits = line.substr(0, line.find_first_not_of("0123456789abcdefABCDEF"));
+  const std::string_view extensions = WithoutBlanks(line.substr(digits.size()));
+  const bool sound = !digits.empty() && digits.size() <= kChunkDigitsMax && IsFieldText(extensions) &&
                      (extensions.empty() || extensions.front() == ';');
   if (!sound) return Malformed("the size of a chunk is not a hexadecimal number");
-  if (size > BodyBytesMax(request_) - request_.body.size())
-    return Refuse(Refusal::kBodyTooLarge, "the body is too large");
-  left_ = size;
-  state_ = size > 0 ? State::kChunkData : State::kTrailers;
+  if (digits.find_first_not_of('0') == std::string_view::npos) {
+    state_ = State::kTrailers;  // Beast gets the last chunk after the trailers
+    return;
+  }
+  // Beast reads the CR LF that ends a chunk together with the next size.
+  ParseFraming(absl::StrCat(beast_->is_at_chunk_end() ? "\r\n" : "", ToAbsl(digits), "\r\n"),
+               State::kChunkData);
+}
+
+/// Drops trailers after checking them. Beast would treat them as headers, which no proxy has inspected.
+void RequestParser::OnTrailer(std::string_view line) {
+  if (line.empty())
+    return ParseFraming(beast_->is_at_chunk_end() ? "\r\n0\r\n\r\n" : "0\r\n\r\n", State::kDone);
+  if (const auto error = FieldLineError(line)) Malformed(*error);
+}
+
+void RequestParser::ParseFraming(std::string_view bytes, State next) {
+  BeastParser::Error error;
+  beast_->put(boost::asio::const_buffer(bytes.data(), bytes.size()), error);
+  if (error == http::error::body_limit) return Refuse(Refusal::kBodyTooLarge, "the body is too large");
+  if (error) return Malformed("the framing of the body is not valid");
+  state_ = beast_->is_done() ? State::kDone : next;
 }
 
 void RequestParser::TakeBody(std::string_view* bytes) {
-  const auto taken = static_cast<size_t>(std::min<uint64_t>(left_, bytes->size()));
-  request_.body.append(bytes->substr(0, taken));
-  bytes->remove_prefix(taken);
-  left_ -= taken;
-  if (left_ == 0) state_ = is_chunked_ ? State::kChunkEnd : State::kDone;
+  BeastParser::Error error;
+  bytes->remove_prefix(beast_->put(boost::asio::const_buffer(bytes->data(), bytes->size()), error));
+  if (error) return Malformed("the framing of the body is not valid");
+  if (beast_->is_at_chunk_end()) state_ = State::kChunkEnd;
+  if (beast_->is_done()) state_ = State::kDone;
 }
 
 }  // namespace paxledger

@@ -125,6 +125,16 @@ const std::vector<Form> kForms = {
      "refused"},
     {"ChunkLineEndsInLf", Head("Transfer-Encoding: chunked\r\n") + "3;x\nabc\r\n0\r\n\r\n", "refused"},
     {"ChunksTypedByHand", "POST / HTTP/1.1\nHost: h\nTransfer-Encoding: chunked\n\n0\n\n", "refused"},
+    // Forms that Beast alone would read differently
+    {"ProxyConnection", Head("Proxy-Connection: close\r\n"), "POST /p +\n"},
+    {"ConnectionOptionIsNoToken", Head("Connection: a b, close\r\n"), "POST /p \n"},
+    {"ConnectionInATrailer", Head("Transfer-Encoding: chunked\r\n") + "0\r\nConnection: close\r\n\r\n",
+     "POST /p +\n"},
+    {"LooseExtensions", Head("Transfer-Encoding: chunked\r\n") + "1 \r\na\r\n1;\"\r\nb\r\n00;\r\n\r\n",
+     "POST /p ab+\n"},
+    {"LfInAQuotedExtension", Head("Transfer-Encoding: chunked\r\n") + "1;x=\"\n\"\r\na\r\n0\r\n\r\n",
+     "refused"},
+    {"LongHeader", Head("X: " + std::string(8200, 'x') + "\r\n"), "POST /p +\n"},
 };
 
 TEST(RequestParser, ReadsTheSameWhereverBytesAreCut) {
@@ -182,6 +192,42 @@ TEST(RequestParser, KnowsWhichHeadersComeOnce) {
     twice.Put(Head(absl::StrCat(name, ":\r\n", name, ": a\r\n")));
     EXPECT_EQ(twice.request().repeated_header, name);
   }
+}
+
+TEST(RequestParser, ExplainsAnErrorAsSoonAsItsLineEnds) {
+  const std::string start = "GET / HTTP/1.1\r\n";
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {"GET /\r\n", "not an HTTP request"},
+      {"GET / H\r\n", "HTTP version"},
+      {"GET /a b HTTP/1.1\r\n", "percent-encoded"},
+      {"GET http:/// HTTP/1.1\r\n", "no host"},
+      {start + "X: a\r\n b\r\n", "continues on another line"},
+      {start + "\rX: a\r\n", "Name: value"},
+      {start + "X: a\rb\r\n", "control characters"},
+      {start + "Content-Length: 3,\r\n", "not a number"},
+      {start + "Content-Length: 3, 4\r\n", "two values"},
+      {Head("Content-Length:18446744073709551616\r\n"), "too large"},
+  };
+  for (const auto& [bytes, reason] : cases) {
+    RequestParser parser;
+    parser.Put(bytes);
+    EXPECT_THAT(std::string(parser.reason()), testing::HasSubstr(reason)) << bytes;
+  }
+}
+
+TEST(RequestParser, KeepsNoTrailersAndNothingOfTheLastRequest) {
+  RequestParser parser;
+  parser.Put(Head("Authorization: a\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n"));
+  parser.Put("1\r\na\r\n0\r\nAuthorization: b\r\n\r\n");
+  ASSERT_TRUE(parser.is_done());
+  EXPECT_EQ(parser.request().authorization, "a");
+  parser.Reset();
+  parser.Put(Head(""));
+  ASSERT_TRUE(parser.is_done());
+  EXPECT_TRUE(parser.keep_alive());
+  EXPECT_EQ(parser.request().authorization, "");
+  EXPECT_EQ(parser.request().repeated_header, "");
+  EXPECT_EQ(parser.request().body, "");
 }
 
 TEST(ParseQuery, ReadsAPlusAsWhoeverWroteItMeansIt) {
