@@ -15,7 +15,7 @@ namespace {
 
 constexpr uint32_t kShards = 2;
 constexpr ShardId kHere{0};
-constexpr std::array kTables = {Table::kState, Table::kTables, Table::kQueues};
+constexpr std::array kTables = {Table::kState, Table::kTables, Table::kQueues, Table::kHistory};
 
 /// The first of `stem`0, `stem`1, … whose home is the shard.
 std::string IdHere(const std::string& stem) {
@@ -27,7 +27,8 @@ std::string IdHere(const std::string& stem) {
 
 /// Holds rows of each kind: accounts, tries in doubt, holds open and resolved, statements, ids, words, events.
 struct SoundState {
-  SoundState() {
+  explicit SoundState(uint32_t level) {
+    shard.level = level;
     shard.Apply({Open(payer, Unlimited()), Open(shop, Limited())});
     Transaction paid = Pay(IdHere("paid"), payer, shop, 500);
     paid.transfers[0].code = "invoice";
@@ -100,7 +101,10 @@ Table Damage(std::string_view input, MemoryEngine& engine) {
 }
 
 void Recover(std::string_view input) {
-  static SoundState* const sound = new SoundState;
+  static SoundState* const newest = new SoundState(TestLevel());
+  static SoundState* const unconverted = new SoundState(kLevelOfAccess);
+  // A quarter of the inputs get the layout without a history table, which an upgraded node still reads.
+  SoundState* const sound = static_cast<unsigned char>(input[0]) < 192 ? newest : unconverted;
   MemoryEngine engine;
   for (Table table : kTables) engine.rows(table) = sound->shard.engine.rows(table);
   const Table damaged = Damage(input, engine);

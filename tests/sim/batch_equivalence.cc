@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "absl/strings/str_join.h"
 #include "base/bytes.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
+#include "txn/shard/id_store/id_block.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -53,6 +55,8 @@ class Play {
 
   Seen Run() {
     OpenAccounts();
+    // The first checkpoint seeds the id store from the journal's hash chain, which can later differ between the forms (see NoteRows).
+    Checkpoint();
     for (int round = 0; round < kRounds; ++round) {
       for (uint64_t batches = 1 + random_.Below(3); batches > 0; --batches) {
         const bool hasty = random_.Chance(1, 8);
@@ -118,14 +122,31 @@ class Play {
         });
   }
 
-  void NoteRows() {
+  void Checkpoint() {
     uint32_t written = 0;
     for (uint32_t shard = 0; shard < kShards; ++shard)
       cluster_.node(1).machine(ShardId{shard}).Checkpoint([&written] { ++written; });
     Check(cluster_.RunUntil([&] { return written == kShards; }), "checkpoints end");
+  }
+
+  /// A block of the id store lists ids in the order in which they finished, so it is compared id by id.
+  void NoteRow(Table table, std::string_view key, std::string_view value) {
+    const std::string name = absl::StrCat("row ", ToHex(key), " of ", ToAbsl(TableName(table)));
+    if (table != Table::kHistory || KindOfRow(key) != TableRow::kIdBlock) {
+      seen_[name] = ToHex(value);
+      return;
+    }
+    IdBlockReader ids(value);
+    while (ids.Next())
+      absl::StrAppend(&seen_[absl::StrCat(name, ", id ", ToHex(ids.key()))], ToHex(ids.before()), " to ",
+                      ToHex(ids.now()));
+    Check(ids.ok(), "a block of ids is well formed");
+  }
+
+  void NoteRows() {
+    Checkpoint();
     for (Table table : {Table::kState, Table::kTables, Table::kQueues, Table::kHistory}) {
-      for (const auto& [key, value] : cluster_.disk(1).rows(table))
-        seen_[absl::StrCat("row ", ToHex(key), " of ", ToAbsl(TableName(table)))] = ToHex(value);
+      for (const auto& [key, value] : cluster_.disk(1).rows(table)) NoteRow(table, key, value);
     }
     // Finishes that are sent in the same instant may stand in an entry in either order: so the head is compared without the journal's chain and its checksum.
     for (uint32_t shard = 0; shard < kShards; ++shard) {

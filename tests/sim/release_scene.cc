@@ -17,7 +17,6 @@ class Releases {
  public:
   explicit Releases(uint64_t seed) : cluster_(seed), random_(seed) {
     cluster_.RunFor(absl::Seconds(2));  // until all have met
-    Propose(RaiseLevel{kLevelMax});
     for (int i = 0; i < 200; ++i)
       cluster_.Open(accounts_.emplace_back(AccountOn(ShardId{1}, i)), LimitRule::kNone);
   }

@@ -50,7 +50,7 @@ class World {
             {"of-main", Sha256("of-main"), {"corrector"}, {"main"}}};
   }
 
-  explicit World(uint64_t seed = 1, uint32_t level = kLevelMax) : cluster(seed) {
+  explicit World(uint64_t seed = 1, uint32_t level = kLevelMax) : cluster(seed, level) {
     SetLogLevel(LogLevel::kError);
     for (uint32_t id = 1; id <= 3; ++id) {
       clocks[id] = std::make_unique<DoorClock>(cluster.clock(id));
@@ -58,8 +58,6 @@ class World {
       doors[id] = std::make_unique<HandlerDoor>(*names_[id], *clocks[id], Keys());
       doors[id]->context().ids = IdMaker(id);
     }
-    cluster.RunFor(absl::Milliseconds(300));
-    EXPECT_EQ(Ask("ada", "PUT", "/v1/cluster/level", absl::StrCat(R"({"level":)", level, "}")).status, 200);
     cluster.RunFor(absl::Milliseconds(300));
     cluster.Fund("alice", 9000);
     cluster.Fund("shop", 0);

@@ -1,12 +1,15 @@
 #include "tests/unit/api/nodes_behind_doors.h"
 
 #include <utility>
+#include <vector>
 
 #include "tests/unit/txn/txn_shell_cluster.h"
 
 namespace paxledger {
 
-NodesBehindDoors::NodesBehindDoors(uint64_t seed) : cluster_(std::make_unique<ShellCluster>(seed)) {}
+NodesBehindDoors::NodesBehindDoors(uint64_t seed, uint32_t level)
+    : cluster_(std::make_unique<ShellCluster>(seed, 1, ShellCluster::Founders::kAll, ShellCluster::kShards,
+                                              std::vector<ShardRouting>{}, level)) {}
 NodesBehindDoors::~NodesBehindDoors() = default;
 
 LedgerService& NodesBehindDoors::node(uint32_t id) { return cluster_->node(id); }

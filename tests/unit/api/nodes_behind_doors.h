@@ -16,7 +16,7 @@ class ShellCluster;
 /// A ShellCluster as doors see it, for tests of handlers: the headers of nodes and those of handlers use some names for different things.
 class NodesBehindDoors {
  public:
-  explicit NodesBehindDoors(uint64_t seed);
+  NodesBehindDoors(uint64_t seed, uint32_t level);
   ~NodesBehindDoors();
 
   LedgerService& node(uint32_t id);

@@ -90,13 +90,14 @@ void Rewrite(AuditedBooks* books, const std::function<void(TxnCommand&)>& edit) 
       ASSERT_TRUE(envelope.ok());
       std::vector<std::string> encoded;
       for (const auto& written : envelope->commands) {
+        if (written.machine == MachineId::kNoop) continue;  // names the level
         absl::StatusOr<TxnCommand> command = DecodeTxnCommand(written.bytes);
         ASSERT_TRUE(command.ok());
         edit(*command);
         encoded.push_back(EncodeCommand(MachineId::kTxn, EncodeTxnCommand(*command)));
       }
       const std::vector<std::string_view> views(encoded.begin(), encoded.end());
-      entry.value = EncodeEnvelope(Owner{}, envelope->stamp_us, views);
+      entry.value = EncodeEnvelope(Owner{}, envelope->stamp_us, views, {}, envelope->level);
     }
   }
   books->Rehash();
@@ -269,7 +270,7 @@ TEST_F(AuditCorrections, FindsPlansThatEndOtherwiseThanTheyMay) {
   ExpectFinding(Forged(CarryingOut(Spend("5", 5), "open", 2)), "before it was due");
 }
 
-TEST_F(AuditCorrections, APlanIsDueByTheCalendarOfItsVote) {
+TEST_F(AuditCorrections, APlanIsDueByTheNewCalendarOrBelowLevel7ByThatOfItsVote) {
   const Transaction plan = Plan(Spend("rent", 5), 1);
   const Decision decision = world.VoteOn(plan);
   rules.calendar.shifts = {{Date{0}, kHourUs / 2}};
@@ -277,6 +278,13 @@ TEST_F(AuditCorrections, APlanIsDueByTheCalendarOfItsVote) {
   ExpectSound();
   for (const auto& shard : world.shards) shard->Say(FinishCommand{TryOf(plan), decision}, world.Now());
   NextDay();
+  if (TestLevel() >= kLevelOfStrictOrder) {
+    // By the new calendar, day 1 begins in half an hour (corrections.md rule 4).
+    EXPECT_EQ(world.Run(CarryingOut(Spend("blocked", 5), "rent")).kind, DecisionKind::kAborted);
+    world.MustCommit(Spend("early", 5));
+    ExpectFinding(Forged(CarryingOut(Spend("early", 5), "rent")), "before it was due");
+    NextDay();
+  }
   world.MustCommit(CarryingOut(Spend("paid", 5), "rent"));
   ExpectSound();
 }
@@ -442,7 +450,13 @@ TEST_F(AuditCorrections, JudgesWindowsAgainAfterAChangeOfCalendar) {
   world.MustCommit(Spend("second", 50));
   ExpectSound();
   NextDay();
-  world.MustCommit(Spend("third", 100));  // on the same day, which is longer now
+  // It is the same day, which is longer now. Below level 7, its window has ended at the old time.
+  if (TestLevel() >= kLevelOfStrictOrder) {
+    EXPECT_EQ(world.Run(Spend("same-day", 1)).refusal, Outcome::kSpendingLimitExceeded);
+    ExpectSound();
+    NextDay();
+  }
+  world.MustCommit(Spend("third", 100));
   ExpectSound();
   ExpectFinding(Stricter({{}, 99, {}}), "limit for a day");
 }

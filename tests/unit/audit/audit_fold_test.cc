@@ -331,21 +331,22 @@ struct Forgery {
     AuditedBooks::Book& book = books.books[shard.value];
     const std::string encoded = EncodeCommand(MachineId::kTxn, EncodeTxnCommand(command));
     book.clock = LogTime{book.clock.value + 1000};
-    book.entries.push_back({EncodeEnvelope(Owner{}, book.clock.value, {encoded}),
+    book.entries.push_back({EncodeEnvelope(Owner{}, book.clock.value, {encoded}, {}, TestLevel()),
                             EncodeEntryRow(LogIndex{book.entries.size() + 1}, row)});
     books.Rehash();
   }
   void PassAnHour(ShardId shard) {
     AuditedBooks::Book& book = books.books[shard.value];
     book.clock = LogTime{book.clock.value + 3'600'000'000};
-    book.entries.push_back({EncodeEnvelope(Owner{}, book.clock.value, {}), ""});
+    book.entries.push_back({EncodeEnvelope(Owner{}, book.clock.value, {}, {}, TestLevel()), ""});
     books.Rehash();
   }
   /// Within shard one, as if it had been committed.
   void AppendCommitted(const Transaction& body) {
     const AuditedBooks::Book& book = books.books[0];
     EntryRow row;
-    row.transactions = {{body.id, LogTime{book.clock.value + 1000}, LogIndex{book.entries.size() + 1}, 0}};
+    row.transactions = {{body.id, LogTime{book.clock.value + 1000}, LogIndex{book.entries.size() + 1},
+                         world.shards[0]->first_command()}};
     Append(kOne, Execute(body), row);
   }
   /// The last Finish of `id` in the shard decides otherwise.
@@ -353,13 +354,13 @@ struct Forgery {
     std::vector<AuditedBooks::Entry>& entries = books.books[shard.value].entries;
     for (size_t i = entries.size(); i-- > 0;) {
       absl::StatusOr<Envelope> entry = DecodeEnvelope(entries[i].value);
-      if (entry->commands.empty()) continue;
-      absl::StatusOr<TxnCommand> command = DecodeTxnCommand(entry->commands.front().bytes);
+      if (entry->commands.empty() || entry->commands.back().machine != MachineId::kTxn) continue;
+      absl::StatusOr<TxnCommand> command = DecodeTxnCommand(entry->commands.back().bytes);
       auto* finish = std::get_if<FinishCommand>(&*command);
       if (finish == nullptr || finish->of.key.id != id) continue;
       change(*finish);
       const std::string encoded = EncodeCommand(MachineId::kTxn, EncodeTxnCommand(*command));
-      entries[i].value = EncodeEnvelope(entry->owner, entry->stamp_us, {encoded});
+      entries[i].value = EncodeEnvelope(entry->owner, entry->stamp_us, {encoded}, {}, entry->level);
       return books.Rehash();
     }
     Check(false, "the transaction was finished");

@@ -153,7 +153,8 @@ void ChangeOne(TestShards& shards, LedgerModel& model, Random& random, int64_t n
   AccountSettings settings = SettingsOf(before);
   settings.frozen = random.Chance(2, 3) ? Frozen::kNone : static_cast<Frozen>(random.Below(4));
   settings.closed = random.Chance(1, 4);
-  shard.Apply({ChangeAccountCommand{{"main", id}, before.version, settings, {}}}, now);
+  const LogTime gate_until{now + 1'000'000};  // a close is valid only until then
+  shard.Apply({ChangeAccountCommand{{"main", id}, before.version, settings, gate_until}}, now);
   LedgerModel::Account& account = model.accounts[id];
   const bool empty = account.Balance() == 0 && account.debits_held == 0 && account.credits_held == 0;
   const bool done = !settings.closed || empty;

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "base/level.h"
 #include "base/log.h"
 #include "base/random.h"
 #include "base/text/fields.h"
@@ -19,6 +18,7 @@
 #include "services/webhooks/options.h"
 #include "tests/unit/api/handler_door.h"
 #include "tests/unit/api/nodes_behind_doors.h"
+#include "tests/unit/txn/test_level.h"
 #include "txn/ledger_names.h"
 
 namespace paxledger {
@@ -91,7 +91,7 @@ class Outboxes : public LedgerNames {
 
 class World {
  public:
-  World(uint64_t seed, LedgerPlacement main, uint32_t faster) : cluster(seed), random_(seed) {
+  World(uint64_t seed, LedgerPlacement main, uint32_t faster) : cluster(seed, TestLevel()), random_(seed) {
     SetLogLevel(LogLevel::kError);
     options_.faster_for_tests = faster;
     for (uint32_t id = 1; id <= 3; ++id) {
@@ -103,8 +103,6 @@ class World {
       context.outbound = &receiver;
       context.webhook_options = options_;
     }
-    cluster.RunFor(absl::Milliseconds(300));
-    Ask("PUT", "/v1/cluster/level", absl::StrCat(R"({"level":)", kLevelOfAccess, "}"));
     cluster.RunFor(absl::Milliseconds(300));
     for (uint64_t n = 0; n < kAccounts; ++n)
       Ask("POST", "/accounts", absl::StrCat(R"({"id":"a)", n, R"(","asset":"USD/2"})"));

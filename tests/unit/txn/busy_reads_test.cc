@@ -22,15 +22,12 @@ constexpr absl::Duration kPatience = absl::Seconds(3);
 struct Distance {
   uint32_t nodes_per_data_centre;
   int one_way_ms;
-  uint32_t level = 1;
 };
 
 /// Payers on all shards, each of which pays the shop again as soon as it was answered, through any data centre.
 class BusyReads : public testing::TestWithParam<Distance> {
  protected:
-  BusyReads()
-      : cluster_(1, GetParam().nodes_per_data_centre, ShellCluster::Founders::kAll, ShellCluster::kShards, {},
-                 GetParam().level) {
+  BusyReads() : cluster_(1, GetParam().nodes_per_data_centre) {
     cluster_.Open(kShop, LimitRule::kNone);
     for (int i = 0; i < kPayers; ++i) {
       payers_.push_back(AccountOn(ShardId{static_cast<uint32_t>(i) % ShellCluster::kShards}, 1 + i));
@@ -60,7 +57,7 @@ class BusyReads : public testing::TestWithParam<Distance> {
       const std::function<void(Node&, Deadline, std::function<void(absl::StatusOr<Answer>)>)>& ask,
       const std::function<uint64_t(const Answer&)>& saw, ReadMode mode = ReadMode::kSnapshot) {
     // From level 7 on a strong read may need a fence, and must first wait out the pause after that of the read before it (rule 10c).
-    const bool fences = mode == ReadMode::kStrong && GetParam().level >= kLevelOfStrictOrder;
+    const bool fences = mode == ReadMode::kStrong && TestLevel() >= kLevelOfStrictOrder;
     const int64_t limit_ms = (100 + 24 * GetParam().one_way_ms) * (fences ? FenceTable::kPauseFactor : 1);
     for (uint32_t via = 1; via <= cluster_.nodes(); ++via) {
       const uint64_t before = acknowledged_;
@@ -83,12 +80,10 @@ class BusyReads : public testing::TestWithParam<Distance> {
   uint64_t acknowledged_ = 0;
 };
 INSTANTIATE_TEST_SUITE_P(Distances, BusyReads,
-                         testing::Values(Distance{1, 5}, Distance{1, 20}, Distance{1, 75}, Distance{2, 20},
-                                         Distance{1, 5, kLevelMax}, Distance{1, 75, kLevelMax},
-                                         Distance{2, 20, kLevelMax}),
+                         testing::Values(Distance{1, 5}, Distance{1, 20}, Distance{1, 75}, Distance{2, 20}),
                          [](const auto& info) {
                            return absl::StrCat(info.param.one_way_ms, "ms", info.param.nodes_per_data_centre,
-                                               "NodesLevel", info.param.level);
+                                               "Nodes");
                          });
 
 TEST_P(BusyReads, OfTheBalanceEnd) {

@@ -452,8 +452,10 @@ TEST_F(RepairTest, InAQuietShardOthersAreAskedToDecideWhereARecordIsDamaged) {
   ASSERT_TRUE(value.ok()) << value.status();
   absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
   ASSERT_TRUE(entry.ok()) << entry.status();
-  ASSERT_EQ(entry->commands.size(), 1u) << "it was for this that others were asked";
-  EXPECT_EQ(entry->commands.front().machine, MachineId::kNoop);
+  EXPECT_EQ(entry->level, TestLevel());
+  const size_t level_marks = entry->level > 1 ? 1 : 0;
+  ASSERT_EQ(entry->commands.size(), level_marks + 1) << "it was for this that others were asked";
+  EXPECT_EQ(entry->commands.back().machine, MachineId::kNoop);
   cluster_.Kill(2);
   Pay(3);
 }

@@ -12,6 +12,7 @@
 #include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/compare/digest_verdict.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/checkpoint.h"
 #include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/account_cache.h"
 
@@ -155,12 +156,15 @@ class DigestWatchTest : public testing::Test {
     ASSERT_TRUE(cluster_.RunUntil([&done] { return done; }));
     cluster_.Kill(id);
   }
-  /// While the node is down, a bit of its shard's head row is changed at `byte`.
-  void FlipInHeadOn(uint32_t id, size_t byte, Checksums checksums) {
+  /// While the node is down, a bit of the journal's hash chain is changed in its shard's head row.
+  void FlipInHeadOn(uint32_t id, Checksums checksums) {
     sim::Rows rows[kTableCount];
     cluster_.disk(id).CopyRowsTo(rows);
     const std::string key = StateRowKey(kShard, StateRow::kHead, {});
     std::string& row = rows[static_cast<size_t>(Table::kState)].at(key);
+    const absl::StatusOr<CheckpointHead> head = Checkpoints::ReadHead(kShard, row);
+    ASSERT_TRUE(head.ok()) << head.status();
+    const size_t byte = row.find(head->journal.view());
     row[byte] = static_cast<char>(row[byte] ^ 1);
     if (checksums == Checksums::kMadeAnew) {
       row.resize(row.size() - 8);
@@ -320,7 +324,7 @@ TEST_F(DigestWatchTest, WhatOnlyOneOfThemPostedIsNamedAsThat) {
 
 TEST_F(DigestWatchTest, NoStateIsReplacedBecauseTheJournalsDiffer) {
   Kill(3);
-  FlipInHeadOn(3, 20, Checksums::kMadeAnew);  // behind version, index and clock: of the journal's hash chain
+  FlipInHeadOn(3, Checksums::kMadeAnew);
   Start(3);
   Pay(3);
   ASSERT_TRUE(cluster_.RunUntil([&] { return ComparisonAt(3).agreement == Agreement::kJournalsDiffer; }));
@@ -450,7 +454,7 @@ TEST_F(DigestWatchTest, AJournalWithAGapIsFilledAndDecidesWhereNobodyGivesAState
       [&] { return cluster_.Hits("snapshot.received") > 0 && cluster_.node(2).replica().Serves(kShard); }));
   cluster_.Kill(2);
   ASSERT_EQ(cluster_.Hits("backfill.closed"), closed);
-  FlipInHeadOn(2, 20, Checksums::kAsTheyWere);
+  FlipInHeadOn(2, Checksums::kAsTheyWere);
   SpoilOn(3, Account(0));
   Pay(3);
   ASSERT_TRUE(cluster_.RunUntil([&] {

@@ -20,7 +20,7 @@ constexpr ReplicaId kFour{4};
 /// Nodes dc1, dc2 and dc3 from the start, room for three more. Money goes round while things happen.
 class ClusterInChange : public ShellCluster {
  public:
-  explicit ClusterInChange(uint64_t seed = 1, uint32_t level = 1)
+  explicit ClusterInChange(uint64_t seed = 1, uint32_t level = TestLevel())
       : ShellCluster(seed, 2, Founders::kOnePerDataCentre, kShards, {}, level), random_(seed) {
     for (uint32_t shard = 0; shard < kShards; ++shard) Fund(AccountOn(ShardId{shard}), 1'000);
   }
@@ -326,33 +326,36 @@ TEST(Membership, ARefusalIsHeardAndChangesNothing) {
 }
 
 TEST(Membership, ALevelIsRaisedOnceAllNodesKnowIt) {
-  ClusterInChange cluster;
-  cluster.level_max = 1;
+  const uint32_t from = std::min(TestLevel(), kLevelMax - 1);
+  const uint32_t to = from + 1;
+  ClusterInChange cluster(1, from);
+  cluster.level_max = from;
   cluster.Kill(3);
   cluster.StartNode(3);
-  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.Report(1).levels[kThree] == 1; }));
-  absl::StatusOr<DirectoryResult> refused = cluster.Wish(1, RaiseLevel{.level = 2});
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.Report(1).levels[kThree] == from; }));
+  absl::StatusOr<DirectoryResult> refused = cluster.Wish(1, RaiseLevel{.level = to});
   EXPECT_EQ(refused.status().code(), absl::StatusCode::kFailedPrecondition);
-  EXPECT_THAT(std::string(refused.status().message()),
-              testing::HasSubstr("the release of dc3 supports format levels only up to 1"));
+  EXPECT_THAT(
+      std::string(refused.status().message()),
+      testing::HasSubstr(absl::StrCat("the release of dc3 supports format levels only up to ", from)));
   EXPECT_EQ(cluster.Report(1).levels,
-            (std::map<ReplicaId, uint32_t>{{kOne, kLevelMax}, {kTwo, kLevelMax}, {kThree, 1}}));
-  EXPECT_FALSE(cluster.Wish(3, RaiseLevel{.level = 2}).ok());
+            (std::map<ReplicaId, uint32_t>{{kOne, kLevelMax}, {kTwo, kLevelMax}, {kThree, from}}));
+  EXPECT_FALSE(cluster.Wish(3, RaiseLevel{.level = to}).ok());
 
   cluster.Kill(3);
   cluster.RunFor(absl::Seconds(61));
-  refused = cluster.Wish(1, RaiseLevel{.level = 2});
+  refused = cluster.Wish(1, RaiseLevel{.level = to});
   EXPECT_THAT(std::string(refused.status().message()),
               testing::HasSubstr("dc3 has not been reachable for a minute"));
-  ASSERT_TRUE(cluster.Wish(1, RaiseLevel{.level = 2, .without = {"dc3"}}).ok());
-  EXPECT_TRUE(cluster.RunUntil([&] { return cluster.node(2).registrar().directory().level == 2; }));
+  ASSERT_TRUE(cluster.Wish(1, RaiseLevel{.level = to, .without = {"dc3"}}).ok());
+  EXPECT_TRUE(cluster.RunUntil([&] { return cluster.node(2).registrar().directory().level == to; }));
   cluster.Pay(1, 5);
-  EXPECT_EQ(cluster.DiskOf(1).level(), 2u);
+  EXPECT_EQ(cluster.DiskOf(1).level(), to);
 
   cluster.StartNode(3);  // still the older release: nobody speaks to it
   cluster.RunFor(absl::Seconds(2));
   EXPECT_FALSE(cluster.IsReady(3));
-  EXPECT_EQ(cluster.DiskOf(3).level(), 1u);
+  EXPECT_EQ(cluster.DiskOf(3).level(), from);
   cluster.Kill(3);
   cluster.level_max = kLevelMax;
   cluster.StartNode(3);

@@ -15,6 +15,15 @@ const std::string kAlice = AccountOn(ShardId{0});
 const std::string kBob = AccountOn(ShardId{1});
 const std::string kDave = AccountOn(ShardId{0}, 1);
 
+/// Level 7 replaced the strong read (ADR 0031), and each of the two has its own counters.
+uint64_t ReadsThatMetDoubt(const ShellCluster& cluster) {
+  return cluster.Hits(TestLevel() >= kLevelOfStrictOrder ? "txn.strong_read_of_doubt" : "txn.doubtful_read");
+}
+uint64_t RepeatedRounds(ShellCluster& cluster, uint32_t host) {
+  return TestLevel() >= kLevelOfStrictOrder ? cluster.Metric(host, "paxledger_read_rounds_failed_total")
+                                            : cluster.Hits("txn.read_again");
+}
+
 /// With several nodes in each data centre a node hosts some shards, and is a gateway to all.
 class Reads : public testing::TestWithParam<uint32_t> {};
 INSTANTIATE_TEST_SUITE_P(NodesPerDataCentre, Reads, testing::Values(1u, 2u));
@@ -28,7 +37,7 @@ TEST_P(Reads, AStrongReadShowsWhatWasAcknowledgedAMomentAgo) {
     ASSERT_EQ(cluster.Balance(2, kBob), 10 * i);
     ASSERT_EQ(cluster.Balance(3, kAlice), 1000 - 10 * i);
   }
-  EXPECT_GT(cluster.Hits("txn.doubtful_read"), 0u);
+  EXPECT_GT(ReadsThatMetDoubt(cluster), 0u);
 }
 
 // Rule 10: the Finish of what is committed does not come through, so nothing lifts the shard's clock.
@@ -50,7 +59,7 @@ TEST_P(Reads, AStrongReadNeverMissesWhatIsCommittedAndNotFinished) {
     if (peer <= cluster.nodes()) cluster.network().Cut(host, peer);
   }
   cluster.RunFor(absl::Seconds(12));
-  EXPECT_EQ(cluster.Hits("txn.doubtful_read"), 1u);
+  EXPECT_EQ(ReadsThatMetDoubt(cluster), 1u);
   cluster.network().HealAll();
   ASSERT_TRUE(cluster.RunUntil([&] { return result.has_value(); }));
   if (result->ok()) EXPECT_EQ((*result)->account->totals.debits_posted, 100u);
@@ -96,7 +105,7 @@ TEST_P(Reads, AStrongReadThatShowsATransactionShowsWhatWasAcknowledgedBeforeThat
   cluster.node(host).ReadAccount(LedgerKey{"main", kAlice}, ReadMode::kStrong, LogTime{},
                                  cluster.In(host, absl::Seconds(50)),
                                  [&](absl::StatusOr<AccountRead> r) { result = std::move(r); });
-  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.Hits("txn.doubtful_read") == 1; }));
+  ASSERT_TRUE(cluster.RunUntil([&] { return ReadsThatMetDoubt(cluster) == 1; }));
   // It has read the account, and asks for the other vote on "earlier", which does not come through.
   for (uint32_t peer = 1; peer <= cluster.nodes(); ++peer) {
     if (peer != host) cluster.network().Cut(host, peer);
@@ -111,7 +120,7 @@ TEST_P(Reads, AStrongReadThatShowsATransactionShowsWhatWasAcknowledgedBeforeThat
   ASSERT_TRUE(cluster.RunUntil([&] { return result.has_value(); }));
   ASSERT_TRUE(result->ok()) << result->status();
   EXPECT_EQ((*result)->account->totals.debits_posted, 35u);
-  EXPECT_GE(cluster.Hits("txn.read_again"), 1u);
+  EXPECT_GE(RepeatedRounds(cluster, host), 1u);
 }
 
 TEST_P(Reads, AStrongListShowsWhatWasAcknowledgedInOrderOfId) {

@@ -16,6 +16,7 @@
 #include "tests/sim/sim_engine.h"
 #include "tests/sim/sim_memory.h"
 #include "tests/sim/sim_network.h"
+#include "tests/unit/txn/test_level.h"
 #include "txn/node.h"
 
 namespace paxledger {
@@ -33,8 +34,8 @@ class ShellCluster {
   enum class Founders : uint8_t { kAll, kOnePerDataCentre };
   explicit ShellCluster(uint64_t seed = 1, uint32_t nodes_per_dc = 1, Founders founders = Founders::kAll,
                         uint32_t shards = kShards, std::vector<ShardRouting> routing = {},
-                        uint32_t level = 1);
-  /// A cluster that is created at the newest format level, not at the first.
+                        uint32_t level = TestLevel());
+  /// A cluster that is created at the newest format level, whatever TestLevel() is.
   static ShellCluster Newest(uint32_t nodes_per_dc = 1) {
     return ShellCluster(1, nodes_per_dc, Founders::kAll, kShards, {}, kLevelMax);
   }

@@ -140,6 +140,16 @@ TEST_F(FollowUpOnAShard, AChangeWaitsForWhatIsInDoubtBehindAGate) {
   EXPECT_EQ(shard.opened.back(), OpenStatus::kExists);
 }
 
+// corrections.md rule 17. Entries below level 7 must still replay as they did.
+TEST_F(FollowUpOnAShard, ACloseThatArrivesAfterItsFenceHasExpiredIsRejected) {
+  AccountSettings closed = SettingsOf(AccountOf(poor));
+  closed.closed = true;
+  shard.Apply({ChangeAccountCommand{{"main", poor}, 1, closed, LogTime{40'000}}}, 40'000);
+  const bool rejected = shard.level >= kLevelOfStrictOrder;
+  EXPECT_EQ(shard.changed.back().status, rejected ? ChangeStatus::kOtherVersion : ChangeStatus::kDone);
+  EXPECT_EQ(AccountOf(poor).closed, !rejected);
+}
+
 TEST_F(FollowUpOnAShard, AGateWhoseSenderDiedIsOverByItself) {
   const Transaction out = Homed("out", rich, far, 10);
   shard.Say(Prepare(out, kShards), 30'000);

@@ -52,7 +52,8 @@ class Situation {
     if (found == nullptr) return;
     AccountSettings settings = SettingsOf(*found);
     change(settings);
-    shards_.Of(account).Apply({ChangeAccountCommand{{"main", account}, found->version, settings, {}}},
+    const LogTime gate_until{now_us_ + kTimeoutUs};  // a close is valid only until then
+    shards_.Of(account).Apply({ChangeAccountCommand{{"main", account}, found->version, settings, gate_until}},
                               now_us_);
   }
   /// So much passes through the account that `kAmount` more is too much, and little is not.

@@ -11,6 +11,7 @@
 #include "tests/unit/txn/shard/test_shard.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/state/entry_row.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
 namespace {
@@ -47,6 +48,10 @@ class Ledger {
     std::vector<size_t> finished;
     for (uint64_t n = random.Below(5); n > 0; --n) {
       Transaction body = Body();
+      // transactions.md rule 20: the position of the vote orders lines with equal commit times.
+      if (shard.level >= kLevelOfStrictOrder)
+        votes_[body.id] = {Next(shard.machine->applied()),
+                           shard.first_command() + static_cast<uint32_t>(commands.size())};
       bool single = Participants(body, kShards).size() == 1;
       if (single) {
         for (uint32_t i = 0; i < body.transfers.size(); ++i) AddLines(body, i, LogTime{}, &executed);
@@ -118,12 +123,13 @@ class Ledger {
   }
   void AddLines(const Transaction& body, uint32_t n, LogTime committed_at, std::vector<ModelLine>* out) {
     const Transfer& transfer = body.transfers[n];
-    LineKey key{committed_at, body.id, n};
+    LineKey key{committed_at, body.id, n, votes_[body.id]};
     if (transfer.debit_account != there)
       out->push_back({key, transfer.debit_account, Side::kDebit, transfer.amount});
     if (transfer.credit_account != there)
       out->push_back({key, transfer.credit_account, Side::kCredit, transfer.amount});
   }
+  std::map<std::string, VotePosition> votes_;  // by transaction
   uint64_t late_ = 5;
   int ids_ = 0;
 };
@@ -260,9 +266,18 @@ TEST(Statement, RowsOfALostCheckpointChangeNothing) {
   TestShard shard;
   shard.Apply({Open("a", Unlimited()), Open("w", Unlimited())}, 1000);
   for (int i = 0; i < 200; ++i) shard.Apply({Execute(Pay("t" + std::to_string(i), "w", "a", 1))});
-  shard.machine->Checkpoint([] { FAIL() << "it never completes"; });
-  ASSERT_TRUE(shard.engine.Pump());
-  EXPECT_GT(shard.engine.rows(Table::kTables).size(), 400u);
+  shard.CheckpointAllButHead();
+  const auto rows_of = [&](Table table, TableRow kind) {
+    return std::ranges::count_if(shard.engine.rows(table),
+                                 [kind](const auto& row) { return KindOfRow(row.first) == kind; });
+  };
+  EXPECT_EQ(rows_of(shard.postings_table(), TableRow::kEntry), 200);
+  EXPECT_GT(rows_of(Table::kTables, TableRow::kStatementCell), 0);
+  if (shard.level >= kLevelOfHistory) {
+    EXPECT_EQ(rows_of(Table::kHistory, TableRow::kIdBlock), 4) << "of up to 64 ids each";
+  } else {
+    EXPECT_EQ(rows_of(Table::kTables, TableRow::kId), 200);
+  }
   shard.Crash();
   EXPECT_EQ(shard.machine->ScanStatement({"main", "a"}, {}), std::nullopt);
   shard.Replay();
@@ -280,7 +295,7 @@ TEST(Statement, BrokenChainIsDataLoss) {
   shard.Apply({Execute(Pay("t2", "w", "a", 1))});
   shard.CheckpointNow();
   shard.Crash();
-  std::erase_if(shard.engine.rows(Table::kTables), [&](const auto& row) {
+  std::erase_if(shard.engine.rows(shard.postings_table()), [&](const auto& row) {
     return row.first[4] == 2 && ReadBigEndian64(std::string_view(row.first).substr(5)) == first.value;
   });
   std::optional<StatementScan> scan = shard.machine->ScanStatement(

@@ -9,6 +9,7 @@
 #include "base/digest.h"
 #include "replication/core/envelope.h"
 #include "tests/unit/replication/memory_engine.h"
+#include "tests/unit/txn/test_level.h"
 #include "txn/shard/command.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/shard_machine.h"
@@ -66,6 +67,17 @@ class TestShard : public ShardObserver {
     machine->Checkpoint([] {});
     engine.PumpAll();
   }
+  /// Runs a checkpoint up to its last step: its history is durable, but its head and its accounts are not written.
+  void CheckpointAllButHead() {
+    machine->Checkpoint([] { Check(false, "the checkpoint never completes"); });
+    const int ingested_tables = level >= kLevelOfHistory ? 2 : 1;
+    for (int i = 0; i < ingested_tables; ++i) engine.Pump();
+    Check(engine.pending() == 1, "the write of the head is pending");
+  }
+  /// The position of an entry's first command. Above level 1, a no-op that names the level comes before it.
+  uint32_t first_command() const { return level > 1 ? 1 : 0; }
+  /// The table that holds the postings of entries.
+  Table postings_table() const { return level >= kLevelOfHistory ? Table::kHistory : Table::kTables; }
 
   void OnVote(ShardId, const Vote& vote) override { votes.push_back(vote); }
   void OnOpened(ShardId, const LedgerKey&, const AccountSpec&, OpenStatus status) override {
@@ -80,7 +92,7 @@ class TestShard : public ShardObserver {
     last_at_ = at;
   }
 
-  uint32_t level = 1;  // of new entries
+  uint32_t level = TestLevel();  // of new entries
   MemoryEngine engine;
   std::unique_ptr<ShardMachine> machine;
   std::vector<std::string> journal;  // entry i is at index i + 1

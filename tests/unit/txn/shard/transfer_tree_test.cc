@@ -62,7 +62,13 @@ TEST(TransferTree, GrowsOverThreeLevelsOfTilesAndCrashes) {
     std::vector<EngineRow> rows;
     EngineBatch batch;
     tree->AppendRows(&batch);
-    tree->Freeze(&rows);
+    if (TestLevel() >= kLevelOfHistory) {
+      engine.IngestPacked(
+          Table::kHistory, [tiles = tree->FreezeHistory(&rows)] { return PackedPieces{tiles()}; },
+          [](const absl::Status& status) { EXPECT_EQ(status, absl::OkStatus()); });
+    } else {
+      tree->Freeze(&rows);
+    }
     if (!rows.empty()) engine.Ingest(Table::kTables, std::move(rows), nullptr);
     engine.PumpAll();
     if (random.Below(3) == 0) {

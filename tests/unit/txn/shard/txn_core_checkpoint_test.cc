@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "base/random.h"
 #include "ledger/encoding.h"
 #include "tests/unit/txn/shard/test_shard.h"
+#include "txn/shard/id_store/id_block.h"
 #include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
@@ -96,10 +98,10 @@ TEST(Checkpoint, IdsIngestedForALostCheckpointAreNotSeen) {
   TestShard shard;
   shard.Apply({Open("a", Limited()), Open("w", Unlimited())});
   shard.Say(Execute(Pay("t", "w", "a", 5)));
-  shard.machine->Checkpoint([] { FAIL() << "it never completes"; });
-  ASSERT_TRUE(shard.engine.Pump());
-  EXPECT_EQ(shard.engine.rows(Table::kTables).size(), 2u)
+  shard.CheckpointAllButHead();
+  EXPECT_EQ(shard.engine.rows(shard.postings_table()).size(), 2u)
       << "the id and what was posted are there, the accounts are not";
+  EXPECT_EQ(shard.engine.rows(Table::kTables).size(), 2u) << "in the id store, also a page and its filter";
   DigestsAtIndex before = shard.machine->digests();
   shard.Crash();
   EXPECT_EQ(shard.machine->applied(), LogIndex{0});
@@ -119,8 +121,7 @@ TEST(Checkpoint, VersionBeforeALostCheckpointIsStillThere) {
   shard.CheckpointNow();
   shard.Say(Prepare(body, kShards, 2));
   shard.Say(Finish(body, DecisionKind::kCommitted, LogTime{5}, 2));
-  shard.machine->Checkpoint([] {});
-  ASSERT_TRUE(shard.engine.Pump());
+  shard.CheckpointAllButHead();
   Digest before = shard.machine->digests().state;
   shard.Crash();
   EXPECT_EQ(shard.machine->FindVote(TryOf(body))->finished.kind, DecisionKind::kAborted);
@@ -226,11 +227,11 @@ TEST(Checkpoint, DamagedRowOfAnAccountInDoubtIsDataLoss) {
 // The state digest as docs/formats.md defines it, from the rows of a checkpoint with nothing in doubt.
 Digest DigestOfRows(TestShard& shard) {
   MultisetDigest digest("cluster");
-  auto add = [&](uint8_t kind, std::string_view row_key, std::string_view bytes) {
+  auto add = [&](uint8_t kind, std::string_view key, std::string_view bytes) {
     std::string element;
     ByteWriter out(&element);
     out.U8(kind);
-    out.Bytes(row_key.substr(5));
+    out.Bytes(key);
     out.Raw(bytes);
     digest.Add(digest.Element(element));
   };
@@ -238,13 +239,21 @@ Digest DigestOfRows(TestShard& shard) {
     if (key[4] != 2) continue;
     ByteReader row(value);  // the account; its chain of postings is in no digest
     ReadAccount(row);
-    add(1, key, std::string_view(value).substr(0, value.size() - row.remaining()));
+    add(1, key.substr(5), std::string_view(value).substr(0, value.size() - row.remaining()));
   }
+  std::map<std::string, std::string> ids;  // the latest entry of each
   for (const auto& [key, value] : shard.engine.rows(Table::kTables)) {
     if (key[4] != 1) continue;
     ByteReader row(value);
     row.U8();
-    ByteReader current(row.Bytes());
+    ids[key.substr(5)] = row.Bytes();
+  }
+  for (const auto& [key, value] : shard.engine.rows(Table::kHistory)) {
+    if (key[4] != 6) continue;
+    for (IdBlockReader block(value); block.Next();) ids[std::string(block.key())] = block.now();
+  }
+  for (const auto& [key, entry] : ids) {
+    ByteReader current(entry);
     current.Varint();
     uint64_t records = current.Varint();
     EXPECT_EQ(records, 1u);
@@ -272,7 +281,7 @@ TEST(Checkpoint, StateDigestIsThatOfTheRows) {
 
 absl::Status CheckRowsOf(TestShard& shard) {
   std::unique_ptr<RowsCheck> check = shard.machine->CheckRows();
-  for (Table table : {Table::kState, Table::kQueues, Table::kTables}) {
+  for (Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
     for (const auto& [key, value] : shard.engine.rows(table)) check->Add(table, key, value);
   }
   return check->End();
