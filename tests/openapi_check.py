@@ -110,6 +110,7 @@ def check_headers(document):
         yield "this check cannot read the name in a call of AddHeader"
     added = set(re.findall(r'AddHeader\(\s*"([\w-]+)"', source)) | set(re.findall(r'\\r\\n([A-Z][\w-]+): ', source))
     added |= set(re.findall(r'"([A-Z][\w-]+): [^"]*\\r\\n', source))
+    added |= {name.replace("_", "-").title() for name in re.findall(r"insert\(http::field::(\w+)", source)}
     for name in sorted(added ^ sent.keys()):
         yield f"the answer header {name} is " + ("not documented" if name in added else "sent by nobody")
 
