@@ -2,6 +2,7 @@
 import html
 import re
 
+from added_fields import ADDED_FIELDS
 from api_model import Api, Field, Operation, Struct, Type
 from names import NOTICE, camel, pascal, snake, wrapped
 
@@ -45,12 +46,23 @@ def _field_doc(field: Field) -> str:
     return (field.doc + (f" One of: {', '.join(values)}." if 1 < len(values) <= 12 else "")).strip()
 
 
+def _component(field: Field) -> str:
+    return f"{_type(field.type) if field.optional else _unboxed(_type(field.type))} {_name(field.name)}"
+
+
+def _earlier_constructor(struct: Struct) -> list[str]:
+    added = ADDED_FIELDS.get(struct.name, "").split()
+    parameters = ",\n".join(f"      {_component(field)}" for field in struct.fields if field.name not in added)
+    values = ", ".join("null" if field.name in added else _name(field.name) for field in struct.fields)
+    return ["  /** Leaves the newer fields null. */", f"  public {struct.name}(", parameters + ") {",
+            *wrapped(f"this({values});", "    "), "  }"] if added else []
+
+
 def _record(struct: Struct) -> list[str]:
     notes = [(field, f"{_field_doc(field)}{' May be null.' * field.optional}".strip()) for field in struct.fields]
-    components = [f'    @JsonProperty("{field.name}") {_type(field.type) if field.optional else _unboxed(_type(field.type))} {_name(field.name)}'
-                  for field in struct.fields]
+    components = [f'    @JsonProperty("{field.name}") {_component(field)}' for field in struct.fields]
     return [*_javadoc([struct.doc or "Part of a response.", *(f"@param {_name(field.name)} {note}" for field, note in notes if note)], ""),
-            f"public record {struct.name}(", ",\n".join(components) + ") {",
+            f"public record {struct.name}(", ",\n".join(components) + ") {", *_earlier_constructor(struct),
             *(["  /** Leaves out the fields, because one is a secret. */", "  @Override", "  public String toString() {",
                f'    return "{struct.name}[...]";', "  }"] if any(field.is_secret for field in struct.fields) else []), "}"]
 

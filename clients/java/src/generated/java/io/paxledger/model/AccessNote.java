@@ -44,4 +44,26 @@ public record AccessNote(
     @JsonProperty("body_sha256") String bodySha256,
     @JsonProperty("status") Long status,
     @JsonProperty("count") Long count) {
+  /** Leaves the newer fields null. */
+  public AccessNote(
+      String id,
+      Instant notedAt,
+      String kind,
+      Instant at,
+      String node,
+      String caller,
+      String person,
+      String method,
+      String route,
+      String ledger,
+      String target,
+      String query,
+      String requestId,
+      String transactionId,
+      String bodySha256,
+      Long status,
+      Long count) {
+    this(id, notedAt, kind, at, node, caller, person, method, route, ledger, target, query, requestId, null, transactionId,
+    bodySha256, status, count);
+  }
 }

@@ -52,4 +52,26 @@ public record AccountResult(
     @JsonProperty("personal_sealed") String personalSealed,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public AccountResult(
+      String id,
+      String asset,
+      String normalSide,
+      String limit,
+      BigInteger overdraft,
+      Map<String, Object> metadata,
+      String frozen,
+      String status,
+      Balances balances,
+      long version,
+      Instant createdAt,
+      Spending spending,
+      BigInteger lowBalance,
+      AccountSpent spent,
+      String subject,
+      String personalSealed,
+      Boolean dryRun) {
+    this(id, asset, normalSide, limit, overdraft, metadata, frozen, status, balances, version, createdAt, spending, lowBalance,
+    spent, subject, personalSealed, dryRun, null);
+  }
 }

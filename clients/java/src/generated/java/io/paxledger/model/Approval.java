@@ -37,4 +37,21 @@ public record Approval(
     @JsonProperty("replaced_by") String replacedBy,
     @JsonProperty("outcome") ApprovalOutcome outcome,
     @JsonProperty("request") ApprovalRequest request) {
+  /** Leaves the newer fields null. */
+  public Approval(
+      Boolean dryRun,
+      String id,
+      String ledger,
+      String status,
+      String digest,
+      String reason,
+      String method,
+      String path,
+      ApprovalAct asked,
+      Instant expiresAt,
+      ApprovalAct decided,
+      ApprovalOutcome outcome,
+      ApprovalRequest request) {
+    this(dryRun, id, ledger, status, digest, reason, method, path, asked, expiresAt, decided, null, null, null, outcome, request);
+  }
 }

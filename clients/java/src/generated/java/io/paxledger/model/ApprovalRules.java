@@ -18,4 +18,13 @@ public record ApprovalRules(
     @JsonProperty("amounts") Map<String, BigInteger> amounts,
     @JsonProperty("periods") boolean periods,
     @JsonProperty("chart") Boolean chart) {
+  /** Leaves the newer fields null. */
+  public ApprovalRules(
+      Boolean dryRun,
+      String ledger,
+      Map<String, BigInteger> amounts,
+      boolean periods,
+      Boolean chart) {
+    this(dryRun, null, ledger, amounts, periods, chart);
+  }
 }

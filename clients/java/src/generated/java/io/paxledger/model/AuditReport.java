@@ -3,6 +3,7 @@ package io.paxledger.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Part of a response.
@@ -13,6 +14,7 @@ import java.time.Instant;
  * @param endedAt May be null.
  * @param failure The reason why the job failed. May be null.
  * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
+ * @param askedOptions The options that can resolve <code>failure</code>, without their dashes. May be null.
  * @param expiresAt When the text of the statement is erased. Present for a finished reconciliation with
  * <code>retention_seconds</code>. May be null.
  * @param result Present when the job is done. May be null.
@@ -27,8 +29,24 @@ public record AuditReport(
     @JsonProperty("ended_at") Instant endedAt,
     @JsonProperty("failure") String failure,
     @JsonProperty("asks") Boolean asks,
+    @JsonProperty("asked_options") List<String> askedOptions,
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("result") AuditJobResult result,
     @JsonProperty("format") Object format,
     @JsonProperty("verdict") String verdict) {
+  /** Leaves the newer fields null. */
+  public AuditReport(
+      String id,
+      String status,
+      JobProgress progress,
+      Instant createdAt,
+      Instant endedAt,
+      String failure,
+      Boolean asks,
+      Instant expiresAt,
+      AuditJobResult result,
+      Object format,
+      String verdict) {
+    this(id, status, progress, createdAt, endedAt, failure, asks, null, expiresAt, result, format, verdict);
+  }
 }

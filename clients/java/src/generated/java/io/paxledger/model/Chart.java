@@ -24,4 +24,16 @@ public record Chart(
     @JsonProperty("classes") List<AccountClass> classes,
     @JsonProperty("accounts_without_class") List<String> accountsWithoutClass,
     @JsonProperty("more_accounts_without_class") Boolean moreAccountsWithoutClass) {
+  /** Leaves the newer fields null. */
+  public Chart(
+      Boolean dryRun,
+      String ledger,
+      long version,
+      Instant createdAt,
+      boolean strict,
+      List<AccountClass> classes,
+      List<String> accountsWithoutClass,
+      Boolean moreAccountsWithoutClass) {
+    this(dryRun, null, ledger, version, createdAt, strict, classes, accountsWithoutClass, moreAccountsWithoutClass);
+  }
 }

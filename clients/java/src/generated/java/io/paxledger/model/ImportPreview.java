@@ -14,6 +14,7 @@ import java.util.List;
  * @param mapping Your mapping, completed with what was detected from the file's content or suggested by its header. May be null.
  * @param columns May be null.
  * @param lacking Options that you still have to set. May be null.
+ * @param askedOptions The options that can resolve <code>why</code>, without their dashes. May be null.
  * @param findings Inconsistencies in the file's balances. May be null.
  * @param plan May be null.
  */
@@ -24,6 +25,19 @@ public record ImportPreview(
     @JsonProperty("mapping") String mapping,
     @JsonProperty("columns") List<String> columns,
     @JsonProperty("lacking") List<String> lacking,
+    @JsonProperty("asked_options") List<String> askedOptions,
     @JsonProperty("findings") List<String> findings,
     @JsonProperty("plan") ImportPlan plan) {
+  /** Leaves the newer fields null. */
+  public ImportPreview(
+      String status,
+      String why,
+      List<String> reading,
+      String mapping,
+      List<String> columns,
+      List<String> lacking,
+      List<String> findings,
+      ImportPlan plan) {
+    this(status, why, reading, mapping, columns, lacking, null, findings, plan);
+  }
 }

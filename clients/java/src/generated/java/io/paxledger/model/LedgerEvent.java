@@ -53,4 +53,30 @@ public record LedgerEvent(
     @JsonProperty("refusal") String refusal,
     @JsonProperty("period") Period period,
     @JsonProperty("approval") ApprovalSummary approval) {
+  /** Leaves the newer fields null. */
+  public LedgerEvent(
+      String id,
+      String type,
+      long shard,
+      Instant committedAt,
+      Transaction transaction,
+      Instant at,
+      String account,
+      String accountLedger,
+      String asset,
+      BigInteger threshold,
+      BigInteger balance,
+      String transactionId,
+      String transferId,
+      String debitAccount,
+      String creditAccount,
+      String debitLedger,
+      String creditLedger,
+      BigInteger amount,
+      Instant expiresAt,
+      String refusal,
+      Period period) {
+    this(id, type, shard, committedAt, transaction, at, account, accountLedger, asset, threshold, balance, transactionId,
+    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null);
+  }
 }

@@ -29,4 +29,17 @@ public record Period(
     @JsonProperty("cut") Instant cut,
     @JsonProperty("report_sha256") String reportSha256,
     @JsonProperty("signature") PeriodSignature signature) {
+  /** Leaves the newer fields null. */
+  public Period(
+      Boolean dryRun,
+      String ledger,
+      LocalDate from,
+      LocalDate through,
+      String status,
+      Instant endsAt,
+      Instant cut,
+      String reportSha256,
+      PeriodSignature signature) {
+    this(dryRun, null, ledger, from, through, status, endsAt, cut, reportSha256, signature);
+  }
 }

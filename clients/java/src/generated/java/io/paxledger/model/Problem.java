@@ -65,4 +65,36 @@ public record Problem(
     @JsonProperty("next_cursor") String nextCursor,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded,
     @JsonProperty("approval") ApprovalLink approval) {
+  /** Leaves the newer fields null. */
+  public Problem(
+      Instant refusedAt,
+      String account,
+      String accountLedger,
+      String rule,
+      BigInteger limit,
+      BigInteger left,
+      Instant resetsAt,
+      BigInteger paid,
+      BigInteger refunded,
+      BigInteger refundable,
+      String postedBy,
+      BigInteger held,
+      LocalDate closedThrough,
+      LocalDate firstOpen,
+      String type,
+      String title,
+      long status,
+      String detail,
+      String instance,
+      String code,
+      String docUrl,
+      boolean retryable,
+      Boolean recorded,
+      List<FieldError> errors,
+      String nextCursor,
+      ApprovalLink approval) {
+    this(refusedAt, account, accountLedger, rule, limit, left, resetsAt, paid, refunded, refundable, postedBy, held,
+    closedThrough, firstOpen, type, title, status, detail, instance, code, docUrl, retryable, recorded, errors, nextCursor, null,
+    approval);
+  }
 }

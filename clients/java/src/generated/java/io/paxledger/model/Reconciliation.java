@@ -3,6 +3,7 @@ package io.paxledger.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Part of a response.
@@ -11,6 +12,7 @@ import java.time.Instant;
  * @param endedAt May be null.
  * @param failure The reason why the job failed. May be null.
  * @param asks True if you can fix the failure by setting the option that <code>failure</code> names. May be null.
+ * @param askedOptions The options that can resolve <code>failure</code>, without their dashes. May be null.
  * @param expiresAt When the text of the statement is erased. Present for a finished reconciliation with
  * <code>retention_seconds</code>. May be null.
  * @param result Present when the job is done. May be null.
@@ -23,6 +25,20 @@ public record Reconciliation(
     @JsonProperty("ended_at") Instant endedAt,
     @JsonProperty("failure") String failure,
     @JsonProperty("asks") Boolean asks,
+    @JsonProperty("asked_options") List<String> askedOptions,
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("result") ReconciliationResult result) {
+  /** Leaves the newer fields null. */
+  public Reconciliation(
+      String id,
+      String status,
+      JobProgress progress,
+      Instant createdAt,
+      Instant endedAt,
+      String failure,
+      Boolean asks,
+      Instant expiresAt,
+      ReconciliationResult result) {
+    this(id, status, progress, createdAt, endedAt, failure, asks, null, expiresAt, result);
+  }
 }

@@ -28,4 +28,15 @@ public record RelatedTransaction(
     @JsonProperty("committed_at") Instant committedAt,
     @JsonProperty("amount") BigInteger amount,
     @JsonProperty("asset") String asset) {
+  /** Leaves the newer fields null. */
+  public RelatedTransaction(
+      String id,
+      String kind,
+      String follows,
+      String status,
+      Instant committedAt,
+      BigInteger amount,
+      String asset) {
+    this(id, kind, null, follows, status, committedAt, amount, asset);
+  }
 }

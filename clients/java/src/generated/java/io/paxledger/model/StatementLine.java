@@ -48,4 +48,27 @@ public record StatementLine(
     @JsonProperty("debits_posted") BigInteger debitsPosted,
     @JsonProperty("credits_posted") BigInteger creditsPosted,
     @JsonProperty("balance") BigInteger balance) {
+  /** Leaves the newer fields null. */
+  public StatementLine(
+      String transferId,
+      String transactionId,
+      String ledger,
+      String side,
+      BigInteger amount,
+      String counterpart,
+      String counterpartLedger,
+      Instant committedAt,
+      Instant effectiveAt,
+      LocalDate effectiveDate,
+      LocalDate date,
+      LocalDate concerns,
+      String code,
+      String reference,
+      Original original,
+      BigInteger debitsPosted,
+      BigInteger creditsPosted,
+      BigInteger balance) {
+    this(transferId, transactionId, ledger, side, amount, counterpart, counterpartLedger, committedAt, effectiveAt, effectiveDate,
+    date, concerns, code, reference, null, original, debitsPosted, creditsPosted, balance);
+  }
 }

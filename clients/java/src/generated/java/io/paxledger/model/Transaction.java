@@ -56,4 +56,26 @@ public record Transaction(
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public Transaction(
+      String id,
+      String status,
+      String refusal,
+      String transactionId,
+      String ledger,
+      Instant committedAt,
+      List<Long> shards,
+      String refusedTransfer,
+      List<Transfer> transfers,
+      String reference,
+      String code,
+      Map<String, Object> metadata,
+      String follows,
+      List<TransactionTotals> totals,
+      List<RelatedTransaction> related,
+      DeclineDetails refusalFigures,
+      Boolean dryRun) {
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, null, null, reference, code,
+    metadata, follows, totals, related, refusalFigures, dryRun, null);
+  }
 }

@@ -54,4 +54,29 @@ public record TypedEvent(
     @JsonProperty("refusal") String refusal,
     @JsonProperty("period") Period period,
     @JsonProperty("approval") ApprovalSummary approval) {
+  /** Leaves the newer fields null. */
+  public TypedEvent(
+      String id,
+      String type,
+      long shard,
+      Instant at,
+      Transaction transaction,
+      String account,
+      String accountLedger,
+      String asset,
+      BigInteger threshold,
+      BigInteger balance,
+      String transactionId,
+      String transferId,
+      String debitAccount,
+      String creditAccount,
+      String debitLedger,
+      String creditLedger,
+      BigInteger amount,
+      Instant expiresAt,
+      String refusal,
+      Period period) {
+    this(id, type, shard, at, transaction, account, accountLedger, asset, threshold, balance, transactionId, transferId,
+    debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null);
+  }
 }

@@ -1,0 +1,21 @@
+"""The fields that responses have gained since release 2db4a0e. A Java record keeps a constructor without them, so that programs still compile."""
+ADDED_FIELDS = {
+    "AccessNote": "client_address",
+    "Account": "approval_needed",
+    "AccountResult": "approval_needed",
+    "Approval": "amounts has_more_amounts replaced_by",
+    "ApprovalRules": "approval_needed",
+    "AuditReport": "asked_options",
+    "Chart": "approval_needed",
+    "ImportPreview": "asked_options",
+    "Job": "asked_options",
+    "LedgerEvent": "approval",
+    "Period": "approval_needed",
+    "Problem": "approval_needed",
+    "Reconciliation": "asked_options",
+    "RelatedTransaction": "type",
+    "StatementLine": "type",
+    "Transaction": "type author approval_needed",
+    "Transfer": "type author captured refunded approval_needed",
+    "TypedEvent": "approval",
+}
