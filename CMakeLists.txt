@@ -48,7 +48,7 @@ if(PROJECT_IS_TOP_LEVEL)
   find_package(CURL REQUIRED)
   find_package(PostgreSQL REQUIRED)
   find_package(ZLIB REQUIRED)
-  foreach(folder files ledger replication cluster txn audit services api ops ops/package)
+  foreach(folder files object_store ledger replication cluster txn audit services api backup warehouse ops ops/package)
     add_subdirectory(${folder})
   endforeach()
   # ops/up does not install GoogleTest.

@@ -10,7 +10,7 @@ add_custom_command(
 # Parsing, admission and rendering. Pure: no sockets, no threads.
 paxledger_library(api_core
   GROUP
-    v1/requests/access_wishes.cc v1/requests/approval_rules.cc middleware/authentication/admission.cc middleware/authentication/cors.cc
+    v1/requests/access_requests.cc v1/requests/approval_rules.cc middleware/authentication/admission.cc middleware/authentication/cors.cc
     v1/common/kept_query.cc v1/common/query.cc http/routing/router.cc http/routing/tokens.cc
     v1/responses/render.cc v1/responses/render_cluster.cc v1/responses/render_extras.cc v1/responses/render_feeds.cc
     v1/responses/render_proofs.cc v1/responses/render_reports.cc v1/responses/render_results.cc
@@ -31,7 +31,7 @@ target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proof
   PRIVATE absl::flat_hash_map Boost::headers)
 
 # Request bodies and responses of webhooks.
-paxledger_library(api_webhooks COLD v1/webhooks/wishes.cc)
+paxledger_library(api_webhooks COLD v1/webhooks/webhook_requests.cc)
 target_link_libraries(api_webhooks PUBLIC api_core services_webhooks)
 
 # Files that the server embeds: the contract (/openapi.json), its reference pages (/docs), and the console (/).
@@ -72,7 +72,7 @@ paxledger_library(api_handlers
     v1/ledgers/ledgers.cc v1/audit/neighbour_words.cc v1/periods/periods.cc v1/personal/personal.cc v1/audit/proofs.cc
     v1/reconciliations/reconciliation_request.cc v1/reconciliations/reconciliations.cc v1/common/recorded_requests.cc v1/audit/reports.cc
   GROUP COLD
-    middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/shelves.cc
+    middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/collections.cc
     middleware/approvals/supervision.cc v1/transfers/transfer_reads.cc v1/accounts/trial_balance_accounts.cc middleware/approvals/waiting.cc
     v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc
   GROUP COLD

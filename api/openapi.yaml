@@ -2053,7 +2053,7 @@ paths:
       - $ref: "#/components/parameters/ledger"
     get:
       operationId: listImports
-      x-route: {handler: GetShelf, scope: "transfers:read", priority: bulk}
+      x-route: {handler: GetCollection, scope: "transfers:read", priority: bulk}
       summary: List import reports, newest first
       description: Requires the scope `transfers:read`.
       tags: [operations]
@@ -2071,7 +2071,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepImport
-      x-route: {handler: PostToShelf, id: kPostImport, scope: "transfers:post", priority: bulk}
+      x-route: {handler: PostToCollection, id: kPostImport, scope: "transfers:post", priority: bulk}
       summary: Store an import report
       description: Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -2131,7 +2131,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
     get:
       operationId: listImportMarks
-      x-route: {handler: GetShelf, scope: "transfers:read", priority: bulk}
+      x-route: {handler: GetCollection, scope: "transfers:read", priority: bulk}
       summary: List the import marks of a source
       description: |
         Requires the scope `transfers:read`. Marks are fingerprints of imported rows. Returns the records that overlap the given days, newest first.
@@ -2152,7 +2152,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepImportMark
-      x-route: {handler: PostToShelf, id: kPostImportMarks, scope: "transfers:post", priority: bulk}
+      x-route: {handler: PostToCollection, id: kPostImportMarks, scope: "transfers:post", priority: bulk}
       summary: Store import marks for a source
       description: Requires the scope `transfers:post`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -2175,7 +2175,7 @@ paths:
   /v1/mappings:
     get:
       operationId: listMappings
-      x-route: {handler: GetShelf, scope: "ledgers:read", priority: bulk}
+      x-route: {handler: GetCollection, scope: "ledgers:read", priority: bulk}
       summary: List shared mappings, newest first
       description: Requires the scope `ledgers:read`. If several mappings have the same name, the newest one applies.
       tags: [operations]
@@ -2193,7 +2193,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: keepMapping
-      x-route: {handler: PostToShelf, id: kPostMapping, scope: "ledgers:write", priority: bulk}
+      x-route: {handler: PostToCollection, id: kPostMapping, scope: "ledgers:write", priority: bulk}
       summary: Store a shared mapping
       description: Requires the scope `ledgers:write`. The record can be up to 2 MiB. If it equals the newest record, it is not stored again.
       tags: [operations]
@@ -2660,7 +2660,7 @@ paths:
   /v1/endpoints:
     get: &listEndpoints
       operationId: listEndpoints
-      x-route: {handler: GetDoors, id: kDoors, scope: "doors:read", priority: vital}
+      x-route: {handler: GetEndpoints, id: kDoors, scope: "doors:read", priority: vital}
       summary: List API endpoints
       description: |
         Requires the scope `doors:read`, which every caller has. Every response has a `Doors-Version` header. Fetch this list again when that number
@@ -4814,6 +4814,7 @@ components:
         ended_at: {type: [string, "null"], format: date-time}
         failure: {type: [string, "null"], description: The reason why the job failed}
         asks: {type: boolean, description: True if you can fix the failure by setting the option that `failure` names}
+        asked_options: {type: array, items: {type: string}, description: "The options that can resolve `failure`, without their dashes"}
         expires_at: {description: "When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`", type: string, format: date-time}
     RetentionSeconds:
       description: |
@@ -4967,6 +4968,7 @@ components:
         mapping: {type: string, description: "Your mapping, completed with what was detected from the file's content or suggested by its header"}
         columns: {type: array, items: {type: string}}
         lacking: {type: array, items: {type: string, enum: [debit, credit, asset, amount]}, description: Options that you still have to set}
+        asked_options: {type: array, items: {type: string}, description: "The options that can resolve `why`, without their dashes"}
         findings: {type: array, items: {type: string}, description: Inconsistencies in the file's balances}
         plan: {$ref: "#/components/schemas/ImportPlan"}
 

@@ -2,9 +2,14 @@ paxledger_library(base_core
   bytes.cc check.cc text/column_template.cc text/csv.cc text/decimal.cc digest.cc durable_file.cc host_port.cc json/json_document.cc
   json/json_string.cc json/quote_numbers.cc mark.cc memory_limit.cc merkle.cc metrics/metric_catalog.cc metrics/metrics.cc node_name.cc sha256_stream.cc
   async/timer_wheel.cc metrics/turn_meter.cc text/utf8.cc wide_amount.cc json/canonical_json.cc text/fields.cc tzdata_version.cc
-  text/arguments.cc json/transfer_json.cc bulk/byte_buffer.cc bulk/key_order.cc bulk/sha256_batch.cc)
+  text/arguments.cc json/transfer_json.cc bulk/byte_buffer.cc bulk/key_order.cc bulk/sha256_batch.cc status/cause.cc text/moment.cc
+  text/text_file.cc text/url_encode.cc)
 target_link_libraries(base_core PUBLIC paxledger_options
-  absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span OpenSSL::Crypto xxhash)
+  absl::cord absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span OpenSSL::Crypto xxhash)
+
+# Whole JSON documents as Boost.JSON values, for clients and tools.
+paxledger_library(base_json json/exact_json.cc json/json_objects.cc)
+target_link_libraries(base_json PUBLIC base_core Boost::json PRIVATE absl::str_format)
 
 # The node's log. Separate from base_core, so that pure code cannot link it by accident.
 paxledger_library(base_log log.cc)

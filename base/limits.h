@@ -16,6 +16,8 @@ inline constexpr size_t kDoorsMax = 1024;        // that a client has ever heard
 inline constexpr int64_t kPostedPerTurnUs = 2'000;  // what other threads and the strand itself posted
 
 // HTTPS
+inline constexpr size_t kBatchItemsMax = 8192;
+inline constexpr size_t kPageItemsMax = 1000;
 inline constexpr size_t kPersonalBytesMax = 2 << 10;  // before it is encrypted
 inline constexpr size_t kIdBytesMax = 64;
 inline constexpr size_t kLongIdBytesMax = 128;  // of an account or a transaction

@@ -10,7 +10,7 @@
 #include "base/digest.h"
 #include "base/text/fields.h"
 
-/// What goes first under overload. Doors and clients must agree on it (docs/overload.md).
+/// What goes first under overload. API servers and clients must agree on it (docs/operating/overload.md).
 namespace paxledger {
 
 /// The most important first. The numbers stand in `Admission-Level`.
@@ -38,7 +38,7 @@ inline int RankOf(WorkClass work, std::string_view mark) {
 struct AdmissionLevel {
   int rank = kLastRank;  // the last that is admitted
   int64_t ttl_s = 2;
-  bool of_door = false;  // this door alone is full
+  bool of_door = false;  // this API server alone is full
   friend bool operator==(const AdmissionLevel&, const AdmissionLevel&) = default;
 };
 
@@ -51,9 +51,9 @@ inline std::string FormatAdmissionLevel(const AdmissionLevel& level) {
 /// nullopt: it is none, or would hold for more than a minute.
 inline std::optional<AdmissionLevel> ParseAdmissionLevel(std::string_view text) {
   constexpr std::string_view kTtl = ";ttl=";
-  constexpr std::string_view kDoor = ";door";
-  const bool of_door = text.ends_with(kDoor);
-  if (of_door) text.remove_suffix(kDoor.size());
+  constexpr std::string_view kServerSuffix = ";door";
+  const bool of_door = text.ends_with(kServerSuffix);
+  if (of_door) text.remove_suffix(kServerSuffix.size());
   const size_t dot = text.find('.');
   const size_t ttl = text.find(kTtl);
   if (ttl == std::string_view::npos || dot > ttl) return std::nullopt;

@@ -163,7 +163,7 @@ absl::StatusOr<Directory> DecodeDirectory(std::string_view bytes) {
     if (disks > limits::kTrustedDisksKept) in.Fail();
     for (uint64_t i = 0; i < disks && in.ok(); ++i) directory.trusted_disks.push_back(ReadTrustedDisk(in));
   }
-  if (directory.level >= kLevelOfSettings && in.remaining() > 0) {
+  if (IsActive(Feature::kSettings, directory.level) && in.remaining() > 0) {
     directory.settings = ReadRecord<SettingLog>(in);
     const uint64_t drills = in.Varint();
     if (drills > limits::kDrillsKept || (drills == 0 && directory.settings == SettingLog{})) in.Fail();

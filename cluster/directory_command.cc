@@ -360,7 +360,7 @@ DirectoryResult ApplyDirectoryCommand(const DirectoryCommand& command, uint32_t 
   if (command.if_version != 0 && command.if_version != directory.version) {
     return {DirectoryOutcome::kVersionMismatch, ReplicaId{}, directory.version};
   }
-  if (NeedsLevelOfSettings(command) && directory.level < kLevelOfSettings)
+  if (NeedsLevelOfSettings(command) && !IsActive(Feature::kSettings, directory.level))
     return {DirectoryOutcome::kLevelTooLow, ReplicaId{}, directory.version};
   Change change(command, shards, directory);
   DirectoryOutcome outcome = std::visit(change, command.change);

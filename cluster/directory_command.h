@@ -97,7 +97,7 @@ enum class DirectoryOutcome : uint8_t {
 };
 inline constexpr DirectoryOutcome kLastDirectoryOutcome = DirectoryOutcome::kLevelTooLow;
 
-/// It may be proposed only from kLevelOfSettings on: a replica that cannot decode it would skip it.
+/// It may be proposed only from Feature::kSettings on: a replica that cannot decode it would skip it.
 bool NeedsLevelOfSettings(const DirectoryCommand& command);
 
 struct DirectoryResult {

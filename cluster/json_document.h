@@ -5,6 +5,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/text/text_file.h"
 
 namespace google::protobuf {
 class Message;
@@ -24,9 +25,5 @@ std::string LineOfKey(std::string_view json, std::string_view key);
 
 /// Keys as in the .proto, indented, with a line break at the end.
 std::string FormatJsonDocument(const google::protobuf::Message& document);
-
-/// The whole file.
-/// Errors: kNotFound, kPermissionDenied, kUnavailable (reading failed); the text names the path
-absl::StatusOr<std::string> ReadTextFile(const std::string& path);
 
 }  // namespace paxledger

@@ -40,29 +40,29 @@ void PutValue(const SettingKey& key, const std::string& text, std::vector<Settin
   if (!text.empty()) values.insert(at, {key, text});
 }
 
-SettingOutcome Apply(const SettingChange& wish, uint64_t version, SettingLog& log) {
-  const bool at_once = wish.steps.empty();
+SettingOutcome Apply(const SettingChange& request, uint64_t version, SettingLog& log) {
+  const bool at_once = request.steps.empty();
   const SettingChange* release = log.UnderWay();
-  const bool overtakes = release != nullptr && release->key == wish.key;
+  const bool overtakes = release != nullptr && release->key == request.key;
   if (release != nullptr && !at_once)
-    return overtakes && release->value == wish.value ? SettingOutcome::kAsBefore
-                                                     : SettingOutcome::kAnotherUnderWay;
-  SettingChange change{.key = wish.key,
-                       .value = wish.value,
-                       .by = wish.by,
-                       .steps = wish.steps,
-                       .step_s = wish.step_s,
+    return overtakes && release->value == request.value ? SettingOutcome::kAsBefore
+                                                        : SettingOutcome::kAnotherUnderWay;
+  SettingChange change{.key = request.key,
+                       .value = request.value,
+                       .by = request.by,
+                       .steps = request.steps,
+                       .step_s = request.step_s,
                        .version = version,
-                       .old_value = std::string(log.ValueOf(wish.key)),
+                       .old_value = std::string(log.ValueOf(request.key)),
                        .state = at_once ? ChangeState::kDone : ChangeState::kUnderWay,
-                       .decided_at_us = wish.by.at_us};
+                       .decided_at_us = request.by.at_us};
   if (change.old_value == change.value && !overtakes) return SettingOutcome::kAsBefore;
   // A release that is under way keeps a place for its value.
   if (change.old_value.empty() &&
       log.values.size() + (release != nullptr ? 1 : 0) >= limits::kSettingValuesMax)
     return SettingOutcome::kFull;
   if (overtakes)
-    TakeBack(*Find(release->version, log), wish.by.at_us, "another value was applied immediately");
+    TakeBack(*Find(release->version, log), request.by.at_us, "another value was applied immediately");
   if (at_once) PutValue(change.key, change.value, log.values);
   log.changes.push_back(std::move(change));
   if (log.changes.size() > limits::kSettingChangesKept)

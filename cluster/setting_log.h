@@ -10,7 +10,7 @@
 
 /// The settings of a cluster as its directory keeps them: names and texts. What they mean is not known here (settings.h), since that differs
 /// between releases, and replicas must come to the same.
-/// Format:  docs/formats.md#settings
+/// Format:  docs/internals/formats.md#settings
 namespace paxledger {
 
 /// No setting, but changed like one: the program that a node was watched with and found good.
@@ -123,7 +123,7 @@ enum class SettingOutcome : uint8_t {
 void PutValue(const SettingKey& key, const std::string& text, std::vector<SettingValue>& values);
 
 /// Functions of their arguments; only kChanged changes anything. `version`: of the directory after it.
-SettingOutcome Apply(const SettingChange& wish, uint64_t version, SettingLog& log);
+SettingOutcome Apply(const SettingChange& request, uint64_t version, SettingLog& log);
 SettingOutcome Apply(const UndoChange& undo, uint64_t version, SettingLog& log);
 SettingOutcome Apply(const ReleaseVerdict& verdict, uint64_t version, SettingLog& log);
 

@@ -82,7 +82,7 @@ class Settings {
   uint8_t percent_ = 0;
 };
 
-/// What the threads of a node's door know of the cluster without asking the strand.
+/// What the threads of a node's API server know of the cluster without asking the strand.
 struct FleetView {
   std::string books;           // which they are; a copy for a drill is other books
   uint64_t doors_version = 0;  // grows with each change of the directory, and with each restore

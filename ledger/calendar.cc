@@ -57,7 +57,7 @@ Date Calendar::DateOf(LogTime at) const {
 }
 
 Calendar Spliced(const Calendar& before, Date kept, Calendar next) {
-  const Calendar wished = next;
+  const Calendar requested = next;
   const LogTime end = before.EndOf(kept);
   next.shifts.clear();
   AddBegin(kDateMin, before.BeginOf(kDateMin), &next);
@@ -67,10 +67,10 @@ Calendar Spliced(const Calendar& before, Date kept, Calendar next) {
   Date date = Next(kept);
   AddBegin(date, end, &next);
   // A zone far to the east may have begun its next days already: they are empty.
-  for (date = Next(date); wished.BeginOf(date) < end; date = Next(date)) AddBegin(date, end, &next);
-  AddBegin(date, wished.BeginOf(date), &next);
-  for (const Calendar::Shift& shift : wished.shifts) {
-    if (shift.from > date) AddBegin(shift.from, wished.BeginOf(shift.from), &next);
+  for (date = Next(date); requested.BeginOf(date) < end; date = Next(date)) AddBegin(date, end, &next);
+  AddBegin(date, requested.BeginOf(date), &next);
+  for (const Calendar::Shift& shift : requested.shifts) {
+    if (shift.from > date) AddBegin(shift.from, requested.BeginOf(shift.from), &next);
   }
   return next;
 }

@@ -24,7 +24,7 @@ inline constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
 
 /// When the business days of a ledger begin: a table in the books, so that no replica asks its machine (corrections.md rule 4). As it is made,
 /// days are those of UTC.
-/// Format:  docs/formats.md#ledger-rules
+/// Format:  docs/internals/formats.md#ledger-rules
 struct Calendar {
   /// From this day on, day d begins at d * day_us + offset_us. The first one holds for the days before it too.
   struct Shift {

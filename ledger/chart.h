@@ -37,7 +37,7 @@ struct AccountClass {
 std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountClass>& classes);
 
 /// A ledger's chart of accounts (accounting.md). It never changes, and a copy is cheap.
-/// Format:  docs/formats.md#ledger-rules
+/// Format:  docs/internals/formats.md#ledger-rules
 class Chart {
  public:
   /// Without classes.

@@ -6,7 +6,7 @@
 #include "ledger/transfer.h"
 
 /// What level 5 added to transfers and accounts, as encoding.h has the rest: one encoding per value, and every bound checked.
-/// Format:  docs/formats.md#canonical-encoding
+/// Format:  docs/internals/formats.md#canonical-encoding
 namespace paxledger {
 
 /// Whether any field is set that needs level 8.

@@ -50,7 +50,7 @@ struct GroupTotals {
 /// Reads a modular difference as a signed number.
 inline bool IsNegative(const WideAmount& difference) { return difference.high >> 63 != 0; }
 
-/// Format:  docs/formats.md#class-sums
+/// Format:  docs/internals/formats.md#class-sums
 void WriteWideAmount(ByteWriter& out, const WideAmount& amount);
 WideAmount ReadWideAmount(ByteReader& in);
 void WriteGroupTotals(ByteWriter& out, const GroupTotals& totals);

@@ -22,7 +22,7 @@ enum class Bound : uint8_t {
 };
 
 /// What a shard knew when it refused. It stays with the id, so that a repetition hears the same (corrections.md rule 1).
-/// Format:  docs/formats.md#commands
+/// Format:  docs/internals/formats.md#commands
 struct RefusalFigures {
   LogTime at;
   std::optional<Side> side;  // of the transfer: the account at fault

@@ -23,7 +23,7 @@ struct SearchRules {
 };
 
 /// What holds for a ledger as a whole. One shard gives the versions out, and all others take them over (corrections.md rule 4).
-/// Format:  docs/formats.md#ledger-rules
+/// Format:  docs/internals/formats.md#ledger-rules
 struct LedgerRules {
   uint64_t version = 0;  // 0: nobody has set any
   Calendar calendar;

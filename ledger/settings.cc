@@ -47,7 +47,8 @@ bool IsOpenedAs(const Account& account, const AccountSpec& spec) {
 
 void PutInForce(const AccountSettings& settings, Account* account, uint32_t level) {
   if (account->opened_as == 0) {
-    const bool split = level >= kLevelOfStrictOrder && !account->spec.extras->personal.sealed.empty();
+    const bool split =
+        IsActive(Feature::kStrictOrder, level) && !account->spec.extras->personal.sealed.empty();
     account->opened_as = split ? SplitChecksumOf(account->spec) : ChecksumOf(account->spec);
   }
   account->spec.limit = settings.limit;

@@ -24,7 +24,7 @@ paxledger_library(services_state COLD
 target_link_libraries(services_state PUBLIC base_log cluster_settings services_auth txn_shell Threads::Threads)
 
 # The keys that encrypt personal data: their cipher, their files, and their replication.
-paxledger_library(services_privacy COLD privacy/cipher.cc privacy/custody.cc privacy/key_repair.cc privacy/key_store.cc privacy/key_words.cc
+paxledger_library(services_privacy COLD privacy/cipher.cc privacy/key_coordinator.cc privacy/key_repair.cc privacy/key_store.cc privacy/key_words.cc
   privacy/vault.cc)
 target_link_libraries(services_privacy PUBLIC txn_core base_log cluster_settings Threads::Threads PRIVATE OpenSSL::Crypto)
 

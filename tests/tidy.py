@@ -16,21 +16,31 @@ import sys
 MAY_INCLUDE = {
     "base": set(),
     "files": {"base"},
+    "object_store": {"base"},
     "ledger": {"base"},
     "replication": {"base"},
     "cluster": {"base", "replication"},
-    "txn": {"base", "ledger", "replication", "cluster"},
+    "txn": {"base", "object_store", "ledger", "replication", "cluster"},
     "audit": {"base", "files", "ledger", "replication", "cluster", "txn"},
     "services": {"base", "files", "ledger", "replication", "cluster", "txn", "audit"},
     "api": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services"},
     "clients": {"base"},
-    "ops": {"base", "files", "ledger", "replication", "cluster", "txn", "audit", "services", "api", "clients"},
+    "backup": {"base", "object_store", "ledger", "replication", "cluster", "txn", "audit", "services", "clients"},
+    "warehouse": {"base", "object_store", "ledger", "cluster", "txn", "audit"},
+    "ops": {"base", "files", "object_store", "ledger", "replication", "cluster", "txn", "audit", "services", "api", "clients", "backup",
+            "warehouse"},
 }
 MAY_INCLUDE["tests"] = set(MAY_INCLUDE)
 # Programs outside the repository include the client by another name than its path.
 PUBLIC_HEADERS = {"api/client.h": "clients/cpp/include/api/client.h"}
-# The parts of ops/ that ledgerd is made of, and what they may not include.
-SERVER, NOT_IN_SERVER = ("ops/ledgerd/", "ops/backup/"), ("clients/", "ops/ledgerctl/", "ops/bench/")
+# The parts of ops/ and backup/ that ledgerd is made of, and what they may not include.
+SERVER = ("ops/ledgerd/", "backup/format/", "backup/snapshots/", "backup/replay/", "backup/writer/")
+NOT_IN_SERVER = ("clients/", "ops/ledgerctl/", "ops/bench/")
+# ledgerctl has flags and output. Only these of its files know the server's layers: for the form of a key, of an id, and for a limit.
+KNOW_THE_SERVER = ("ops/ledgerctl/access/keys_command.cc", "ops/ledgerctl/cli/transfer_ids.cc", "ops/ledgerctl/cluster/capacity.cc")
+# Each decoder of journal entries, and who may call it (ADR 0052).
+JOURNAL_DECODERS = {"DecodeEnvelope": ("replication/", "txn/shard/journal/decoded_entry.cc"), "ReadJournalValue": ("audit/fold/",),
+                    "SkimAnyLevel": ("txn/shard/journal/decoded_entry.", "backup/format/next_mark.h")}
 # A command group of ledgerctl may include itself, cli/ and these. Reconciliations read files with the flags of an import, and an
 # export has the tree heads of proofs.
 COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}}
@@ -39,6 +49,8 @@ COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}}
 ROOMS = {
     "files": ("cells", "formats", "profiles", "rows", "payments"),
     "txn": ("shard", "segments", "context", "write", "read", "index", "orders", "days", "balances", "compare", "archive"),
+    "backup": ("format", "snapshots", "writer", "replay", "verify", "resend"),
+    "warehouse": ("windows", "follower", "destinations", "verify"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",
                  "webhooks", "settings", "jobs"),
@@ -170,11 +182,20 @@ def check_includes(tree):
                 tree.report(path, line, "include", "replication/core/ is pure: only base/ and itself")
             if SECOND_OPINION.match(path) and to not in ("base", "files") and not SECOND_OPINION.match(target):
                 tree.report(path, line, "include", "this part of audit is a second opinion: only base/ and its like")
-            if path.startswith(SERVER) and target.startswith(NOT_IN_SERVER):
+            if path.startswith(SERVER) and target.startswith(NOT_IN_SERVER) and to in {top, *MAY_INCLUDE[top]}:
                 tree.report(path, line, "include", "the server includes neither the client nor the command-line tools: share code through base/")
+            if path.startswith("ops/ledgerctl/") and to in ("txn", "replication", "services") and path not in KNOW_THE_SERVER:
+                tree.report(path, line, "include", f"ledgerctl has flags and output: move the code that needs {to}/ to a library")
             group, other = (re.match(r"ops/ledgerctl/(\w+)/", file) for file in (path, target))
             if group and other and other[1] not in {group[1], "cli", *COMMAND_GROUP_MAY_INCLUDE.get(group[1], ())}:
                 tree.report(path, line, "include", f"{group[0]} may not include {other[0]}: move shared code to ops/ledgerctl/cli/")
+
+
+def check_journal_readers(tree):
+    for path, text in tree.files(tops=set(MAY_INCLUDE) - {"tests"}):
+        for match in re.finditer(rf"\b({'|'.join(JOURNAL_DECODERS)})\(", text):
+            if not path.startswith(JOURNAL_DECODERS[match[1]]):
+                tree.report(path, line_of(text, match.start()), "journal", f"`{match[1]}` checks no format level: use DecodedEntry")
 
 
 def check_imports(tree):
@@ -316,10 +337,9 @@ def check_one_definition(tree):
                 namespaces.append(opened[1])
             elif line.startswith("}  // namespace"):
                 namespaces = namespaces[:-1]
-            elif (named := re.match(r"(?:struct|class) (\w+)(?: final)?(?: : .*)? \{", line)) and "" not in namespaces:
+            elif (named := re.match(r"(?:struct|class|enum|enum class) (\w+)(?: final)?(?: : .*)? \{", line)) and "" not in namespaces:
                 name = "::".join([*namespaces, named[1]])
-                is_template = text.split("\n")[number - 2].startswith("template")
-                if not is_template and first.setdefault(name, path) != path:
+                if first.setdefault(name, path) != path:
                     tree.report(path, number, "twice", f"{first[name]} defines {name} too")
 
 
@@ -402,7 +422,7 @@ def check_readmes(tree):
 
 
 CHECKS = (check_includes, check_imports, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
-          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes)
+          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes, check_journal_readers)
 
 
 def findings(root):

@@ -49,6 +49,9 @@ class Tidy(unittest.TestCase):
     def test_a_class_is_defined_once(self):
         row = "namespace paxledger {\nstruct Row {};\n}  // namespace paxledger\n"
         self.assertEqual(self.rules({"ledger/apply.h": "#pragma once\n" + row, "txn/machine.h": "#pragma once\n" + row}), ["twice"])
+        for other in ("enum class Row : uint8_t {", "template <class T>\nclass Row {"):
+            files = {"ledger/apply.h": "#pragma once\n" + row, "txn/machine.h": "#pragma once\n" + row.replace("struct Row {", other)}
+            self.assertEqual(self.rules(files), ["twice"])
         local = "namespace {\n" + row + "}  // namespace\n"
         self.assertEqual(self.rules({"ledger/apply.h": "#pragma once\n" + row, "txn/machine.cc": CLEAN["txn/machine.cc"] + local}), [])
 
@@ -87,7 +90,7 @@ class Tidy(unittest.TestCase):
 
     def including(self, path, header):
         """The rules that are broken when the source `path` includes `header`."""
-        readmes = {f"{top}/README.md": "" for top in ("api", "clients", "ops", "services")}
+        readmes = {f"{top}/README.md": "" for top in ("api", "backup", "clients", "ops", "services")}
         return self.rules({**readmes, "tests/CMakeLists.txt": path, path: f'#include "{header}"\n'})
 
     def test_the_client_includes_only_base(self):
@@ -98,9 +101,18 @@ class Tidy(unittest.TestCase):
 
     def test_the_server_includes_neither_client_nor_cli(self):
         for header in ("clients/cpp/client.h", "api/client.h", "ops/ledgerctl/cli/table.h"):
-            for path in ("api/v1/keys/keys.cc", "services/auth/keys.cc", "ops/ledgerd/setup/deploy.cc", "ops/backup/copier.cc"):
+            for path in ("api/v1/keys/keys.cc", "services/auth/keys.cc", "ops/ledgerd/setup/deploy.cc", "backup/writer/copier.cc"):
                 self.assertEqual(self.including(path, header), ["include"], (path, header))
             self.assertEqual(self.including("ops/bench/main.cc", header), [], header)
+
+    def test_ledgerctl_leaves_the_journal_to_libraries(self):
+        self.assertEqual(self.including("ops/ledgerctl/backup/read.cc", "txn/machine.h"), ["include"])
+        self.assertEqual(self.including("backup/replay/read.cc", "txn/machine.h"), [])
+        self.assertEqual(self.including("backup/replay/read.cc", "ops/ledgerd/join.h"), ["include"])
+
+    def test_entries_have_one_checked_reader(self):
+        for decoder in ("DecodeEnvelope", "ReadJournalValue", "DecodedEntry::SkimAnyLevel"):
+            self.assertEqual(self.core(f"auto entry = {decoder}(value);"), ["journal"])
 
     def test_command_groups_share_code_through_cli(self):
         self.assertEqual(self.including("ops/ledgerctl/accounts/list.cc", "ops/ledgerctl/cli/table.h"), [])

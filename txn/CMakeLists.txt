@@ -16,14 +16,15 @@ paxledger_library(txn_core
     shard/state/history_layout.cc shard/state/history_writer.cc shard/id_store/id_block.cc shard/id_store/id_run.cc shard/id_store/id_store.cc
     shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc
   GROUP
-    shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc)
+    shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc
+    shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
 paxledger_library(txn_segments
   PLANTED
   segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc)
-target_link_libraries(txn_segments PUBLIC txn_core replication_driver absl::cord PRIVATE zstd)
+target_link_libraries(txn_segments PUBLIC object_store_core txn_core replication_driver absl::cord PRIVATE zstd)
 
 # Messages between nodes about transactions.
 paxledger_protobuf(txn_proto txn/context/node.proto)

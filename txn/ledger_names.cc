@@ -6,6 +6,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "base/status/cause.h"
 #include "txn/write/sandbox_names.h"
 
 namespace paxledger {
@@ -21,6 +22,14 @@ Deadline LookupDeadline(const EventsRequest& request) {
 
 // What the cluster keeps for itself has one name.
 bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() == '!'; }
+
+template <class Type, class... Types>
+constexpr bool kIsOneOf = (std::is_same_v<Type, Types> || ...);
+/// The callers of `ReadHolds` convert its names.
+template <class Result>
+constexpr bool kHasNoLedgerName =
+    kIsOneOf<Result, AccountRead, BalancesPage, ChangeAccountResult, ChartVersion, DaysPage, FollowUpPreview,
+             HoldsPage, LedgerRules, TransactionResult, TreeRead, TrialBalance, UnclearedPage>;
 
 /// The field of a request that names its ledger.
 template <class Request>
@@ -159,7 +168,7 @@ void LedgerNames::LookUp(std::vector<std::string> unknown, Deadline deadline,
   }
 }
 
-/// Puts the clients' ledger names into a result. A result without an overload is passed on unchanged.
+/// Puts the clients' ledger names into a result. A result must have an overload, or be listed in `kHasNoLedgerName`.
 struct LedgerNames::ToClientNames {
   LedgerNames& names;
 
@@ -226,7 +235,7 @@ struct LedgerNames::ToClientNames {
 
 template <class Result>
 DoneOr<Result> LedgerNames::WithClientNames(DoneOr<Result> done) {
-  if constexpr (std::is_invocable_v<ToClientNames, Result&>) {
+  if constexpr (!kHasNoLedgerName<Result>) {
     return [this, done = std::move(done)](absl::StatusOr<Result> result) mutable {
       if (result.ok()) ToClientNames{*this}(*result);
       done(std::move(result));
@@ -253,8 +262,7 @@ void LedgerNames::Forward(Method method, LookupError error, Deadline deadline, D
   Resolve(std::move(request), deadline,
           [this, method, error, deadline, done = std::move(done), ... rest = std::move(rest)](
               const absl::Status& known, Request stored) mutable {
-            if (!known.ok())
-              return done(error == LookupError::kAsItIs ? known : absl::UnavailableError(known.message()));
+            if (!known.ok()) return done(error == LookupError::kAsItIs ? known : AsUnavailable(known));
             (books_.*method)(std::move(stored), std::move(rest)..., deadline,
                              WithClientNames<Result>(std::move(done)));
           });
@@ -280,8 +288,7 @@ void LedgerNames::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadlin
                                                    std::vector<OpenAccountRequest> stored) mutable {
             if (!known.ok()) {
               std::vector<OpenAccountResult> failed(stored.size());
-              for (OpenAccountResult& result : failed)
-                result.failure = absl::UnavailableError(known.message());
+              for (OpenAccountResult& result : failed) result.failure = AsUnavailable(known);
               return done(std::move(failed));
             }
             std::vector<std::string> created;
@@ -309,7 +316,7 @@ void LedgerNames::Execute(std::vector<Transaction> transactions, LogTime after, 
             std::vector<TransactionResult> failed(stored.size());
             for (TransactionResult& result : failed) {
               result.state = TransactionState::kUnavailable;
-              result.reason = std::string(known.message());
+              result.Explain(known);
             }
             done(std::move(failed));
           });
@@ -317,33 +324,33 @@ void LedgerNames::Execute(std::vector<Transaction> transactions, LogTime after, 
 
 void LedgerNames::ChangeAccount(ChangeAccountRequest request, Deadline deadline,
                                 DoneOr<ChangeAccountResult> done) {
-  Forward(&LedgerService::ChangeAccount, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountService::ChangeAccount, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline deadline,
                                   DoneOr<FollowUpResult> done) {
-  Forward(&LedgerService::ExecuteFollowUp, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&PaymentService::ExecuteFollowUp, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request), after);
 }
 
 void LedgerNames::CancelTransaction(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
-  Forward(&LedgerService::CancelTransaction, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&PaymentService::CancelTransaction, LookupError::kUnavailable, deadline, std::move(done),
           std::move(key));
 }
 
 void LedgerNames::TryOut(Transaction transaction, Deadline deadline, DoneOr<TransactionResult> done) {
-  Forward(&LedgerService::TryOut, LookupError::kAsItIs, deadline, std::move(done), std::move(transaction));
+  Forward(&PaymentService::TryOut, LookupError::kAsItIs, deadline, std::move(done), std::move(transaction));
 }
 
 void LedgerNames::TryOutFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpResult> done) {
-  Forward(&LedgerService::TryOutFollowUp, LookupError::kAsItIs, deadline, std::move(done),
+  Forward(&PaymentService::TryOutFollowUp, LookupError::kAsItIs, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::TryOutChange(ChangeAccountRequest request, Deadline deadline,
                                DoneOr<ChangeAccountResult> done) {
-  Forward(&LedgerService::TryOutChange, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
+  Forward(&AccountService::TryOutChange, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
 }
 
 // --- reads ----------------------------------------------------------------------------------------------------------
@@ -359,45 +366,47 @@ void LedgerNames::ReadAccount(LedgerKey key, ReadMode mode, LogTime after, Deadl
           done(std::move(read));
         });
   }
-  Forward(&LedgerService::ReadAccount, LookupError::kAsItIs, deadline, std::move(done), std::move(key), mode,
+  Forward(&AccountService::ReadAccount, LookupError::kAsItIs, deadline, std::move(done), std::move(key), mode,
           after);
 }
 
 void LedgerNames::ReadTransaction(LedgerKey key, std::string recovery_token, Deadline deadline,
                                   DoneOr<TransferRead> done) {
-  Forward(&LedgerService::ReadTransaction, LookupError::kAsItIs, deadline, std::move(done), std::move(key),
+  Forward(&PaymentService::ReadTransaction, LookupError::kAsItIs, deadline, std::move(done), std::move(key),
           std::move(recovery_token));
 }
 
 void LedgerNames::ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit,
                                ReadMode mode, Deadline deadline, DoneOr<AccountPage> done) {
-  Forward(&LedgerService::ListAccounts, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger),
+  Forward(&AccountService::ListAccounts, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger),
           std::move(prefix), std::move(after), limit, mode);
 }
 
 void LedgerNames::ReadStatement(StatementRequest request, ReadMode mode, LogTime after, Deadline deadline,
                                 DoneOr<StatementPage> done) {
-  Forward(&LedgerService::ReadStatement, LookupError::kAsItIs, deadline, std::move(done), std::move(request),
+  Forward(&HistoryService::ReadStatement, LookupError::kAsItIs, deadline, std::move(done), std::move(request),
           mode, after);
 }
 
 void LedgerNames::ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) {
-  Forward(&LedgerService::ListTransfers, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
+  Forward(&HistoryService::ListTransfers, LookupError::kAsItIs, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                                    DoneOr<TrialBalance> done) {
-  Forward(&LedgerService::ReadTrialBalance, LookupError::kAsItIs, deadline, std::move(done),
+  Forward(&AccountingService::ReadTrialBalance, LookupError::kAsItIs, deadline, std::move(done),
           std::move(ledger), at);
 }
 
 void LedgerNames::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                              DoneOr<TrialBalance> done) {
-  Forward(&LedgerService::ReadMoment, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger), at);
+  Forward(&HistoryService::ReadMoment, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger),
+          at);
 }
 
 void LedgerNames::ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) {
-  Forward(&LedgerService::ReadTree, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
+  Forward(&AuditService::ReadTree, LookupError::kAsItIs, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
@@ -406,7 +415,7 @@ void LedgerNames::ReadEvents(EventsRequest request, DoneOr<EventsPage> done) {
   Resolve(std::move(ledger), deadline,
           [this, request = std::move(request), done = std::move(done)](const absl::Status& known,
                                                                        std::string name) mutable {
-            if (!known.ok()) return done(absl::UnavailableError(known.message()));
+            if (!known.ok()) return done(AsUnavailable(known));
             if (View(*this).GenerationOf(request.ledger) != 0)
               done = UnlessEmptied(request, name, std::move(done));
             request.ledger = std::move(name);
@@ -425,7 +434,7 @@ DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string
     ReadAccount(std::move(entry), ReadMode::kStrong, LogTime{}, deadline,
                 [this, request = std::move(request), name = std::move(name), page = std::move(page),
                  done = std::move(done)](const absl::StatusOr<AccountRead>& read) mutable {
-                  if (!read.ok()) return done(absl::UnavailableError(read.status().message()));
+                  if (!read.ok()) return done(AsUnavailable(read.status()));
                   std::string now = request.ledger;
                   View(*this).ToBooks(&now);
                   if (now == name) return done(std::move(page));
@@ -437,78 +446,79 @@ DoneOr<EventsPage> LedgerNames::UnlessEmptied(EventsRequest request, std::string
 // --- orders ---------------------------------------------------------------------------------------------------------
 
 void LedgerNames::ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
-  Forward(&LedgerService::ReadOrder, LookupError::kAsItIs, deadline, std::move(done), std::move(key));
+  Forward(&PaymentService::ReadOrder, LookupError::kAsItIs, deadline, std::move(done), std::move(key));
 }
 
 void LedgerNames::PreviewFollowUp(FollowUpRequest request, Deadline deadline, DoneOr<FollowUpPreview> done) {
-  Forward(&LedgerService::PreviewFollowUp, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&PaymentService::PreviewFollowUp, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ReadRelated(RelatedRequest request, Deadline deadline, DoneOr<RelatedPage> done) {
-  Forward(&LedgerService::ReadRelated, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&HistoryService::ReadRelated, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ResolveHolds(HoldBatchRequest request, LogTime after, Deadline deadline,
                                DoneOr<HoldBatchResult> done) {
-  Forward(&LedgerService::ResolveHolds, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&PaymentService::ResolveHolds, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request), after);
 }
 
 void LedgerNames::DrawFromSources(SourcedRequest request, LogTime after, Deadline deadline,
                                   DoneOr<FollowUpResult> done) {
-  Forward(&LedgerService::DrawFromSources, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&PaymentService::DrawFromSources, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request), after);
 }
 
 // --- rules, days and search -----------------------------------------------------------------------------------------
 
 void LedgerNames::ChangeRules(RulesRequest request, Deadline deadline, DoneOr<LedgerRules> done) {
-  Forward(&LedgerService::ChangeRules, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ChangeRules, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ClosePeriod(CloseRequest request, Deadline deadline, DoneOr<CloseResult> done) {
-  Forward(&LedgerService::ClosePeriod, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ClosePeriod, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ListPeriods(PeriodsRequest request, Deadline deadline, DoneOr<PeriodsPage> done) {
-  Forward(&LedgerService::ListPeriods, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ListPeriods, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ReadDays(DaysRequest request, Deadline deadline, DoneOr<DaysPage> done) {
-  Forward(&LedgerService::ReadDays, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
+  Forward(&AccountingService::ReadDays, LookupError::kUnavailable, deadline, std::move(done),
+          std::move(request));
 }
 
 void LedgerNames::ReadDayLines(DayLinesRequest request, Deadline deadline, DoneOr<DayLinesPage> done) {
-  Forward(&LedgerService::ReadDayLines, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ReadDayLines, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::Search(SearchRequest request, Deadline deadline, DoneOr<SearchPage> done) {
-  Forward(&LedgerService::Search, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
+  Forward(&HistoryService::Search, LookupError::kUnavailable, deadline, std::move(done), std::move(request));
 }
 
 void LedgerNames::ReadChart(ChartRequest request, Deadline deadline, DoneOr<ChartVersion> done) {
-  Forward(&LedgerService::ReadChart, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ReadChart, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ReadBalances(BalancesRequest request, Deadline deadline, DoneOr<BalancesPage> done) {
-  Forward(&LedgerService::ReadBalances, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ReadBalances, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ListUncleared(UnclearedRequest request, Deadline deadline, DoneOr<UnclearedPage> done) {
-  Forward(&LedgerService::ListUncleared, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&AccountingService::ListUncleared, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 
 void LedgerNames::ReadHolds(HoldsRequest request, Deadline deadline, DoneOr<HoldsPage> done) {
-  Forward(&LedgerService::ReadHolds, LookupError::kUnavailable, deadline, std::move(done),
+  Forward(&HistoryService::ReadHolds, LookupError::kUnavailable, deadline, std::move(done),
           std::move(request));
 }
 

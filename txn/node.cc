@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "base/status/cause.h"
 #include "replication/driver/guarded_clock.h"
 #include "txn/read/moments.h"
 
@@ -139,7 +140,7 @@ void Node::OnMessage(ReplicaId from, AppMessage message) {
       node_.remote().OnTold(from, *told);
     } else if (auto* question = std::get_if<Question>(&one)) {
       host_.OnQuestion(from, std::move(*question));
-    } else if (auto* answer = std::get_if<Answer>(&one)) {
+    } else if (auto* answer = std::get_if<NodeReply>(&one)) {
       node_.remote().OnAnswer(from, std::move(*answer));
     }
   }
@@ -368,7 +369,7 @@ Task<absl::StatusOr<EventsPage>> Node::ReadEventsWithOriginals(EventsRequest req
   // The request has no deadline, only a time until which to wait for the first event.
   const absl::Status added =
       co_await originals_.Add(&*page, Deadline{node_.now_us() + limits::kRequestTimeoutDefaultUs});
-  if (!added.ok()) co_return absl::UnavailableError(added.message());
+  if (!added.ok()) co_return AsUnavailable(added);
   co_return page;
 }
 

@@ -112,7 +112,7 @@ void NodeCluster::Handle(ReplicaId from, const AppMessage& message) {
 }
 
 Task<absl::StatusOr<DirectoryResult>> NodeCluster::Propose(DirectoryCommand command, Deadline deadline) {
-  if (NeedsLevelOfSettings(command) && registrar_.directory().level < kLevelOfSettings)
+  if (NeedsLevelOfSettings(command) && !IsActive(Feature::kSettings, registrar_.directory().level))
     co_return DirectoryResult{DirectoryOutcome::kLevelTooLow, ReplicaId{}, registrar_.directory().version};
   if (const auto* raise = std::get_if<RaiseLevel>(&command.change)) {
     if (absl::Status may = MayRaise(*raise); !may.ok()) co_return may;

@@ -13,7 +13,7 @@
 
 namespace paxledger {
 
-/// A node as one of a fleet: it announces its door, puts the cluster's settings into force, takes part in their release, and says how it is.
+/// A node as one of a fleet: it announces its API server, puts the cluster's settings into force, takes part in their release, and says how it is.
 /// Owns:    its tasks. Borrows context and registrar.
 /// Threads: the node's strand; `view` any.
 class NodeFleet {

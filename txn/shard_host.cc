@@ -145,7 +145,7 @@ void ShardHost::OnQuestion(ReplicaId from, Question question) {
   if (taken.ok()) taken = Admit(from, question);
   if (!taken.ok()) {
     refused_.Add();
-    return node_.mail().Send(from, Answer{question.call, std::move(taken)});
+    return node_.mail().Send(from, NodeReply{question.call, std::move(taken)});
   }
   ++running_;
   ++running_of_[PolicyOf(question.body).rank];
@@ -158,7 +158,7 @@ Task<void> ShardHost::Serve(ReplicaId from, Question question) {
       co_await AnswerHere(std::move(question.body), Deadline{node_.now_us() + question.within_us});
   --running_;
   --running_of_[rank];
-  node_.mail().Send(from, Answer{question.call, std::move(answer)});
+  node_.mail().Send(from, NodeReply{question.call, std::move(answer)});
 }
 
 // --- handlers -------------------------------------------------------------------------------------------------------

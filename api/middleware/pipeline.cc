@@ -51,7 +51,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kForbidden, call.path,
                         "this cluster is a read-only restore drill; this attempt had no effect. Send the "
                         "request to the real cluster");
-  if (const uint32_t level = HasLongId(call) ? kLevelOfOrders : call.spec->level; level > 1) {
+  if (const uint32_t level = HasLongId(call) ? LevelOf(Feature::kOrders) : call.spec->level; level > 1) {
     if (std::optional<HttpResponse> refused = RefuseBelowLevel(level, context, call))
       co_return *std::move(refused);
   }
@@ -73,7 +73,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
                                                : call.spec->handler;
   HttpResponse response = co_await handler(context, std::move(call));
   if (token_is_ahead && response.status == 200) AddStaleness(wanted_mode, 0, &response);
-  // The deadline was set by the client's wish (RFC 7240).
+  // The deadline was set by the client's request (RFC 7240).
   if (wait_s.has_value()) response.AddHeader("Preference-Applied", absl::StrCat("wait=", *wait_s));
   co_return response;
 }

@@ -3,7 +3,7 @@
 #include <functional>
 
 #include "api/middleware/approvals/approved_requests.h"
-#include "api/v1/webhooks/wishes.h"
+#include "api/v1/webhooks/webhook_requests.h"
 
 namespace paxledger {
 

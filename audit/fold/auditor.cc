@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/limits.h"
+#include "base/status/level_check.h"
 
 namespace paxledger::audit {
 namespace {
@@ -46,6 +47,7 @@ absl::StatusOr<AuditReport> Auditor::Run(std::string_view saved) {
   for (Lane& lane : lanes_) CompareClasses(lane);
   // What was in flight when the first shards were read has most likely been finished since.
   CatchUp();
+  if (!level_check_.ok()) return level_check_;
   fold_->Report(&report_);
   if (report_.verdict == Verdict::kPass && !report_.not_checked.empty())
     report_.verdict = Verdict::kIncomplete;
@@ -183,6 +185,8 @@ void Auditor::Ready(Lane& lane) {
   if (!lane.ready) return;
   lane.readable = ReadJournalValue(lane.page.entries[lane.next].value, &lane.value);
   lane.at_us = fold_->TimeOf(lane.shard, lane.value);
+  if (lane.readable) level_check_.Update(CheckFormatLevel(lane.value.level));
+  if (!level_check_.ok()) LoseAll(std::string(level_check_.message()));
 }
 
 void Auditor::Refill() {

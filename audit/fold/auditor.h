@@ -58,7 +58,7 @@ class Auditor {
 
   /// All of a report but `made_at_us` and `seconds`. What could not be read is said there. `saved`: where an earlier run ended, with the
   /// same ids; empty: from the first entry.
-  /// Errors: kFailedPrecondition  what was saved is of another cluster, or damaged
+  /// Errors: kFailedPrecondition  what was saved is of another cluster, or damaged; an entry has a newer format level
   ///         kUnavailable, ...    nothing could be read
   absl::StatusOr<AuditReport> Run(std::string_view saved = {});
   /// Before `Run`. See Fold::ReportOnly.
@@ -112,6 +112,7 @@ class Auditor {
   std::string cluster_id_;
   std::vector<Lane> lanes_;
   AuditReport report_;
+  absl::Status level_check_;
   uint64_t entries_ = 0;
 };
 

@@ -24,7 +24,7 @@ struct Span {
 };
 
 /// When the business days of a ledger begin, as its journal says.
-/// Format:  docs/formats.md#ledger-rules
+/// Format:  docs/internals/formats.md#ledger-rules
 struct BusinessDays {
   int64_t day_us = kDayUs;
   std::vector<std::pair<Day, int64_t>> offsets_us;  // each from its day on; ascending
@@ -37,7 +37,7 @@ struct BusinessDays {
   friend bool operator==(const BusinessDays&, const BusinessDays&) = default;
 };
 
-/// As docs/formats.md#canonical-encoding has a date.
+/// As docs/internals/formats.md#canonical-encoding has a date.
 Day ReadDay(ByteReader& in);
 /// "2026-03-31"
 std::string DayText(Day day);

@@ -221,7 +221,7 @@ ByRules Fold::JudgeByRules(Shard& shard, const Body& body) {
     if (of != nullptr && of->opens.has_value()) judged.opens.emplace_back(std::move(key), *of->opens);
   }
   const BodyTransfer& first = body.transfers.front();
-  judged.follows_calendar = first.kind == TransferKind::kPlan && level_ >= kLevelOfStrictOrder;
+  judged.follows_calendar = first.kind == TransferKind::kPlan && IsActive(Feature::kStrictOrder, level_);
   if (!first.plan.empty())
     plans_.Time(KeyOf(body.ledger, first.plan), shard.rules.DaysOf(first.debit_ledger), place_.at_us,
                 &judged);

@@ -16,7 +16,7 @@ namespace paxledger::audit {
 
 /// Closed periods: the cut of each is the latest of its gates, and its report is what the journals add up to (corrections.md rules 8 and 9).
 /// Memory:  two sums for each account of a ledger that has periods, and two for each period that it has lines in until that is judged.
-/// Format:  docs/formats.md#closed-periods
+/// Format:  docs/internals/formats.md#closed-periods
 class Periods {
  public:
   Periods(const AssetNames& assets, Findings& findings) : assets_(assets), findings_(findings) {}

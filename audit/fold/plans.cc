@@ -19,14 +19,14 @@ const char* Verb(IdFate::Kind how) { return how == IdFate::Kind::kCarriedOut ? "
 
 // The figure has the microseconds between tries in its lower half. Its upper half has the first and the last day, counted from 1, if
 // the plan follows the calendar.
-void Plans::Made(std::string_view plan, const BodyTransfer& transfer, const Movement& wished,
+void Plans::Made(std::string_view plan, const BodyTransfer& transfer, const Movement& requested,
                  const ByRules& rules) {
   auto figure = static_cast<Uint128>(rules.every_us);
   if (rules.follows_calendar) {
     figure |= static_cast<Uint128>(transfer.execute_on - kFirstDay + 1) << 64;
     figure |= static_cast<Uint128>(transfer.retry_until.value_or(transfer.execute_on) - kFirstDay + 1) << 96;
   }
-  ids_.Put(MadeKey(plan), {IdFate::Kind::kPlanned, HeadOf(wished), rules.due_at_us, figure});
+  ids_.Put(MadeKey(plan), {IdFate::Kind::kPlanned, HeadOf(requested), rules.due_at_us, figure});
 }
 
 void Plans::Time(std::string_view plan, const BusinessDays& days, int64_t voted_at_us, ByRules* payment) {

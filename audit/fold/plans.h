@@ -17,7 +17,7 @@ class Plans {
   Plans(IdBook& ids, Findings& findings) : ids_(ids), findings_(findings) {}
 
   /// `plan` and `by`, a transaction, are ledger keys.
-  void Made(std::string_view plan, const BodyTransfer& transfer, const Movement& wished,
+  void Made(std::string_view plan, const BodyTransfer& transfer, const Movement& requested,
             const ByRules& rules);
   /// Adds to `payment` when the plan is due by `days`, the calendar at the payment's vote.
   void Time(std::string_view plan, const BusinessDays& days, int64_t voted_at_us, ByRules* payment);

@@ -31,9 +31,11 @@ absl::Status Damaged() {
 }
 
 std::string Hashed(std::string_view bytes) { return Sha256(bytes).hex().substr(0, 40); }
-std::string ShelfPrefix(std::string_view shelf) { return absl::StrCat("s:", Hashed(shelf), ":"); }
-std::string PlaceOn(std::string_view shelf, uint64_t number) {
-  return absl::StrFormat("%s%016x", ShelfPrefix(shelf), ~number);
+std::string CollectionPrefix(std::string_view collection) {
+  return absl::StrCat("s:", Hashed(collection), ":");
+}
+std::string PlaceOn(std::string_view collection, uint64_t number) {
+  return absl::StrFormat("%s%016x", CollectionPrefix(collection), ~number);
 }
 
 OpenAccountRequest RowOf(std::string id, std::string bytes) {
@@ -160,26 +162,26 @@ absl::StatusOr<Card> Archive::Find(std::string_view name) {
   return Decode(*(*read)->account);
 }
 
-absl::Status Archive::Append(std::string_view shelf, const Card& card, std::optional<uint64_t> behind) {
+absl::Status Archive::Append(std::string_view collection, const Card& card, std::optional<uint64_t> behind) {
   for (int rivals = 0; rivals < kRivalsMax; ++rivals) {
     Card newest;
-    absl::Status status = Walk(shelf, [&](const Card& found) {
+    absl::Status status = Walk(collection, [&](const Card& found) {
       newest = found;
       return false;
     });
     if (!status.ok() || (newest.digest == card.digest && newest.note == card.note)) return status;
     if (behind.value_or(newest.number) != newest.number) break;
-    status = Write({RowOf(PlaceOn(shelf, newest.number + 1), Encode(card, newest.number + 1))});
+    status = Write({RowOf(PlaceOn(collection, newest.number + 1), Encode(card, newest.number + 1))});
     if (!absl::IsAlreadyExists(status)) return status;
   }
   return absl::AbortedError(
       "another request wrote at the same time, so this attempt was not saved; send it again");
 }
 
-absl::Status Archive::Walk(std::string_view shelf, absl::FunctionRef<bool(const Card&)> each,
+absl::Status Archive::Walk(std::string_view collection, absl::FunctionRef<bool(const Card&)> each,
                            uint64_t below) {
   absl::Status status;
-  status.Update(List(ShelfPrefix(shelf), PlaceOn(shelf, below), [&](const AccountRow& row) {
+  status.Update(List(CollectionPrefix(collection), PlaceOn(collection, below), [&](const AccountRow& row) {
     const absl::StatusOr<Card> card = Decode(row.account);
     status = card.status();
     return card.ok() && each(*card);

@@ -10,7 +10,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "audit/jobs/jobs.h"
-#include "txn/context/ledger_service.h"
+#include "txn/context/services/account_service.h"
 
 namespace paxledger::audit {
 
@@ -23,7 +23,7 @@ struct Card {
   int64_t at_us = 0;
   std::string digest{};
   uint64_t parts = 0;
-  uint64_t number = 0;  // on its shelf, from 1
+  uint64_t number = 0;  // on its collection, from 1
 };
 
 /// Errors: kResourceExhausted
@@ -35,14 +35,14 @@ struct Card {
 /// restored as the books are (ADR 0028).
 /// Threads: the job's; every call waits.
 /// Errors:  kUnavailable, kDeadlineExceeded (of a write: unknown), kResourceExhausted, kCancelled, kDataLoss
-/// Format:  docs/formats.md#records
+/// Format:  docs/internals/formats.md#records
 class Archive {
  public:
-  Archive(LedgerService& service, Clock& clock, JobRun& run) : service_(service), clock_(clock), run_(run) {}
+  Archive(AccountService& service, Clock& clock, JobRun& run) : service_(service), clock_(clock), run_(run) {}
 
   JobRun& run() const { return run_; }
 
-  /// Nobody finds it before its card has a name or a place on a shelf.
+  /// Nobody finds it before its card has a name or a place on a collection.
   [[nodiscard]] absl::Status Store(std::string_view document, Card* card);
   [[nodiscard]] absl::StatusOr<std::string> Load(const Card& card);
 
@@ -53,10 +53,10 @@ class Archive {
 
   /// Unless the newest there is the same. With `behind`, only if the newest has that number.
   /// Errors: kAborted  somebody else was faster
-  [[nodiscard]] absl::Status Append(std::string_view shelf, const Card& card,
+  [[nodiscard]] absl::Status Append(std::string_view collection, const Card& card,
                                     std::optional<uint64_t> behind = {});
   /// Newest first, from below a number, until `each` says false.
-  [[nodiscard]] absl::Status Walk(std::string_view shelf, absl::FunctionRef<bool(const Card&)> each,
+  [[nodiscard]] absl::Status Walk(std::string_view collection, absl::FunctionRef<bool(const Card&)> each,
                                   uint64_t below = UINT64_MAX);
 
  private:
@@ -65,7 +65,7 @@ class Archive {
                     absl::FunctionRef<bool(const AccountRow&)> each);
   Deadline Soon() const;
 
-  LedgerService& service_;
+  AccountService& service_;
   Clock& clock_;
   JobRun& run_;
 };

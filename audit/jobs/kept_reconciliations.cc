@@ -23,7 +23,7 @@ constexpr std::string_view kAll = "reconciliations";
 constexpr std::string_view kErasedReason = "(erased)";
 
 std::string NameOf(std::string_view id) { return files::Cat("reconciliation/", id); }
-std::string ShelfOf(std::string_view kind, const Worksheet& sheet) {
+std::string CollectionOf(std::string_view kind, const Worksheet& sheet) {
   return files::Cat(kind, "/", sheet.ledger, "/", sheet.account);
 }
 absl::Status OfLaterRelease() {
@@ -148,7 +148,8 @@ absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, con
   if (sheet.own_upload != 0) out.I64(sheet.uploads[sheet.own_upload - 1].expires_at_us);
   absl::Status status = StoreWorksheet(sheet, &card);
   if (status.ok()) status = archive_.Name(NameOf(kept.job.id), card);
-  if (status.ok() && chain == Chain::kJoins) status = archive_.Append(ShelfOf("statements", sheet), card);
+  if (status.ok() && chain == Chain::kJoins)
+    status = archive_.Append(CollectionOf("statements", sheet), card);
   return status.ok() ? archive_.Append(kAll, card) : status;
 }
 
@@ -202,7 +203,7 @@ absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
   std::pair<int64_t, bool> best{-1, false};
   std::set<std::pair<int64_t, std::string>> begun;
   std::map<Digest, Card> first_of_request;
-  absl::Status walked = archive_.Walk(ShelfOf("statements", *sheet), [&](const Card& card) {
+  absl::Status walked = archive_.Walk(CollectionOf("statements", *sheet), [&](const Card& card) {
     const Note note = NoteOf(card);
     first_of_request[note.kept.request] = card;
     const bool replaced = !begun.emplace(card.first_day, note.opening).second;
@@ -224,7 +225,7 @@ absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
 
 absl::Status KeptReconciliations::CheckNext(Worksheet* sheet) {
   std::optional<Card> first;  // of several attempts the newest, which comes first
-  absl::Status walked = archive_.Walk(ShelfOf("statements", *sheet), [&](const Card& card) {
+  absl::Status walked = archive_.Walk(CollectionOf("statements", *sheet), [&](const Card& card) {
     if (card.first_day > sheet->last_day && (!first.has_value() || card.first_day < first->first_day))
       first = card;
     return true;
@@ -239,7 +240,7 @@ absl::StatusOr<std::vector<LineDecision>> KeptReconciliations::FindDecisions(con
   const Card lines = CardOfLines(sheet);
   std::vector<Card> cards;
   decisions_seen_ = 0;
-  absl::Status walked = archive_.Walk(ShelfOf("decisions", sheet), [&](const Card& card) {
+  absl::Status walked = archive_.Walk(CollectionOf("decisions", sheet), [&](const Card& card) {
     decisions_seen_ = std::max(decisions_seen_, card.number);
     if (card.first_day <= lines.last_day && card.last_day >= lines.first_day) cards.push_back(card);
     return true;
@@ -287,7 +288,7 @@ absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDe
         "needs a proposal or a differing pair, and `reopen` needs items that were decided before");
   Card card = CardOfLines(*sheet);
   const absl::Status stored = StoreDecisions(*sheet, std::move(decisions), &card);
-  return stored.ok() ? archive_.Append(ShelfOf("decisions", *sheet), card, decisions_seen_) : stored;
+  return stored.ok() ? archive_.Append(CollectionOf("decisions", *sheet), card, decisions_seen_) : stored;
 }
 
 }  // namespace paxledger::audit

@@ -9,7 +9,7 @@
 #include "audit/fold/auditor.h"
 #include "audit/jobs/jobs.h"
 #include "base/clock.h"
-#include "txn/context/ledger_service.h"
+#include "txn/context/services/audit_service.h"
 
 namespace paxledger::audit {
 
@@ -17,8 +17,7 @@ namespace paxledger::audit {
 /// Threads: the job's.
 class NodePages : public PageSource {
  public:
-  NodePages(LedgerService& service, Clock& clock, JobRun& run)
-      : service_(service), clock_(clock), run_(run) {}
+  NodePages(AuditService& service, Clock& clock, JobRun& run) : service_(service), clock_(clock), run_(run) {}
   std::vector<absl::StatusOr<std::string>> Read(const std::vector<PageWish>& wishes) override;
   void Pause() override;
 
@@ -27,7 +26,7 @@ class NodePages : public PageSource {
   /// False: it did not rest.
   bool GiveWay(const PageWish& wish);
 
-  LedgerService& service_;
+  AuditService& service_;
   Clock& clock_;
   JobRun& run_;
   const int64_t began_us_ = clock_.MonotonicMicros();

@@ -71,7 +71,7 @@ uint64_t FreeBytes(const std::string& folder) {
   return std::filesystem::space(folder, ignored).available;
 }
 
-ReportDesk::ReportDesk(LedgerService& service, Clock& clock, std::string folder, const Signer* signer,
+ReportDesk::ReportDesk(AuditService& service, Clock& clock, std::string folder, const Signer* signer,
                        AuditRoom room)
     : service_(service),
       clock_(clock),

@@ -11,7 +11,7 @@
 #include "audit/report/store.h"
 #include "base/async/work_thread.h"
 #include "base/clock.h"
-#include "txn/context/ledger_service.h"
+#include "txn/context/services/audit_service.h"
 
 namespace paxledger::audit {
 
@@ -32,7 +32,7 @@ class ReportDesk {
  public:
   /// Ids of transactions that a fold meets go to `folder`/scratch, which is gone after each audit and, where a crash ended one, from
   /// here on; reports go to `folder`/reports.
-  ReportDesk(LedgerService& service, Clock& clock, std::string folder, const Signer* signer,
+  ReportDesk(AuditService& service, Clock& clock, std::string folder, const Signer* signer,
              AuditRoom room = {});
 
   /// Whether an audit may begin. To be asked on the thread of `disk`.
@@ -51,7 +51,7 @@ class ReportDesk {
   absl::Status FindRoom(uint64_t reserves) const;
   absl::Status CompareReplicas(JobRun& run, AuditReport* report);
 
-  LedgerService& service_;
+  AuditService& service_;
   Clock& clock_;
   const std::string folder_;
   const Signer* signer_;

@@ -10,7 +10,7 @@
 
 namespace paxledger::audit {
 
-/// Groups the lines that are in no group yet, by rules in a fixed order and without a score, so that an auditor can follow (docs/files.md). Only
+/// Groups the lines that are in no group yet, by rules in a fixed order and without a score, so that an auditor can follow (docs/guides/files.md). Only
 /// what names each other is matched; what agrees in amounts and days alone is proposed. The result follows from the input alone.
 /// Time: O(n log n), and a bounded search for subsets.
 void Match(int64_t days_apart_max, Worksheet* sheet);

@@ -32,7 +32,7 @@ StatementText TakeText(Worksheet* sheet);
 /// Gives the lines of `upload` their text again. False: the text does not have all of these lines.
 [[nodiscard]] bool RestoreText(size_t upload, const StatementText& text, Worksheet* sheet);
 
-/// Format:  docs/formats.md#records
+/// Format:  docs/internals/formats.md#records
 std::string EncodeStatementText(const StatementText& text);
 std::optional<StatementText> DecodeStatementText(std::string_view bytes);
 

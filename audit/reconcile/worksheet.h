@@ -43,7 +43,7 @@ struct Upload {
 };
 
 /// A statement beside the books. A line is in one group at most.
-/// Format:  docs/formats.md#records
+/// Format:  docs/internals/formats.md#records
 struct Worksheet {
   std::string ledger, account, asset;
   int64_t first_day = 0, last_day = 0;
@@ -85,7 +85,7 @@ void HoldAgainstNext(const Worksheet& next, Worksheet* sheet);
 /// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);
 
-/// A worksheet with uploads needs kLevelOfArchive.
+/// A worksheet with uploads needs Feature::kArchive.
 std::string EncodeWorksheet(const Worksheet& sheet);
 std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions);

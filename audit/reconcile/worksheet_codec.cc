@@ -1,4 +1,4 @@
-// Format: docs/formats.md#records
+// Format: docs/internals/formats.md#records
 #include <algorithm>
 #include <cstdint>
 #include <optional>

@@ -12,14 +12,14 @@
 
 #include "absl/strings/str_cat.h"
 
-/// Part of connection.h: what keeps a client from a door, in words that say what to do.
+/// Part of connection.h: what keeps a client from an API server, in words that say what to do.
 namespace paxledger {
 
 /// Whether waiting may help.
 enum class Outlook : uint8_t {
   kMayPass,  // it starts, is slow, or went away a moment ago
   kAbsent,  // nobody is there: where nobody ever was, it is more likely a wrong address than a node that starts
-  kLasting,  // a certificate, or what is no door at all
+  kLasting,  // a certificate, or what is no API server at all
 };
 
 struct DoorTrouble {

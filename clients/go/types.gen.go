@@ -597,6 +597,9 @@ type AuditReport struct {
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
 
+	// The options that can resolve `failure`, without their dashes.
+	AskedOptions []string `json:"asked_options,omitempty"`
+
 	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
 
@@ -1594,6 +1597,9 @@ type ImportPreview struct {
 	// Options that you still have to set.
 	Lacking []string `json:"lacking,omitempty"`
 
+	// The options that can resolve `why`, without their dashes.
+	AskedOptions []string `json:"asked_options,omitempty"`
+
 	// Inconsistencies in the file's balances.
 	Findings []string `json:"findings,omitempty"`
 
@@ -1727,6 +1733,9 @@ type Job struct {
 
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
+
+	// The options that can resolve `failure`, without their dashes.
+	AskedOptions []string `json:"asked_options,omitempty"`
 
 	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`
@@ -2877,6 +2886,9 @@ type Reconciliation struct {
 
 	// True if you can fix the failure by setting the option that `failure` names.
 	Asks bool `json:"asks,omitempty"`
+
+	// The options that can resolve `failure`, without their dashes.
+	AskedOptions []string `json:"asked_options,omitempty"`
 
 	// When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`.
 	ExpiresAt *time.Time `json:"expires_at,omitempty"`

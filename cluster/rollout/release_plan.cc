@@ -47,7 +47,7 @@ absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) 
                    resting->name, "`"));
 }
 
-absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWish& wish,
+absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWish& request,
                                           const Directory& directory) {
   if (change.value.empty() || !change.key.ledger.empty() || !change.key.data_centre.empty())
     return absl::InvalidArgumentError(
@@ -62,24 +62,25 @@ absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWis
     return absl::FailedPreconditionError(
         absl::StrCat("the next node to upgrade is ", next->name, ", not ", change.key.node));
   change.key.node = next->name;
-  if (!wish.at_once) change.steps = {{.node = next->name}};
+  if (!request.at_once) change.steps = {{.node = next->name}};
   return change;
 }
 
-absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, const SettingSpec& spec,
+absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& request, const SettingSpec& spec,
                                                    const Directory& directory) {
   std::vector<ReleaseStep> steps;
-  const bool limited = !wish.key.node.empty() || !wish.key.data_centre.empty();
-  if (!wish.shares.empty() && (limited || !spec.of_requests))
+  const bool limited = !request.key.node.empty() || !request.key.data_centre.empty();
+  if (!request.shares.empty() && (limited || !spec.of_requests))
     return absl::InvalidArgumentError(
         "shares can be used only for a setting that applies to requests, and not together with a node or a "
         "data centre");
   if (limited) {
-    steps.push_back({.data_centre = wish.key.data_centre, .node = wish.key.node});
+    steps.push_back({.data_centre = request.key.data_centre, .node = request.key.node});
   } else if (!spec.of_requests) {
     for (const std::string& name : DataCentres(directory)) steps.push_back({.data_centre = name});
   } else {
-    const std::vector<uint64_t> shares = wish.shares.empty() ? std::vector<uint64_t>{1, 10, 50} : wish.shares;
+    const std::vector<uint64_t> shares =
+        request.shares.empty() ? std::vector<uint64_t>{1, 10, 50} : request.shares;
     if (shares.size() > limits::kReleaseStepsMax || shares.front() < 1 || shares.back() > kShareMax ||
         std::ranges::adjacent_find(shares, std::greater_equal()) != shares.end())
       return absl::InvalidArgumentError(
@@ -92,44 +93,47 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& wish, cons
 
 }  // namespace
 
-absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory) {
-  if (wish.step_s < 1 || wish.step_s > kStepSecondsMax)
+absl::StatusOr<SettingChange> PlanChange(const SettingWish& request, const Directory& directory) {
+  if (request.step_s < 1 || request.step_s > kStepSecondsMax)
     return absl::InvalidArgumentError("a rollout step must last from 1 second to 1 day");
-  if (wish.at_once && !wish.shares.empty())
+  if (request.at_once && !request.shares.empty())
     return absl::InvalidArgumentError("shares cannot be combined with at_once");
-  SettingChange change{
-      .key = wish.key, .value = wish.value, .by = wish.by, .step_s = static_cast<uint32_t>(wish.step_s)};
-  change.key.name = std::string(StoredSettingName(wish.key.name));
+  SettingChange change{.key = request.key,
+                       .value = request.value,
+                       .by = request.by,
+                       .step_s = static_cast<uint32_t>(request.step_s)};
+  change.key.name = std::string(StoredSettingName(request.key.name));
   // What is left of another release, or of a node that is gone, can always be taken out.
-  if (wish.at_once && wish.value.empty() && !directory.settings.ValueOf(change.key).empty()) return change;
-  if (absl::Status place = CheckPlace(wish.key, directory); !place.ok()) return place;
-  if (wish.key.name == kProgramOfNode) return PlanProgram(std::move(change), wish, directory);
+  if (request.at_once && request.value.empty() && !directory.settings.ValueOf(change.key).empty())
+    return change;
+  if (absl::Status place = CheckPlace(request.key, directory); !place.ok()) return place;
+  if (request.key.name == kProgramOfNode) return PlanProgram(std::move(change), request, directory);
   const SettingSpec* spec = FindSetting(change.key.name);
   if (spec == nullptr) {
     const auto name = [](std::string* out, const SettingSpec& known) { out->append(known.name); };
     return absl::InvalidArgumentError(
         absl::StrCat("no such setting; the settings are ", absl::StrJoin(SettingSpecs(), ", ", name)));
   }
-  if (!wish.value.empty()) {
-    const std::optional<int64_t> number = spec->Read(wish.value);
+  if (!request.value.empty()) {
+    const std::optional<int64_t> number = spec->Read(request.value);
     if (!number.has_value())
-      return absl::InvalidArgumentError(absl::StrCat(wish.key.name, " must be a whole number from ",
+      return absl::InvalidArgumentError(absl::StrCat(request.key.name, " must be a whole number from ",
                                                      spec->least, " to ", spec->most, " (", spec->unit, ")"));
     change.value = absl::StrCat(*number);
   }
-  if (!wish.key.ledger.empty() && !spec->of_requests)
+  if (!request.key.ledger.empty() && !spec->of_requests)
     return absl::InvalidArgumentError(
-        absl::StrCat(wish.key.name, " is set for whole nodes, not for a ledger"));
+        absl::StrCat(request.key.name, " is set for whole nodes, not for a ledger"));
   if (spec->id == Setting::kNodeRest) {
-    if (wish.key.node.empty())
+    if (request.key.node.empty())
       return absl::InvalidArgumentError(
-          absl::StrCat(wish.key.name, " applies to one node: set `node`, or --node in ledgerctl"));
-    if (absl::Status may = NobodyRests(directory, wish.key.node); !may.ok() && change.value == "1")
+          absl::StrCat(request.key.name, " applies to one node: set `node`, or --node in ledgerctl"));
+    if (absl::Status may = NobodyRests(directory, request.key.node); !may.ok() && change.value == "1")
       return may;
     return change;  // who rests has no payments to be judged by
   }
-  if (wish.at_once) return change;
-  absl::StatusOr<std::vector<ReleaseStep>> steps = PlanSteps(wish, *spec, directory);
+  if (request.at_once) return change;
+  absl::StatusOr<std::vector<ReleaseStep>> steps = PlanSteps(request, *spec, directory);
   if (!steps.ok()) return steps.status();
   change.steps = *std::move(steps);
   return change;

@@ -18,10 +18,10 @@ struct SettingWish {
   std::vector<uint64_t> shares{};  // percent of accounts; empty: 1, 10 and 50
 };
 
-/// Holds the wish against what this release knows of the setting, and plans its steps: by shares of accounts for a setting of requests, else
+/// Holds the request against what this release knows of the setting, and plans its steps: by shares of accounts for a setting of requests, else
 /// one data centre after the other, or the one place that it is limited to.
 /// Errors: kInvalidArgument, kFailedPrecondition  the text says what to do instead
-absl::StatusOr<SettingChange> PlanChange(const SettingWish& wish, const Directory& directory);
+absl::StatusOr<SettingChange> PlanChange(const SettingWish& request, const Directory& directory);
 
 /// The node that gets `program` next: a whole data centre comes before the next one, so that each shard keeps a majority of old replicas to
 /// compare the first new one with. nullptr: all have it.
@@ -29,7 +29,7 @@ const NodeEntry* NextToUpgrade(std::string_view program, const Directory& direct
 
 /// nullptr: no node rests.
 const NodeEntry* RestingNode(const Directory& directory);
-/// Those of the directory. Of several nodes that are to rest, by wishes that met, one does: else no node might be ready.
+/// Those of the directory. Of several nodes that are to rest, by requests that met, one does: else no node might be ready.
 std::vector<SettingValue> ValuesInForce(const Directory& directory);
 
 /// Errors: kFailedPrecondition  the old value would have a second node rest

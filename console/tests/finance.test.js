@@ -23,7 +23,7 @@ test("a value cannot add an option to a mapping", () => {
 
 test("the reader's flags become the form's fields", () => {
   const why = 'line 2: "--x" is 1500 or 1.5: add --decimal dot or --decimal comma, or add --take-doubtful';
-  assert.deepEqual(optionsAsked(why), ["decimal"]);
+  assert.deepEqual(optionsAsked({ asked_options: ["decimal", "take-doubtful"] }), ["decimal"]);
   assert.equal(inWords(why), 'line 2: "--x" is 1500 or 1.5: choose “Decimal point” or “Decimal comma”, or choose “Import anyway”');
 });
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-/// What a file of others may ask for. docs/files.md names them too.
+/// What a file of others may ask for. docs/guides/files.md names them too.
 namespace paxledger::files {
 
 inline constexpr uint64_t kFileBytesMax = uint64_t{4} << 30;  // as it is, and out of a ZIP

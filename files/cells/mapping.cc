@@ -7,6 +7,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/text.h"
 
@@ -89,7 +90,7 @@ std::span<const Option> OptionsFor(Purpose purpose) {
 absl::Status Mapping::Set(std::string_view name, std::string_view value) {
   const Option* option = std::ranges::find(kOptions, name, &Option::name);
   if (option == std::end(kOptions)) return Question("unknown option ", Quoted(name));
-  if (!IsUtf8(value)) return Question("--", name, " is not valid UTF-8: check the encoding of your terminal");
+  if (!IsUtf8(value)) return WrongOption(name, " is not valid UTF-8: check the encoding of your terminal");
   if (name == "delimiter" && (value == "\t" || value == "\\t")) value = "tab";
   if (name == "delimiter" && value == " ") value = "space";
   if (name == "delimiter" && !Listed(value, "tab space") && (value.size() != 1 || Holds("\"\r\n", value)))
@@ -102,10 +103,10 @@ absl::Status Mapping::Set(std::string_view name, std::string_view value) {
       Holds(choices, "|")) {
     text = Folded(text);
     if (std::ranges::count(Split(choices, "|"), text) == 0)
-      return Question("--", name, " must be one of ", choices, ", not ", Quoted(value));
+      return WrongOption(name, " must be one of ", choices, ", not ", Quoted(value));
   }
   if (uint32_t number = 0; option->value == "N" && !absl::SimpleAtoi(text, &number))
-    return Question("--", name, " must be a number, not ", Quoted(value));
+    return WrongOption(name, " must be a number, not ", Quoted(value));
   values_[std::string(name)] = std::move(text);
   return absl::OkStatus();
 }
@@ -128,7 +129,7 @@ absl::StatusOr<Mapping> Mapping::Parse(std::string_view text) {
     const absl::Status set = mapping.Has(name)
                                  ? Question(name, " is given twice")
                                  : mapping.Set(name, ToStd(absl::StripAsciiWhitespace(ToAbsl(line))));
-    if (!set.ok()) return Question("line ", number, ": ", set.message());
+    if (!set.ok()) return WithContext(Cat("line ", number), set);
   }
   return mapping;
 }

@@ -9,6 +9,7 @@
 
 #include "absl/status/status.h"
 #include "base/planted.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
@@ -107,8 +108,8 @@ class Bai2Reader {
     if (statement.currency.empty()) statement.currency = currency_;
     statement.first_day = statement.last_day = day_;
     if (const uint32_t own = DecimalsOf(statement.currency); own != 2 && !decimals_.has_value())
-      return Question("line ", line_, ": banks write ", statement.currency, " with ", own,
-                      " decimals or with 2, depending on the bank: add --bai2-decimals");
+      return AskFor("bai2-decimals", "line ", line_, ": banks write ", statement.currency, " with ", own,
+                    " decimals or with 2, depending on the bank: add --bai2-decimals");
     while (!record.empty()) {
       const std::string_view type = TakeField(&record);
       if (type.empty()) continue;  // a comma too many, before the slash

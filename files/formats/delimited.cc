@@ -13,6 +13,7 @@
 #include "absl/strings/ascii.h"
 #include "base/planted.h"
 #include "base/text/csv.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/text.h"
 #include "files/formats/formats.h"
@@ -134,19 +135,19 @@ std::pair<bool, size_t> Fit(const Spool& head, char delimiter, IsHeader is_heade
 
 absl::StatusOr<char> FindDelimiter(const Spool& text, std::string_view told, IsHeader is_header) {
   const Spool head(text.Read(0, kRecordBytesMax));
-  std::optional<char> wished;
-  if (!told.empty()) wished = told == "tab" ? '\t' : told == "space" ? ' ' : told.front();
-  if (wished.has_value() && Fit(head, *wished, is_header).first) return *wished;
+  std::optional<char> requested;
+  if (!told.empty()) requested = told == "tab" ? '\t' : told == "space" ? ' ' : told.front();
+  if (requested.has_value() && Fit(head, *requested, is_header).first) return *requested;
   std::vector<std::pair<std::pair<bool, size_t>, char>> fits;
   for (char delimiter : {',', ';', '\t', '|'}) fits.emplace_back(Fit(head, delimiter, is_header), delimiter);
   std::ranges::sort(fits, std::greater(),
                     [](const auto& fit) { return std::tuple(fit.first, fit.second == ',', fit.second); });
   const auto& [best, delimiter] = fits.front();
   // A file that was saved again with another one proves that by its header.
-  if (wished.has_value() && !best.first) return *wished;
+  if (requested.has_value() && !best.first) return *requested;
   if (best.second > 0 && best == fits[1].first)
-    return Question("the delimiter could be ", Quoted(NameOf(delimiter)), " or ",
-                    Quoted(NameOf(fits[1].second)), ": add --delimiter");
+    return AskFor("delimiter", "the delimiter could be ", Quoted(NameOf(delimiter)), " or ",
+                  Quoted(NameOf(fits[1].second)), ": add --delimiter");
   return delimiter;
 }
 

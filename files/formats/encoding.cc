@@ -13,6 +13,7 @@
 
 #include "absl/strings/str_format.h"
 #include "base/text/utf8.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 #include "files/cells/words.h"
 
@@ -40,8 +41,8 @@ icu::LocalUConverterPointer Converter(const std::string& name) {
 absl::StatusOr<DecodedText> Convert(const Spool& bytes, size_t from, Encoding encoding) {
   const icu::LocalUConverterPointer source = Converter(encoding.name), target = Converter("UTF-8");
   if (source.isNull())
-    return Question("the encoding ", Quoted(encoding.name),
-                    " is unknown: set --encoding to a name such as windows-1252");
+    return AskFor("encoding", "the encoding ", Quoted(encoding.name),
+                  " is unknown: set --encoding to a name such as windows-1252");
   UErrorCode error = U_ZERO_ERROR;
   ucnv_setFromUCallBack(target.getAlias(), UCNV_FROM_U_CALLBACK_STOP, nullptr, nullptr, nullptr, &error);
   Spool text = bytes.Another();
@@ -213,7 +214,7 @@ Encoding ChoosePage(Census census, std::string_view head) {
 
 absl::Status Encoding::Doubt(std::string_view text) const {
   for (const auto& [character, question] : doubts) {
-    if (Holds(text, character)) return Question(question);
+    if (Holds(text, character)) return AskFor("encoding", question);
   }
   return absl::OkStatus();
 }

@@ -20,6 +20,7 @@
 #include "base/bytes.h"
 #include "base/planted.h"
 #include "files/cells/amount.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
@@ -252,10 +253,10 @@ absl::StatusOr<Table> ReadWorkbook(const Spool& bytes, std::string_view sheet, I
     by_likeness[likeness].push_back(all.back());
     if (likeness == by_likeness.rbegin()->first) best = *std::move(table);
   }
-  if (!best.has_value()) return Question("--sheet must name one of ", absl::StrJoin(all, ", "));
+  if (!best.has_value()) return WrongOption("sheet", " must name one of ", absl::StrJoin(all, ", "));
   if (const std::vector<std::string>& alike = by_likeness.rbegin()->second; alike.size() > 1)
-    return Question("the payments could be in any of the sheets ", absl::StrJoin(alike, ", "),
-                    ": add --sheet");
+    return AskFor("sheet", "the payments could be in any of the sheets ", absl::StrJoin(alike, ", "),
+                  ": add --sheet");
   return *std::move(best);
 }
 

@@ -38,7 +38,7 @@ struct Payment {
 };
 
 /// The file has an asset.
-/// Format:  docs/formats.md#imported-ids
+/// Format:  docs/internals/formats.md#imported-ids
 Payment MakePayment(const File& file, const Row& row);
 /// `id` and `suffix`; where that is too long, a digest stands for the id.
 std::string SuffixedId(std::string_view id, std::string_view suffix);

@@ -19,7 +19,7 @@ namespace paxledger::files {
 /// earlier imports show where that fails: a bank changed a text, or a download begins within a day. Borrows the file.
 ///     PaymentList list(file);  list.Recall(earlier marks);  list.Settle(...);  keep list.ForNewMarks(...);  post list.ForEach(...)
 /// Memory: that of a 128th of the rows.
-/// Format:  docs/formats.md#imported-ids
+/// Format:  docs/internals/formats.md#imported-ids
 class PaymentList {
  public:
   enum class Doubts : uint8_t { kLeave, kTake };

@@ -4,6 +4,7 @@
 
 #include "absl/strings/escaping.h"
 #include "base/json/json_fields.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {
@@ -54,7 +55,8 @@ Reject RejectOf(const File& file, const Payment& payment, Part part, std::string
 }
 
 absl::Status AskAboutImportWithoutProfile(const File& file) {
-  return Question(
+  return AskFor(
+      "amount source",
       "an earlier import into these accounts covered some of these days without a profile, so the same "
       "payments would get new ids; nothing was booked. Use the flags of that import, including --amount. "
       "If this file has only other payments, add --source ",

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {
@@ -120,8 +121,9 @@ absl::Status ApplyNamed(const Profile& named, File* file) {
       expected +=
           Cat(expected.empty() ? "" : "; ", layout.title, " (", absl::StrJoin(layout.header, ", "), ")");
   }
-  return Question("the file is none of the exports that this --mapping knows: ", Clipped(expected, 1000),
-                  ". Its columns are: ", Clipped(absl::StrJoin(file->header, ", "), 1000));
+  return AskFor("mapping",
+                "the file is none of the exports that this --mapping knows: ", Clipped(expected, 1000),
+                ". Its columns are: ", Clipped(absl::StrJoin(file->header, ", "), 1000));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "files/cells/asked_options.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
 #include "files/rows/apply_profile.h"
@@ -111,8 +112,8 @@ absl::Status FindHeader(File* file) {
   } else if (const std::optional<int> line = SmallNumber(file->given.Get("header-line"))) {
     const auto found = std::ranges::find(records, static_cast<uint64_t>(*line), &Record::line);
     if (found == records.end())
-      return Question("--header-line: line ", *line, " is empty, or is not among the first ", kRecordsTried,
-                      " rows");
+      return WrongOption("header-line", ": line ", *line, " is empty, or is not among the first ",
+                         kRecordsTried, " rows");
     header = &*found;
   } else if (!file->given.On("no-header")) {
     header = BestHeader(records, HeaderSought(file->given));

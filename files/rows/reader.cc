@@ -10,6 +10,7 @@
 #include "absl/status/status.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_join.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/text.h"
 #include "files/cells/zone.h"
@@ -38,28 +39,28 @@ void AddOrderOfFormat(Mapping* mapping) {
 absl::Status ChooseStatement(File* file) {
   if (file->table.statements.empty()) return absl::OkStatus();
   if (file->table.intraday && file->purpose == Purpose::kImport && !file->mapping.On("intraday"))
-    return Question("the day's statement will repeat the entries of this ", file->table.format,
-                    ": import that statement instead, or add --intraday");
-  const std::string wished = Key(file->mapping.Get("statement"));
+    return AskFor("intraday", "the day's statement will repeat the entries of this ", file->table.format,
+                  ": import that statement instead, or add --intraday");
+  const std::string requested = Key(file->mapping.Get("statement"));
   std::set<std::string> accounts;
   for (const Statement& statement : file->table.statements) {
     accounts.insert(statement.account);
-    if (!wished.empty() && Key(statement.account) == wished) file->statement = statement.account;
+    if (!requested.empty() && Key(statement.account) == requested) file->statement = statement.account;
   }
   const auto by_account = [&](Role role) {
     return std::ranges::count(file->roles[role].columns(), file->header.size() - 1) > 0;
   };
-  if (wished.empty() ? accounts.size() == 1 || by_account(kDebit) || by_account(kCredit)
-                     : !file->statement.empty())
+  if (requested.empty() ? accounts.size() == 1 || by_account(kDebit) || by_account(kCredit)
+                        : !file->statement.empty())
     return absl::OkStatus();
-  return Question("the file covers the accounts ", Clipped(absl::StrJoin(accounts, ", "), 1000),
-                  ": select one with --statement");
+  return AskFor("statement", "the file covers the accounts ", Clipped(absl::StrJoin(accounts, ", "), 1000),
+                ": select one with --statement");
 }
 
 absl::Status BindTemplate(const File& file, std::string_view option, Template* bound) {
   absl::StatusOr<Template> parsed = Template::Parse(file.mapping.Get(option), file.header);
   if (!parsed.ok())
-    return Question("--", option, " '", file.mapping.Get(option), "': ", parsed.status().message());
+    return WrongOption(option, " '", file.mapping.Get(option), "': ", parsed.status().message());
   *bound = *std::move(parsed);
   return absl::OkStatus();
 }
@@ -70,7 +71,7 @@ absl::Status ReadZone(File* file) {
   if (Holds(name, "{")) return BindTemplate(*file, "time-zone", &file->zone_of_row);
   const std::optional<absl::TimeZone> zone = LoadZone(name);
   if (!zone.has_value())
-    return Question("--time-zone: ", Quoted(name), " is unknown; use a name such as Europe/Berlin");
+    return WrongOption("time-zone", ": ", Quoted(name), " is unknown; use a name such as Europe/Berlin");
   file->zone = *zone;
   return absl::OkStatus();
 }
@@ -86,7 +87,7 @@ absl::Status ReadWordOptions(File* file) {
 /// Decodes the file, finds its header, and replaces the profile by the options that it gives this file.
 absl::StatusOr<File> OpenWithProfile(std::string name, const Spool& bytes, Mapping mapping, Purpose purpose) {
   const absl::StatusOr<Profile> profile = Profile::Parse(mapping);
-  if (!profile.ok()) return Question("--mapping: ", profile.status().message());
+  if (!profile.ok()) return WrongOption("mapping", ": ", profile.status().message());
   const std::string_view usual_encoding =
       profile->layouts().empty() ? "" : profile->layouts().front().options.Get("encoding");
   absl::StatusOr<Table> table = ReadTable(bytes, mapping, HeaderSought(mapping), usual_encoding);
@@ -103,10 +104,10 @@ absl::StatusOr<File> OpenWithProfile(std::string name, const Spool& bytes, Mappi
 /// A message that quotes garbled names of columns must say why they are.
 absl::Status WithEncodingDoubt(const File& file, const absl::Status& status) {
   const absl::Status doubt = file.table.encoding.Doubt(absl::StrJoin(file.header, ""));
-  if (doubt.ok() || Holds(ToStd(status.message()), "--encoding") ||
+  if (doubt.ok() || std::ranges::count(AskedOptions(status), "encoding") > 0 ||
       file.table.encoding.Doubt(ToStd(status.message())).ok())
     return status;
-  return {status.code(), Cat(status.message(), "; ", doubt.message())};
+  return AlsoAsk("encoding", WithMessage(status, Cat(status.message(), "; ", doubt.message())));
 }
 
 }  // namespace
@@ -123,7 +124,7 @@ absl::StatusOr<Mapping> ResolveProfile(const Spool& bytes, Mapping mapping, Purp
 
 absl::StatusOr<File> Inspect(std::string name, const Spool& bytes, Mapping mapping, Purpose purpose) {
   const auto failure = [&](const absl::Status& status) {
-    return absl::Status(status.code(), Cat(name, name.empty() ? "" : ": ", status.message()));
+    return name.empty() ? status : WithContext(ToAbsl(name), status);
   };
   for (const Option& option : OptionsFor(Purpose::kImport)) {
     const bool applies = purpose != Purpose::kReconcile ||

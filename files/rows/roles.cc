@@ -10,6 +10,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_join.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
 #include "files/rows/header.h"
@@ -121,12 +122,13 @@ class RoleFinder {
       const std::string called = Quoted(file_.header[i]);
       if (NamesMinorUnits(file_.header[i]) && columns_[i].fractions == 0 &&
           !file_.mapping.Has("minor-units") && !file_.mapping.Has("implied-decimals"))
-        return Question("the name of column ", called, " suggests that it is in cents: add --minor-units");
+        return AskFor("minor-units", "the name of column ", called,
+                      " suggests that it is in cents: add --minor-units");
       if (columns_[i].named == kNet && file_.Has(kFee) && !file_.mapping.Has("fee-included") &&
           !file_.roles[kAmount].is_sum())
-        return Question("column ", called,
-                        " is net of the fee, so --fee would deduct the fee again: set --amount to the gross "
-                        "amount, or add --fee-included all");
+        return AskFor("fee amount fee-included", "column ", called,
+                      " is net of the fee, so --fee would deduct the fee again: set --amount to the gross "
+                      "amount, or add --fee-included all");
     }
     return absl::OkStatus();
   }
@@ -142,11 +144,11 @@ class RoleFinder {
       return column.named == kDirection && column.filled > 0 && column.key.size() > 2;
     });
     if (unknown.empty()) return absl::OkStatus();
-    return Question("column ", Quoted(file_.header[unknown.front()]),
-                    " has values that are not a known direction: add --direction '",
-                    Template::Of(unknown.front(), file_.header),
-                    "' and list its values in --credit-words and --debit-words, or add "
-                    "--direction '' if all rows have the same direction");
+    return AskFor("direction credit-words debit-words", "column ", Quoted(file_.header[unknown.front()]),
+                  " has values that are not a known direction: add --direction '",
+                  Template::Of(unknown.front(), file_.header),
+                  "' and list its values in --credit-words and --debit-words, or add "
+                  "--direction '' if all rows have the same direction");
   }
 
   void FindOtherSide() {
@@ -188,8 +190,10 @@ class RoleFinder {
         header = file_.table.statements.empty()
                      ? "; the file seems to have no header: write {1}, {2}, or add --header-line"
                      : "";
-      return Question("--", kRoles[role], " '", text, "': ", parsed.status().message(), header,
-                      doubt.ok() ? "" : "; ", doubt.message());
+      return AlsoAsk(Cat(header.empty() ? "" : "header-line", file_.header_line == 0 ? "" : " delimiter",
+                         doubt.ok() ? "" : " encoding"),
+                     WrongOption(kRoles[role], " '", text, "': ", parsed.status().message(), header,
+                                 doubt.ok() ? "" : "; ", doubt.message()));
     }
     for (size_t column : parsed->columns())
       columns_[column].used = columns_[column].used || role < kId || columns_[column].named <= kDirection;
@@ -264,11 +268,10 @@ class RoleFinder {
       std::vector<std::string> choices;
       for (size_t i = 0; i < std::min(found.size(), kChoicesMax); ++i)
         choices.push_back(Cat("--", option, " '", named(i), "'"));
-      return Question(found.size() == 2 ? "two" : "several", " columns could be the ", option, ": add ",
-                      absl::StrJoin(choices, " or "),
-                      role == kAmount && file_.purpose != Purpose::kAccounts
-                          ? "; also add --amount-out if debits have their own column"
-                          : "");
+      const bool may_be_split = role == kAmount && file_.purpose != Purpose::kAccounts;
+      return AskFor(Cat(option, may_be_split ? " amount-out" : ""), found.size() == 2 ? "two" : "several",
+                    " columns could be the ", option, ": add ", absl::StrJoin(choices, " or "),
+                    may_be_split ? "; also add --amount-out if debits have their own column" : "");
     }
     file_.mapping.Propose(option,
                           role == kText && found.size() > 1 ? Cat(named(0), " ", named(1)) : named(0));
@@ -306,17 +309,16 @@ absl::Status FindRoles(File* file) {
   if (absl::Status found = RoleFinder(file).Run(); !found.ok()) return found;
   for (const Record& record : file->above) {
     if (!file->given.Has("header-line") && IsLikeARow(*file, record))
-      return Question(
-          file->Place(record),
+      return AskFor(
+          "header-line", file->Place(record),
           " looks like a payment, but is above the header: move the header up, or add --header-line ",
           file->header_line);
   }
   if (file->Proposed(kCurrency)) file->currency = NamedCurrency(*file);
   for (Role role : {kAmount, kDate}) {
     if (file->Has(role) || (role == kDate && file->purpose != Purpose::kReconcile)) continue;
-    return Question("--", kRoles[role],
-                    " is required, because no such column was recognised; the columns are: ",
-                    Clipped(absl::StrJoin(file->header, ", "), 1000));
+    return WrongOption(kRoles[role], " is required, because no such column was recognised; the columns are: ",
+                       Clipped(absl::StrJoin(file->header, ", "), 1000));
   }
   return absl::OkStatus();
 }

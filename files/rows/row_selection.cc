@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/status/statusor.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 #include "files/rows/rejects.h"
 
@@ -14,13 +15,13 @@ namespace {
 /// Takes "COLUMN=" from the start of `entry`. In `moves` and `skip`, COLUMN can be a template.
 absl::StatusOr<Template> TakeColumn(const File& file, std::string_view option, std::string_view* entry) {
   if (!Holds(*entry, "="))
-    return Question("--", option, " must have the form COLUMN=VALUE,VALUE, not ", Quoted(*entry));
+    return WrongOption(option, " must have the form COLUMN=VALUE,VALUE, not ", Quoted(*entry));
   const std::string_view name = Trim(TakeUntil(entry, "="));
   const bool is_template = option != "take" && Holds(name, "{");
   absl::StatusOr<Template> column =
       Template::Parse(is_template ? std::string(name) : Cat("{column:", name, "}"), file.header);
-  if (!column.ok()) return Question("--", option, ": ", column.status().message());
-  if (column->columns().empty()) return Question("--", option, ": ", Quoted(name), " names no column");
+  if (!column.ok()) return WrongOption(option, ": ", column.status().message());
+  if (column->columns().empty()) return WrongOption(option, ": ", Quoted(name), " names no column");
   return column;
 }
 

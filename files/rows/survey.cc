@@ -13,6 +13,7 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/strings/str_join.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
 #include "files/rows/checks/census.h"
@@ -60,7 +61,7 @@ class MarkSurvey {
       return found(written_.contains("dot") ? "comma" : "dot", "the amounts have no decimals");
     if (written_.size() == 1 && decimals == 3 && all_open_)
       return found(*written_.begin(), "the currency has three decimals");
-    return Question(open_);
+    return AskFor("decimal", open_);
   }
 
  private:
@@ -90,7 +91,7 @@ class OrderSurvey {
     if (file->mapping.Has("date-order")) return absl::OkStatus();
     for (size_t a : {kDmy, kYmd, kMdy}) {
       if (against_[a].empty() && against_[(a + 1) % 3].empty() && !open_[a].empty())
-        return Question(open_[a]);
+        return AskFor("date-order", open_[a]);
     }
     const auto left = std::ranges::count(against_, "");
     if (left == 0)
@@ -127,16 +128,15 @@ class SignSurvey {
   absl::Status Decide(File* file) const {
     if (!fees_[0].empty() && !fees_[1].empty() && !file->Has(kNet) && !file->mapping.Has("charges") &&
         file->fee_direction.empty())
-      return Question("fees have both signs (", fees_[0], "; ", fees_[1],
-                      "): add --charges positive or --charges negative for the sign of a fee that is "
-                      "charged, or add --net");
+      return AskFor("charges net", "fees have both signs (", fees_[0], "; ", fees_[1],
+                    "): add --charges positive or --charges negative for the sign of a fee that is "
+                    "charged, or add --net");
     const bool debits = !debits_[0].empty() || !debits_[1].empty();
     if (file->purpose == Purpose::kImport && file->Has(kDirection) && file->Proposed(kDirection) &&
         !file->Proposed(kAmount) && !file->rejects && !debits_[0].empty())
-      return Question(
-          debits_[0], " is marked as a debit in another column: add --direction '",
-          file->mapping.Get("direction"),
-          "' to book such rows in the opposite direction, or --direction '' to ignore that column");
+      return AskFor("direction", debits_[0], " is marked as a debit in another column: add --direction '",
+                    file->mapping.Get("direction"),
+                    "' to book such rows in the opposite direction, or --direction '' to ignore that column");
     file->both_marks = !file->Has(kAmountOut) && (file->Has(kDirection) || (debits && !credits_[0].empty()));
     if (!debits && !credits_[0].empty() && !unmarked_[0].empty() && unmarked_[1].empty() &&
         !file->mapping.Has("unmarked"))
@@ -162,7 +162,7 @@ class SignSurvey {
       file->mapping.Forget(option);
     }
     if (fitting.size() != 1)
-      return Question(what, ": add --", option, " ", values[0], " or --", option, " ", values[1]);
+      return AskFor(option, what, ": add --", option, " ", values[0], " or --", option, " ", values[1]);
     file->mapping.Propose(option, fitting.front());
     file->notes.push_back(
         Cat(option, " is ", fitting.front(), ", because the balances add up only that way"));
@@ -201,9 +201,9 @@ class CurrencySurvey {
     for (size_t i = 0; i < columns_.size(); ++i) {
       const Column& column = columns_[i];
       if (!column.ruled_out && !column.other.empty() && 2 * column.filled > rows_)
-        return Question(column.other, " is a different currency from ", file.Code(), ": add --currency '",
-                        Template::Of(i, file.header),
-                        "' if that column is the currency of the amounts, or --currency '' if it is not");
+        return AskFor("currency", column.other, " is a different currency from ", file.Code(),
+                      ": add --currency '", Template::Of(i, file.header),
+                      "' if that column is the currency of the amounts, or --currency '' if it is not");
     }
     return absl::OkStatus();
   }
@@ -274,11 +274,11 @@ class StateSurvey {
                              values_[i].size() <= kValuesMax;
       if (unknown && (by_name || by_values)) {
         const std::string& value = states[State::kUnknown].front();
-        return Question(file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
-                        " is not a known status: list the statuses that move money in --moves '",
-                        file->header[i], "=A,B', and the others in --skip '", file->header[i],
-                        "=C,D'. The unknown ones are: ", absl::StrJoin(states[State::kUnknown], ", "),
-                        ". You can also select rows with --take");
+        return AskFor("moves skip take", file->Place({values_[i].at(value)}, i), ": ", Quoted(value),
+                      " is not a known status: list the statuses that move money in --moves '",
+                      file->header[i], "=A,B', and the others in --skip '", file->header[i],
+                      "=C,D'. The unknown ones are: ", absl::StrJoin(states[State::kUnknown], ", "),
+                      ". You can also select rows with --take");
       }
       if (NamesState(key) && unknown)
         file->notes.push_back(Cat("column ", Quoted(file->header[i]),
@@ -287,9 +287,9 @@ class StateSurvey {
           !unknown && (NamesState(key) ? !states.empty() : states.contains(State::kNotDone) && !in_use);
       if (filters && !states.contains(State::kDone) && file->purpose == Purpose::kImport &&
           file->table.statements.empty())
-        return Question("according to column ", Quoted(file->header[i]), ", no row has moved money (",
-                        absl::StrJoin(states[State::kNotDone], ", "), "): --take '", file->header[i],
-                        "=*' books them anyway");
+        return AskFor("take", "according to column ", Quoted(file->header[i]), ", no row has moved money (",
+                      absl::StrJoin(states[State::kNotDone], ", "), "): --take '", file->header[i],
+                      "=*' books them anyway");
       if (filters) file->filters.push_back({i, Filter::Kind::kStates});
       if (RoleOfName(key) == kCode) file->filters.push_back({i, Filter::Kind::kTypes});
     }
@@ -405,7 +405,7 @@ class Surveyor {
       if (file_.purpose == Purpose::kReconcile && role > kReference && file_.Proposed(role)) continue;
       for (size_t column : file_.roles[role].columns()) {
         const absl::Status doubt = file_.table.encoding.Doubt(record.cells[column]);
-        if (!doubt.ok()) return Question(file_.Place(record, column), ": ", doubt.message());
+        if (!doubt.ok()) return WithContext(file_.Place(record, column), doubt);
       }
     }
     return absl::OkStatus();

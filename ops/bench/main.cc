@@ -238,7 +238,7 @@ void PrintTable(const Report& r) {
   if (r.options.rate > 0) absl::StrAppendFormat(&shape, ", %g requests/s scheduled", r.options.rate);
   Say("%s, %s ids, %s accounts, %.0f s\n\n", shape, kIdKindNames[static_cast<size_t>(r.options.ids)],
       Grouped(r.options.accounts), r.result.seconds);
-  Table table({"metric", "value"});
+  TextTable table({"metric", "value"});
   table.Add({"transfers per second", Grouped(static_cast<uint64_t>(r.rate()))});
   table.Add({"accepted", Grouped(r.result.accepted)});
   for (const auto& [code, count] : r.result.refused)

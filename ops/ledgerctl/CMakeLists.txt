@@ -13,17 +13,6 @@ target_link_libraries(cli_batches PUBLIC cli_core ledger_core)
 paxledger_library(cli_chart_file charts/chart_file.cc)
 target_link_libraries(cli_chart_file PUBLIC files_core PRIVATE Boost::json yaml)
 
-# Follows a ledger's journal into files or PostgreSQL.
-paxledger_library(cli_warehouse
-  GROUP
-    warehouse/bookings.cc warehouse/journal_page.cc warehouse/open_votes.cc warehouse/row_checker.cc warehouse/schema.cc
-    warehouse/shard_follower.cc warehouse/shard_windows.cc warehouse/subtrees.cc
-  GROUP COLD
-    warehouse/calendar_rows.cc warehouse/compression.cc warehouse/daily_files.cc warehouse/postgres_connection.cc warehouse/postgres_rows.cc
-    warehouse/export_files.cc warehouse/exporter.cc warehouse/file_destination.cc warehouse/postgres_destination.cc
-    warehouse/postgres_schema.cc warehouse/source.cc warehouse/window.cc)
-target_link_libraries(cli_warehouse PUBLIC cli_core audit_proofs backup_stores txn_core absl::node_hash_map PRIVATE PostgreSQL::PostgreSQL ZLIB::ZLIB zstd)
-
 # The command groups. A library, so that a test can list the commands.
 paxledger_library(ledgerctl_commands
   GROUP COLD
@@ -31,10 +20,9 @@ paxledger_library(ledgerctl_commands
     audit/audit_quick.cc audit/audit_reconcile.cc audit/audit_report.cc audit/audit_run.cc audit/audit_verify.cc audit/audit_watch.cc
     audit/help_audit.cc audit/proof_file.cc audit/reconciliation_view.cc
   GROUP COLD
-    backup/backup_access_changes.cc backup/backup_books.cc
-    backup/backup_command.cc backup/backup_door.cc backup/backup_read.cc backup/backup_resend.cc backup/backup_run.cc
-    backup/backup_salvage.cc backup/backup_verify.cc backup/backup_writer.cc backup/id_list.cc backup/metrics_door.cc
-    backup/recorded_request.cc backup/verify_audit.cc backup/verify_incremental.cc backup/verify_replay.cc backup/verify_result.cc
+    backup/backup_access_changes.cc backup/backup_command.cc backup/backup_flags.cc backup/backup_read.cc backup/backup_resend.cc
+    backup/backup_run.cc backup/backup_salvage.cc backup/backup_verify.cc backup/backup_writer.cc backup/https_journal_source.cc
+    backup/metrics_server.cc
   GROUP COLD
     audit/period_command.cc access/access_journal_command.cc access/approval_command.cc access/help_access.cc access/keys_command.cc
     accounts/account_command.cc accounts/account_views.cc accounts/help_accounts.cc accounts/ledger_command.cc accounts/postings_command.cc
@@ -47,10 +35,10 @@ paxledger_library(ledgerctl_commands
     payments/transaction_command.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
     help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
   GROUP COLD
-    warehouse/export_command.cc warehouse/verifier.cc)
+    warehouse/export_command.cc warehouse/https_source.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
-  cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_builder backup_stores
-  cli_warehouse services_auth OpenSSL::Crypto)
+  cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_tools
+  warehouse_io version services_auth OpenSSL::Crypto)
 target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 paxledger_program(ledgerctl COLD main.cc)

@@ -16,7 +16,7 @@ constexpr HelpTopic kProgramTopic = {"ledgerctl", R"(The command-line client of 
 Usage: ledgerctl COMMAND [ARGUMENT...] [flags]
 
 Add --help to any command to see its flags and examples. Defaults are shown in [brackets].
-The flags below are global: you can put them before or after the command. `ledgerctl --version` prints the release.
+The flags below are global: you can put them before or after the command. `ledgerctl --version` prints the release, commit and format level.
 A DATE is a business day of the ledger, such as 2026-03-31. A TIME is in RFC 3339 format, such as 2026-03-31T12:00:00Z.
 A DURATION is a number with a unit, such as 250ms, 30s, 15m, 12h or 7d.
 See docs/reference/ledgerctl.md.

@@ -24,6 +24,6 @@ target_sources(ledgerd PRIVATE config_help.cc ${CMAKE_CURRENT_BINARY_DIR}/server
 target_link_libraries(ledgerd PRIVATE
   base_core base_io base_log ledger_core replication_core replication_store replication_driver replication_codec replication_net txn_core
   api_core api_server audit_core audit_reconcile audit_text files_core txn_shell
-  backup_builder backup_stores cluster_core cluster_proto Boost::url OpenSSL::SSL)
+  backup_replay version cluster_core cluster_proto Boost::url OpenSSL::SSL)
 target_include_directories(ledgerd PRIVATE ${PROJECT_BINARY_DIR}/gen)
 paxledger_use_jemalloc(ledgerd)

@@ -13,6 +13,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "cluster/json_document.h"
+#include "object_store/failing_store.h"
 #include "txn/segments/segment_format.h"
 
 namespace paxledger {
@@ -34,24 +35,6 @@ absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config) {
       absl::StrCat("archive.key_file ", config.key_path, ": ", keys.status().message()));
 }
 
-absl::Status ArchiveStore::Open() {
-  if (store_ != nullptr) return absl::OkStatus();
-  absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(url_, backup::StoreUse::kWriter);
-  if (!store.ok()) return store.status();
-  store_ = *std::move(store);
-  return absl::OkStatus();
-}
-
-absl::Status ArchiveStore::Put(const std::string& name, std::string_view bytes) {
-  const absl::Status opened = Open();
-  return opened.ok() ? store_->Put(name, bytes) : opened;
-}
-
-absl::StatusOr<std::string> ArchiveStore::GetRange(const std::string& name, uint64_t offset, uint64_t bytes) {
-  if (absl::Status opened = Open(); !opened.ok()) return opened;
-  return store_->GetRange(name, offset, bytes);
-}
-
 absl::Status CheckArchiveHas(const ArchiveConfig& config, const std::vector<std::string>& objects) {
   if (objects.empty()) return absl::OkStatus();
   const auto unusable = [](absl::string_view why) {
@@ -60,13 +43,13 @@ absl::Status CheckArchiveHas(const ArchiveConfig& config, const std::vector<std:
   if (config.url.empty()) return unusable("this node's configuration has no `archive`");
   const absl::StatusOr<ArchiveKeys> keys = ReadArchiveKeys(config);
   if (!keys.ok()) return unusable(keys.status().message());
-  ArchiveStore store(config.url);
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> store = OpenStore(config.url, StoreUse::kWriter);
   // A fixed number, so that the time of a restore does not grow with the history.
   constexpr size_t kSteps = 63;
   const size_t steps = std::min(kSteps, objects.size() - 1);
   for (size_t step = 0; step <= steps; ++step) {
     const std::string& name = objects[step * (objects.size() - 1) / std::max<size_t>(steps, 1)];
-    const absl::Status status = ProbeSegment(store, name, *keys);
+    const absl::Status status = store.ok() ? ProbeSegment(**store, name, *keys) : store.status();
     if (!status.ok()) return unusable(absl::StrCat(name, " cannot be read: ", status.message()));
   }
   return absl::OkStatus();
@@ -125,7 +108,8 @@ void ArchiveThreads::Work(const std::shared_ptr<Shared>& shared, Lane lane) {
   // When all cores are busy, payments go first. Linux keeps a niceness for each thread.
   if (lane != Lane::kRead) (void)::setpriority(PRIO_PROCESS, 0, kBackgroundNiceness);
   Shared::Queue& queue = shared->queues[static_cast<size_t>(lane)];
-  auto store = std::make_unique<ArchiveStore>(shared->url);
+  // Opened by the first job that can, so that a node starts even if the store is away.
+  absl::StatusOr<std::unique_ptr<ObjectStore>> store;
   std::unique_lock lock(shared->mutex);
   for (;;) {
     ++queue.idle;
@@ -135,11 +119,13 @@ void ArchiveThreads::Work(const std::shared_ptr<Shared>& shared, Lane lane) {
     Shared::Job job = std::move(queue.jobs.front());
     queue.jobs.pop_front();
     lock.unlock();
-    std::exchange(job.run, nullptr)(*store);
+    if (!store.ok()) store = OpenStore(shared->url, StoreUse::kWriter);
+    FailingStore closed(store.status());
+    std::exchange(job.run, nullptr)(store.ok() ? **store : closed);
     lock.lock();
     if (shared->executor != nullptr) shared->executor->Post(std::move(job.done));
   }
-  store.reset();
+  store = nullptr;
   --queue.threads;
   shared->ended.notify_all();
 }

@@ -9,7 +9,7 @@
 
 #include "absl/status/statusor.h"
 #include "cluster/node_config.h"
-#include "ops/backup/stores/store.h"
+#include "object_store/object_store.h"
 #include "txn/segments/archive_options.h"
 #include "txn/segments/archive_workers.h"
 
@@ -17,21 +17,6 @@ namespace paxledger {
 
 /// Errors: kInvalidArgument  the file cannot be read, or has no key; the text names the file
 absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config);
-
-/// The archive at a URL. It opens the store at the first call that needs it, so that a node starts even if the store is away.
-class ArchiveStore : public ObjectStore {
- public:
-  explicit ArchiveStore(std::string url) : url_(std::move(url)) {}
-
-  /// Errors: kInvalidArgument  the URL or the credentials are wrong, or the folder does not exist
-  absl::Status Open();
-  absl::Status Put(const std::string& name, std::string_view bytes) override;
-  absl::StatusOr<std::string> GetRange(const std::string& name, uint64_t offset, uint64_t bytes) override;
-
- private:
-  std::string url_;
-  std::unique_ptr<backup::Store> store_;
-};
 
 /// Checks that this node can read objects of the archive: it looks for a sample of them, and for their keys.
 /// Errors: kFailedPrecondition  it cannot; the text says why

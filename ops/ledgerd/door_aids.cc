@@ -17,7 +17,7 @@ namespace paxledger {
 namespace {
 
 /// Those of the creation document too: the directory does not repeat their addresses.
-std::vector<std::string> HostsOfNodes(std::vector<std::string> addresses, const LedgerService& service) {
+std::vector<std::string> HostsOfNodes(std::vector<std::string> addresses, const ClusterService& service) {
   if (const std::shared_ptr<const FleetView> fleet = service.fleet()) {
     for (const NodeEntry& node : fleet->directory.nodes)
       addresses.insert(addresses.end(), {node.peer_address, node.https_address});
@@ -29,7 +29,7 @@ std::vector<std::string> HostsOfNodes(std::vector<std::string> addresses, const 
   return hosts;
 }
 
-OutboundOptions OutboundOptionsOf(const NodeSetup& setup, const LedgerService& service) {
+OutboundOptions OutboundOptionsOf(const NodeSetup& setup, const ClusterService& service) {
   const WebhookReachConfig& reach = setup.config.webhooks;
   std::vector<std::string> addresses = {setup.config.advertise};
   for (const Member& member : setup.genesis.members) addresses.push_back(member.peer_address);
@@ -120,7 +120,7 @@ absl::Status CheckRights(const IssuerConfig& issuer) {
 
 }  // namespace
 
-absl::Status DoorAids::Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
+absl::Status DoorAids::Lend(const NodeSetup& setup, const ClusterService& service, Clock& clock,
                             Metrics& metrics, ApiServerOptions* options) {
   const NodeConfig& config = setup.config;
   if (absl::Status read = ReadTrustedProxies(config, &options->trusted_proxies); !read.ok()) return read;

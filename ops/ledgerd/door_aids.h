@@ -12,13 +12,13 @@
 
 namespace paxledger {
 
-/// What a door needs to deal with others, as the node's file has it: its key, the issuers of tokens, and the client that calls them,
+/// What an API server needs to deal with others, as the node's file has it: its key, the issuers of tokens, and the client that calls them,
 /// receivers of webhooks and the collector of traces. It must outlive the server.
 class DoorAids {
  public:
   /// Makes them, and enters them in `options`. Borrows service, clock and metrics.
   /// Errors: kInvalidArgument, kNotFound  a file or an address of the configuration cannot be used
-  [[nodiscard]] absl::Status Lend(const NodeSetup& setup, const LedgerService& service, Clock& clock,
+  [[nodiscard]] absl::Status Lend(const NodeSetup& setup, const ClusterService& service, Clock& clock,
                                   Metrics& metrics, ApiServerOptions* options);
   /// Once the server has stopped.
   void Stop();

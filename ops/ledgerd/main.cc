@@ -161,7 +161,7 @@ int Main(const std::vector<std::string>& words) {
     return static_cast<int>(NodeExit::kOk);
   }
   if (!words.empty() && words[0] == "--version") {
-    std::printf("ledgerd %s\n", kRelease);
+    std::printf("ledgerd %s\n", VersionText().c_str());
     return static_cast<int>(NodeExit::kOk);
   }
   if (!words.empty() && (AsksForHelp(words[0]) || words[0] == "help"))

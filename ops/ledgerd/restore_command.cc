@@ -18,23 +18,24 @@
 
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "backup/format/journal_feed.h"
+#include "backup/format/listing.h"
+#include "backup/replay/replayer.h"
+#include "backup/snapshots/catalog.h"
+#include "backup/snapshots/download.h"
 #include "base/bytes.h"
 #include "base/durable_file.h"
 #include "base/log.h"
+#include "base/status/cause.h"
 #include "base/text/arguments.h"
 #include "cluster/json_document.h"
+#include "cluster/memory_shares.h"
 #include "cluster/node_config.h"
 #include "cluster/node_identity.h"
-#include "ops/backup/archive.h"
-#include "ops/backup/book_builder.h"
-#include "ops/backup/journal_feed.h"
-#include "ops/backup/snapshots/catalog.h"
-#include "ops/backup/snapshots/download.h"
-#include "ops/backup/stores/store.h"
+#include "object_store/object_store.h"
 #include "ops/ledgerd/archive_access.h"
 #include "ops/ledgerd/disk_end.h"
 #include "ops/ledgerd/join.h"
-#include "ops/ledgerd/memory_shares.h"
 
 namespace paxledger {
 namespace fs = std::filesystem;
@@ -135,18 +136,18 @@ class Filling {
   int mark_ = -1;
 };
 
-backup::BuildOptions BuildOptionsOf(const NodeSetup& setup) {
+backup::ReplayerOptions ReplayerOptionsOf(const NodeSetup& setup) {
   const MemoryShares memory = ShareMemory(setup.config);
-  backup::BuildOptions options{.data_dir = setup.config.data_dir,
-                               .shards = setup.genesis.shards,
-                               .hosted = {},
-                               .books = setup.genesis.books().id,
-                               .level = setup.genesis.level,
-                               .engine_memory_bytes = memory.engine,
-                               .accounts_memory_bytes = memory.accounts,
-                               .id_filters_memory_bytes = memory.id_filters,
-                               .min_free_bytes = setup.config.min_free_bytes,
-                               .stop = EndOnDiskFailure};
+  backup::ReplayerOptions options{.data_dir = setup.config.data_dir,
+                                  .shards = setup.genesis.shards,
+                                  .hosted = {},
+                                  .books = setup.genesis.books().id,
+                                  .level = setup.genesis.level,
+                                  .engine_memory_bytes = memory.engine,
+                                  .accounts_memory_bytes = memory.accounts,
+                                  .id_filters_memory_bytes = memory.id_filters,
+                                  .min_free_bytes = setup.config.min_free_bytes,
+                                  .stop = EndOnDiskFailure};
   const std::vector<std::vector<ReplicaId>> placement = CreationPlacement(setup.genesis);
   for (uint32_t shard = 0; shard < setup.genesis.shards; ++shard) {
     const std::vector<ReplicaId>& members = placement[shard];
@@ -156,57 +157,22 @@ backup::BuildOptions BuildOptionsOf(const NodeSetup& setup) {
   return options;
 }
 
-/// Builds the shards that are hosted here, and says how far it is.
-class Filler : public backup::JournalSink {
- public:
-  Filler(backup::BookBuilder& builder, uint64_t entries) : builder_(builder), log_(entries) {}
-  absl::Status Take(const backup::CopiedEntry& entry) override {
-    log_.Count();
-    if (!builder_.Hosts(entry.shard)) return absl::OkStatus();
-    if (absl::Status added = builder_.Add(entry.shard, entry.value); !added.ok()) return added;
-    if (entry.state.none()) return absl::OkStatus();
-    if (entry.state == builder_.machine(entry.shard).digests().state) {
-      others_.erase(entry.shard);
-    } else {
-      others_.emplace(entry.shard, entry.mark.index);
-    }
-    return absl::OkStatus();
-  }
-  /// A replica may have been wrong as it was copied, and right later: what counts is the last that was said of each shard.
-  absl::Status CheckStates() const {
-    if (others_.empty()) return absl::OkStatus();
-    return absl::DataLossError(absl::StrCat(
-        "shard ", others_.begin()->first.value,
-        ": the restored state differs from the state of the replica that was backed up, since entry ",
-        others_.begin()->second.value,
-        ". Run `ledgerctl backup verify` for details, or try the restore with another release"));
-  }
-  const RestoreLog& log() const { return log_; }
-
- private:
-  backup::BookBuilder& builder_;
-  RestoreLog log_;
-  std::map<ShardId, LogIndex> others_;  // shards whose state is another than was said last, since when
-};
-
 struct RestoreJob {
   const NodeSetup& setup;
-  backup::Store& store;
-  backup::StoreOpener open_store;
-  std::vector<backup::Identity> identities;
+  backup::BackupSource source;
   std::vector<backup::Mark> cut;
   std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
 };
 
 /// Checks the data of a downloaded snapshot against its manifest, and drops the shards of other nodes.
-absl::Status AdoptSnapshot(const backup::SnapshotManifest& manifest, backup::BookBuilder& builder) {
+absl::Status AdoptSnapshot(const backup::SnapshotManifest& manifest, backup::Replayer& replayer) {
   for (uint32_t number = 0; number < manifest.position.shards.size(); ++number) {
     const ShardId shard{number};
-    if (!builder.Hosts(shard)) {
-      builder.RemoveShard(shard);
+    if (!replayer.Hosts(shard)) {
+      replayer.RemoveShard(shard);
       continue;
     }
-    const ShardMachine& machine = builder.machine(shard);
+    const ShardMachine& machine = replayer.machine(shard);
     if (machine.journal() != manifest.position.shards[number].chain ||
         machine.digests().state != manifest.contents.states[number])
       return absl::DataLossError(absl::StrCat("the data of shard ", number, " does not match the manifest"));
@@ -216,31 +182,33 @@ absl::Status AdoptSnapshot(const backup::SnapshotManifest& manifest, backup::Boo
 
 /// Replays the entries up to the cut. The data directory holds the files of `snapshot`, or is empty if that is null.
 absl::Status Replay(const RestoreJob& job, const backup::SnapshotManifest* snapshot) {
-  const std::string& cluster_id = job.setup.genesis.restored->from_cluster;
+  const std::string& cluster_id = job.source.cluster_id;
   const backup::JournalPosition from = snapshot != nullptr ? snapshot->position : backup::JournalPosition{};
-  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchiveFrom(job.store, cluster_id, from);
-  if (!archive.ok()) return archive.status();
-  if (archive->writers.empty())
+  const absl::StatusOr<backup::BackupListing> listing =
+      backup::ReadListingFrom(*job.source.store, cluster_id, from);
+  if (!listing.ok()) return listing.status();
+  if (listing->writers.empty())
     return absl::NotFoundError(absl::StrCat("there is no backup of cluster ", cluster_id));
-  absl::StatusOr<std::unique_ptr<backup::BookBuilder>> builder =
-      backup::BookBuilder::Open(BuildOptionsOf(job.setup));
-  if (!builder.ok()) return builder.status();
+  absl::StatusOr<std::unique_ptr<backup::Replayer>> replayer =
+      backup::Replayer::Open(ReplayerOptionsOf(job.setup));
+  if (!replayer.ok()) return replayer.status();
   if (snapshot != nullptr) {
-    if (absl::Status adopted = AdoptSnapshot(*snapshot, **builder); !adopted.ok()) return adopted;
+    if (absl::Status adopted = AdoptSnapshot(*snapshot, **replayer); !adopted.ok()) return adopted;
   }
   const uint64_t entries = backup::JournalPosition{job.cut, {}}.entries();
-  Filler filler(**builder, entries - from.entries());
-  absl::Status fed = backup::FeedJournalFrom(job.store, *archive, job.identities, from, job.cut, filler);
-  if (!fed.ok()) return fed;
-  if (absl::Status states = filler.CheckStates(); !states.ok()) return states;
-  (*builder)->Finish();
-  const size_t in_doubt = (*builder)->in_doubt();
-  if (absl::Status closed = (*builder)->Close(); !closed.ok()) return closed;
+  RestoreLog log(entries - from.entries());
+  absl::Status replayed =
+      (*replayer)->Replay({job.source, *listing, from, job.cut},
+                          {.after_entry = [&log](const backup::CopiedEntry&) { log.Count(); }});
+  if (!replayed.ok()) return replayed;
+  (*replayer)->Finish();
+  const size_t in_doubt = (*replayer)->in_doubt();
+  if (absl::Status closed = (*replayer)->Close(); !closed.ok()) return closed;
   const auto took = std::chrono::steady_clock::now() - job.started;
   Log(LogLevel::kInfo, "restore",
       "this node is restored. Restore the other nodes, then start each with `ledgerd run`")
       .With("entries", entries)
-      .With("replayed", filler.log().done())
+      .With("replayed", log.done())
       .With("in_doubt", in_doubt)
       .With("seconds", std::chrono::duration_cast<std::chrono::seconds>(took).count());
   return absl::OkStatus();
@@ -249,31 +217,32 @@ absl::Status Replay(const RestoreJob& job, const backup::SnapshotManifest* snaps
 /// False if the store or this machine is at fault. Lack of space may be the snapshot's fault, because it also
 /// holds the shards of other nodes.
 bool MayBeFaultOfSnapshot(const absl::Status& status) {
-  return !absl::IsUnavailable(status) && !absl::IsDeadlineExceeded(status) && !absl::IsInternal(status);
+  return !absl::IsUnavailable(status) && !absl::IsDeadlineExceeded(status) && !absl::IsInternal(status) &&
+         CauseOf(status) != Cause::kNewerFormat;
 }
 
 /// Returns false, with an empty data directory, if no snapshot can be used.
 absl::StatusOr<bool> RestoreFromSnapshot(const RestoreJob& job) {
   const std::string& data_dir = job.setup.config.data_dir;
   std::set<Digest> damaged;
-  backup::SnapshotQuery query{
-      job.setup.genesis.restored->from_cluster, job.cut, "", [&](const backup::Snapshot& snapshot) {
-        const absl::Status intact = backup::CheckAvoids(snapshot.manifest, damaged);
-        return intact.ok()
-                   ? CheckArchiveHas(job.setup.config.archive, snapshot.manifest.contents.archive_objects)
-                   : intact;
-      }};
+  backup::SnapshotQuery query{job.source.cluster_id, job.cut, "", [&](const backup::Snapshot& snapshot) {
+                                const absl::Status intact = backup::CheckAvoids(snapshot.manifest, damaged);
+                                return intact.ok()
+                                           ? CheckArchiveHas(job.setup.config.archive,
+                                                             snapshot.manifest.contents.archive_objects)
+                                           : intact;
+                              }};
   for (int attempt = 0; attempt < kSnapshotAttemptsMax; ++attempt) {
     const absl::StatusOr<std::optional<backup::Snapshot>> chosen =
-        backup::ChooseSnapshot(job.store, job.identities, query);
+        backup::ChooseSnapshot(*job.source.store, job.source.identities, query);
     if (!chosen.ok()) return chosen.status();
     if (!chosen->has_value()) break;
     const auto& [name, manifest] = **chosen;
     Log(LogLevel::kInfo, "restore", "restoring from a snapshot")
         .With("snapshot", name)
         .With("entries", manifest.position.entries());
-    absl::Status status =
-        backup::DownloadSnapshot(job.open_store, manifest, job.identities, data_dir, &damaged);
+    absl::Status status = backup::DownloadSnapshot([&job] { return OpenStore(job.source.url); }, manifest,
+                                                   job.source.identities, data_dir, &damaged);
     if (status.ok()) status = Replay(job, &manifest);
     if (status.ok()) return true;
     if (!MayBeFaultOfSnapshot(status)) return status;
@@ -320,12 +289,13 @@ absl::Status Restore(const Arguments& line) {
   if (!identities.ok())
     return absl::InvalidArgumentError(
         absl::StrCat(line.Get("identity"), ": ", identities.status().message()));
-  const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(line.Get("from"));
+  absl::StatusOr<std::unique_ptr<ObjectStore>> store = OpenStore(line.Get("from"));
   if (!store.ok()) return store.status();
   const std::string& data_dir = setup->config.data_dir;
   Filling filling;
   if (absl::Status begun = filling.Begin(data_dir); !begun.ok()) return begun;
-  RestoreJob job{*setup, **store, [&line] { return backup::OpenStore(line.Get("from")); }, *identities, {}};
+  RestoreJob job{
+      *setup, {line.Get("from"), *std::move(store), *identities, setup->genesis.restored->from_cluster}, {}};
   for (const RestoredBooks::Shard& shard : setup->genesis.restored->shards)
     job.cut.push_back({shard.index, shard.chain, {}, 0});
   const absl::StatusOr<bool> restored =

@@ -7,7 +7,7 @@
 
 namespace paxledger {
 
-struct RestoreWish {
+struct RestoreRequest {
   std::string from;      // URL of the backup
   std::string identity;  // file with the private key
   std::string at;        // a moment; empty: as much as there is
@@ -25,7 +25,7 @@ struct BooksFound {
 
 /// Finds where the books in a backup are to be cut for a new cluster.
 /// Errors: kInvalidArgument, kNotFound  what was typed
-///         others                       as of backup/cut.h
-[[nodiscard]] absl::StatusOr<BooksFound> FindBooks(const RestoreWish& wish);
+///         others                       as of backup/replay/recovery_point.h
+[[nodiscard]] absl::StatusOr<BooksFound> FindBooks(const RestoreRequest& request);
 
 }  // namespace paxledger

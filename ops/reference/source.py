@@ -35,7 +35,7 @@ OTHER_LIMITS = {
     "File rows": ("files/cells/bounds.h", "kRowsMax"),
     "Field size": ("files/cells/bounds.h", "kFieldBytesMax"),
     "Preview rows": ("api/v1/imports/import_preview.cc", "kRowsMax"),
-    "Stored record": ("api/v1/imports/shelves.cc", "kRecordBytes"),
+    "Stored record": ("api/v1/imports/collections.cc", "kRecordBytes"),
     "Queued jobs": ("audit/jobs/limits.h", "kJobsWaitingMax"),
     "Audit reports": ("audit/report/limits.h", "kReportsKept"),
     "Shards": ("base/limits.h", "kShardsMax"),
@@ -149,7 +149,7 @@ class Source:
 
     def metrics(self) -> Facts:
         # The catalogue has no types. Counters end in _total, and histograms are found where they are registered.
-        files = [path for layer in ("api", "audit", "base", "cluster", "ops", "replication", "services", "txn")
+        files = [path for layer in ("api", "audit", "backup", "base", "cluster", "ops", "replication", "services", "txn")
                  for path in (self._root / layer).rglob("*") if path.suffix in (".cc", ".h")]
         registration = re.compile(r'(?:latency|durations)\(\s*(?:absl::StrCat\(\s*)?"paxledger_(?:", \w+, ")?(\w+)')
         histograms = {name for path in files for name in registration.findall(path.read_text(encoding="utf-8"))}

@@ -27,7 +27,7 @@ class StateHealth {
     kWrong,  // most replicas have others
   };
   /// What a restart must not forget.
-  /// Format:  docs/formats.md#log-rows
+  /// Format:  docs/internals/formats.md#log-rows
   enum class Record : uint8_t { kOwn = 0, kInstalling = 1, kCopied = 2, kWrong = 3 };
 
   StateHealth() = default;

@@ -24,7 +24,7 @@ namespace paxledger {
 /// Whether this disk still has all that was ever told of it: a process votes only when that is sure (consensus.md rules 22 to 24). The machine
 /// remembers the last write; else all other members are asked, and until they have answered the replica is silent.
 /// Threads: the node's strand.
-/// Format:  docs/formats.md#log-rows
+/// Format:  docs/internals/formats.md#log-rows
 class DiskTrust {
  public:
   struct Host {

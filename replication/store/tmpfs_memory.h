@@ -9,7 +9,7 @@
 namespace paxledger {
 
 /// The machine's memory as a file on a file system that is in memory itself.
-/// Format:  docs/formats.md#machine-memory
+/// Format:  docs/internals/formats.md#machine-memory
 class TmpfsMemory : public MachineMemory {
  public:
   /// The file `name` in the first of `folders` that can be used; they are made where they are missing. Where none is in memory the

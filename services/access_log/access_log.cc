@@ -72,7 +72,7 @@ Task<absl::Status> AccessLog::OpenAccounts(const std::vector<AccessNote>& notes,
   for (const AccessNote& note : notes) need(AccountOf(note.caller).id);
   if (requests.empty()) co_return absl::OkStatus();
   const absl::StatusOr<std::vector<OpenAccountResult>> results =
-      co_await node_.Ask(&LedgerService::OpenAccounts, std::move(requests), deadline);
+      co_await node_.Ask(&AccountService::OpenAccounts, std::move(requests), deadline);
   if (!results.ok()) co_return results.status();
   for (const OpenAccountResult& result : *results) {
     if (!result.failure.ok()) co_return result.failure;
@@ -97,7 +97,7 @@ Task<absl::Status> AccessLog::Write(const std::vector<AccessNote>& notes, Deadli
     transfer.reference = note.json;
   }
   const absl::StatusOr<std::vector<TransactionResult>> results =
-      co_await node_.Ask(&LedgerService::Execute, std::move(transactions), LogTime{}, deadline);
+      co_await node_.Ask(&PaymentService::Execute, std::move(transactions), LogTime{}, deadline);
   if (!results.ok()) co_return results.status();
   for (const TransactionResult& result : *results) {
     if (result.state == TransactionState::kOverloaded) co_return absl::ResourceExhaustedError("");

@@ -30,7 +30,9 @@ class AccessLog : public Worker {
   static LedgerKey AccountOf(std::string_view caller);
 
   /// False below the format level of access, in a restore drill, and without a cluster. Then no request needs approval either.
-  bool is_enabled() const { return node_.ClusterIsAt(kLevelOfAccess) && !origin_.drill; }
+  bool is_enabled() const {
+    return node_.has_cluster() && node_.IsActive(Feature::kAccess) && !origin_.drill;
+  }
   /// After an error, the request must not run.
   Task<absl::Status> Record(const LoggedRequest& request, Deadline deadline);
   /// A command to the cluster may be what gives shard 0 its majority back. So this waits only briefly, and then postpones the entry.

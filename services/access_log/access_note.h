@@ -10,7 +10,7 @@
 namespace paxledger {
 
 /// One entry of the access journal.
-/// Format:  docs/formats.md#access-journal
+/// Format:  docs/internals/formats.md#access-journal
 struct AccessNote {
   std::string id;      // under which it is written once, however often that is tried
   std::string caller;  // empty: unknown, or several

@@ -13,8 +13,8 @@
 #include "txn/shard/notice.h"
 
 /// A request that waits for a second person, and how that stands.
-/// Units:   times are of the doors' wall clocks, in microseconds since the Unix epoch.
-/// Format:  docs/formats.md#approvals
+/// Units:   times are of the API servers' wall clocks, in microseconds since the Unix epoch.
+/// Format:  docs/internals/formats.md#approvals
 namespace paxledger {
 
 /// All that it takes to carry a call out later, on any node.

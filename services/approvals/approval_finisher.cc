@@ -13,7 +13,7 @@ namespace paxledger {
 Task<int64_t> ApprovalFinisher::RunOnce() {
   constexpr int64_t kRoundUs = 2'000'000;
   constexpr int64_t kGraceUs = 3'000'000;  // for the approving node to finish by itself
-  if (!node_.ClusterIsAt(kLevelOfAccess) || origin_.drill) co_return kRoundUs;
+  if (!node_.IsActive(Feature::kAccess) || origin_.drill) co_return kRoundUs;
   const absl::StatusOr<std::vector<DueApproval>> all =
       co_await store_.PeekDue(Deadline{node_.clock().MonotonicMicros() + kRoundUs});
   if (!all.ok()) co_return kRoundUs;

@@ -38,7 +38,7 @@ Task<Judged> ApprovalPolicy::OfLimits(LedgerKey account, NewSettings change, Log
   if (!kept.ok()) co_return kept.status();
   if (kept->version == 0) co_return ApprovalJudgement{};
   const absl::StatusOr<AccountRead> read =
-      co_await node_.Ask(&LedgerService::ReadAccount, account, ReadMode::kSnapshot, after, deadline);
+      co_await node_.Ask(&AccountService::ReadAccount, account, ReadMode::kSnapshot, after, deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& current = read->account;
   if (!current.has_value()) co_return absl::NotFoundError("no such account");
@@ -75,7 +75,7 @@ Task<Judged> ApprovalPolicy::OfChart(std::string ledger, Chart chart,
   if (!kept.ok()) co_return kept.status();
   if (!kept->rules.chart) co_return ApprovalJudgement{};
   const absl::StatusOr<LedgerRules> rules =
-      co_await node_.Ask(&LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+      co_await node_.Ask(&AccountingService::ChangeRules, RulesRequest{ledger}, deadline);
   if (!rules.ok()) co_return rules.status();
   const uint64_t version = rules->chart_version;
   const bool is_stale = replaces.has_value() && std::ranges::count(*replaces, version) == 0;

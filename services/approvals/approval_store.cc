@@ -118,11 +118,11 @@ Task<absl::StatusOr<Approval>> ApprovalStore::Read(LedgerKey key, Deadline deadl
 Task<absl::StatusOr<std::optional<RowEvent>>> ApprovalStore::EventOf(const Approval& approval,
                                                                      Deadline deadline) {
   const bool ends = approval.status > ApprovalStatus::kApproved && !approval.reported;
-  if ((approval.version != 0 && !ends) || !node_.ClusterIsAt(kLevelOfOrderTerms)) co_return std::nullopt;
+  if ((approval.version != 0 && !ends) || !node_.IsActive(Feature::kOrderTerms)) co_return std::nullopt;
   // Reading its entry tells this node the ledger's stored name.
   const LedgerKey entry{std::string(kBookOfLedgers), approval.ledger};
   const absl::StatusOr<AccountRead> read =
-      co_await node_.Ask(&LedgerService::ReadAccount, entry, ReadMode::kStrong, LogTime{}, deadline);
+      co_await node_.Ask(&AccountService::ReadAccount, entry, ReadMode::kStrong, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
   co_return RowEvent{node_.service().AsRecorded({approval.ledger, {}, {}}).ledger,
                      ends ? EventType::kApprovalFinished : EventType::kApprovalRequested};
@@ -250,7 +250,7 @@ Task<absl::StatusOr<bool>> ApprovalStore::AddDue(DueApproval due, Deadline deadl
     return true;
   };
   // An older release reads only the first row.
-  for (size_t row = 0; !is_listed && (row == 0 || node_.ClusterIsAt(kLevelOfOrderTerms)); ++row) {
+  for (size_t row = 0; !is_listed && (row == 0 || node_.IsActive(Feature::kOrderTerms)); ++row) {
     const absl::Status updated = co_await due_.Update(DueRow(row), add, deadline);
     if (!updated.ok()) co_return updated;
   }

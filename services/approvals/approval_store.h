@@ -48,7 +48,7 @@ struct DueApproval {
 
 /// Stores approval rules, approvals and their requests. Reads are strong unless they say otherwise.
 /// Errors:  those of `SystemTable`; kDataLoss if a row cannot be decoded.
-/// Format:  docs/formats.md#approvals
+/// Format:  docs/internals/formats.md#approvals
 /// Threads: that of the rows.
 class ApprovalStore {
  public:

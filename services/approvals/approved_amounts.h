@@ -12,7 +12,7 @@
 namespace paxledger {
 
 /// The amounts that a checker is shown, and that an approved request may not exceed.
-/// Format:  docs/formats.md#approvals
+/// Format:  docs/internals/formats.md#approvals
 class ApprovedAmounts {
  public:
   using LedgerFilter = std::function<bool(std::string_view ledger)>;

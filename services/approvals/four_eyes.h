@@ -9,7 +9,7 @@
 
 #include "ledger/account.h"
 
-/// What waits for a second person (docs/approvals.md). Amounts are minor units.
+/// What waits for a second person (docs/guides/approvals.md). Amounts are minor units.
 namespace paxledger {
 
 /// The rules of one ledger.

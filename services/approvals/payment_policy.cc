@@ -42,7 +42,7 @@ Task<absl::StatusOr<IdUse>> ReadIdUse(NodeClient& node, std::string ledger, std:
   if (id.empty()) co_return IdUse::kFree;
   const LedgerKey key{std::move(ledger), std::move(id)};
   const absl::StatusOr<TransferRead> read =
-      co_await node.Ask(&LedgerService::ReadTransaction, key, "", deadline);
+      co_await node.Ask(&PaymentService::ReadTransaction, key, "", deadline);
   if (absl::IsNotFound(read.status())) co_return IdUse::kFree;
   if (!read.ok()) co_return read.status();
   using enum TransactionState;
@@ -132,7 +132,7 @@ Task<absl::StatusOr<std::vector<FlowLeg>>> ReadForcedLegs(NodeClient& node, cons
       if (leg.asset.empty()) leg.asset = assets[*account];
       if (!leg.asset.empty()) break;
       const absl::StatusOr<AccountRead> read =
-          co_await node.Ask(&LedgerService::ReadAccount, *account, ReadMode::kSnapshot, LogTime{}, deadline);
+          co_await node.Ask(&AccountService::ReadAccount, *account, ReadMode::kSnapshot, LogTime{}, deadline);
       if (!read.ok()) co_return read.status();
       if (const std::optional<Account>& found = read->account) leg.asset = found->spec.asset;
     }
@@ -152,7 +152,7 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
   if (!*any_rules) co_return ApprovalJudgement{};
   const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
   const absl::StatusOr<TransferRead> original =
-      co_await node_.Ask(&LedgerService::ReadTransaction, key, "", by.deadline);
+      co_await node_.Ask(&PaymentService::ReadTransaction, key, "", by.deadline);
   if (!original.ok()) co_return original.status();
   const TransactionState state = original->result.state;
   if (state == TransactionState::kRefused) co_return ApprovalJudgement{};
@@ -170,7 +170,7 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
   if (!use.ok()) co_return use.status();
   if (*use == IdUse::kDecided) co_return ApprovalJudgement{};
   const absl::StatusOr<FollowUpPreview> preview =
-      co_await node_.Ask(&LedgerService::PreviewFollowUp, request, by.deadline);
+      co_await node_.Ask(&PaymentService::PreviewFollowUp, request, by.deadline);
   if (absl::IsInvalidArgument(preview.status()) || absl::IsNotFound(preview.status()))
     co_return ApprovalJudgement{.moves = MovedAmounts{}};
   if (!preview.ok()) co_return preview.status();

@@ -195,7 +195,7 @@ bool AccessList::Refuses(const IssuedTo& token, int64_t now_us) const {
                                refuses("jti", token.jti));
 }
 
-bool DoorsConfirm(uint64_t complete_through, std::span<const HeardAccess> doors) {
+bool NodesConfirm(uint64_t complete_through, std::span<const HeardAccess> doors) {
   std::set<std::string_view> all;
   std::set<std::string_view> heard;
   for (const HeardAccess& door : doors) {

@@ -13,7 +13,7 @@
 #include "base/digest.h"
 #include "services/auth/principal.h"
 
-/// What all doors must agree on about who may call: the cluster's keys, and the JWTs that are refused. Times are of the wall clock; 0: none.
+/// What all API servers must agree on about who may call: the cluster's keys, and the JWTs that are refused. Times are of the wall clock; 0: none.
 namespace paxledger {
 
 inline constexpr size_t kKeysMax = 4096;           // that have not ended
@@ -82,7 +82,7 @@ struct AccessChange {
 inline constexpr std::string_view kRowsOfKeys = "key:";
 inline constexpr std::string_view kRowsOfRefusals = "refused:";
 
-/// Format:  docs/formats.md#access-rows
+/// Format:  docs/internals/formats.md#access-rows
 std::string EncodeAccessChange(const AccessChange& change);
 std::optional<AccessChange> DecodeAccessChange(std::string_view json);
 
@@ -97,19 +97,19 @@ struct AccessList {
   bool Refuses(const IssuedTo& token, int64_t now_us) const;
 };
 
-// How far a door may trust its copy.
+// How far an API server may trust its copy.
 
-/// From the moment that it asked. So long a revocation may be unknown to a door that is cut off.
+/// From the moment that it asked. So long a revocation may be unknown to an API server that is cut off.
 inline constexpr int64_t kAccessConfirmedForUs = 10'000'000;
 
-/// What another door said of its copy.
+/// What another API server said of its copy.
 struct HeardAccess {
   std::string data_centre;
   std::optional<uint64_t> complete_through;  // nullopt: it is silent, or has no copy
 };
 
-/// Where the rows cannot be read: whether doors of most data centres, with this one, have a copy, and none a newer one. Then the rows have no
+/// Where the rows cannot be read: whether API servers of most data centres, with this one, have a copy, and none a newer one. Then the rows have no
 /// majority, and cannot change. `doors`: all that are not gone, this one among them.
-bool DoorsConfirm(uint64_t complete_through, std::span<const HeardAccess> doors);
+bool NodesConfirm(uint64_t complete_through, std::span<const HeardAccess> doors);
 
 }  // namespace paxledger

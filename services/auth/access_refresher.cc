@@ -28,7 +28,7 @@ Task<int64_t> AccessRefresher::RunOnce() {
   if (!read_at_us_.has_value()) read_at_us_ = began_us;
   // A node that starts does not know the level yet.
   if (node_.has_cluster() && node_.fleet()->directory.nodes.empty()) co_return kRoundUs / 20;
-  if (!node_.ClusterIsAt(kLevelOfAccess)) {
+  if (!node_.has_cluster() || !node_.IsActive(Feature::kAccess)) {
     // No other node can have changed anything.
     keyring_.Confirm(began_us);
     read_at_us_ = began_us;
@@ -65,7 +65,7 @@ Task<void> AccessRefresher::ConfirmWithPeers() {
     if (node.state != NodeState::kGone) heard.push_back({node.data_centre, std::nullopt});
   }
   for (const PeerReply<uint64_t>& reply : *replies) heard.push_back({reply.data_centre, reply.response});
-  if (DoorsConfirm(list->complete_through, heard)) keyring_.Confirm(asked_at_us);
+  if (NodesConfirm(list->complete_through, heard)) keyring_.Confirm(asked_at_us);
 }
 
 void AccessRefresher::SetGauges() {

@@ -9,7 +9,7 @@
 
 namespace paxledger {
 
-/// The one secret that all nodes of a cluster share for their doors. Other secrets are derived from it when they are
+/// The one secret that all nodes of a cluster share for their API servers. Other secrets are derived from it when they are
 /// needed, so that none of them is stored in a journal.
 /// Threads: any.
 class DoorKey {

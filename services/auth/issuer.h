@@ -22,7 +22,7 @@ struct TokenProfile {
   std::string client_with_roles{};                 // for this client, only the claim `roles` gives scopes
 };
 
-/// An authorization server whose access tokens are taken, as the node's file names it (docs/tokens.md).
+/// An authorization server whose access tokens are taken, as the node's file names it (docs/guides/tokens.md).
 struct IssuerOptions {
   std::string name{};                  // ours for it, in logs and file names: letters, digits, '-' and '_'
   std::string issuer{};                // `iss`, byte for byte

@@ -21,8 +21,8 @@ absl::StatusOr<IssuerKey> IssuerKeys::Find(std::string_view kid, jose::Algorithm
   if (kid.empty() || set_->Names(kid))
     return absl::UnauthenticatedError(
         "the token's `kid` and `alg` do not match exactly one key of its issuer");
-  if (wish_ == Wish::kNone && now_us >= next_wish_us_) wish_ = Wish::kWaiting;
-  if (wish_ != Wish::kNone)
+  if (requested_ == Wish::kNone && now_us >= next_request_us_) requested_ = Wish::kWaiting;
+  if (requested_ != Wish::kNone)
     return absl::UnavailableError(
         "unable to verify the token yet: this node is refreshing the issuer's key set (JWKS). Retry shortly");
   return absl::UnauthenticatedError("the token's signing key is not in its issuer's key set (JWKS)");
@@ -30,21 +30,21 @@ absl::StatusOr<IssuerKey> IssuerKeys::Find(std::string_view kid, jose::Algorithm
 
 int64_t IssuerKeys::due_us() const {
   if (reading_) return INT64_MAX;
-  return wish_ == Wish::kWaiting ? INT64_MIN : next_us_;
+  return requested_ == Wish::kWaiting ? INT64_MIN : next_us_;
 }
 
 void IssuerKeys::Begin() {
   Check(!reading_, "a key set is read once at a time");
   reading_ = true;
-  if (wish_ == Wish::kWaiting) wish_ = Wish::kBeingRead;
+  if (requested_ == Wish::kWaiting) requested_ = Wish::kBeingRead;
 }
 
 void IssuerKeys::End(std::unique_ptr<const KeySet> set, int64_t now_us) {
   Check(reading_, "a reading ends that has begun");
   reading_ = false;
-  if (wish_ == Wish::kBeingRead) {
-    wish_ = Wish::kNone;
-    next_wish_us_ = now_us + options_.reread_s_min * kSecondUs;
+  if (requested_ == Wish::kBeingRead) {
+    requested_ = Wish::kNone;
+    next_request_us_ = now_us + options_.reread_s_min * kSecondUs;
   }
   next_us_ = now_us + (set == nullptr ? options_.reread_s_min : options_.reread_s) * kSecondUs;
   if (set != nullptr) Restore(std::move(set), now_us);

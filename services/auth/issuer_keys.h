@@ -42,8 +42,8 @@ class IssuerKeys {
   int64_t serves_until_us_ = 0;
   int64_t next_us_ = INT64_MIN;
   bool reading_ = false;
-  Wish wish_ = Wish::kNone;
-  int64_t next_wish_us_ = INT64_MIN;
+  Wish requested_ = Wish::kNone;
+  int64_t next_request_us_ = INT64_MIN;
 };
 
 }  // namespace paxledger

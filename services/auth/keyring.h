@@ -56,7 +56,7 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   /// See Authenticator::Recall. Null: it has ended.
   std::shared_ptr<const Principal> Recall(const Principal& reference) const;
 
-  /// For whom a caller was found to be, with an end and perhaps fewer rights. nullopt: there is no door key.
+  /// For whom a caller was found to be, with an end and perhaps fewer rights. nullopt: there is no signing secret.
   std::optional<std::string> MakeShortToken(const Principal& bearer) const;
 
   bool KnowsIssuer(std::string_view iss) const;
@@ -85,7 +85,7 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
 
   TokenVerifier* tokens_ = nullptr;
   Clock* clock_ = nullptr;
-  std::string sealing_key_;  // empty: there is no door key
+  std::string sealing_key_;  // empty: there is no signing secret
   std::atomic<int64_t> confirmed_until_us_ = INT64_MIN;
   std::mutex changing_;  // taken first, so that no request waits while a table is made
   mutable std::mutex mutex_;

@@ -73,7 +73,7 @@ struct Permit {
 };
 
 /// What it takes to find a principal again: its source, name and issuer's claims, and of what is no key itself the rights.
-/// Format:  docs/formats.md#short-tokens
+/// Format:  docs/internals/formats.md#short-tokens
 std::string EncodeReference(const Principal& principal);
 std::optional<Principal> DecodeReference(std::string_view bytes);
 

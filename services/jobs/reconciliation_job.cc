@@ -44,7 +44,7 @@ absl::StatusOr<StatementPage> ReadPage(LedgerService& service, Clock& clock, con
 absl::StatusOr<Calendar> ReadLedgerCalendar(LedgerService& service, Clock& clock, const std::string& ledger,
                                             audit::JobRun& run) {
   const std::shared_ptr<const FleetView> fleet = service.fleet();
-  if (fleet != nullptr && fleet->directory.level < kLevelOfCorrections) return Calendar{};
+  if (fleet != nullptr && !IsActive(Feature::kCorrections, fleet->directory.level)) return Calendar{};
   for (int attempt = 1;; ++attempt) {
     const Deadline deadline{clock.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
     const std::optional<absl::StatusOr<LedgerRules>> rules = run.Await<absl::StatusOr<LedgerRules>>(

@@ -7,7 +7,7 @@
 #include "base/level.h"
 #include "base/log.h"
 #include "base/text/hex.h"
-#include "services/privacy/custody.h"
+#include "services/privacy/key_coordinator.h"
 #include "services/system_tables/system_rows.h"
 
 namespace paxledger {
@@ -35,7 +35,7 @@ Task<absl::Status> ScheduleKeyExpiry(NodeClient& node, SubjectId subject, int64_
 
 Task<int64_t> UploadExpiry::RunOnce() {
   jobs_.ForgetExpired();
-  if (!node_.ClusterIsAt(kLevelOfArchive) || origin_.drill) co_return kExpiryRoundUs;
+  if (!node_.IsActive(Feature::kArchive) || origin_.drill) co_return kExpiryRoundUs;
   const absl::Status destroyed = co_await DestroyDueKeys();
   if (!destroyed.ok())
     Log(LogLevel::kDebug, "keys", "a round of upload expiry did not finish")
@@ -51,7 +51,7 @@ Task<absl::Status> UploadExpiry::DestroyDueKeys() {
   for (bool has_more = true; has_more;) {
     // A local read, so that an idle cluster sends no messages for this.
     const absl::StatusOr<AccountPage> page = co_await node_.Ask(
-        &LedgerService::ListAccounts, std::string(kBookOfAccess), std::string(kExpiryPrefix), after,
+        &AccountService::ListAccounts, std::string(kBookOfAccess), std::string(kExpiryPrefix), after,
         kExpiryRowsAtOnce, ReadMode::kLocal, node_.DefaultDeadline());
     if (!page.ok()) co_return page.status();
     for (const AccountRow& row : page->accounts) {
@@ -70,11 +70,12 @@ Task<absl::Status> UploadExpiry::DestroyDueKeys() {
 
 Task<absl::Status> UploadExpiry::DestroyKey(std::string row) {
   const auto subject = ArrayOf<SubjectId>(FromHex(std::string_view(row).substr(row.rfind(':') + 1)));
-  Custody custody(node_.service(), vault_, node_.clock(), node_.queue(), node_.DefaultDeadline());
+  KeyCoordinator key_coordinator(node_.service(), vault_, node_.clock(), node_.queue(),
+                                 node_.DefaultDeadline());
   const std::string remark = R"({"by":"retention"})";
-  const absl::Status recorded = co_await custody.Forget(subject, remark);
+  const absl::Status recorded = co_await key_coordinator.Forget(subject, remark);
   if (!recorded.ok()) co_return recorded;
-  const absl::StatusOr<std::vector<std::string>> waiting = co_await custody.Destroy(subject);
+  const absl::StatusOr<std::vector<std::string>> waiting = co_await key_coordinator.Destroy(subject);
   if (!waiting.ok()) co_return waiting.status();
   SystemRows rows(node_);
   const std::string done = R"({"destroyed":true})";

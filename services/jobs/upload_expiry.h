@@ -14,7 +14,7 @@ namespace paxledger {
 
 /// Records that the key of `subject` is to be destroyed at this time. Repeating it changes nothing.
 /// Errors: those of `SystemRows::Put`
-/// Format: docs/formats.md#access-rows
+/// Format: docs/internals/formats.md#access-rows
 Task<absl::Status> ScheduleKeyExpiry(NodeClient& node, SubjectId subject, int64_t expires_at_us,
                                      Deadline deadline);
 

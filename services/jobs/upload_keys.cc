@@ -4,7 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "services/jobs/upload_expiry.h"
-#include "services/privacy/custody.h"
+#include "services/privacy/key_coordinator.h"
 #include "services/runtime/run_blocking.h"
 
 namespace paxledger {
@@ -18,15 +18,15 @@ constexpr std::string_view kUploadContext = "paxledger upload 1";
 Task<absl::Status> FindUploadKey(NodeClient& node, Vault& vault, std::optional<int64_t> create_until_us,
                                  Subject* subject) {
   const Deadline deadline = node.DefaultDeadline();
-  Custody custody(node.service(), vault, node.clock(), node.queue(), deadline);
+  KeyCoordinator key_coordinator(node.service(), vault, node.clock(), node.queue(), deadline);
   const std::span<Subject> subjects(subject, 1);
-  absl::Status status = co_await custody.LookUp(subjects);
+  absl::Status status = co_await key_coordinator.LookUp(subjects);
   if (status.ok() && create_until_us.has_value() && subject->key_id.empty()) {
     // In this order, no crash leaves a key that is never destroyed.
     status = co_await ScheduleKeyExpiry(node, subject->id, *create_until_us, deadline);
-    if (status.ok()) status = co_await custody.Provide(subjects);
+    if (status.ok()) status = co_await key_coordinator.Provide(subjects);
   }
-  if (status.ok()) status = co_await custody.Fetch(subjects);
+  if (status.ok()) status = co_await key_coordinator.Fetch(subjects);
   co_return status;
 }
 

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/status/cause.h"
 #include "base/text/fields.h"
 #include "services/ledgers/calendars.h"
 
 namespace paxledger {
 
 Task<absl::StatusOr<std::optional<Account>>> LedgerCatalog::ReadEntry(std::string ledger, Deadline deadline) {
-  absl::StatusOr<AccountRead> read = co_await node_.Ask(&LedgerService::ReadAccount, EntryOf(ledger),
+  absl::StatusOr<AccountRead> read = co_await node_.Ask(&AccountService::ReadAccount, EntryOf(ledger),
                                                         ReadMode::kStrong, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
   co_return std::move(read->account);
@@ -40,8 +41,8 @@ Task<absl::Status> LedgerCatalog::EmptySandbox(std::string id, Account entry, De
   // The rules go ahead, so that nobody sees the new books without them.
   RulesRequest of_now{SandboxName(id, entry.version, shard)};
   const absl::StatusOr<LedgerRules> rules =
-      co_await node_.Ask(&LedgerService::ChangeRules, std::move(of_now), deadline);
-  if (!rules.ok()) co_return absl::UnavailableError(rules.status().message());
+      co_await node_.Ask(&AccountingService::ChangeRules, std::move(of_now), deadline);
+  if (!rules.ok()) co_return AsUnavailable(rules.status());
   if (rules->version != 0) {
     RulesRequest of_next{SandboxName(id, entry.version + 1, shard), rules->calendar, rules->search};
     if (rules->chart_version != 0) of_next.chart = rules->chart;
@@ -51,14 +52,14 @@ Task<absl::Status> LedgerCatalog::EmptySandbox(std::string id, Account entry, De
           MakeCalendar(rules->calendar.zone, rules->calendar.ends_minute).value_or(rules->calendar);
     }
     const absl::StatusOr<LedgerRules> set =
-        co_await node_.Ask(&LedgerService::ChangeRules, std::move(of_next), deadline);
-    if (!set.ok()) co_return absl::UnavailableError(set.status().message());
+        co_await node_.Ask(&AccountingService::ChangeRules, std::move(of_next), deadline);
+    if (!set.ok()) co_return AsUnavailable(set.status());
   }
   // The generation is the entry's version, which only a change raises. `frozen` means nothing else in an entry.
   ChangeAccountRequest change{EntryOf(id), entry.version, SettingsOf(entry)};
   change.settings.frozen = entry.frozen == Frozen::kNone ? Frozen::kBoth : Frozen::kNone;
   const absl::StatusOr<ChangeAccountResult> changed =
-      co_await node_.Ask(&LedgerService::ChangeAccount, std::move(change), deadline);
+      co_await node_.Ask(&AccountService::ChangeAccount, std::move(change), deadline);
   if (!changed.ok()) co_return changed.status();
   const bool is_past =
       changed->status == ChangeStatus::kDone || changed->status == ChangeStatus::kOtherVersion;

@@ -57,7 +57,7 @@ ShardId LeastLoadedShard(std::span<const ShardLoad> loads, ShardId preferred) {
 Task<absl::StatusOr<ShardId>> ChooseShard(NodeClient& node, std::string ledger, Deadline deadline) {
   const uint32_t shards = node.service().shards();
   const absl::StatusOr<AccountPage> entries =
-      co_await node.Ask(&LedgerService::ListAccounts, std::string(kBookOfLedgers), "", "",
+      co_await node.Ask(&AccountService::ListAccounts, std::string(kBookOfLedgers), "", "",
                         limits::kPageItemsMax, ReadMode::kStrong, deadline);
   if (!entries.ok()) co_return entries.status();
   std::vector<ShardLoad> loads = co_await CountTransfers(node, deadline);

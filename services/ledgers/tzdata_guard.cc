@@ -49,7 +49,8 @@ TzdataGuard::TzdataGuard(NodeClient& node, SystemRows& rows)
 
 Task<absl::StatusOr<std::string>> TzdataGuard::FindObjection(const LedgerRules* current, const Calendar& next,
                                                              Mode mode, Deadline deadline) {
-  if (next.zone.empty() || next.zone == "UTC" || !node_.ClusterIsAt(kLevelOfAccess)) co_return std::string();
+  if (next.zone.empty() || next.zone == "UTC" || !node_.has_cluster() || !node_.IsActive(Feature::kAccess))
+    co_return std::string();
   const std::string& own = TzdataVersion();
   std::string newest;
   const auto record_own = [&](std::string& stored) {

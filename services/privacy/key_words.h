@@ -11,10 +11,10 @@
 #include "services/privacy/cipher.h"
 
 /// What key stores hold, and what nodes say to each other of it.
-/// Format:  docs/personal.md#formats
+/// Format:  docs/guides/personal.md#formats
 namespace paxledger {
 
-/// A subject has several keys where doors made one at the same time; the journal says which is used.
+/// A subject has several keys where API servers made one at the same time; the journal says which is used.
 struct KeyEntry {
   SubjectId subject{};
   std::optional<SecretKey> key{};  // nullopt: a tombstone

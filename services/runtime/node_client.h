@@ -12,6 +12,7 @@
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/clock.h"
+#include "base/level.h"
 #include "cluster/settings.h"
 #include "services/runtime/handover.h"
 #include "txn/context/ledger_service.h"
@@ -40,11 +41,11 @@ class NodeClient {
       : service_(service), clock_(clock), queue_(std::move(queue)) {}
 
   /// Calls a function of the service, and gives what it passes to its callback. The thread does other work meanwhile.
-  ///     absl::StatusOr<AccountRead> read = co_await node.Ask(&LedgerService::ReadAccount, key, mode, after, deadline);
+  ///     absl::StatusOr<AccountRead> read = co_await node.Ask(&AccountService::ReadAccount, key, mode, after, deadline);
   /// Errors: kCancelled  the server is shutting down; otherwise those of the function
-  template <class... Parameters, class... Arguments>
-  Task<absl::StatusOr<typename Callback<Parameters...>::Value>> Ask(
-      void (LedgerService::*function)(Parameters...), Arguments... arguments) {
+  template <class Service, class... Parameters, class... Arguments>
+  Task<absl::StatusOr<typename Callback<Parameters...>::Value>> Ask(void (Service::*function)(Parameters...),
+                                                                    Arguments... arguments) {
     using Reply = Callback<Parameters...>::Argument;
     Answer<Reply> pending(queue_);
     (service_.*function)(std::move(arguments)..., pending.Callback());
@@ -61,8 +62,12 @@ class NodeClient {
     std::shared_ptr<const FleetView> view = service_.fleet();
     return view == nullptr ? none : view;
   }
-  /// Whether there is a cluster, and it has reached this format level.
-  bool ClusterIsAt(uint32_t level) const { return has_cluster() && fleet()->directory.level >= level; }
+  /// The cluster's format level. Without a cluster, no older node can be behind, so it is the newest.
+  uint32_t level() const {
+    const std::shared_ptr<const FleetView> view = service_.fleet();
+    return view == nullptr ? kLevelMax : view->directory.level;
+  }
+  bool IsActive(Feature feature) const { return paxledger::IsActive(feature, level()); }
   Deadline DefaultDeadline() const { return {clock_.MonotonicMicros() + limits::kRequestTimeoutDefaultUs}; }
 
   LedgerService& service() const { return service_; }

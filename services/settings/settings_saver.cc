@@ -62,7 +62,7 @@ SettingsSaver::SettingsSaver(NodeClient& node, SystemRows& rows, const BooksOrig
 Task<int64_t> SettingsSaver::RunOnce() {
   const std::shared_ptr<const FleetView> fleet = node_.fleet();
   const Directory& directory = fleet->directory;
-  if (!node_.has_cluster() || directory.level < kLevelOfAccess || origin_.drill ||
+  if (!node_.has_cluster() || !IsActive(Feature::kAccess, directory.level) || origin_.drill ||
       saved_version_ == directory.version)
     co_return kSavesApartUs;
   if (origin_.cuts.empty() && directory.settings.changes.empty()) co_return kSavesApartUs;
@@ -87,17 +87,17 @@ Task<int64_t> SettingsSaver::RunOnce() {
 
 // Applies a value of an earlier cluster, and updates `saved` to the result. False if it has to be tried again.
 Task<bool> SettingsSaver::Restore(const Directory& directory, SavedSetting* saved, Deadline deadline) {
-  const SettingWish wish{.key = saved->key,
-                         .value = saved->value,
-                         .by = {node_.clock().WallMicros(), "restore", "restored from the backup"},
-                         .at_once = true};
-  absl::StatusOr<SettingChange> change = PlanChange(wish, directory);
+  const SettingWish requested{.key = saved->key,
+                              .value = saved->value,
+                              .by = {node_.clock().WallMicros(), "restore", "restored from the backup"},
+                              .at_once = true};
+  absl::StatusOr<SettingChange> change = PlanChange(requested, directory);
   std::string failure(change.status().message());
   if (change.ok()) {
     // All nodes use the same request id, so the change is made once.
     DirectoryCommand command{.request = RowIdOfSetting(saved->key), .change = *std::move(change)};
     const absl::StatusOr<DirectoryResult> result =
-        co_await node_.Ask(&LedgerService::ChangeCluster, std::move(command), deadline);
+        co_await node_.Ask(&ClusterService::ChangeCluster, std::move(command), deadline);
     if (!result.ok()) co_return false;
     saved->directory = result->version;
     if (result->outcome == DirectoryOutcome::kDone) co_return true;

@@ -31,7 +31,7 @@ Account AccountWith(std::string json) {
 Task<absl::StatusOr<SystemRow<std::string>>> SystemRows::Get(std::string id, Deadline deadline,
                                                              ReadMode mode) {
   absl::StatusOr<AccountRead> read =
-      co_await node_.Ask(&LedgerService::ReadAccount, KeyOf(id), mode, LogTime{}, deadline);
+      co_await node_.Ask(&AccountService::ReadAccount, KeyOf(id), mode, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
   std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return SystemRow<std::string>{std::move(id)};
@@ -44,13 +44,13 @@ Task<absl::StatusOr<bool>> SystemRows::Put(std::string id, uint64_t version, std
   if (version != 0) {
     ChangeAccountRequest change{KeyOf(std::move(id)), version, SettingsOf(account)};
     const absl::StatusOr<ChangeAccountResult> changed =
-        co_await node_.Ask(&LedgerService::ChangeAccount, std::move(change), deadline);
+        co_await node_.Ask(&AccountService::ChangeAccount, std::move(change), deadline);
     if (!changed.ok()) co_return changed.status();
     co_return changed->status == ChangeStatus::kDone;
   }
   std::vector<OpenAccountRequest> open{{KeyOf(std::move(id)), account.spec}};
   const absl::StatusOr<std::vector<OpenAccountResult>> results =
-      co_await node_.Ask(&LedgerService::OpenAccounts, std::move(open), deadline);
+      co_await node_.Ask(&AccountService::OpenAccounts, std::move(open), deadline);
   if (!results.ok()) co_return results.status();
   const OpenAccountResult& opened = results->at(0);
   if (!opened.failure.ok()) co_return opened.failure;
@@ -60,7 +60,7 @@ Task<absl::StatusOr<bool>> SystemRows::Put(std::string id, uint64_t version, std
 Task<absl::StatusOr<SystemPage<std::string>>> SystemRows::List(std::string prefix, std::string after,
                                                                size_t limit, Deadline deadline) {
   absl::StatusOr<AccountPage> listed =
-      co_await node_.Ask(&LedgerService::ListAccounts, std::string(kBookOfAccess), std::move(prefix),
+      co_await node_.Ask(&AccountService::ListAccounts, std::string(kBookOfAccess), std::move(prefix),
                          std::move(after), limit, ReadMode::kStrong, deadline);
   if (!listed.ok()) co_return listed.status();
   SystemPage<std::string> page{{}, listed->has_more};
@@ -78,7 +78,7 @@ Task<absl::Status> SystemRows::PutBlob(std::string prefix, std::string bytes, De
                      AccountWith(std::move(json)).spec});
   }
   const absl::StatusOr<std::vector<OpenAccountResult>> results =
-      co_await node_.Ask(&LedgerService::OpenAccounts, std::move(parts), deadline);
+      co_await node_.Ask(&AccountService::OpenAccounts, std::move(parts), deadline);
   if (!results.ok()) co_return results.status();
   absl::Status status;
   for (const OpenAccountResult& result : *results) status.Update(result.failure);

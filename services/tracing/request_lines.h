@@ -10,7 +10,7 @@
 namespace paxledger {
 
 /// What the log of every node says of a request that is worth it.
-/// Format:  docs/formats.md#neighbour-messages
+/// Format:  docs/internals/formats.md#neighbour-messages
 struct RequestLine {
   static constexpr size_t kTextBytesMax = 256;  // of each; more is cut off
   std::string why;                              // "failed", "slow", "sampled"

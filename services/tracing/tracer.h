@@ -34,7 +34,7 @@ struct RequestEnd {
 };
 
 /// Keeps some requests, and of the slow and the failed as many as a bound allows: as spans for a collector, and as a line in the log of
-/// every node (docs/traces.md). Never waits, and drops what finds no room.
+/// every node (docs/operating/traces.md). Never waits, and drops what finds no room.
 /// Owns:    a bounded queue of spans. Borrows the client, the clock and the metrics, which must outlive it; the metrics must outlive the client too.
 /// Threads: any.
 class Tracer {
@@ -47,7 +47,7 @@ class Tracer {
   /// The two headers, whatever they hold.
   Trace Begin(std::string_view traceparent, std::string_view tracestate = {});
   void End(const Trace& trace, const RequestEnd& end);
-  /// Sends the spans that wait, where it is time to. Gives what the doors of the other nodes are to be told; empty: nothing.
+  /// Sends the spans that wait, where it is time to. Gives what the API servers of the other nodes are to be told; empty: nothing.
   std::string Flush();
 
  private:
@@ -56,7 +56,7 @@ class Tracer {
 };
 
 /// Writes the lines that `Flush` of another node gave into this one's log. False: `news` is something else.
-/// Format:  docs/formats.md#neighbour-messages
+/// Format:  docs/internals/formats.md#neighbour-messages
 bool LogRequestsOfNeighbour(std::string_view news);
 
 }  // namespace paxledger

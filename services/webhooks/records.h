@@ -10,7 +10,7 @@
 
 /// What the access rows say of webhooks. None of it is a secret.
 /// Units:   microseconds of the wall clock; 0 is none.
-/// Format:  docs/formats.md#webhook-rows
+/// Format:  docs/internals/formats.md#webhook-rows
 namespace paxledger {
 
 /// What was asked for. Written by requests; by its sender only to end it.

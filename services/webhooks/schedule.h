@@ -48,7 +48,7 @@ struct DeliveryPosition {
   friend bool operator==(const DeliveryPosition&, const DeliveryPosition&) = default;
 };
 
-/// Which events of one webhook go out when (docs/webhooks.md): an event waits for the earlier ones of its accounts, one that is refused is
+/// Which events of one webhook go out when (docs/guides/webhooks.md): an event waits for the earlier ones of its accounts, one that is refused is
 /// tried again and holds them for a while. Each sender that keeps this order leaves the order of first arrivals whole, also beside another.
 /// Pure: time is an input.
 /// Units:   microseconds of the wall clock.

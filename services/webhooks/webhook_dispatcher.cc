@@ -57,13 +57,14 @@ Task<void> WebhookDispatcher::Look() {
   absl::StatusOr<Survey> survey = co_await ReadRows(deadline);
   if (survey.ok() && context_.origin.drill) survey->open.clear();  // a copy tells nobody of its payments
   absl::StatusOr<ClusterReport> cluster = ClusterReport();
-  if (survey.ok() && !survey->open.empty()) cluster = co_await context_.node.Ask(&LedgerService::ReadCluster);
+  if (survey.ok() && !survey->open.empty())
+    cluster = co_await context_.node.Ask(&ClusterService::ReadCluster);
   if (survey.ok() && cluster.ok()) {
     Assign(std::move(survey->open), *cluster, asked_us);
     EventsRequest owed;
     owed.owed_after = LogTime{survey->owed_after_us};
     const absl::StatusOr<EventsPage> kept =
-        co_await context_.node.Ask(&LedgerService::ReadEvents, std::move(owed));
+        co_await context_.node.Ask(&HistoryService::ReadEvents, std::move(owed));
     if (kept.ok()) context_.metrics.gauge("paxledger_webhook_kept_percent").Set(kept->kept_percent);
     context_.metrics.gauge("paxledger_webhooks_expired").Set(survey->expired);
   }

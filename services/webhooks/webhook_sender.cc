@@ -194,7 +194,7 @@ Task<absl::StatusOr<EventsPage>> WebhookSender::ReadSpan(EventSpan span, std::ve
                         Soon(),
                         {subscription.types, subscription.account, subscription.cross_ledger.value_or(false)},
                         span};
-  return context_.node.Ask(&LedgerService::ReadEvents, std::move(request));
+  return context_.node.Ask(&HistoryService::ReadEvents, std::move(request));
 }
 
 bool WebhookSender::Expires(int64_t gone_until_us) {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "absl/strings/escaping.h"
-#include "api/v1/requests/access_wishes.h"
+#include "api/v1/requests/access_requests.h"
 #include "api/v1/requests/bodies.gen.h"
 #include "base/bytes.h"
 #include "base/check.h"

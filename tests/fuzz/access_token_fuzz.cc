@@ -1,4 +1,4 @@
-// Whatever is read as an access token has all that the door relies on, and no key that has signed nothing takes it.
+// Whatever is read as an access token has all that the API server relies on, and no key that has signed nothing takes it.
 
 #include <cstddef>
 #include <cstdint>

@@ -6,14 +6,14 @@
 #include <string_view>
 #include <vector>
 
+#include "backup/format/journal_feed.h"
+#include "backup/format/slice.h"
+#include "backup/resend/id_list.h"
 #include "base/check.h"
 #include "cluster/json_document.h"
-#include "ops/backup/journal_feed.h"
-#include "ops/backup/slice.h"
-#include "ops/backup/stores/aws_config.h"
-#include "ops/backup/stores/aws_credentials.h"
-#include "ops/backup/stores/aws_responses.h"
-#include "ops/ledgerctl/backup/id_list.h"
+#include "object_store/aws_config.h"
+#include "object_store/aws_credentials.h"
+#include "object_store/aws_responses.h"
 
 namespace paxledger::backup {
 namespace {
@@ -37,6 +37,7 @@ void ReadSealed(std::string_view input) {
 
 /// Parsers only: nothing here opens a connection.
 void ReadAwsFormats(const std::string& input) {
+  using namespace object_store;
   ParseIni(input);
   ParseErrorCode(input);
   ParseListing(input);
@@ -65,7 +66,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   backup::ReadEntries({{}, {std::string(input)}}, &marks, [](const backup::CopiedEntry&) {
     return absl::OkStatus();
   }).IgnoreError();
-  ReadIdList(input).IgnoreError();
+  backup::ReadIdList(input).IgnoreError();
   LineOfKey(input, "a[1].b");
   return 0;
 }

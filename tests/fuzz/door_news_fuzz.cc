@@ -1,4 +1,4 @@
-// What a client is told of the doors: whatever it is, its seed keeps its place and can still be asked.
+// What a client is told of the API servers: whatever it is, its seed keeps its place and can still be asked.
 #include <cstddef>
 #include <cstdint>
 #include <string_view>

@@ -102,7 +102,7 @@ Table Damage(std::string_view input, MemoryEngine& engine) {
 
 void Recover(std::string_view input) {
   static SoundState* const newest = new SoundState(TestLevel());
-  static SoundState* const unconverted = new SoundState(kLevelOfAccess);
+  static SoundState* const unconverted = new SoundState(LevelOf(Feature::kAccess));
   // A quarter of the inputs get the layout without a history table, which an upgraded node still reads.
   SoundState* const sound = static_cast<unsigned char>(input[0]) < 192 ? newest : unconverted;
   MemoryEngine engine;

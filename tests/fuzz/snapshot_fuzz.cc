@@ -5,10 +5,10 @@
 #include <string_view>
 #include <vector>
 
+#include "backup/snapshots/chunks.h"
+#include "backup/snapshots/manifest.h"
+#include "backup/snapshots/verify_state.h"
 #include "base/check.h"
-#include "ops/backup/snapshots/chunks.h"
-#include "ops/backup/snapshots/manifest.h"
-#include "ops/backup/snapshots/verify_state.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace paxledger;

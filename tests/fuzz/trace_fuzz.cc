@@ -1,4 +1,4 @@
-// The headers traceparent and Sandbox-Outcome, and what one door tells another of requests: what is taken is taken again as it is written.
+// The headers traceparent and Sandbox-Outcome, and what one API server tells another of requests: what is taken is taken again as it is written.
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -18,8 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     Check(TraceParent::Parse(parent->Text()) == parent, "a traceparent is read as it was written");
   if (const auto lines = DecodeRequestLines(text))
     Check(DecodeRequestLines(EncodeRequestLines(*lines)) == lines, "lines are read as they were written");
-  if (const auto wish = ParseSandboxOutcome(text))
-    Check(wish->late_ms <= SandboxOutcome::kLateMsMax && wish->refusal != Outcome::kCommitted,
+  if (const auto request = ParseSandboxOutcome(text))
+    Check(request->late_ms <= SandboxOutcome::kLateMsMax && request->refusal != Outcome::kCommitted,
           "a wish is within bounds");
   const std::string state = CleanTracestate(text);
   Check(state.size() <= 512 && CleanTracestate(state) == state, "a clean tracestate stays as it is");

@@ -7,13 +7,13 @@
 
 #include "base/check.h"
 #include "base/json/canonical_json.h"
-#include "clients/cpp/src/exact_json.h"
+#include "base/json/exact_json.h"
 #include "clients/cpp/src/response_ids.h"
-#include "ops/ledgerctl/warehouse/daily_files.h"
-#include "ops/ledgerctl/warehouse/export_files.h"
-#include "ops/ledgerctl/warehouse/journal_page.h"
-#include "ops/ledgerctl/warehouse/row_checker.h"
-#include "ops/ledgerctl/warehouse/window.h"
+#include "txn/shard/journal/pages.h"
+#include "warehouse/destinations/daily_files.h"
+#include "warehouse/destinations/export_files.h"
+#include "warehouse/verify/row_checker.h"
+#include "warehouse/windows/window.h"
 
 namespace paxledger::warehouse {
 namespace {
@@ -74,8 +74,8 @@ void WriteRow(std::string_view text) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   namespace warehouse = paxledger::warehouse;
   const std::string_view input(reinterpret_cast<const char*>(data), size);
-  warehouse::ParseJournalPage(input).IgnoreError();
-  warehouse::ParseAccountsPage(input, [](std::string_view, const paxledger::Account&) {}).IgnoreError();
+  paxledger::ParseJournalPage(input).IgnoreError();
+  paxledger::ParseAccountsPage(input, [](std::string_view, const paxledger::Account&) {}).IgnoreError();
   warehouse::ForEachLine(input, [](std::string_view) { return absl::OkStatus(); }).IgnoreError();
   warehouse::ReadManifest(input);
   warehouse::ParseDayIndex(input).IgnoreError();

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "api/v1/requests/bodies.gen.h"
-#include "api/v1/webhooks/wishes.h"
+#include "api/v1/webhooks/webhook_requests.h"
 #include "base/check.h"
 #include "base/limits.h"
 

@@ -7,7 +7,7 @@ paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_
   LIBS services_http_client base_io replication_net Boost::url OpenSSL::SSL)
 
 paxledger_test(server_test integration SOURCES
-  api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_door_test.cc
+  api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_server_test.cc
   http_forms_test.cc ledgerctl_flags_test.cc ledgerctl_test.cc ledgerctl_text_test.cc slow_readers_test.cc
   LIBS api_server base_io ledgerctl_commands OpenSSL::SSL)
 target_compile_definitions(server_test PRIVATE PAXLEDGER_LEDGERCTL="$<TARGET_FILE:ledgerctl>")
@@ -86,12 +86,12 @@ paxledger_process_test(clocks_test.py FULL NEEDS paxledger_clock_shim)
 paxledger_process_test(cluster_keys_test.py FULL)
 paxledger_process_test(configuration_test.py FULL)
 paxledger_process_test(connections_test.py ALONE FULL)
-paxledger_process_test(console_door_test.py FULL)
+paxledger_process_test(console_server_test.py FULL)
 paxledger_process_test(contract_routes_test.py FULL)
 paxledger_process_test(conversion_test.py ALONE FULL)
 paxledger_process_test(corrections_test.py FULL)
 paxledger_process_test(disk_test.py ALONE FULL NEEDS paxledger_disk_shim)
-paxledger_process_test(door_load_test.py ALONE FULL)
+paxledger_process_test(api_load_test.py ALONE FULL)
 paxledger_process_test(export_test.py FULL)
 paxledger_process_test(fault_drill_test.py ALONE FULL NEEDS paxledger_disk_shim tamper)
 paxledger_process_test(files_test.py FULL)

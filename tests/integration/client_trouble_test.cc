@@ -1,4 +1,4 @@
-// What a client makes of outcomes that are unknown, and of servers that are no door of its cluster.
+// What a client makes of outcomes that are unknown, and of servers that are no API server of its cluster.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -248,7 +248,7 @@ TEST_F(ClientTrouble, WaitsForAClusterThatStarts) {
   EXPECT_EQ(answer.get().http_status, 201);
 }
 
-TEST_F(ClientTrouble, DoesNotTryEachOldConnectionToADoorThatStartedAnew) {
+TEST_F(ClientTrouble, DoesNotTryEachOldConnectionToAServerThatStartedAnew) {
   const uint16_t port = FreePort();
   Serve(Speech::kTls, files_, Posts, port);
   const std::unique_ptr<Client> client =
@@ -271,7 +271,7 @@ TEST_F(ClientTrouble, DoesNotTryEachOldConnectionToADoorThatStartedAnew) {
   EXPECT_LE(answer.attempts, 3u);
 }
 
-TEST_F(ClientTrouble, PassesOverADoorOfAnotherCluster) {
+TEST_F(ClientTrouble, PassesOverAServerOfAnotherCluster) {
   TestCertificates stranger(directory_, "stranger");
   Serve(Speech::kTls, stranger.Issue("other", "IP:127.0.0.1"), Posts);
   Serve(Speech::kPlain, files_, NoHttps);
@@ -299,9 +299,9 @@ TEST_F(ClientTrouble, ConnectsAheadToThoseThatAnswer) {
   EXPECT_LT(client->counters().connections, ahead + 8) << "more than the probes of the absent one";
 }
 
-class SheddingDoor : public ClientTrouble {
+class SheddingServer : public ClientTrouble {
  protected:
-  /// How many of 200 payments that are not sent again, all meant for the first door, are booked.
+  /// How many of 200 payments that are not sent again, all meant for the first API server, are booked.
   int PayMany() {
     auto client =
         *Client::Create({.endpoints = urls_, .ca_file = files_.ca, .api_key = "", .discover = false});
@@ -326,14 +326,14 @@ class SheddingDoor : public ClientTrouble {
   }
 };
 
-TEST_F(SheddingDoor, IsSentOneInAHundredOfWhatItWouldRefuseAndNoOtherGetsTheRest) {
+TEST_F(SheddingServer, IsSentOneInAHundredOfWhatItWouldRefuseAndNoOtherGetsTheRest) {
   ScriptedServer& full = Serve(Speech::kTls, files_, Refuses("429 Too Many", "overloaded", "0.127;ttl=60"));
   Serve(Speech::kTls, files_, Posts);
   EXPECT_EQ(PayMany(), 0);
   EXPECT_THAT(full.asked(), testing::Contains(testing::StartsWith("POST")).Times(2));
 }
 
-TEST_F(SheddingDoor, IsPassedByWhereItAloneIsFull) {
+TEST_F(SheddingServer, IsPassedByWhereItAloneIsFull) {
   Serve(Speech::kTls, files_, Refuses("503 Unavailable", "door_busy", "0.127;ttl=60;door"));
   Serve(Speech::kTls, files_, Posts);
   EXPECT_EQ(PayMany(), 198);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Wrong wall clocks on real processes (docs/transactions.md, rule 19)."""
+"""Wrong wall clocks on real processes (docs/internals/transactions.md, rule 19)."""
 import datetime
 import http.client
 import itertools

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Refunds in parts, business days, closed periods, plans, limits, search and typed events (docs/corrections.md) on real processes."""
+"""Refunds in parts, business days, closed periods, plans, limits, search and typed events (docs/internals/corrections.md) on real processes."""
 import datetime
 import hashlib
 import json

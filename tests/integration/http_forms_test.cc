@@ -1,4 +1,4 @@
-// HTTP as programs and proxies write it (RFC 9110, 9112): bytes that are sent, and what the door says to them.
+// HTTP as programs and proxies write it (RFC 9110, 9112): bytes that are sent, and what the API server says to them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

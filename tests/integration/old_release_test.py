@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The release that people began with (format version 1 of docs/formats.md): what it stored opens whole, its nodes work beside today's
+"""The release that people began with (format version 1 of docs/internals/formats.md): what it stored opens whole, its nodes work beside today's
 while a cluster is upgraded one node at a time, and its programs go on working. PAXLEDGER_DATA/../releases has its binaries."""
 import json
 import os

@@ -42,7 +42,7 @@ class PackageTest(unittest.TestCase):
     def test_programs_run_and_hold_no_path_of_the_build(self):
         for name in ("ledgerd", "ledgerctl"):
             said = subprocess.run([self.installed("bin", name), "--version"], capture_output=True, text=True, check=True).stdout
-            self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+\n$")
+            self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+ \((commit [0-9a-f]+, )?format level \d+\)\n$")
         # The root counts wherever it begins a path, but not inside other words: /work is in base/work_thread.cc, /repo in every /reports.
         below = [re.escape(path.encode()) for path in (BUILD, *(os.path.join(ROOT, entry) for entry in os.listdir(ROOT)))]
         root = rb"""(?<![^\0\s"'=:;])%s(?![^\0\s"':;/])""" % re.escape(ROOT.encode())

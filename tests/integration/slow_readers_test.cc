@@ -196,7 +196,7 @@ TEST_F(SlowReadersTest, ClientsOfHttp10KnowAWholeExport) {
   }
 }
 
-/// nginx with its defaults, before the door.
+/// nginx with its defaults, before the API server.
 class BehindNginxTest : public SlowReadersTest {
  protected:
   void SetUp() override {

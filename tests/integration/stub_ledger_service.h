@@ -27,6 +27,24 @@ class StubLedgerService : public LedgerService {
   void Search(SearchRequest, Deadline, DoneOr<SearchPage> done) override { done(Unimplemented()); }
   void ReadHolds(HoldsRequest, Deadline, DoneOr<HoldsPage> done) override { done(Unimplemented()); }
   void CancelTransaction(LedgerKey, Deadline, DoneOr<TransferRead> done) override { done(Unimplemented()); }
+  void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override {
+    ReadTransaction(std::move(key), {}, deadline, std::move(done));
+  }
+  void PreviewFollowUp(FollowUpRequest, Deadline, DoneOr<FollowUpPreview> done) override {
+    done(Unimplemented());
+  }
+  void ReadRelated(RelatedRequest, Deadline, DoneOr<RelatedPage> done) override { done(Unimplemented()); }
+  void ResolveHolds(HoldBatchRequest, LogTime, Deadline, DoneOr<HoldBatchResult> done) override {
+    done(Unimplemented());
+  }
+  void DrawFromSources(SourcedRequest, LogTime, Deadline, DoneOr<FollowUpResult> done) override {
+    done(Unimplemented());
+  }
+  void ReadChart(ChartRequest, Deadline, DoneOr<ChartVersion> done) override { done(Unimplemented()); }
+  void ReadBalances(BalancesRequest, Deadline, DoneOr<BalancesPage> done) override { done(Unimplemented()); }
+  void ListUncleared(UnclearedRequest, Deadline, DoneOr<UnclearedPage> done) override {
+    done(Unimplemented());
+  }
   void AcceptClock(std::string, DoneOr<int64_t> done) override { done(Unimplemented()); }
   void AskNeighbours(std::string, std::optional<ReplicaId>, Deadline,
                      Done<std::vector<NeighbourAnswer>> done) override {

@@ -31,8 +31,10 @@ paxledger_library(sim_world
   GROUP
     archive_checker.cc sim_archive.cc
   GROUP
-    sim_api.cc)
-target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts)
+    sim_api.cc
+  GROUP COLD
+    warehouse_checker.cc)
+target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts warehouse_core)
 
 paxledger_library(sim_scenes
   batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc

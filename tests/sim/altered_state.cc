@@ -14,7 +14,7 @@ namespace {
 
 constexpr size_t kChecksumBytes = 8;
 
-/// Where the state digest stands in the head row of a checkpoint (docs/formats.md#shard-state).
+/// Where the state digest stands in the head row of a checkpoint (docs/internals/formats.md#shard-state).
 size_t DigestAt(const std::string& head) {
   constexpr uint8_t kVersionWithLayout = 3;
   ByteReader in(head);

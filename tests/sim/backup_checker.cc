@@ -9,15 +9,15 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
-#include "audit/fold/journal_format.h"
+#include "backup/format/journal_feed.h"
+#include "backup/format/listing.h"
+#include "backup/replay/recovery_point.h"
+#include "backup/writer/copier.h"
 #include "base/mark.h"
 #include "base/random.h"
-#include "ops/backup/archive.h"
-#include "ops/backup/copier.h"
-#include "ops/backup/cut.h"
-#include "ops/backup/journal_feed.h"
 #include "tests/sim/restored_cluster.h"
-#include "tests/unit/ops/backup_world.h"
+#include "tests/unit/backup/backup_world.h"
+#include "txn/shard/journal/pages.h"
 
 namespace paxledger::sim {
 namespace {
@@ -66,20 +66,20 @@ struct Journals : backup::JournalSink {
 };
 
 std::string Restore(const SimCluster& cluster, const backup::FakeCluster& door, backup::MemoryStore& store,
-                    const backup::ArchiveView& archive, const std::vector<backup::Identity>& keys,
+                    const backup::BackupListing& listing, const std::vector<backup::Identity>& keys,
                     Random& random) {
-  const int64_t until_us = backup::RestorableUntil(archive);
+  const int64_t until_us = backup::RestorableUntil(listing);
   if (until_us <= 0) return "";
   const bool newest = random.Chance(1, 2);
   const int64_t at_us = until_us - static_cast<int64_t>(random.Below(10 * kSecondUs));
   const absl::StatusOr<backup::Cut> cut =
-      newest ? backup::NewestCut(store, archive, keys) : backup::CutAt(store, archive, keys, at_us);
+      newest ? backup::NewestCut(store, listing, keys) : backup::CutAt(store, listing, keys, at_us);
   if (!cut.ok()) return absl::StrCat("the backup has no cut: ", cut.status().message());
   if (newest) Mark("backup.newest_restored");
   if (!newest) Mark("backup.moment_restored");
   Journals journals;
   journals.of.resize(cut->shards.size());
-  const absl::Status fed = backup::FeedJournal(store, archive, keys, cut->shards, journals);
+  const absl::Status fed = backup::FeedJournal(store, listing, keys, cut->shards, journals);
   if (!fed.ok()) return absl::StrCat("the backup cannot be restored: ", fed.message());
   for (uint32_t shard = 0; shard < journals.of.size(); ++shard) {
     const std::vector<std::string>& restored = journals.of[shard];
@@ -142,10 +142,10 @@ std::string CheckBackup(SimCluster& cluster, uint64_t seed) {
       }
     }
   }
-  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, backup::kCluster);
-  if (!archive.ok()) return absl::StrCat("the backup cannot be read: ", archive.status().message());
-  if (archive->has_hole()) return "the backup misses something long after it was lost";
-  return Restore(cluster, door, store, *archive, {key}, random);
+  const absl::StatusOr<backup::BackupListing> listing = backup::ReadListing(store, backup::kCluster);
+  if (!listing.ok()) return absl::StrCat("the backup cannot be read: ", listing.status().message());
+  if (listing->has_hole()) return "the backup misses something long after it was lost";
+  return Restore(cluster, door, store, *listing, {key}, random);
 }
 
 }  // namespace paxledger::sim

@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 
-FOLDERS = ("base", "ledger", "replication", "cluster", "txn", "audit", "api", "ops")
+FOLDERS = ("base", "ledger", "replication", "cluster", "txn", "audit", "api", "backup", "warehouse", "ops")
 
 
 def git(root, *arguments):

@@ -45,9 +45,9 @@ class ClientCalls {
                                                                  size_t limit);
   Task<absl::StatusOr<TrialBalance>> ReadTrialBalance(uint32_t machine, std::string ledger);
   /// Any other call, of the node itself; an error may be its answer.
-  template <class Request, class Answer>
+  template <class Service, class Request, class Answer>
   Task<absl::StatusOr<Answer>> Call(uint32_t machine,
-                                    void (LedgerService::*call)(Request, Deadline, DoneOr<Answer>),
+                                    void (Service::*call)(Request, Deadline, DoneOr<Answer>),
                                     std::type_identity_t<Request> request) {
     Door::Send<absl::StatusOr<Answer>> send = [call, request](SimCluster::Gate gate, Deadline deadline,
                                                               auto done) {

@@ -126,7 +126,7 @@ class DatedBooks {
     return wrong.empty() ? wrong : absl::StrCat("the statement by date of ", request.account, " ", wrong);
   }
 
-  /// docs/formats.md#closed-periods, of all that was ever committed.
+  /// docs/internals/formats.md#closed-periods, of all that was ever committed.
   std::string ReportOf(const ClosedPeriod& period) const {
     std::string text = absl::StrCat(
         R"({"ledger":"main","from":)", period.from == kDateMin ? "null" : '"' + DateText(period.from) + '"',

@@ -130,7 +130,7 @@ void JournalFold::BeginEntry(ShardId shard, int64_t stamp_us, const std::vector<
   ShardBooks& books = books_[shard.value];
   books.clock = LogTime{at};
   books.level = level;
-  if (level >= kLevelOfStrictOrder) books.strict_since = std::min(books.strict_since, books.clock);
+  if (IsActive(Feature::kStrictOrder, level)) books.strict_since = std::min(books.strict_since, books.clock);
   books.entries.push_back({books.commands, books.clock});
 }
 
@@ -292,7 +292,7 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Momen
   if (NeedsExactValues(body)) CheckExact(number, of.attempt, shard);
   CheckGate(shard, body, voted);
   const bool on_net =
-      body.transfers.front().kind == TransferKind::kReverse && books.level >= kLevelOfOrderTerms;
+      body.transfers.front().kind == TransferKind::kReverse && IsActive(Feature::kOrderTerms, books.level);
   if (on_net) netted_refunds_.emplace(body.id, shard);
   std::map<std::string, Sums> posted;
   for (size_t i = 0; i < body.transfers.size(); ++i) {

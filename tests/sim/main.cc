@@ -94,7 +94,8 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
     bool number = ReadNumber<uint32_t>(value, 0, 5, &sim.data_centres);
     return number && (sim.data_centres == 0 || sim.data_centres == 3 || sim.data_centres == 5);
   }
-  if (name == "--level") return ReadNumber<uint32_t>(value, kLevelOfCorrections, kLevelMax, &sim.level);
+  if (name == "--level")
+    return ReadNumber<uint32_t>(value, LevelOf(Feature::kCorrections), kLevelMax, &sim.level);
   if (name == "--profile") {
     std::optional<Profile> profile = ProfileFromName(value);
     if (profile.has_value()) sim.profile = *profile;

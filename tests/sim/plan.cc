@@ -282,14 +282,15 @@ void DrawOldCopies(Plan& plan, const SimOptions& options) {
 
 /// Likewise. Older releases would follow the clock.
 void DrawWrongSource(Plan& plan, const SimOptions& options) {
-  if (options.level < kLevelOfStrictOrder || plan.upgrade || plan.clock_jump_every_us == 0) return;
+  if (!IsActive(Feature::kStrictOrder, options.level) || plan.upgrade || plan.clock_jump_every_us == 0)
+    return;
   Random random(~options.seed + 19);
   plan.wrong_source_every_us = DrawInterval(random, 50, 3, 20);
 }
 
 /// Likewise, and only from level 7 on.
 void DrawObservers(Plan& plan, const SimOptions& options) {
-  if (options.level < kLevelOfStrictOrder) return;
+  if (!IsActive(Feature::kStrictOrder, options.level)) return;
   Random random(~options.seed + 17);
   plan.snapshots_per_thousand = DrawRate(random, 40, 300);
   plan.overviews_per_thousand = DrawRate(random, 60, 100);
@@ -462,17 +463,18 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   plan.together =
       options.seed % 16 == 5 && !plan.upgrade && !plan.alters_state && options.profile != Profile::kSkew;
   if (plan.day_us > 0) plan.together = options.seed % 4 == 0;
-  if (options.level >= kLevelOfHistory && options.seed > 1000 && options.seed % 3 == 0)
+  if (IsActive(Feature::kHistory, options.level) && options.seed > 1000 && options.seed % 3 == 0)
     plan.cached_accounts = options.seed % 4;
-  plan.converts =
-      options.level >= kLevelOfHistory && options.seed > 1000 && options.seed % 5 < 2 && !plan.upgrade;
-  plan.network.level_1_knows_asks = options.level < kLevelOfHistory;
+  plan.converts = IsActive(Feature::kHistory, options.level) && options.seed > 1000 && options.seed % 5 < 2 &&
+                  !plan.upgrade;
+  plan.network.level_1_knows_asks = !IsActive(Feature::kHistory, options.level);
   // Tests pin low seeds and older levels, whose course must not change.
-  if (options.level >= kLevelOfOrderChecks && options.seed > 1000 && options.seed % 7 == 3) {
+  if (IsActive(Feature::kOrderChecks, options.level) && options.seed > 1000 && options.seed % 7 == 3) {
     plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);
     plan.network.far_us = plan.network.delay_us_min + 4'000;
   }
-  if (options.level >= kLevelOfArchive && (options.archive || options.seed > kLastSeedWithoutArchive))
+  if (IsActive(Feature::kArchive, options.level) &&
+      (options.archive || options.seed > kLastSeedWithoutArchive))
     DrawArchive(plan, options);
   return plan;
 }

@@ -78,7 +78,7 @@ class Releases {
     Check(cluster_.RunUntil([&] { return done; }), "the change is taken");
     cluster_.RunFor(absl::Milliseconds(20));
   }
-  void Begin(const SettingWish& wish) { Propose(PlanChange(wish, DirectoryAt(2)).value()); }
+  void Begin(const SettingWish& requested) { Propose(PlanChange(requested, DirectoryAt(2)).value()); }
   void Restart(uint32_t id) {
     cluster_.Kill(id);
     cluster_.RunFor(absl::Milliseconds(random_.Between(10, 1000)));

@@ -7,6 +7,7 @@
 
 #include "base/random.h"
 #include "tests/sim/scheduler.h"
+#include "tests/sim/write_once_store.h"
 #include "txn/segments/archive_workers.h"
 
 namespace paxledger::sim {
@@ -24,7 +25,7 @@ struct ArchiveProfile {
 };
 
 /// An object store that all machines share, and that outlives a cluster.
-class SimObjectStore : public ObjectStore {
+class SimObjectStore : public WriteOnceStore {
  public:
   explicit SimObjectStore(uint64_t seed) : random_(seed) {}
 

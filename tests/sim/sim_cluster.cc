@@ -75,7 +75,7 @@ Directory SimCluster::Creation() const {
   }
   creation.next_number = plan_.founders() + 1;
   creation.level = plan_.upgrade ? 1 : plan_.level;
-  if (plan_.converts) creation.level = kLevelOfHistory - 1;
+  if (plan_.converts) creation.level = LevelOf(Feature::kHistory) - 1;
   return creation;
 }
 
@@ -150,7 +150,8 @@ void SimCluster::CheckLevel(uint32_t number) {
 
 bool SimCluster::MayReadByOldRules() {
   for (uint32_t machine = 1; plan_.upgrade && machine <= size(); ++machine) {
-    if (serving(machine) && node(machine)->registrar().directory().level < kLevelOfStrictOrder) return true;
+    if (serving(machine) && node(machine)->registrar().directory().level < LevelOf(Feature::kStrictOrder))
+      return true;
   }
   return false;
 }
@@ -192,14 +193,14 @@ void SimCluster::Boot(uint32_t number) {
   }
   const uint32_t level_max = LevelForNext(number);
   if (level_max > 1) ports.memory = &machine.memory;  // the release before does not know it
-  if (level_max >= kLevelOfStrictOrder) process->GuardClock(&ports);
+  if (IsActive(Feature::kStrictOrder, level_max)) process->GuardClock(&ports);
   process->engine.on_failed_write = [this, number] { OnFailedWrite(number); };
   process->engine.on_ingested = [this, number] { on_ingested(number); };
   process->transport.is_gone = [process](ReplicaId peer) { return process->node->registrar().IsGone(peer); };
   process->transport.level = [process] { return process->node->registrar().directory().level; };
   NodeOptions options = OptionsOf(number);
   options.level_max = level_max;
-  if (level_max >= kLevelOfArchive) options.archive = ArchiveOf(*process);
+  if (IsActive(Feature::kArchive, level_max)) options.archive = ArchiveOf(*process);
   process->transport.written = [process] { return process->node->replica().written(); };
   process->transport.asks = [process] { return process->node->replica().asks(); };
   options.on_unknown_level = [this, number](uint32_t level) {

@@ -95,7 +95,7 @@ class SimCluster {
   /// All machines serve, and each shard could lose any one of them.
   bool IsSound();
   /// It was created at level 7 or above.
-  bool began_strict() const { return !plan_.upgrade && plan_.level >= kLevelOfStrictOrder; }
+  bool began_strict() const { return !plan_.upgrade && IsActive(Feature::kStrictOrder, plan_.level); }
   /// An upgrade is under way, and a node that serves may still read by the rules of before level 7.
   bool MayReadByOldRules();
   /// Null: no process runs.

@@ -66,7 +66,7 @@ Task<void> Workload::ChangeRules(uint32_t machine, RulesRequest request, int64_t
   for (;; machine = OtherMachine(machine)) {
     ++requests_;
     const absl::StatusOr<LedgerRules> rules =
-        co_await calls_.Call(machine, &LedgerService::ChangeRules, request);
+        co_await calls_.Call(machine, &AccountingService::ChangeRules, request);
     if (rules.ok()) co_return;
     co_await SleepFor(strand_, absl::Microseconds(random_.Between(1'000, 300'000)));
   }
@@ -223,7 +223,7 @@ Task<void> Workload::ChangeLimits(uint32_t machine, std::string account) {
     request.settings.extras.Edit().spending = limits;
     ++requests_;
     const absl::StatusOr<ChangeAccountResult> result =
-        co_await calls_.Call(machine, &LedgerService::ChangeAccount, request);
+        co_await calls_.Call(machine, &AccountService::ChangeAccount, request);
     if (!result.ok() || result->status != ChangeStatus::kDone) continue;
     history_.Changed(key.id, result->account.version);
     co_return;
@@ -286,7 +286,7 @@ Task<void> Workload::Close(uint32_t machine, Date through, int64_t after_us) {
   for (;; machine = OtherMachine(machine)) {
     ++requests_;
     const absl::StatusOr<CloseResult> result =
-        co_await calls_.Call(machine, &LedgerService::ClosePeriod, request);
+        co_await calls_.Call(machine, &AccountingService::ClosePeriod, request);
     if (result.ok() && result->state != CloseResult::State::kClosing) {
       heard_.closings.push_back({request, *result});
       if (result->state == CloseResult::State::kClosed) closed_ = std::max(closed_, through);

@@ -38,7 +38,8 @@ Task<void> Workload::ReadByDate(uint32_t machine) {
 Task<bool> Workload::ReadSums(uint32_t machine, DaysRequest request) {
   for (;;) {
     const int64_t began_us = cluster_.scheduler().now_us();
-    const absl::StatusOr<DaysPage> page = co_await calls_.Call(machine, &LedgerService::ReadDays, request);
+    const absl::StatusOr<DaysPage> page =
+        co_await calls_.Call(machine, &AccountingService::ReadDays, request);
     if (!page.ok()) co_return false;
     heard_.sums.push_back({request, *page, began_us});
     if (!page->has_more) co_return true;
@@ -52,7 +53,7 @@ Task<bool> Workload::ReadLines(uint32_t machine, DayLinesRequest request) {
   for (;;) {
     const int64_t began_us = cluster_.scheduler().now_us();
     const absl::StatusOr<DayLinesPage> read =
-        co_await calls_.Call(machine, &LedgerService::ReadDayLines, request);
+        co_await calls_.Call(machine, &AccountingService::ReadDayLines, request);
     if (!read.ok()) co_return false;
     heard_.statements.push_back({request, *read, began_us});
     if (!read->page.has_more || read->page.lines.empty()) co_return !read->page.has_more;
@@ -94,7 +95,7 @@ SearchRequest Workload::AnySearch(uint64_t kind) {
 Task<bool> Workload::Search(uint32_t machine, DaysHeard::Found found) {
   SearchRequest request = found.request;
   for (bool more = true; more;) {
-    const absl::StatusOr<SearchPage> page = co_await calls_.Call(machine, &LedgerService::Search, request);
+    const absl::StatusOr<SearchPage> page = co_await calls_.Call(machine, &HistoryService::Search, request);
     if (!page.ok()) co_return false;
     for (const ListedTransfer& listed : page->transfers)
       found.transfers.push_back(NameOfTransfer(listed.of.transaction, listed.transfer));

@@ -31,7 +31,7 @@ Task<void> Workload::Cancel(History::BodyId body) {
   for (;;) {
     ++requests_;
     const absl::StatusOr<TransferRead> read =
-        co_await calls_.Call(OtherMachine(0), &LedgerService::CancelTransaction, key);
+        co_await calls_.Call(OtherMachine(0), &PaymentService::CancelTransaction, key);
     const TransactionState state = read.ok() ? read->result.state : TransactionState::kInDoubt;
     if (state == TransactionState::kCancelled || state == TransactionState::kCommitted ||
         state == TransactionState::kRefused) {

@@ -25,6 +25,7 @@
 #include "tests/sim/operators.h"
 #include "tests/sim/resumed_machine.h"
 #include "tests/sim/sim_cluster.h"
+#include "tests/sim/warehouse_checker.h"
 #include "tests/sim/workload.h"
 
 namespace paxledger::sim {
@@ -292,6 +293,7 @@ class World {
     if (!failure_.empty()) return;
     std::string finding = CheckAudit(cluster_);
     if (finding.empty() && !options_.audit_only) finding = CheckBackup(cluster_, options_.seed);
+    if (finding.empty() && !options_.audit_only) finding = CheckWarehouse(cluster_, options_.seed);
     if (!finding.empty()) End(std::move(finding));
   }
 

@@ -37,7 +37,7 @@ paxledger_test(txn_core_test unit SOURCES
   txn/shard/checkpoint_pace_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
-  txn/shard/packed_changes_test.cc txn/source_bodies_test.cc
+  txn/shard/packed_changes_test.cc txn/source_bodies_test.cc txn/shard/journal_test.cc
   LIBS audit_core txn_core txn_shell)
 
 paxledger_test(txn_shell_test unit SOURCES
@@ -55,21 +55,23 @@ paxledger_test(txn_shell_test unit SOURCES
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES
-  ops/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc
+  backup/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc
   audit/audit_jobs_test.cc audit/audit_signing_test.cc audit/auditor_test.cc base/merkle_test.cc audit/reconcile_test.cc
   audit/audit_orders_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
-paxledger_test(backup_test unit SOURCES ops/backup_archive_test.cc ops/backup_aws_test.cc ops/backup_copier_test.cc ops/backup_cut_test.cc
-  GROUP ops/backup_snapshot_test.cc
-  LIBS backup_builder backup_stores txn_core)
+paxledger_test(backup_test unit SOURCES backup/backup_format_test.cc backup/backup_aws_test.cc backup/backup_copier_test.cc backup/backup_cut_test.cc
+  GROUP backup/backup_snapshot_test.cc backup/replayer_test.cc
+  LIBS audit_core backup_replay txn_core)
+
+paxledger_test(exporter_test unit SOURCES warehouse/exporter_test.cc LIBS warehouse_core)
 
 paxledger_test(api_test unit SOURCES
   GROUP
     services/address_guard_test.cc services/identity_test.cc api/overload_test.cc api/request_parser_test.cc services/tracer_test.cc
     services/vault_test.cc services/webhook_core_test.cc api/response_writer_test.cc
   GROUP
-    api/nodes_behind_doors.cc
+    api/api_nodes.cc
   GROUP
     api/archive_unavailable_test.cc
   GROUP
@@ -89,3 +91,5 @@ paxledger_add_test(ApiCodegen unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT
 set(drill_figures ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ops/drill_figures_test.py)
 paxledger_add_test(DrillFigures unit COMMAND ${drill_figures} Year Alerts)
 paxledger_add_test(AlertRules process FULL COMMAND ${drill_figures} Prometheus)
+
+include(released_levels.cmake)

@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/log.h"
+#include "txn/shard/journal/decoded_entry.h"
 
 namespace paxledger {
 namespace {
@@ -41,7 +42,7 @@ void Archiver::Start() {
 }
 
 bool Archiver::enabled() const {
-  return node_.options().archive.workers != nullptr && node_.level() >= kLevelOfArchive;
+  return node_.options().archive.workers != nullptr && IsActive(Feature::kArchive, node_.level());
 }
 
 int64_t Archiver::KeepLocalMicros() const {
@@ -60,9 +61,9 @@ void Archiver::SearchTail(ShardId shard, Tail* tail) {
     const absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(shard, Next(tail->searched));
     if (!value.ok()) return;
     tail->searched = Next(tail->searched);
-    const absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
-    if (entry.ok() && std::ranges::count(entry->commands, MachineId::kTxn, &Command::machine) > 0)
-      tail->first = LogTime{entry->stamp_us};
+    const absl::StatusOr<DecodedEntry> entry = DecodedEntry::View(**value);
+    if (entry.ok() && std::ranges::count(entry->envelope().commands, MachineId::kTxn, &Command::machine) > 0)
+      tail->first = LogTime{entry->envelope().stamp_us};
   }
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/mark.h"
+#include "base/status/cause.h"
 #include "txn/archive/collected_history.h"
 
 namespace paxledger {
@@ -42,7 +43,7 @@ struct SegmentComparison {
     const absl::StatusOr<SegmentRows> fetched = FetchSegment(store, shard, segment, *keys);
     if (IsObjectDefect(fetched.status()))
       return SegmentAnswer{std::string(fetched.status().message().substr(0, kDefectBytesMax))};
-    if (!fetched.ok()) return absl::UnavailableError(fetched.status().message());
+    if (!fetched.ok()) return AsUnavailable(fetched.status());
     if (!ContinuesChain(*fetched, previous, segment))
       return SegmentAnswer{"its journal does not match the hash chain"};
     const absl::StatusOr<SegmentRows> known =
@@ -50,7 +51,7 @@ struct SegmentComparison {
     const bool old_object_lost =
         !local.has_value() && (IsObjectDefect(known.status()) || absl::IsPermissionDenied(known.status()));
     if (old_object_lost) return SegmentAnswer{};
-    if (!known.ok()) return absl::UnavailableError(known.status().message());
+    if (!known.ok()) return AsUnavailable(known.status());
     const SegmentRecord& expected = local.has_value() ? local->segment : replaced;
     const bool same = expected.transfers == segment.transfers && expected.until == segment.until &&
                       IsSameHistory(*known, *fetched, std::max(expected.events_from, segment.events_from));
@@ -62,7 +63,7 @@ struct SegmentComparison {
 Task<absl::Status> AwaitRows(NodeContext* node, ShardId shard, LogIndex through, Deadline deadline) {
   if (node->machine(shard).applied() < through) {
     const absl::StatusOr<LogIndex> reached = co_await node->replica().ReadBarrier(shard, deadline);
-    if (!reached.ok()) co_return absl::UnavailableError(reached.status().message());
+    if (!reached.ok()) co_return AsUnavailable(reached.status());
   }
   bool usable = node->Hosts(shard);
   if (usable && (node->machine(shard).checkpointed() < through || !node->machine(shard).converted()))
@@ -103,7 +104,7 @@ Task<absl::StatusOr<SegmentAnswer>> VerifySegment(NodeContext* node, SegmentQues
   if (!pruned) {
     absl::StatusOr<CollectedHistory> local =
         co_await CollectHistory(node, shard, comparison.previous, segment->through, SIZE_MAX);
-    if (!local.ok()) co_return absl::UnavailableError(local.status().message());
+    if (!local.ok()) co_return AsUnavailable(local.status());
     comparison.local = *std::move(local);
   }
   absl::StatusOr<SegmentAnswer> answer =

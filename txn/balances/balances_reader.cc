@@ -109,7 +109,8 @@ Task<absl::StatusOr<BalancesPage>> BalancesReader::Read(BalancesRequest request,
 }
 
 Task<absl::StatusOr<DaysPage>> BalancesReader::ReadDays(DaysRequest request, Deadline deadline) {
-  if (request.of == DaysRequest::Of::kAssets && request.cut == LogTime{} && node_.level() >= kLevelOfCharts) {
+  if (request.of == DaysRequest::Of::kAssets && request.cut == LogTime{} &&
+      IsActive(Feature::kCharts, node_.level())) {
     BalancesRequest by_asset{request.ledger};
     by_asset.time = BalancesTime::kDay;
     by_asset.through = request.through;

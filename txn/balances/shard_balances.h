@@ -14,7 +14,7 @@
 namespace paxledger {
 
 /// The part of one shard, which is hosted here, in sums over groups of accounts (accounting.md rules 4 to 7).
-/// Errors:  as LedgerService::ReadBalances
+/// Errors:  as AccountingService::ReadBalances
 /// Threads: the node's strand.
 class ShardBalances {
  public:

@@ -7,6 +7,7 @@
 
 #include "base/text/decimal.h"
 #include "txn/compare/digest_verdict.h"
+#include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/entry_row.h"
 #include "txn/write/body_reader.h"
@@ -56,11 +57,9 @@ struct TouchedKeys {
 
 std::vector<DifferingKey> TouchedBy(NodeContext& node, ShardId shard, LogIndex index) {
   std::vector<DifferingKey> keys;
-  absl::StatusOr<SharedBytes> value = node.replica().ReadEntry(shard, index);
-  if (!value.ok()) return keys;
-  absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
+  const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(node.replica().ReadEntry(shard, index));
   if (!entry.ok()) return keys;
-  for (const Command& command : entry->commands) {
+  for (const Command& command : entry->envelope().commands) {
     if (command.machine != MachineId::kTxn) continue;
     absl::StatusOr<TxnCommand> decoded = DecodeTxnCommand(command.bytes);
     if (decoded.ok()) std::visit(TouchedKeys{shard, node.shards(), &keys}, *decoded);

@@ -64,7 +64,7 @@ struct EventFilter {
   }
 };
 
-/// Events by their time, over all shards (docs/webhooks.md): all that will ever have one above `after`, up to a time that the answer names.
+/// Events by their time, over all shards (docs/guides/webhooks.md): all that will ever have one above `after`, up to a time that the answer names.
 struct EventSpan {
   LogTime after;
   LogTime until{INT64_MAX};  // the answer ends here at the latest...
@@ -104,7 +104,7 @@ struct EventsPage {
   std::vector<QueuePosition> from;  // one per shard: where it began...
   std::vector<QueuePosition> next;  // ...and where to go on
   bool has_more = false;
-  uint32_t era = 0;  // of the books, as the door knows it (api/v1/requests/cursors.h)
+  uint32_t era = 0;  // of the books, as the API server knows it (api/v1/requests/cursors.h)
   // Of a span, whose events are by time, then by shard and position:
   LogTime until{};            // it has all up to here
   LogTime gone_until{};       // not 0: events up to here may have been trimmed, and nothing was read

@@ -11,7 +11,7 @@
 #include "txn/context/read_requests.h"
 #include "txn/shard/tables/closed_period.h"
 
-/// What a node is asked about the rules of a ledger, its business days and periods, and by search (docs/corrections.md).
+/// What a node is asked about the rules of a ledger, its business days and periods, and by search (docs/internals/corrections.md).
 namespace paxledger {
 
 /// What it does not name stays. One that names nothing reads.

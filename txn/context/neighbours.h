@@ -18,18 +18,18 @@
 
 namespace paxledger {
 
-/// What the door of one node asks the doors of others, as of a job that one of them runs. The strand carries the bytes and knows
+/// What the API server of one node asks the API servers of others, as of a job that one of them runs. The strand carries the bytes and knows
 /// nothing of them. Messages may be lost, and a node of an older release never answers: both look like silence.
 /// Owns:    the questions under way. Borrows the context and the registrar.
 /// Threads: the node's strand; a handler may answer from any thread.
-/// Format:  docs/formats.md#neighbour-messages
+/// Format:  docs/internals/formats.md#neighbour-messages
 class Neighbours {
  public:
   Neighbours(NodeContext& node, Registrar& registrar);
   Neighbours(const Neighbours&) = delete;
   Neighbours& operator=(const Neighbours&) = delete;
 
-  /// See LedgerService::AskNeighbours.
+  /// See ClusterService::AskNeighbours.
   Task<std::vector<NeighbourAnswer>> Ask(std::string question, std::optional<ReplicaId> only,
                                          Deadline deadline);
   void set_handler(NeighbourHandler handler) { handler_ = std::move(handler); }

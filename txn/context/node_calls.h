@@ -139,7 +139,7 @@ struct TrialBalanceQuestion {
   bool wants_last_change = false;  // no sums, only a time; see LastChangeReader
 };
 
-/// See LedgerService::ReadAuditPage; the question is its request.
+/// See AuditService::ReadAuditPage; the question is its request.
 struct AuditPage {
   std::string bytes;
 };

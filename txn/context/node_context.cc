@@ -9,6 +9,7 @@
 #include "base/async/join.h"
 #include "base/mark.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -209,18 +210,16 @@ Task<absl::Status> NodeContext::RaiseClock(ShardId shard, LogTime at, Deadline d
 absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const TransactionRecord& record) {
   if (record.body_at.value == 0)
     return absl::NotFoundError("the shard has not received the contents of the transaction");
-  absl::StatusOr<SharedBytes> value = node.replica().ReadEntry(shard, record.body_at);
-  if (!value.ok()) return value.status();
-  absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
-  if (!entry.ok()) return absl::DataLossError("a journal entry cannot be decoded");
+  const absl::StatusOr<DecodedEntry> entry =
+      DecodedEntry::Own(node.replica().ReadEntry(shard, record.body_at));
+  if (!entry.ok()) return entry.status();
   std::optional<RecordedBody>
       earlier;  // of another attempt, whose transfers may differ if the transaction is derived
-  for (const Command& command : entry->commands) {
-    CommandView view;
-    if (command.machine != MachineId::kTxn || !view.Decode(command.bytes) ||
-        view.kind > CommandKind::kPrepare || view.digest != record.of.digest)
+  CommandView view;
+  for (uint32_t position = 0; position < entry->size(); ++position) {
+    if (!entry->Read(position, &view) || view.kind > CommandKind::kPrepare || view.digest != record.of.digest)
       continue;
-    const int64_t stamp_us = std::min(entry->stamp_us, node.wall_us());
+    const int64_t stamp_us = std::min(entry->envelope().stamp_us, node.wall_us());
     RecordedBody body{view.body.Own(), view.kind == CommandKind::kPrepare
                                            ? view.deadline_us
                                            : stamp_us + limits::kRequestTimeoutMaxUs};

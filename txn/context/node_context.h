@@ -99,7 +99,7 @@ class NodeContext {
   uint32_t shards() const { return options_.shards; }
   /// The format level that is in force in the cluster, as far as this node has heard.
   uint32_t level() const { return replica_.level(); }
-  bool strict() const { return level() >= kLevelOfStrictOrder; }
+  bool strict() const { return IsActive(Feature::kStrictOrder, level()); }
   std::vector<ShardId> HostedShards() const;
   void set_answerer(ShardAnswerer* answerer) { answerer_ = answerer; }
   /// Asks a shard, wherever it is hosted: see AskShard.

@@ -38,7 +38,7 @@ std::vector<NodeMessage> NodeMail::Open(const AppMessage& message, ReplicaId fro
   absl::StatusOr<std::vector<NodeMessage>> messages =
       DecodeNodeMessages(message.bytes, &left_out, from == ReplicaId{} ? nullptr : &unknown);
   for (uint64_t call : unknown)
-    Send(from, Answer{call, absl::UnimplementedError("the node does not support this internal request")});
+    Send(from, NodeReply{call, absl::UnimplementedError("the node does not support this internal request")});
   malformed_.Add(left_out);
   if (messages.ok()) return *std::move(messages);
   malformed_.Add();

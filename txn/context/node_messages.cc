@@ -67,14 +67,21 @@ bool MakesProgress(const OutboxPage& page) {
 }
 bool MakesProgress(const HoldsPage& page) { return !page.has_more || !page.holds.empty(); }
 
-std::string ReasonOf(const absl::Status& status) {
-  return std::string(ToStd(status.message()).substr(0, kReasonBytesMax));
+template <class Message>
+void WriteFailure(const absl::Status& status, Message* wire) {
+  wire->set_failure(static_cast<uint32_t>(status.code()));
+  wire->set_reason(std::string(ToStd(status.message()).substr(0, kReasonBytesMax)));
+  wire->set_cause(static_cast<uint32_t>(CauseOf(status)));
 }
 
-absl::Status StatusFrom(uint32_t code, const std::string& reason) {
-  bool known = code <= static_cast<uint32_t>(absl::StatusCode::kUnauthenticated);
-  return absl::Status(known ? static_cast<absl::StatusCode>(code) : absl::StatusCode::kUnknown,
-                      ToAbsl(std::string_view(reason).substr(0, kReasonBytesMax)));
+template <class Message>
+absl::Status ReadFailure(const Message& wire) {
+  const bool known = wire.failure() <= static_cast<uint32_t>(absl::StatusCode::kUnauthenticated);
+  const std::string_view reason = std::string_view(wire.reason()).substr(0, kReasonBytesMax);
+  const bool is_of_older_node = wire.cause() == 0 && reason.starts_with(kArchiveUnavailableText);
+  return WithCause(
+      {known ? static_cast<absl::StatusCode>(wire.failure()) : absl::StatusCode::kUnknown, ToAbsl(reason)},
+      is_of_older_node ? Cause::kArchiveUnavailable : static_cast<Cause>(wire.cause()));
 }
 
 // --- values: how each kind stands in a field, and whether what came is one ------------------------------------------
@@ -230,7 +237,9 @@ struct Messages {
   using Of = wire_message::Of<kWrites, Value>;
 
 // Generated: Body, HasBody, and Both for each message of node.proto that is not marked `custom`.
+#include "base/status/cause.h"
 #include "txn/context/node.codec.inc"
+#include "txn/shard/archive/history_block.h"
 
   static bool Both(Wire<wire::Vote>& w, Of<std::optional<Vote>>& m) {
     if constexpr (kWrites) {
@@ -250,10 +259,9 @@ struct Messages {
 
   static bool Both(Wire<wire::OpenResult>& w, Of<OpenAccountResult>& m) {
     if constexpr (kWrites) {
-      w.set_failure(static_cast<uint32_t>(m.failure.code()));
-      w.set_reason(ReasonOf(m.failure));
+      WriteFailure(m.failure, &w);
     } else if (w.failure() != 0) {
-      m.failure = StatusFrom(w.failure(), w.reason());
+      m.failure = ReadFailure(w);
     }
     return !m.failure.ok() || (FIELD(status, m.status) && FIELD(account, m.account));
   }
@@ -379,16 +387,15 @@ struct Messages {
            m.within_us <= limits::kRequestTimeoutMaxUs;
   }
 
-  static bool Both(Wire<wire::Answer>& w, Of<Answer>& m) {
+  static bool Both(Wire<wire::Answer>& w, Of<NodeReply>& m) {
     FIELD(call, m.call);
     if constexpr (kWrites) {
       if (m.body.ok()) return Body(w, *m.body);
-      w.set_failure(static_cast<uint32_t>(m.body.status().code()));
-      w.set_reason(ReasonOf(m.body.status()));
+      WriteFailure(m.body.status(), &w);
       return true;
     } else {
       if (w.failure() == 0) return Body(w, m.body.emplace());
-      m.body = StatusFrom(w.failure(), w.reason());
+      m.body = ReadFailure(w);
       return !HasBody(w);
     }
   }
@@ -399,7 +406,7 @@ struct Messages {
     KIND(end_watch, EndWatch)
     KIND(told, ToldVote)
     KIND(question, Question)
-    KIND(answer, Answer)
+    KIND(answer, NodeReply)
     return kWrites || kinds == 1;
   }
 };

@@ -68,12 +68,12 @@ struct Question {
 /// As the services in node.proto have it.
 const MethodPolicy& PolicyOf(const QuestionBody& question);
 
-struct Answer {
+struct NodeReply {
   uint64_t call = 0;
   absl::StatusOr<AnswerBody> body;
 };
 
-using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, Answer>;
+using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, NodeReply>;
 
 /// Adds `message` to a frame that is empty or was made by earlier calls.
 /// Format:  docs/formats.md#node-messages

@@ -71,13 +71,13 @@ struct NodeReport {
   ArchiveReport archive;
 };
 
-/// What the door of another node said to a question; nullopt: nothing, so that what it knows is unknown here.
+/// What the API server of another node said to a question; nullopt: nothing, so that what it knows is unknown here.
 struct NeighbourAnswer {
   ReplicaId node;
   std::string data_centre;
   std::optional<std::string> said;
 };
-/// Answers what the door of another node asks. `reply` is called once, from any thread.
+/// Answers what the API server of another node asks. `reply` is called once, from any thread.
 using NeighbourHandler =
     std::function<void(std::string question, absl::AnyInvocable<void(std::string)> reply)>;
 

@@ -6,6 +6,7 @@
 #include "base/async/join.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "base/status/cause.h"
 #include "replication/core/limits.h"
 #include "txn/context/node_context.h"
 #include "txn/shard/limits.h"
@@ -214,7 +215,7 @@ void RemoteShards::CloseLost(Inquiry& inquiry) {
   });
 }
 
-void RemoteShards::OnAnswer(ReplicaId from, Answer answer) {
+void RemoteShards::OnAnswer(ReplicaId from, NodeReply answer) {
   auto it = calls_.find(answer.call);
   if (it == calls_.end()) return;
   Inquiry& inquiry = *it->second;
@@ -229,8 +230,7 @@ void RemoteShards::OnAnswer(ReplicaId from, Answer answer) {
   const CallEnd end = EndOf(answer.body.status());
   inquiry.meter.End(end, took_us);
   if (end != CallEnd::kOk) {
-    inquiry.failure = end == CallEnd::kUnknown ? absl::UnavailableError(answer.body.status().message())
-                                               : answer.body.status();
+    inquiry.failure = end == CallEnd::kUnknown ? AsUnavailable(answer.body.status()) : answer.body.status();
     if (end == CallEnd::kLate || absl::IsResourceExhausted(inquiry.failure)) ++inquiry.overloaded;
     inquiry.refused = true;
   } else if (!inquiry.answer.has_value()) {

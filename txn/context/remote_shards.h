@@ -74,7 +74,7 @@ class RemoteShards : public VoteSource {
   void set_hedges(bool hedges) { hedges_ = hedges; }
 
   void OnTold(ReplicaId from, const ToldVote& told);
-  void OnAnswer(ReplicaId from, Answer answer);
+  void OnAnswer(ReplicaId from, NodeReply answer);
 
  private:
   struct Watched {

@@ -11,6 +11,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/level.h"
+#include "base/status/cause.h"
 #include "base/strong_id.h"
 #include "base/wide_amount.h"
 #include "ledger/account.h"
@@ -79,7 +80,13 @@ struct TransactionResult {
   std::vector<std::string> assets;
   Boxed<RefusalFigures> figures{};  // where refused, and they were kept
   Boxed<TryTimes> times{};
-  bool unrecorded = false;  // of a refusal: it is not stored under the id, as that of a dry run is not
+  bool unrecorded = false;     // of a refusal: it is not stored under the id, as that of a dry run is not
+  Cause cause = Cause::kNone;  // of `reason`, for programs
+
+  void Explain(const absl::Status& failure) {
+    reason = std::string(failure.message());
+    cause = CauseOf(failure);
+  }
 };
 
 /// The payment or hold that began a chain of captures, voids and refunds.
@@ -125,7 +132,7 @@ struct TransferRead {
   /// Of a committed transaction: what became of each of its transfers, as many as it has; nullopt: nothing, or not a hold.
   std::vector<std::optional<FollowUp>> follow_ups;
   std::vector<Original> originals{};    // one for each transfer, or none if no transfer follows another
-  std::vector<OrderTotals> totals{};    // only from LedgerService::ReadOrder
+  std::vector<OrderTotals> totals{};    // only from PaymentService::ReadOrder
   std::vector<LegTotals> leg_totals{};  // one for each transfer, if there are `totals`
 };
 
@@ -199,7 +206,7 @@ struct HoldBatchRequest {
 };
 
 struct HoldBatchResult {
-  std::vector<absl::StatusOr<FollowUpResult>> items;  // errors as of LedgerService::ExecuteFollowUp
+  std::vector<absl::StatusOr<FollowUpResult>> items;  // errors as of PaymentService::ExecuteFollowUp
 };
 
 /// An account that a transfer draws from.

@@ -25,7 +25,7 @@ class PeriodCloser {
   PeriodCloser(NodeContext& node, RulesKeeper& rules, DayBooks& days, AccountOpener& opener)
       : node_(node), rules_(rules), days_(days), opener_(opener) {}
 
-  /// See LedgerService::ClosePeriod.
+  /// See AccountingService::ClosePeriod.
   Task<absl::StatusOr<CloseResult>> Close(CloseRequest request, Deadline deadline);
   /// Takes over the closings that stay without an end, of ledgers whose rules this hosted shard gives out. To be called again and again.
   void Look(ShardId shard);

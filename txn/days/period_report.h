@@ -9,7 +9,7 @@ namespace paxledger {
 
 /// The report of a closed period, piece by piece. It has only what cannot change, so every node makes the same bytes for ever
 /// (corrections.md rule 9).
-/// Format:  docs/formats.md#closed-periods
+/// Format:  docs/internals/formats.md#closed-periods
 class PeriodReport {
  public:
   /// For the first page of its accounts.

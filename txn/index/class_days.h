@@ -24,7 +24,7 @@
 
 /// The sums of a chart's classes by business day, and the accounts that have not cleared (accounting.md rules 6 and 7).
 /// Errors: kDataLoss  a row is damaged
-/// Format:  docs/formats.md#class-sums
+/// Format:  docs/internals/formats.md#class-sums
 namespace paxledger {
 
 /// A line of an account, as the index needs it.

@@ -18,7 +18,7 @@
 /// The lines of a ledger's accounts by business day, and their sums over 1, 32 and 1,024 days: a balance on any day is a few dozen rows,
 /// however many lines there are (corrections.md rule 5).
 /// Errors: kDataLoss  a row is damaged
-/// Format:  docs/formats.md#day-index
+/// Format:  docs/internals/formats.md#day-index
 namespace paxledger {
 
 struct DaySum {

@@ -29,7 +29,7 @@ uint64_t EditionOf(IndexKind kind, const LedgerRules& rules, uint32_t level) {
   if (kind == IndexKind::kWords) counted.search = rules.search;
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(kind == IndexKind::kWords && level >= kLevelOfStrictOrder ? kStrictWords : kVersion);
+  out.U8(kind == IndexKind::kWords && IsActive(Feature::kStrictOrder, level) ? kStrictWords : kVersion);
   WriteLedgerRules(out, counted);
   if (kind == IndexKind::kClasses) out.U64(rules.chart.fingerprint());
   return Checksum64(bytes);

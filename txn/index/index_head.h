@@ -32,7 +32,7 @@ struct IndexName {
 uint64_t EditionOf(IndexKind kind, const LedgerRules& rules, uint32_t level = kLevelMax);
 
 /// How far an index has come. It is written in one batch with the rows that it speaks of, so nothing is ever added twice.
-/// Format:  docs/formats.md#day-index
+/// Format:  docs/internals/formats.md#day-index
 struct IndexHead {
   /// A command whose transaction was in doubt when its entry was read.
   struct Undecided {

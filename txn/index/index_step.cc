@@ -207,10 +207,9 @@ Task<absl::Status> IndexStep::Read(LogIndex index, Entry* entry) {
     absl::Status same = co_await Rest();
     if (!same.ok()) co_return same;
   }
-  if (!value.ok()) co_return value.status();
-  absl::StatusOr<Envelope> envelope = DecodeEnvelope(**value);
-  if (!envelope.ok()) co_return absl::DataLossError("a journal entry cannot be decoded");
-  *entry = {index, *std::move(value), *std::move(envelope)};
+  absl::StatusOr<DecodedEntry> decoded = DecodedEntry::Own(std::move(value));
+  if (!decoded.ok()) co_return decoded.status();
+  *entry = {index, *std::move(decoded)};
   co_return absl::OkStatus();
 }
 
@@ -231,9 +230,9 @@ Task<absl::Status> IndexStep::CatchUpWords() {
       if (status.ok() && Tired(1)) status = co_await Rest();
       if (status.ok()) status = co_await Read(place.index, &entry);
       if (!status.ok()) co_return status;
-      const std::vector<Command>& commands = entry.envelope.commands;
-      if (place.command < commands.size() && command_.Decode(commands[place.command].bytes))
-        AddTransaction(lane, {place, entry.value, commands[place.command].bytes});
+      const std::vector<Command>& commands = entry.decoded.envelope().commands;
+      if (entry.decoded.Read(place.command, &command_))
+        AddTransaction(lane, {place, entry.decoded.bytes(), commands[place.command].bytes});
     }
   }
   co_return status;
@@ -243,21 +242,20 @@ Task<absl::Status> IndexStep::AddWords(LogIndex index) {
   Entry entry;
   absl::Status status = co_await Read(index, &entry);
   if (!status.ok()) co_return status;
-  const std::vector<Command>& commands = entry.envelope.commands;
-  // As the shard reckons it (transactions.md rule 9).
-  clock_ = LogTime{std::max(std::min(entry.envelope.stamp_us, kLogTimeMaxUs), clock_.value + 1)};
+  const std::vector<Command>& commands = entry.decoded.envelope().commands;
   std::vector<uint32_t> wanted;
+  int64_t not_before_us = 0;
   for (uint32_t i = 0; i < commands.size(); ++i) {
-    if (commands[i].machine != MachineId::kTxn || !command_.Decode(commands[i].bytes)) continue;
-    clock_ = std::max(clock_, LogTime{command_.not_before_us});
+    if (!entry.decoded.Read(i, &command_)) continue;
+    not_before_us = std::max(not_before_us, command_.not_before_us);
     if (command_.kind == CommandKind::kFinish || !LanesOfCommand().empty()) wanted.push_back(i);
   }
+  clock_ = EntryTime(entry.decoded.envelope(), clock_, not_before_us);
   if (wanted.empty()) work_ += commands.size() / 16;
   std::set<std::pair<std::string_view, Digest>> taken;  // an entry may hold a command twice
   for (uint32_t i : wanted) {
     if (Tired(1)) status = co_await Rest();
-    if (!status.ok() || !command_.Decode(commands[i].bytes)) break;
-    command_.position = i;
+    if (!status.ok() || !entry.decoded.Read(i, &command_)) break;
     if (command_.kind == CommandKind::kOpenAccount || command_.kind == CommandKind::kChangeAccount) {
       status = co_await AddAccount(LaneOf(command_.ledger), index, clock_);
       if (!status.ok()) break;
@@ -269,7 +267,7 @@ Task<absl::Status> IndexStep::AddWords(LogIndex index) {
     for (Lane* lane : LanesOfCommand()) {
       const std::pair<std::string_view, Digest> name(lane->of->name.ledger, command_.digest);
       if (!taken.contains(name) &&
-          AddTransaction(*lane, {{index, i, clock_}, entry.value, commands[i].bytes}))
+          AddTransaction(*lane, {{index, i, clock_}, entry.decoded.bytes(), commands[i].bytes}))
         taken.insert(name);
     }
   }
@@ -295,7 +293,8 @@ std::vector<IndexStep::Lane*> IndexStep::LanesOfCommand() {
     if (lane != nullptr && std::ranges::find(lanes, lane) == lanes.end()) lanes.push_back(lane);
   };
   if (command_.kind != CommandKind::kClose) add(command_.ledger);
-  if (command_.kind > CommandKind::kPrepare || lanes_.begin()->second.of->level < kLevelOfStrictOrder)
+  if (command_.kind > CommandKind::kPrepare ||
+      !IsActive(Feature::kStrictOrder, lanes_.begin()->second.of->level))
     return lanes;
   for (const TransferView& transfer : command_.body.transfers) {
     if (!transfer.debit_ledger.empty()) add(transfer.debit_ledger);
@@ -349,7 +348,7 @@ bool IndexStep::AddTransaction(Lane& lane, const Waiting& from, Finish finish) {
   const bool refused = decision->kind == DecisionKind::kRefused;
   if (refused ? !rules.search.refused || !own : decision->kind != DecisionKind::kCommitted) return false;
   if (finish == Finish::kNotReached && command_.kind == CommandKind::kPrepare &&
-      lane.of->level >= kLevelOfStrictOrder)
+      IsActive(Feature::kStrictOrder, lane.of->level))
     return wait();
   const LogTime at = refused ? place.at : decision->committed_at;
   const std::string id = own ? std::string(command_.id) : ForeignDocumentId(command_.ledger, command_.id);

@@ -18,6 +18,7 @@
 #include "txn/index/day_index.h"
 #include "txn/index/index_head.h"
 #include "txn/index/posted_lines.h"
+#include "txn/shard/journal/decoded_entry.h"
 
 namespace paxledger {
 
@@ -54,8 +55,7 @@ class IndexStep {
   };
   struct Entry {
     LogIndex index;
-    SharedBytes value;
-    Envelope envelope;
+    DecodedEntry decoded;
   };
 
   /// A Prepare whose Finish has not been read yet.

@@ -28,7 +28,7 @@ class Searcher {
   };
   Searcher(NodeContext& node, Parts parts) : node_(node), parts_(parts) {}
 
-  /// See LedgerService::Search.
+  /// See HistoryService::Search.
   Task<absl::StatusOr<SearchPage>> Search(SearchRequest request, Deadline deadline);
   /// The same without reading what it finds. Sets where `page` goes on.
   Task<absl::StatusOr<std::vector<SearchHit>>> FindHits(SearchRequest request, Deadline deadline,

@@ -91,7 +91,7 @@ std::vector<std::string> UnicodeWords(std::string_view text) {
 }  // namespace
 
 std::vector<std::string> WordsOfText(std::string_view text, uint32_t level) {
-  return level >= kLevelOfStrictOrder ? UnicodeWords(text) : ShortWords(text);
+  return IsActive(Feature::kStrictOrder, level) ? UnicodeWords(text) : ShortWords(text);
 }
 
 }  // namespace paxledger

@@ -18,7 +18,7 @@
 /// What a shard finds by words (corrections.md rule 13). Documents are numbered as they come, and each row has all its words. A block that
 /// is full gets one set for each word, which never changes; the sets of a word lie side by side for an era of blocks.
 /// Errors: kDataLoss  a row is damaged or missing
-/// Format:  docs/formats.md#word-index
+/// Format:  docs/internals/formats.md#word-index
 namespace paxledger {
 
 inline constexpr uint64_t kBlockDocuments = 2048;

@@ -61,7 +61,7 @@ void AddMembers(std::string_view metadata, const SearchRules& search, uint32_t l
     const std::string_view name = (*at).text();
     const JsonValue value = *++at;
     if (std::ranges::find(search.metadata, name) == search.metadata.end()) continue;
-    const bool all = level >= kLevelOfStrictOrder;
+    const bool all = IsActive(Feature::kStrictOrder, level);
     std::vector<JsonValue> values = {value};
     for (size_t next = 0; next < values.size(); ++next) {
       const JsonValue one = values[next];
@@ -129,7 +129,7 @@ LedgerKey KeyOfDocument(std::string_view ledger, std::string_view id) {
 
 bool IsSought(const TransferView& transfer, const SearchRules& search, uint32_t level) {
   if (transfer.kind == TransferKind::kExpire) return false;  // nobody can ask for one by its id
-  if (transfer.kind == TransferKind::kCancel && level < kLevelOfStrictOrder) return false;
+  if (transfer.kind == TransferKind::kCancel && !IsActive(Feature::kStrictOrder, level)) return false;
   return search.any() || FollowsUp(transfer.kind) || IsPendingRefund(transfer) ||
          transfer.kind == TransferKind::kPlan || !transfer.extras->plan.empty() ||
          !transfer.extras->personal.subject.empty();

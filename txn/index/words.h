@@ -13,7 +13,7 @@
 
 /// What transfers and accounts are found by. Each filter is a range of words, so that the index knows nothing of their meaning.
 /// `level` is the cluster's: before level 7 the words are those of the releases before it, so that cursors hold on every node.
-/// Format:  docs/formats.md#word-index
+/// Format:  docs/internals/formats.md#word-index
 namespace paxledger {
 
 /// A transfer is indexed: its ledger is searched, or it is found in any ledger (it follows another, has a subject, or is a plan).

@@ -5,6 +5,7 @@
 #include "base/async/join.h"
 #include "replication/core/envelope.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -52,18 +53,13 @@ Task<BulkReader::Reads> BulkReader::Read(std::vector<LedgerKey> keys, Deadline d
 
 void BulkReader::ReadEntry(ShardId shard, LogIndex index, const std::vector<TransactionRecord>& records,
                            Reads* reads) {
-  const absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(shard, index);
-  if (!value.ok()) return;
-  const absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
+  const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(node_.replica().ReadEntry(shard, index));
   if (!entry.ok()) return;
   std::map<Digest, const TransactionRecord*> wanted;
   for (const TransactionRecord& record : records) wanted.emplace(record.of.digest, &record);
   CommandView view;
-  for (const Command& command : entry->commands) {
-    if (wanted.empty()) return;
-    if (command.machine != MachineId::kTxn || !view.Decode(command.bytes) ||
-        view.kind > CommandKind::kPrepare)
-      continue;
+  for (uint32_t position = 0; position < entry->size() && !wanted.empty(); ++position) {
+    if (!entry->Read(position, &view) || view.kind > CommandKind::kPrepare) continue;
     const auto found = wanted.find(view.digest);
     if (found == wanted.end() || found->second->of.attempt != view.attempt) continue;
     const TransactionRecord& record = *found->second;

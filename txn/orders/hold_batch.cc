@@ -20,8 +20,8 @@ absl::StatusOr<FollowUpBody> ComposeItem(const FollowUpRequest& item,
 }
 
 bool HasSeveralLegs(const Transaction& order, uint32_t level) {
-  if (order.transfers.size() > 1) return level >= kLevelOfOrders;
-  return level >= kLevelOfOrderTerms && HasSources(order) && !TermsOfOrder(order).standby.empty();
+  if (order.transfers.size() > 1) return IsActive(Feature::kOrders, level);
+  return IsActive(Feature::kOrderTerms, level) && HasSources(order) && !TermsOfOrder(order).standby.empty();
 }
 
 bool CrossesLedgers(const Transaction& transaction) {

@@ -15,7 +15,7 @@ class HoldBatch {
   HoldBatch(NodeContext& node, BulkReader& reader, Coordinator& coordinator, OrderWriter& orders)
       : node_(node), reader_(reader), coordinator_(coordinator), orders_(orders) {}
 
-  /// See LedgerService::ResolveHolds.
+  /// See PaymentService::ResolveHolds.
   Task<absl::StatusOr<HoldBatchResult>> Run(HoldBatchRequest request, LogTime after, Deadline deadline);
 
  private:

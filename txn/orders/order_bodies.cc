@@ -64,7 +64,8 @@ class OrderExpander {
     of_leg_.rest = false;
     of_leg_.expected.reset();
     body_.transaction = {request.ledger, request.id, {}};
-    if (request.level >= kLevelOfOrderTerms) body_.transaction.submission = Boxed(Submission{request.author});
+    if (IsActive(Feature::kOrderTerms, request.level))
+      body_.transaction.submission = Boxed(Submission{request.author});
     derived_.action = request.kind;
     derived_.order = order_.transaction.id;
     derived_.request = RequestText(request);

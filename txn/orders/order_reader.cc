@@ -9,6 +9,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/async/join.h"
 #include "base/mark.h"
+#include "base/status/cause.h"
 #include "ledger/order_terms.h"
 #include "txn/shard/limits.h"
 #include "txn/write/standby_legs.h"
@@ -152,7 +153,7 @@ Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const 
       SearchPage page;
       const absl::StatusOr<std::vector<SearchHit>> hits =
           co_await searcher_.FindHits(request, deadline, &page);
-      if (absl::IsOutOfRange(hits.status())) co_return absl::UnavailableError(hits.status().message());
+      if (absl::IsOutOfRange(hits.status())) co_return AsUnavailable(hits.status());
       if (!hits.ok()) co_return hits.status();
       for (const SearchHit& hit : *hits) ids.insert(hit.id);
       if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();

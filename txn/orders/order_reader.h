@@ -24,9 +24,9 @@ class OrderReader {
   Task<absl::StatusOr<OrderState>> ReadHolds(LedgerKey key, Deadline deadline);
   /// The word index is needed only if the last follow-up of some hold is not its only capture.
   Task<absl::StatusOr<OrderState>> ReadWithCaptures(LedgerKey key, Deadline deadline);
-  /// See LedgerService::ReadOrder.
+  /// See PaymentService::ReadOrder.
   Task<absl::StatusOr<TransferRead>> ReadWithTotals(LedgerKey key, Deadline deadline);
-  /// See LedgerService::ReadRelated.
+  /// See HistoryService::ReadRelated.
   Task<absl::StatusOr<RelatedPage>> ReadRelated(RelatedRequest request, Deadline deadline);
 
  private:

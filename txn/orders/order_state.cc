@@ -33,7 +33,7 @@ const FollowUp* RowOfTransfer(const TransferRead& read, size_t number) {
 }
 
 bool CanReopen(const TransferRead& order, size_t leg, uint32_t level) {
-  if (level < kLevelOfOrderTerms || order.transaction.transfers[leg].kind != TransferKind::kHold)
+  if (!IsActive(Feature::kOrderTerms, level) || order.transaction.transfers[leg].kind != TransferKind::kHold)
     return false;
   const FollowUp* row = RowOfTransfer(order, leg);
   if (row == nullptr || row->status == FollowUpStatus::kPosted) return true;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/mark.h"
+#include "base/status/cause.h"
 #include "ledger/checks.h"
 #include "ledger/transfer_type.h"
 #include "txn/orders/moved_amounts.h"
@@ -36,12 +37,12 @@ Derivation Describe(const SourcedRequest& request) {
 /// Whether the request is expanded from the state of `target`, which it names.
 bool Derives(const FollowUpRequest& request, const TransferRead& target) {
   if (request.needs_derivation()) return true;
-  if (!request.of_transaction || request.level < kLevelOfOrders) return false;
+  if (!request.of_transaction || !IsActive(Feature::kOrders, request.level)) return false;
   const std::vector<Transfer>& legs = target.transaction.transfers;
   // Before level 13, a retry can reach a node that refunds posted legs without a derivation. No node can do that with a leg of 0.
   return IsHeldOrCaptured(target) ||
-         (legs.size() > 1 &&
-          (request.level >= kLevelOfOrderTerms || std::ranges::count(legs, 0U, &Transfer::amount) != 0));
+         (legs.size() > 1 && (IsActive(Feature::kOrderTerms, request.level) ||
+                              std::ranges::count(legs, 0U, &Transfer::amount) != 0));
 }
 
 absl::Status CheckReadable(const TransferRead& order) {
@@ -95,7 +96,7 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, E
                                                       Deadline deadline) {
   request.level = node_.level();
   bool derives = request.needs_derivation();
-  if (!derives && request.of_transaction && node_.level() >= kLevelOfOrders) {
+  if (!derives && request.of_transaction && IsActive(Feature::kOrders, node_.level())) {
     const absl::StatusOr<TransferRead> order =
         co_await parts_.transactions.Read({request.ledger, request.of}, {}, deadline);
     if (!order.ok()) co_return order.status();
@@ -219,7 +220,7 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> OrderWriter::FindEqual(Ledge
                                                                            Deadline deadline) {
   absl::StatusOr<TransferRead> read = co_await parts_.transactions.Read(std::move(key), {}, deadline);
   if (absl::IsNotFound(read.status())) co_return std::nullopt;
-  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  if (!read.ok()) co_return AsUnavailable(read.status());
   const Derivation& derived = *read->transaction.derived;
   if (!HasOutcome(read->result) || derived.action != asked.action || derived.order != asked.order ||
       derived.request != asked.request)

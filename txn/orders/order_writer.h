@@ -29,12 +29,12 @@ class OrderWriter {
   OrderWriter(NodeContext& node, Parts parts)
       : node_(node), parts_(parts), expired_(node.counter("paxledger_holds_expired_total")) {}
 
-  /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
+  /// See PaymentService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
                                            Deadline deadline);
-  /// See LedgerService::PreviewFollowUp.
+  /// See PaymentService::PreviewFollowUp.
   Task<absl::StatusOr<FollowUpPreview>> Preview(FollowUpRequest request, Deadline deadline);
-  /// See LedgerService::DrawFromSources.
+  /// See PaymentService::DrawFromSources.
   Task<absl::StatusOr<FollowUpResult>> Draw(SourcedRequest request, LogTime after, Deadline deadline);
   /// Ends the transactions that are held as one, have a debit account on the shard, and expired at least `delay_us` ago.
   void Expire(ShardId shard, int64_t delay_us);

@@ -140,7 +140,7 @@ Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& bal
     } else {
       Draw(leg, request.sources[i], &funds, &expansion);
     }
-    if (level >= kLevelOfOrderChecks) CountCredit(leg, &funds);
+    if (IsActive(Feature::kOrderChecks, level)) CountCredit(leg, &funds);
   }
   // A credit first covers a deficit, which the guard of the available balance does not see.
   for (const auto& [account, balance] : balances) {

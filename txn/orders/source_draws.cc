@@ -157,7 +157,7 @@ void SourceDraws::AddGuards(const Result& result, ShardId shard, std::vector<Gua
   for (const auto& source : state_.sources) {
     guards->push_back(GuardOfSource(source, shard, CappedAmount(wanted)));
     const std::optional<SourceBalance>& balance = source.second;
-    if (balance.has_value() && balance->available == 0 && request_.level >= kLevelOfOrderChecks)
+    if (balance.has_value() && balance->available == 0 && IsActive(Feature::kOrderChecks, request_.level))
       guards->push_back({Guard::Of::kDeficit, shard, source.first, 1, balance->deficit, 0});
   }
 }

@@ -182,7 +182,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
   // Another data centre may have been ahead of this one.
   if (page.from >= outbox.tail()) co_return page;
   // Events are kept for ever from this level on. A feed must not read through years of other ledgers' events, or need their archive.
-  if (node_.level() >= kLevelOfArchive && HasNoticesOnly(question, node_.shards()) &&
+  if (IsActive(Feature::kArchive, node_.level()) && HasNoticesOnly(question, node_.shards()) &&
       !(WantsHoldNotices(question.filter) &&
         node_.machine(question.shard).MayHaveNoticesOf(question.ledger))) {
     page.next = outbox.tail();

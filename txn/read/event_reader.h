@@ -21,7 +21,7 @@ class EventReader {
  public:
   EventReader(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
-  /// See LedgerService::ReadEvents.
+  /// See HistoryService::ReadEvents.
   Task<absl::StatusOr<EventsPage>> Read(EventsRequest request);
   /// Of the outbox of one shard, which is hosted here; its events without participants and with those assets
   /// only that the client named.

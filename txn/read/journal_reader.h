@@ -22,7 +22,7 @@ class JournalReader {
  public:
   JournalReader(NodeContext& node, const Registrar& registrar) : node_(node), registrar_(registrar) {}
 
-  /// See LedgerService::ReadAuditPage.
+  /// See AuditService::ReadAuditPage.
   Task<absl::StatusOr<std::string>> Read(AuditPageRequest request, Deadline deadline);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<AuditPage>> ReadHere(AuditPageRequest request, Deadline deadline);

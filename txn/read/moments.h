@@ -33,11 +33,11 @@ Task<absl::StatusOr<SnapshotTime>> ChooseSnapshotTime(NodeContext& node, std::st
 Task<absl::Status> CloseShards(NodeContext& node, std::vector<ShardId> shards, SnapshotTime time,
                                Deadline deadline);
 
-/// See LedgerService::ReadMoment.
+/// See HistoryService::ReadMoment.
 Task<absl::StatusOr<TrialBalance>> CloseMoment(NodeContext& node, std::string ledger,
                                                std::optional<LogTime> at, Deadline deadline);
 
-/// See LedgerService::AwaitTime.
+/// See HistoryService::AwaitTime.
 Task<absl::StatusOr<bool>> AwaitLogTime(NodeContext& node, LogTime at, Deadline deadline);
 
 }  // namespace paxledger

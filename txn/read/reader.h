@@ -23,7 +23,7 @@ class Reader {
  public:
   Reader(NodeContext& node, Settler& settler);
 
-  /// See LedgerService::ReadAccount. kInvalidArgument: `after` is too far in the future (rule 9).
+  /// See AccountService::ReadAccount. kInvalidArgument: `after` is too far in the future (rule 9).
   Task<absl::StatusOr<AccountRead>> ReadAccount(LedgerKey key, ReadMode mode, LogTime after,
                                                 Deadline deadline);
 
@@ -43,7 +43,7 @@ class Reader {
   /// Gives an account that was just read from `shard` the spending windows of now.
   /// Errors: kUnavailable  they need archived lines that have to be fetched first
   absl::Status ShowWindows(const LedgerKey& key, ShardId shard, Account* account);
-  /// See LedgerService::ListAccounts. Each account is read as by `ReadAccount`, at a moment of its own, so sums over the list may catch a
+  /// See AccountService::ListAccounts. Each account is read as by `ReadAccount`, at a moment of its own, so sums over the list may catch a
   /// transfer half way.
   Task<absl::StatusOr<AccountPage>> ListAccounts(std::string ledger, std::string prefix, std::string after,
                                                  size_t limit, ReadMode mode, Deadline deadline);

@@ -16,13 +16,13 @@ class StatementReader {
  public:
   StatementReader(NodeContext& node, Reader& reader) : node_(node), reader_(reader) {}
 
-  /// See LedgerService::ReadStatement. kInvalidArgument: `after` is too far in the future (rule 9).
+  /// See HistoryService::ReadStatement. kInvalidArgument: `after` is too far in the future (rule 9).
   Task<absl::StatusOr<StatementPage>> Read(StatementRequest request, ReadMode mode, LogTime after,
                                            Deadline deadline);
   /// Appends the lines of an account of a shard that is hosted here to `page`, with what their bodies say.
   Task<absl::Status> ReadBodies(ShardId shard, const LedgerKey* account, std::vector<LedgerLine> lines,
                                 StatementPage* page, Deadline deadline);
-  /// See LedgerService::ReadHolds; the account's shard is hosted here.
+  /// See HistoryService::ReadHolds; the account's shard is hosted here.
   Task<absl::StatusOr<HoldsPage>> HoldsHere(HoldsRequest request, Deadline deadline);
 
  private:

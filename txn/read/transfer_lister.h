@@ -28,7 +28,7 @@ class TransferLister {
   TransferLister(NodeContext& node, Settler& settler, FollowUps& follow_ups, StatementReader& statements)
       : node_(node), settler_(settler), follow_ups_(follow_ups), statements_(statements) {}
 
-  /// See LedgerService::ListTransfers.
+  /// See HistoryService::ListTransfers.
   Task<absl::StatusOr<TransferPage>> List(TransferListRequest request, Deadline deadline);
   /// What a shard that is hosted here knows.
   Task<absl::StatusOr<LookupAnswer>> FindHere(LookupQuestion question, Deadline deadline);

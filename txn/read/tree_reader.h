@@ -15,7 +15,7 @@ class TreeReader {
  public:
   TreeReader(NodeContext& node, Reader& reader) : node_(node), reader_(reader) {}
 
-  /// See LedgerService::ReadTree; of a shard that is hosted here.
+  /// See AuditService::ReadTree; of a shard that is hosted here.
   Task<absl::StatusOr<TreeRead>> ReadHere(TreeRequest request, Deadline deadline);
 
  private:

@@ -30,7 +30,7 @@ class TrialBalancer {
  public:
   TrialBalancer(NodeContext& node, Reader& reader) : node_(node), reader_(reader) {}
 
-  /// See LedgerService::ReadTrialBalance.
+  /// See AccountingService::ReadTrialBalance.
   Task<absl::StatusOr<TrialBalance>> Read(std::string ledger, std::optional<LogTime> at, Deadline deadline);
   /// Of a shard that is hosted here.
   Task<absl::StatusOr<TrialBalance>> SumHere(TrialBalanceQuestion question, Deadline deadline);

@@ -12,23 +12,12 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
+#include "object_store/object_store.h"
 
 namespace paxledger {
 
-/// The archive's objects. Calls block. There is no way to change or delete an object.
-/// Threads: one.
-class ObjectStore {
- public:
-  virtual ~ObjectStore() = default;
-  /// Durable when it returns. It is safe to repeat a call.
-  /// Errors: kAlreadyExists  the name has other content
-  virtual absl::Status Put(const std::string& name, std::string_view bytes) = 0;
-  /// Fewer bytes if the object ends earlier.
-  /// Errors: kNotFound  there is no such object
-  virtual absl::StatusOr<std::string> GetRange(const std::string& name, uint64_t offset, uint64_t bytes) = 0;
-};
-
 /// Runs jobs that use the archive away from the event loop. There are two implementations: threads, and the simulator's.
+/// A node never changes or removes an object.
 /// Threads: the event loop.
 class ArchiveWorkers {
  public:

@@ -31,7 +31,7 @@ EngineBatch::DeleteRange LocalRowsOf(ShardId shard, Series series, const Segment
 // A segment that was recorded above the old floor is new, or has replaced an object since the last call.
 JournalFloor AddArchiveNotes(ShardId shard, const ArchiveCatalog& catalog, LogIndex floor, LogIndex through,
                              EngineBatch* batch) {
-  batch->Need(kLevelOfArchive);
+  batch->Need(LevelOf(Feature::kArchive));
   for (const ArchiveCatalog::Segment& segment : catalog.segments()) {
     if (segment.through > through) break;
     if (segment.recorded_at > floor)

@@ -210,7 +210,7 @@ ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) 
       state_.accounts.Touch(cached);
       if (command.settings.extras->spending.any())
         account.windows = Boxed(windows.value_or(SpendingWindows{}));
-      PutInForce(command.settings, &account, state_.strict() ? kLevelOfStrictOrder : 1);
+      PutInForce(command.settings, &account, state_.strict() ? LevelOf(Feature::kStrictOrder) : 1);
       state_.fences.LiftPlanFence(cached.key);
       NoteRecord(command.ledger, command.settings.metadata);
       state_.statements.Changed(command.position);
@@ -501,7 +501,7 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
     if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
   }
   std::set<const CachedAccount*> paid_late;
-  if (!t.claims.empty() && state_.level >= kLevelOfOrderTerms) paid_late = AccountsPaidLate(t);
+  if (!t.claims.empty() && IsActive(Feature::kOrderTerms, state_.level)) paid_late = AccountsPaidLate(t);
   for (const ReservedLeg& reserved : t.legs) {
     if (reserved.leg.at_most) {
       PostLeg(t, reserved, Decided(reserved.leg, decision.amount), decision.committed_at);

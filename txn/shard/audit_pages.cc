@@ -8,22 +8,9 @@
 namespace paxledger {
 namespace {
 
-constexpr uint8_t kVersion = 1;
-enum class Part : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
-
-void AppendHead(const PageOrigin& origin, const DigestsAtIndex& digests, LogTime clock, Part part,
+void AppendHead(const PageOrigin& origin, const DigestsAtIndex& digests, LogTime clock, PageKind kind,
                 std::string* page) {
-  ByteWriter out(page);
-  out.U8(kVersion);
-  out.U8(static_cast<uint8_t>(part));
-  out.Bytes(origin.cluster_id);
-  out.Bytes(origin.data_centre);
-  out.Varint(origin.shards);
-  out.Varint(origin.shard.value);
-  out.Varint(digests.index.value);
-  out.Varint(static_cast<uint64_t>(clock.value));
-  out.Raw(digests.journal.view());
-  out.Raw(digests.state.view());
+  AppendPageHead({origin, digests.index, clock, digests.journal, digests.state}, kind, page);
 }
 
 }  // namespace
@@ -35,7 +22,7 @@ void AppendJournalHead(const PageOrigin& origin, const ShardMachine& machine, Lo
 
 void AppendJournalHead(const PageOrigin& origin, const DigestsAtIndex& end, LogTime clock, LogIndex first,
                        std::string* page) {
-  AppendHead(origin, end, clock, Part::kJournal, page);
+  AppendHead(origin, end, clock, PageKind::kJournal, page);
   ByteWriter(page).Varint(first.value);
 }
 
@@ -48,7 +35,7 @@ void AppendJournalEntry(std::string_view value, std::string_view row, std::strin
 std::string ClassTotalsPage(const PageOrigin& origin, const ShardMachine& machine, uint64_t rules_version,
                             const GroupSums& sums) {
   std::string page;
-  AppendHead(origin, machine.digests(), machine.clock(), Part::kClassTotals, &page);
+  AppendHead(origin, machine.digests(), machine.clock(), PageKind::kClassTotals, &page);
   ByteWriter out(&page);
   out.Varint(machine.applied().value);
   out.Varint(rules_version);
@@ -63,7 +50,7 @@ std::string ClassTotalsPage(const PageOrigin& origin, const ShardMachine& machin
 std::string ClassDaysPage(const PageOrigin& origin, const ShardMachine& machine,
                           const ClassDaysDigest& days) {
   std::string page;
-  AppendHead(origin, machine.digests(), machine.clock(), Part::kClassDays, &page);
+  AppendHead(origin, machine.digests(), machine.clock(), PageKind::kClassDays, &page);
   ByteWriter out(&page);
   out.Varint(days.index.value);
   out.Varint(days.rules_version);
@@ -80,7 +67,7 @@ std::string ClassDaysPage(const PageOrigin& origin, const ShardMachine& machine,
 std::string AccountsPage(const PageOrigin& origin, ShardMachine& machine, std::string_view after,
                          size_t limit) {
   std::string page;
-  AppendHead(origin, machine.digests(), machine.clock(), Part::kAccounts, &page);
+  AppendHead(origin, machine.digests(), machine.clock(), PageKind::kAccounts, &page);
   ByteWriter out(&page);
   const std::vector<AccountRow> rows = machine.ListAllAccounts(after, limit);
   out.U8(rows.size() == limit ? 1 : 0);

@@ -7,19 +7,12 @@
 #include <string_view>
 
 #include "base/strong_id.h"
+#include "txn/shard/journal/pages.h"
 #include "txn/shard/shard_machine.h"
 
 namespace paxledger {
 
-/// Whose replica a page is of.
-struct PageOrigin {
-  std::string_view cluster_id;
-  std::string_view data_centre;
-  uint32_t shards = 0;
-  ShardId shard;
-};
-
-// What auditors read of a shard (docs/formats.md#audit-pages).
+// What auditors read of a shard (docs/internals/formats.md#audit-pages).
 
 /// The head of a page of the journal; its entries follow, each by `AppendJournalEntry`.
 void AppendJournalHead(const PageOrigin& origin, const ShardMachine& machine, LogIndex first,

@@ -180,7 +180,7 @@ void BodyJudge::JudgeOne(const CommandView& command, size_t i, Amount amount, Ve
   const bool holds = transfer.kind == TransferKind::kHold || transfer.kind == TransferKind::kAdjust;
   (holds ? local.debit.own.held_debits : local.debit.own.debits).Add(amount);
   (holds ? local.credit.own.held_credits : local.credit.own.credits).Add(amount);
-  if (located_.size() > 1 && !local.skips_limits && state_.level >= kLevelOfOrderTerms) {
+  if (located_.size() > 1 && !local.skips_limits && IsActive(Feature::kOrderTerms, state_.level)) {
     local.debit.passes_on_net =
         PassesOnNet(command, at.debit.account, local.debit.own, Side::kDebit, verdict);
     local.credit.passes_on_net =

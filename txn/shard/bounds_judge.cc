@@ -111,7 +111,7 @@ void BodyJudge::JudgeForced(const TransferView& transfer, CachedAccount* account
 }
 
 SumsBySide BodyJudge::StillCovered(const CommandView& command) const {
-  const bool counts_whole_order = state_.level >= kLevelOfOrderChecks;
+  const bool counts_whole_order = IsActive(Feature::kOrderChecks, state_.level);
   SumsBySide covered;
   const auto add = [&covered](const FollowUp& hold, const WideAmount& amount) {
     covered[{hold.debit_account, Side::kDebit}].Add(amount);
@@ -131,7 +131,7 @@ SumsBySide BodyJudge::StillCovered(const CommandView& command) const {
   // The guards name the order's other legs, and have their current amounts even if this shard's row lags.
   for (const Guard& guard : command.body.derived->guards) {
     if (changed.contains(guard.id) ||
-        (guard.of != Guard::Of::kTransfer && state_.level >= kLevelOfOrderTerms))
+        (guard.of != Guard::Of::kTransfer && IsActive(Feature::kOrderTerms, state_.level)))
       continue;
     if (const FollowUp* hold = state_.follow_ups.Find(KeyOf(command.ledger, guard.id)))
       add(*hold, WideAmount(guard.left) + guard.used);

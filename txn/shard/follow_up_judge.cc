@@ -272,7 +272,8 @@ void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amoun
   claim.terms.Edit().restores = true;
   claim.terms.Edit().undone.room = backdated;
   // Only the shard of the payment's debit account checks the dates of its refunds.
-  if (IsPart(command.body.transfers[i]) && Here(located_[i].debit) && state_.level >= kLevelOfOrderTerms)
+  if (IsPart(command.body.transfers[i]) && Here(located_[i].debit) &&
+      IsActive(Feature::kOrderTerms, state_.level))
     claim.terms.Edit().undone.at = DatedAt(command, i);
   verdict->claims.push_back(std::move(claim));
 }

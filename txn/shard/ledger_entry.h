@@ -9,10 +9,10 @@
 #include "ledger/account.h"
 
 /// The shard that a ledger's entry in `kBookOfLedgers` records (ADR 0047). placement.cc has the definitions.
-/// Format:  docs/formats.md#placement
+/// Format:  docs/internals/formats.md#placement
 namespace paxledger {
 
-/// The asset of a new entry on `shard`: "LEDGER/1" on shard 7 becomes "LEDGER.7/1". It needs kLevelOfArchive.
+/// The asset of a new entry on `shard`: "LEDGER/1" on shard 7 becomes "LEDGER.7/1". It needs Feature::kArchive.
 std::string EntryAssetOnShard(std::string_view asset, ShardId shard);
 /// The entry's asset without its shard.
 std::string EntryKind(const AccountSpec& entry);

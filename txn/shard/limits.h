@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/limits.h"
+
 /// Limits of transactions and reads. Those that clients meet are also in api/openapi.yaml.
 namespace paxledger::limits {
 
@@ -29,13 +31,11 @@ inline constexpr size_t kTriesAskedMax = 1024;     // in one question
 inline constexpr size_t kAccountsAskedMax = 1024;  // in one question that opens them
 inline constexpr size_t kAssetsKnownMax = 65'536;  // of accounts on other nodes, remembered by a gateway
 
-// Questions that one node's door asks another's (docs/formats.md#neighbour-messages)
+// Questions that one node's API server asks another's (docs/internals/formats.md#neighbour-messages)
 inline constexpr size_t kNeighbourQuestionsMax = 64;  // being answered by one node; the rest get no answer
 inline constexpr size_t kNeighbourQuestionBytesMax = 8 << 10;
 
 // HTTPS
-inline constexpr size_t kBatchItemsMax = 8192;
-inline constexpr size_t kPageItemsMax = 1000;
 inline constexpr size_t kRelatedMax = 10'000;           // transactions that follow up those of one request
 inline constexpr size_t kSourcesMax = 16;               // of one transfer
 inline constexpr size_t kEventsPageBytesMax = 1 << 20;  // about; one more event may stand above it

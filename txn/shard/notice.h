@@ -54,7 +54,7 @@ void AddRowEvent(JsonFields& row, const RowEvent& event);
 std::optional<RowEvent> RowEventIn(std::string_view row);
 
 /// An event that is no committed transaction. Fields that its type does not have are empty.
-/// Format:  docs/formats.md#outbox
+/// Format:  docs/internals/formats.md#outbox
 struct Notice {  // NOLINT(clang-analyzer-optin.performance.Padding): few are in memory at a time
   EventType type = EventType::kPayment;
   std::string id;               // the hold or the plan; kBalanceLow: the transaction that lowered it

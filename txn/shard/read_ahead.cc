@@ -5,6 +5,7 @@
 #include "base/level.h"
 #include "base/planted.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -30,8 +31,8 @@ std::vector<std::string> AccountReadAhead::MissingAccounts(const Envelope& entry
       missing.push_back(StateRowKey(state_.shard, StateRow::kAccount, key));
   };
   CommandView view;
-  for (const Command& command : entry.commands) {
-    if (command.machine != MachineId::kTxn || !view.Decode(command.bytes)) continue;
+  for (uint32_t position = 0; position < entry.commands.size(); ++position) {
+    if (!ReadCommand(entry, position, &view)) continue;
     if (view.kind != CommandKind::kExecute && view.kind != CommandKind::kPrepare) continue;
     for (const TransferView& transfer : view.body.transfers) {
       note(DebitLedger(transfer, view.ledger), transfer.debit_account);
@@ -43,10 +44,10 @@ std::vector<std::string> AccountReadAhead::MissingAccounts(const Envelope& entry
 
 bool AccountReadAhead::Begin(std::string_view value, absl::AnyInvocable<void()> done) {
   if (!CacheIsCold()) return false;
-  const absl::StatusOr<Envelope> entry = DecodeEnvelope(value);
+  const absl::StatusOr<DecodedEntry> entry = DecodedEntry::View(value);
   // The level keeps the course of simulator seeds that are pinned to an older one.
-  if (!entry.ok() || entry->level < kLevelOfHistory) return false;
-  std::vector<std::string> missing = MissingAccounts(*entry);
+  if (!entry.ok() || !IsActive(Feature::kHistory, entry->envelope().level)) return false;
+  std::vector<std::string> missing = MissingAccounts(entry->envelope());
   if (missing.size() < accounts_min_) return false;
   auto take = [this, alive = std::weak_ptr(alive_), checkpoints = state_.accounts.checkpoints(),
                done = std::move(done)](const std::vector<EngineRow>& rows) mutable {

@@ -10,6 +10,7 @@
 #include "ledger/encoding.h"
 #include "txn/shard/applier.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/read_ahead.h"
@@ -116,21 +117,18 @@ class ShardMachine::State {
 
 size_t ShardMachine::State::Decode(const Envelope& entry) {
   size_t count = 0;
-  for (size_t i = 0; i < entry.commands.size(); ++i) {
-    const Command& command = entry.commands[i];
-    if (command.machine != MachineId::kTxn) continue;
+  for (uint32_t i = 0; i < entry.commands.size(); ++i) {
     if (count == decoded.size()) decoded.emplace_back();
-    if (!decoded[count].Decode(command.bytes)) continue;
-    decoded[count++].position = static_cast<uint32_t>(i);
+    if (ReadCommand(entry, i, &decoded[count])) ++count;
   }
   return count;
 }
 
 // transactions.md rule 9; the bounds of rules 10 and 11 come with the commands.
 LogTime ShardMachine::State::Timestamp(const Envelope& entry, size_t commands) const {
-  int64_t at = std::max(std::min(entry.stamp_us, kLogTimeMaxUs), shard.clock.value + 1);
-  for (size_t i = 0; i < commands; ++i) at = std::max(at, decoded[i].not_before_us);
-  return LogTime{at};
+  int64_t not_before_us = 0;
+  for (size_t i = 0; i < commands; ++i) not_before_us = std::max(not_before_us, decoded[i].not_before_us);
+  return EntryTime(entry, shard.clock, not_before_us);
 }
 
 void ShardMachine::State::ApplyArchiveCommands(LogIndex index, const Envelope& entry) {
@@ -151,15 +149,15 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   size_t commands = Decode(entry);
   LogTime at = Timestamp(entry, commands);
   shard.level = entry.level;
-  if (entry.level >= kLevelOfStrictOrder && !shard.strict()) applier.BeginStrictOrder(at);
+  if (IsActive(Feature::kStrictOrder, entry.level) && !shard.strict()) applier.BeginStrictOrder(at);
   for (size_t i = 0; i < commands; ++i) {
     if (i % kPrefetched == 0 && commands > 1)
       applier.Prefetch({&decoded[i], std::min(kPrefetched, commands - i)});
     applier.Apply(decoded[i], index, at);
   }
   applier.EndEntry(shard.clock, at);
-  if (entry.level >= kLevelOfArchive) ApplyArchiveCommands(index, entry);
-  shard.outbox.set_permanent(keeps_events_ && entry.level >= kLevelOfArchive);
+  if (IsActive(Feature::kArchive, entry.level)) ApplyArchiveCommands(index, entry);
+  shard.outbox.set_permanent(keeps_events_ && IsActive(Feature::kArchive, entry.level));
   shard.statements.EndEntry(index, shard.tree.size());
   if (shard.outbox.EndEntry(index)) shard.outbox.NoteTime(index, at, ClosedAt(shard, at, {}));
   shard.accounts.EndEntry();

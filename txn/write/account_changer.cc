@@ -8,6 +8,7 @@
 
 #include "base/mark.h"
 #include "base/planted.h"
+#include "base/status/cause.h"
 #include "txn/shard/placement.h"
 #include "txn/write/fences.h"
 #include "txn/write/open_plans.h"
@@ -47,7 +48,7 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRe
   if (node_.strict() && Closes(request, shard)) {
     absl::StatusOr<std::optional<ChangeAccountResult>> kept =
         co_await KeepPlansAway(request.key, &closing_until, deadline);
-    if (!kept.ok()) co_return absl::UnavailableError(kept.status().message());
+    if (!kept.ok()) co_return AsUnavailable(kept.status());
     if (std::optional<ChangeAccountResult>& result = *kept) co_return *std::move(result);
   }
   absl::StatusOr<ChangeAccountResult> changed =

@@ -19,7 +19,7 @@ class AccountChanger {
  public:
   AccountChanger(NodeContext& node, Settler& settler);
 
-  /// See LedgerService::ChangeAccount.
+  /// See AccountService::ChangeAccount.
   Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
 
  private:

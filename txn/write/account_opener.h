@@ -19,7 +19,7 @@ class AccountOpener {
  public:
   explicit AccountOpener(NodeContext& node);
 
-  /// See LedgerService::OpenAccounts.
+  /// See AccountService::OpenAccounts.
   void Open(std::vector<OpenAccountRequest> requests, Deadline deadline,
             absl::AnyInvocable<void(std::vector<OpenAccountResult>)> done);
   size_t in_flight() const { return in_flight_; }

@@ -8,9 +8,8 @@
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "ledger/encoding.h"
-#include "replication/core/envelope.h"
 #include "txn/context/node_context.h"
-#include "txn/shard/command_view.h"
+#include "txn/shard/journal/command_lookup.h"
 
 namespace paxledger {
 
@@ -19,7 +18,7 @@ namespace paxledger {
 /// Threads: the node's strand.
 class BodyReader {
  public:
-  BodyReader(NodeContext& node, ShardId shard) : node_(node), shard_(shard) {}
+  BodyReader(NodeContext& node, ShardId shard);
   BodyReader(const BodyReader&) = delete;
   BodyReader& operator=(const BodyReader&) = delete;
 
@@ -31,18 +30,12 @@ class BodyReader {
   /// Errors: kUnavailable  nobody had it in time
   Task<absl::Status> Fetch(LogIndex index, Deadline deadline);
   /// Entries that were read from the journal.
-  size_t entries_read() const { return entries_read_; }
+  size_t entries_read() const { return lookup_.entries_added(); }
 
  private:
-  absl::Status Hold(LogIndex index, SharedBytes value);
-
   NodeContext& node_;
   ShardId shard_;
-  LogIndex index_;
-  SharedBytes value_;
-  Envelope entry_;  // of `value_`
-  CommandView view_;
-  size_t entries_read_ = 0;
+  CommandLookup lookup_;
 };
 
 }  // namespace paxledger

@@ -370,7 +370,7 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
     Collected collected = co_await Collect(run);
     if (collected == Collected::kNothingProposed) {
       TransactionResult nothing = NothingHappened(StateOf(run.not_submitted));
-      nothing.reason = ToStd(run.not_submitted.message());
+      nothing.Explain(run.not_submitted);
       Answer(run, std::move(nothing));
       Leave(run);
       --in_flight_;
@@ -620,7 +620,7 @@ void Coordinator::AnswerBlocked(Run& run) {
       node_.history().CheckCanVote(run.tally().participants(), EncodeNextPrepare(run));
   TransactionResult blocked =
       NothingHappened(archive.ok() ? TransactionState::kContended : TransactionState::kUnavailable);
-  blocked.reason = ToStd(archive.message());
+  blocked.Explain(archive);
   Answer(run, std::move(blocked));
 }
 

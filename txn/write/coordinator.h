@@ -32,7 +32,7 @@ class Coordinator : private Convoys::Owner {
   Coordinator(const Coordinator&) = delete;
   Coordinator& operator=(const Coordinator&) = delete;
 
-  /// See LedgerService::Execute.
+  /// See PaymentService::Execute.
   void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
                absl::AnyInvocable<void(std::vector<TransactionResult>)> done);
   /// The same for one transaction, which the shards are to refuse if `decline` says so and its id has no outcome yet.

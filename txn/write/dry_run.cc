@@ -57,7 +57,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
   TransactionResult result;
   if (const absl::Status valid = CheckTxnCommand(EncodeTxnCommand(prepare)); !valid.ok()) {
     result.state = TransactionState::kInvalid;
-    result.reason = ToStd(valid.message());
+    result.Explain(valid);
     co_return result;
   }
   for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us());) {

@@ -22,10 +22,10 @@ class DryRun {
  public:
   DryRun(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
-  /// See LedgerService::TryOut.
+  /// See PaymentService::TryOut.
   Task<absl::StatusOr<TransactionResult>> Run(Transaction transaction, Deadline deadline,
                                               Decline decline = {});
-  /// See LedgerService::TryOutChange.
+  /// See AccountService::TryOutChange.
   Task<absl::StatusOr<ChangeAccountResult>> RunChange(ChangeAccountRequest request, Deadline deadline);
   /// The vote of a shard that is hosted here.
   Task<absl::StatusOr<TryOutAnswer>> VoteHere(TryOutQuestion question, Deadline deadline);

@@ -216,7 +216,7 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
     transaction.transfers.back().id =
         DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
   }
-  if (request.level < kLevelOfOrderTerms) return body;
+  if (!IsActive(Feature::kOrderTerms, request.level)) return body;
   Submission submission{request.author};
   if (request.ceiling.has_value()) {
     // From this level, such a body has one transfer, which moves the same in each of its ledgers.

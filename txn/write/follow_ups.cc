@@ -9,6 +9,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/mark.h"
+#include "base/status/cause.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
 #include "ledger/order_terms.h"
@@ -123,8 +124,8 @@ Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request
   }
   // A node of an older release would take the dated body for another request.
   if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, committed_at);
-  dating.undoes_refunds = node_.level() >= kLevelOfOrders;
-  if (node_.level() < kLevelOfOrderChecks || !CapturesRefund(request, original)) co_return dating;
+  dating.undoes_refunds = IsActive(Feature::kOrders, node_.level());
+  if (!IsActive(Feature::kOrderChecks, node_.level()) || !CapturesRefund(request, original)) co_return dating;
   for (const Transfer& refund : original.transfers) {
     if (!IsPendingRefund(refund) || dating.payments.contains(refund.extras->payment)) continue;
     const LedgerKey key{original.ledger, std::string(TransactionPart(refund.extras->payment))};
@@ -160,13 +161,13 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
 
 Task<absl::Status> FollowUps::MakePartIfRestored(FollowUpBody* body, Deadline deadline) {
   const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body->transaction, deadline);
-  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  if (!read.ok()) co_return AsUnavailable(read.status());
   const FollowUp row = read->value_or(FollowUp{});
   if (row.held == 0) co_return absl::OkStatus();
   // A retry must have the form of the first request, whatever happened to the payment since.
   const absl::StatusOr<TransferRead> own =
       co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
-  if (!own.ok() && !absl::IsNotFound(own.status())) co_return absl::UnavailableError(own.status().message());
+  if (!own.ok() && !absl::IsNotFound(own.status())) co_return AsUnavailable(own.status());
   const bool recorded = own.ok() && !own->transaction.transfers.empty();
   Transfer& refund = body->transaction.transfers.front();
   if (recorded ? IsPart(own->transaction.transfers.front()) : row.posted == 0)
@@ -252,7 +253,7 @@ Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(FollowUpBo
                                                                       Deadline deadline) {
   absl::StatusOr<TransferRead> recorded =
       co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
-  if (!recorded.ok()) co_return absl::UnavailableError(recorded.status().message());
+  if (!recorded.ok()) co_return AsUnavailable(recorded.status());
   // The home may have bound the id to an attempt whose body it never saw.
   std::vector<Transaction> candidates = {recorded->transaction};
   if (recorded->transaction.transfers.empty()) candidates = OtherDatings(*body);
@@ -289,12 +290,12 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUp
     co_return std::nullopt;
   // To go on without knowing would deny what an earlier attempt has done.
   const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body.transaction, deadline);
-  if (!read.ok()) co_return absl::UnavailableError(read.status().message());
+  if (!read.ok()) co_return AsUnavailable(read.status());
   const std::optional<FollowUp>& followed = *read;
   if (!followed.has_value() || followed->last.empty() || followed->last != TransactionPart(followed->last))
     co_return std::nullopt;
   absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, followed->last}, {}, deadline);
-  if (!last.ok()) co_return absl::UnavailableError(last.status().message());
+  if (!last.ok()) co_return AsUnavailable(last.status());
   if (last->transaction.transfers.empty() || last->transaction.derived.any()) co_return std::nullopt;
   AdoptDates(last->transaction, &body);
   Transfer& asked = body.transaction.transfers.front();
@@ -369,7 +370,7 @@ Task<absl::Status> FollowUps::NameRefunds(TransferRead* read, Deadline deadline)
   for (const std::string& id : transactions) {
     const absl::StatusOr<TransferRead> refund =
         co_await reader_.Read({read->transaction.ledger, id}, {}, deadline);
-    if (!refund.ok()) co_return absl::UnavailableError(refund.status().message());
+    if (!refund.ok()) co_return AsUnavailable(refund.status());
     for (const Transfer& one : refund->transaction.transfers)
       refunds[{id, std::string(FollowedId(one))}] = one.id;
   }

@@ -30,7 +30,7 @@ class FollowUps {
   FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinator, TransactionReader& reader,
             DryRun& dry_run);
 
-  /// See LedgerService::ExecuteFollowUp and TryOutFollowUp. The request needs no derivation.
+  /// See PaymentService::ExecuteFollowUp and TryOutFollowUp. The request needs no derivation.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
                                            Deadline deadline);
   /// The body that `Run` would send. It has no transfers if the request is a replay, or can never be booked.
@@ -38,10 +38,10 @@ class FollowUps {
   /// What a refund of `original` is dated by.
   Task<absl::StatusOr<RefundDating>> ReadDating(FollowUpRequest request, Transaction original,
                                                 LogTime committed_at, Deadline deadline);
-  /// See LedgerService::ReadTransaction.
+  /// See PaymentService::ReadTransaction.
   Task<absl::StatusOr<TransferRead>> ReadTransaction(LedgerKey key, std::string recovery_token,
                                                      Deadline deadline);
-  /// See LedgerService::CancelTransaction.
+  /// See PaymentService::CancelTransaction.
   Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
   /// What became of transfers whose debit accounts live on a shard that is hosted here, with all that was acknowledged before
   /// the call.

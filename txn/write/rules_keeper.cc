@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/status/cause.h"
 #include "replication/core/envelope.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/journal/command_lookup.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -91,13 +93,11 @@ Task<absl::StatusOr<ChartVersion>> RulesKeeper::ChartHere(ChartQuestion question
   if (version == kept->charts.size()) co_return ChartVersion{version, set_by.at, kept->rules.chart};
   absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(question.shard, set_by.entry);
   if (!value.ok()) value = co_await node_.replica().FetchEntry(question.shard, set_by.entry, deadline);
-  if (!value.ok()) co_return absl::UnavailableError(value.status().message());
-  const absl::StatusOr<Envelope> entry = DecodeEnvelope(**value);
-  CommandView command;
-  if (!entry.ok() || set_by.command >= entry->commands.size() ||
-      !command.Decode(entry->commands[set_by.command].bytes) || command.kind != CommandKind::kSetRules)
-    co_return absl::DataLossError("a journal entry does not contain the chart that it set");
-  co_return ChartVersion{version, set_by.at, command.rules->chart};
+  if (!value.ok()) co_return AsUnavailable(value.status());
+  CommandLookup lookup([&value](LogIndex) { return value; });
+  const absl::StatusOr<const CommandView*> command = lookup.FindRules(set_by.entry, set_by.command);
+  if (!command.ok()) co_return command.status();
+  co_return ChartVersion{version, set_by.at, (*command)->rules->chart};
 }
 
 Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, Deadline deadline) {

@@ -18,7 +18,7 @@ class RulesKeeper {
   explicit RulesKeeper(NodeContext& node) : node_(node) {}
 
   Task<absl::StatusOr<LedgerRules>> Read(std::string ledger, Deadline deadline);
-  /// See LedgerService::ChangeRules.
+  /// See AccountingService::ChangeRules.
   Task<absl::StatusOr<LedgerRules>> Change(RulesRequest request, Deadline deadline);
   /// Asks for `next` as the version that it names; gives what the ledger has then, which may be somebody else's.
   Task<absl::StatusOr<LedgerRules>> Propose(std::string ledger, LedgerRules next, Deadline deadline);

@@ -15,8 +15,8 @@
 #include "txn/shard/ledger_entry.h"
 #include "txn/shard/placement.h"
 
-/// How the books keep a ledger that is a place to try (docs/sandbox.md). Shards know nothing of it: it is all in names.
-/// Format:  docs/formats.md#placement
+/// How the books keep a ledger that is a place to try (docs/guides/sandbox.md). Shards know nothing of it: it is all in names.
+/// Format:  docs/internals/formats.md#placement
 namespace paxledger {
 
 /// Of each sandbox's name; other ledgers may have it too.

@@ -20,14 +20,14 @@ class TransactionReader {
  public:
   TransactionReader(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
-  /// See LedgerService::ReadTransaction. An attempt that aborted reads as in doubt while its request may go on:
+  /// See PaymentService::ReadTransaction. An attempt that aborted reads as in doubt while its request may go on:
   /// until the grace after the token's deadline; without a token, after that of the Prepare that the home recorded
   /// last, or as long as a request may last after an Execute. Then, or where the home only saw a Resolve, it
   /// reads as kContended: nothing happened, and the id may be tried again. A later call may of course be under
   /// way, and read otherwise. The body is empty where no shard ever saw it.
   Task<absl::StatusOr<TransferRead>> Read(LedgerKey key, std::string recovery_token, Deadline deadline);
 
-  /// See LedgerService::CancelTransaction (transactions.md rule 22). What became of the transfers is left out.
+  /// See PaymentService::CancelTransaction (transactions.md rule 22). What became of the transfers is left out.
   Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
 
  private:

@@ -97,7 +97,7 @@ void ApiLoop::Stop() {
     FinishIfStopped();
   });
   if (thread_.joinable()) thread_.join();
-  shared_.api.errands.Stop();
+  shared_.api.jobs.Stop();
   queue_->Close();
 }
 
@@ -162,13 +162,13 @@ void ApiLoop::Probe() {
 }
 
 void ApiLoop::NoteLateness(const asio::steady_timer& timer) {
-  shared_.gate.NoteDoorWait(MicrosSince(timer.expiry()));
+  shared_.gate.NoteServerWait(MicrosSince(timer.expiry()));
 }
 
 void ApiLoop::NoteWork() {
   const int64_t cpu_us = ThreadCpuMicros();
-  shared_.gate.NoteDoorWork(100 * (cpu_us - std::exchange(cpu_us_, cpu_us)) /
-                            MicrosSince(tick_.expiry() - kTick));
+  shared_.gate.NoteServerWork(100 * (cpu_us - std::exchange(cpu_us_, cpu_us)) /
+                              MicrosSince(tick_.expiry() - kTick));
 }
 
 void ApiLoop::FinishIfStopped() {

@@ -20,7 +20,7 @@
 
 namespace paxledger {
 
-/// What all threads of a door have in common. It outlives them.
+/// What all threads of an API server have in common. It outlives them.
 struct DoorParts {
   const ApiServerOptions& options;
   const ApiDependencies& api;
@@ -66,7 +66,7 @@ class ApiLoop : private BackgroundPace {
   boost::asio::ssl::context& tls_;
   DoorRoom& room_;
   ConnectionList connections_;
-  DoorRefusals refusals_;
+  ConnectionRejections refusals_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   boost::asio::steady_timer tick_;
   boost::asio::steady_timer beat_;  // of probes

@@ -9,7 +9,7 @@ namespace paxledger {
 
 class HttpConnection;
 
-/// How many clients the door has, over all its threads.
+/// How many clients the API server has, over all its threads.
 /// Threads: any.
 struct DoorRoom {
   explicit DoorRoom(size_t most) : max(most) {}
@@ -19,7 +19,7 @@ struct DoorRoom {
 };
 
 /// The connections of one thread. Sees to their deadlines, some at a time, so that a turn stays short however many there are; and
-/// keeps a little room at the door: where that is nearly full, those that were silent the longest are asked to leave, as a server may
+/// keeps a little room at the API server: where that is nearly full, those that were silent the longest are asked to leave, as a server may
 /// do with a persistent connection at any time (RFC 9112, section 9.5). So whoever only holds a place never keeps out a payer.
 /// Borrows: the connections, which take themselves off the list before they end, and the room.
 /// Threads: one.

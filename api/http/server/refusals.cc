@@ -47,7 +47,7 @@ std::string NoRoom(size_t places, std::string_view date, std::string_view reques
 
 }  // namespace
 
-class DoorRefusals::Client : public std::enable_shared_from_this<Client> {
+class ConnectionRejections::Client : public std::enable_shared_from_this<Client> {
  public:
   Client(tcp::socket socket, asio::ssl::context& tls, std::string answer)
       : stream_(std::move(socket), tls), deadline_(stream_.get_executor()), answer_(std::move(answer)) {}
@@ -69,7 +69,7 @@ class DoorRefusals::Client : public std::enable_shared_from_this<Client> {
   std::string tail_;  // of what was read, where the end of the head may have begun
 };
 
-void DoorRefusals::Client::Start() {
+void ConnectionRejections::Client::Start() {
   deadline_.expires_after(kPatience);
   deadline_.async_wait([self = shared_from_this()](ErrorCode error) {
     if (!error) self->Cut();
@@ -80,13 +80,13 @@ void DoorRefusals::Client::Start() {
   });
 }
 
-void DoorRefusals::Client::Cut() {
+void ConnectionRejections::Client::Cut() {
   ErrorCode ignored;
   deadline_.cancel();
   stream_.next_layer().close(ignored);
 }
 
-void DoorRefusals::Client::ReadHead() {
+void ConnectionRejections::Client::ReadHead() {
   stream_.async_read_some(asio::buffer(in_), [self = shared_from_this()](ErrorCode error, size_t bytes) {
     if (error) return self->Cut();
     self->head_bytes_ += bytes;
@@ -98,7 +98,7 @@ void DoorRefusals::Client::ReadHead() {
   });
 }
 
-void DoorRefusals::Client::Answer() {
+void ConnectionRejections::Client::Answer() {
   asio::async_write(stream_, asio::buffer(answer_), [self = shared_from_this()](ErrorCode written, size_t) {
     if (written) return self->Cut();
     self->stream_.async_shutdown([self](ErrorCode) {
@@ -109,7 +109,7 @@ void DoorRefusals::Client::Answer() {
   });
 }
 
-void DoorRefusals::Client::AwaitEnd() {
+void ConnectionRejections::Client::AwaitEnd() {
   stream_.next_layer().async_read_some(asio::buffer(in_),
                                        [self = shared_from_this()](ErrorCode error, size_t) {
                                          if (error) return self->Cut();
@@ -117,7 +117,7 @@ void DoorRefusals::Client::AwaitEnd() {
                                        });
 }
 
-void DoorRefusals::Refuse(tcp::socket socket, std::string_view date, std::string_view request_id) {
+void ConnectionRejections::Refuse(tcp::socket socket, std::string_view date, std::string_view request_id) {
   std::erase_if(told_, [](const std::weak_ptr<Client>& client) { return client.expired(); });
   if (told_.size() >= told_max_) return;  // closes the socket
   auto client = std::make_shared<Client>(std::move(socket), tls_, NoRoom(places_, date, request_id));
@@ -125,7 +125,7 @@ void DoorRefusals::Refuse(tcp::socket socket, std::string_view date, std::string
   client->Start();
 }
 
-void DoorRefusals::CutAll() {
+void ConnectionRejections::CutAll() {
   for (const std::weak_ptr<Client>& client : told_) {
     if (std::shared_ptr<Client> there = client.lock()) there->Cut();
   }

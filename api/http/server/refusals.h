@@ -14,10 +14,10 @@ namespace paxledger {
 /// again; then it is left. One that says nothing is left after a moment.
 /// Owns:    their sockets. Borrows the TLS context.
 /// Threads: the one that runs the sockets' context.
-class DoorRefusals {
+class ConnectionRejections {
  public:
   /// `places`: of clients who are served. Of the others `told_max` at a time are answered, and the rest closed at once.
-  DoorRefusals(boost::asio::ssl::context& tls, const std::atomic<size_t>& places, size_t told_max)
+  ConnectionRejections(boost::asio::ssl::context& tls, const std::atomic<size_t>& places, size_t told_max)
       : tls_(tls), places_(places), told_max_(told_max) {}
 
   /// `date` and `request_id` are for the answer's head.

@@ -12,17 +12,17 @@ namespace paxledger::limits {
 inline constexpr size_t kParsedBytesPerTurn =
     256 << 10;  // of a body; a longer one is read on a thread of its own
 
-// Questions that one node's door asks another's (docs/formats.md#neighbour-messages)
+// Questions that one node's API server asks another's (docs/internals/formats.md#neighbour-messages)
 inline constexpr size_t kNeighbourPieceBytes = 512 << 10;  // of a long answer, in one message
 
 // HTTPS
 inline constexpr size_t kPageItemsDefault = 100;
 inline constexpr size_t kBodyBytesMax = 8 << 20;
-inline constexpr size_t kEventStreamsMax = 64;  // of one API thread of the HTTPS door
+inline constexpr size_t kEventStreamsMax = 64;  // of one API thread of the HTTPS API server
 inline constexpr int64_t kEventsWaitMaxUs = 30'000'000;
 inline constexpr size_t kHeaderBytesMax = 64 << 10;  // room for 1,000 account ids in a query
 inline constexpr size_t kFieldErrorsMax = 16;        // named of one object; the rest are left out
-// Of one node's HTTPS door. An idle client costs about 75 KiB here and a few in the kernel: 16,384 of them 1.2 GiB.
+// Of one node's HTTPS API server. An idle client costs about 75 KiB here and a few in the kernel: 16,384 of them 1.2 GiB.
 inline constexpr size_t kConnectionsMax = 16'384;
 inline constexpr size_t kConnectionsUsual = 1000;  // an operator is warned where fewer find room
 inline constexpr size_t kRequestsInFlightMax = 2048;

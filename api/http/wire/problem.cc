@@ -25,12 +25,8 @@ std::string_view NameOf(FieldPlace place) {
 
 }  // namespace
 
-bool IsArchiveFailure(std::string_view message) {
-  return message.find("archived history is unavailable: ") != std::string_view::npos;
-}
-
-ApiCode UnavailableCode(std::string_view message) {
-  return IsArchiveFailure(message) ? ApiCode::kArchiveUnavailable : ApiCode::kUnavailable;
+ApiCode UnavailableCode(Cause cause) {
+  return cause == Cause::kArchiveUnavailable ? ApiCode::kArchiveUnavailable : ApiCode::kUnavailable;
 }
 
 ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the compiler sees a code missing

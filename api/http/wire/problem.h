@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "api/http/wire/message.h"
+#include "base/status/cause.h"
 #include "ledger/outcome.h"
 
 namespace paxledger {
@@ -62,10 +63,8 @@ enum class ApiCode : uint8_t {
   kReconciliationExpired,
 };
 
-/// Whether the message of a failure says that the node could not read archived history. The message is all that every layer passes on.
-bool IsArchiveFailure(std::string_view message);
 /// kArchiveUnavailable or kUnavailable.
-ApiCode UnavailableCode(std::string_view message);
+ApiCode UnavailableCode(Cause cause);
 
 /// How an error reads on the wire.
 struct ProblemKind {

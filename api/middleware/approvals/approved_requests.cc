@@ -95,7 +95,7 @@ Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline de
   const absl::StatusOr<WaitingRequest> request = co_await context.approvals.LoadRequest(*approval, deadline);
   std::optional<Call> call = request.ok() ? CallOf(*request) : std::nullopt;
   if (!call.has_value()) co_return InDoubtAt(approval->id, approval->Url());
-  // A door that has not met the ledger yet learns here which books it has.
+  // An API server that has not met the ledger yet learns here which books it has.
   const absl::StatusOr<bool> known = co_await context.ledgers.Exists(request->ledger, deadline);
   if (!known.ok()) co_return InDoubtAt(approval->id, approval->Url());
   call->deadline = deadline;

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "absl/status/status.h"
-#include "api/v1/requests/access_wishes.h"
+#include "api/v1/requests/access_requests.h"
 #include "api/v1/requests/account_change.h"
 #include "api/v1/requests/approval_rules.h"
 #include "api/v1/requests/chart_body.h"

@@ -10,7 +10,7 @@ namespace paxledger {
 
 namespace {
 
-bool IsDoor(std::string_view origin, const FleetView& fleet) {
+bool IsEndpoint(std::string_view origin, const FleetView& fleet) {
   constexpr std::string_view kScheme = "https://";
   if (!origin.starts_with(kScheme)) return false;
   origin.remove_prefix(kScheme.size());
@@ -27,7 +27,7 @@ bool IsDoor(std::string_view origin, const FleetView& fleet) {
 void AddCorsHeaders(const HttpRequest& request, const FleetView& fleet, HttpResponse* response,
                     std::span<const std::string> public_origins) {
   response->AddHeader("Vary", "Origin");
-  if (!IsDoor(request.origin, fleet) && std::ranges::count(public_origins, request.origin) == 0) return;
+  if (!IsEndpoint(request.origin, fleet) && std::ranges::count(public_origins, request.origin) == 0) return;
   response->AddHeader("Access-Control-Allow-Origin", request.origin);
   if (request.method != "OPTIONS" || request.access_control_request_method.empty()) {
     response->AddHeader("Access-Control-Expose-Headers", "*");

@@ -8,7 +8,7 @@
 
 namespace paxledger {
 
-/// For the answer to a request with an Origin: lets a page that one door of the cluster served call the others, and no other page.
+/// For the answer to a request with an Origin: lets a page that one API server of the cluster served call the others, and no other page.
 void AddCorsHeaders(const HttpRequest& request, const FleetView& fleet, HttpResponse* response,
                     std::span<const std::string> public_origins = {});
 

@@ -7,7 +7,7 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kStepPercent = 15;  // more or less than the capacity, where nobody waits or twice the aim
-constexpr int64_t kDamPercent = 150;  // of the aim
+constexpr int64_t kConcurrencyCapPercent = 150;  // of the aim
 constexpr int64_t kFullPercent = 80;
 
 /// So many are let in however long the queue is: it is not theirs then, and fewer would leave the node without work.
@@ -22,11 +22,12 @@ bool OverloadControl::Admits(const Request& request) {
   Shares::Share& share = shares_.Of(request.caller);
   // As he is told it: the first rank passes, whatever his handicap.
   const bool passes = level_.Admits(request.rank == 0 ? 0 : request.rank + share.handicap, request.cost);
-  // The class that the level cuts meets the dam first.
+  // The class that the level cuts meets the concurrency cap first.
   const bool outranks = request.rank / kLots < level_.rank() / kLots;
   const int64_t under_way = meter_.under_way() / (outranks ? 2 : 1);
-  const bool dammed = request.timed && request.rank >= FirstRankOf(WorkClass::kPayment) && under_way >= dam_;
-  if (passes && !dammed) {
+  const bool capped =
+      request.timed && request.rank >= FirstRankOf(WorkClass::kPayment) && under_way >= concurrency_cap_;
+  if (passes && !capped) {
     share.admitted += request.cost;
     return true;
   }
@@ -36,7 +37,8 @@ bool OverloadControl::Admits(const Request& request) {
 
 std::optional<AdmissionLevel> OverloadControl::LevelFor(std::string_view caller) const {
   if (level_.is_open()) return std::nullopt;
-  return AdmissionLevel{.rank = std::max(0, level_.rank() - shares_.HandicapOf(caller)), .of_door = of_door_};
+  return AdmissionLevel{.rank = std::max(0, level_.rank() - shares_.HandicapOf(caller)),
+                        .of_door = of_server_};
 }
 
 void OverloadControl::Tick(const OverloadRules& rules, int64_t now_us) {
@@ -63,8 +65,8 @@ void OverloadControl::Steer(const OverloadRules& rules, int64_t now_us) {
   const int64_t took_us = std::max<int64_t>(0, took_us_ - 2 * queue_us_) + 2 * rules.queue_us;
   const int64_t aim = std::max(FewOf(rules), ended_per_s_ * took_us / 1'000'000);
   // Payments are committed together, so a node serves most while a crowd waits, and each refusal takes from that. So the level holds the
-  // crowd at its aim by itself, and the dam stands far enough above not to be met until something stalls.
-  dam_ = aim * kDamPercent / 100;
+  // crowd at its aim by itself, and the concurrency cap stands far enough above not to be met until something stalls.
+  concurrency_cap_ = aim * kConcurrencyCapPercent / 100;
   const int64_t percent = std::max(kStepPercent * (aim - reading_.crowd) / aim, -kStepPercent);
   // What was served during a stall says little of what can be after it: the capacity is forgotten slowly, and the level is back at once.
   if (percent < 0) capacity_per_s_ -= capacity_per_s_ / 100;
@@ -72,11 +74,12 @@ void OverloadControl::Steer(const OverloadRules& rules, int64_t now_us) {
   // Where requests wait to be read, few have passed, and that is no room for more.
   if (percent < 0) base = std::min(base, level_.passed());
   level_.EndWindow(std::max(FewOf(rules), base * (100 + percent) / 100));
-  // Where its threads wait for a core, the work that all nodes have took it, and another door is no help.
-  if (percent < 0) of_door_ = reading_.door_us > rules.queue_us && reading_.door_percent >= kFullPercent;
+  // Where its threads wait for a core, the work that all nodes have took it, and another API server is no help.
+  if (percent < 0)
+    of_server_ = reading_.server_us > rules.queue_us && reading_.server_percent >= kFullPercent;
   if (level_.is_open()) {
     shares_ = {};
-    of_door_ = false;
+    of_server_ = false;
     if (now_us >= wary_until_us_) Open();
     return;
   }
@@ -89,8 +92,8 @@ void OverloadControl::Open() {
   if (!std::exchange(wary_, false)) return;
   level_ = {};
   shares_ = {};
-  of_door_ = false;
-  dam_ = INT64_MAX;
+  of_server_ = false;
+  concurrency_cap_ = INT64_MAX;
 }
 
 }  // namespace paxledger

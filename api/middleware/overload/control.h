@@ -18,9 +18,9 @@ struct OverloadRules {
   int64_t requests_min = 256;
 };
 
-/// Decides which requests a node takes while more come than it can answer (docs/overload.md). It begins to shed after a second in which a
+/// Decides which requests a node takes while more come than it can answer (docs/operating/overload.md). It begins to shed after a second in which a
 /// crowd of requests queued: a machine that hiccups has no lasting queue, and a few clients that wait for their answers are no crowd.
-/// From then on the level follows the queue window by window, and a dam holds what comes before the level has moved.
+/// From then on the level follows the queue window by window, and a concurrency cap holds what comes before the level has moved.
 /// Pure: the owner tells the time, in microseconds of the monotonic clock. Threads: one.
 class OverloadControl {
  public:
@@ -49,7 +49,7 @@ class OverloadControl {
   std::optional<AdmissionLevel> LevelFor(std::string_view caller) const;
   int rank() const { return level_.rank(); }
   /// It is this node's API threads that requests wait for.
-  bool is_of_door() const { return of_door_; }
+  bool is_of_door() const { return of_server_; }
   /// The waits of threads are worth measuring.
   bool wants_probes() const { return wary_ || crowded_; }
   const QueueReading& reading() const { return reading_; }
@@ -64,11 +64,11 @@ class OverloadControl {
   Shares shares_;
   bool wary_ = false;
   bool crowded_ = false;
-  bool of_door_ = false;
+  bool of_server_ = false;
   int bad_windows_ = 0;  // less the good ones since
   int64_t wary_until_us_ = 0;
-  int64_t dam_ = INT64_MAX;     // timed requests under way
-  int64_t served_ = 0;          // cost, in this window
+  int64_t concurrency_cap_ = INT64_MAX;  // timed requests under way
+  int64_t served_ = 0;                   // cost, in this window
   int64_t capacity_per_s_ = 0;  // the most that was served since it is wary, less what long queues took
   // Means over the last few windows.
   int64_t served_per_s_ = 0;

@@ -45,11 +45,11 @@ struct RateLimitFields {
 OverloadGate::OverloadGate(Clock& clock, Metrics& metrics)
     : clock_(clock),
       overloaded_(Refused(metrics, ApiCode::kOverloaded)),
-      door_busy_(Refused(metrics, ApiCode::kDoorBusy)),
+      server_busy_(Refused(metrics, ApiCode::kDoorBusy)),
       over_quota_(Refused(metrics, ApiCode::kQuotaExceeded)),
       level_(metrics.gauge("paxledger_overload_level")),
       queue_us_(metrics.gauge("paxledger_overload_queue_us")),
-      door_us_(metrics.gauge("paxledger_overload_thread_wait_us{of=\"api\"}")),
+      server_us_(metrics.gauge("paxledger_overload_thread_wait_us{of=\"api\"}")),
       node_us_(metrics.gauge("paxledger_overload_thread_wait_us{of=\"strand\"}")),
       nodes_away_(metrics.gauge("paxledger_nodes_away")) {
   level_.Set(kRanks);
@@ -106,7 +106,7 @@ std::optional<HttpResponse> OverloadGate::RefuseByLevel(const Call& call, const 
       mark.empty() ? FirstRankOf(pass.work) + static_cast<int>(++draws_ % kLots) : RankOf(pass.work, mark);
   if (control_.Admits({pass.caller, rank, pass.cost, pass.timed})) return std::nullopt;
   if (control_.is_of_door()) {
-    door_busy_.Add();
+    server_busy_.Add();
     return Refusal(ApiCode::kDoorBusy, call,
                    "this node is receiving requests faster than it can read them; this attempt had no "
                    "effect. Retry the same request at another endpoint",
@@ -174,18 +174,18 @@ void OverloadGate::Tick(const FleetView& fleet) {
   control_.Tick(rules, clock_.MonotonicMicros());
   level_.Set(control_.rank() + 1);
   queue_us_.Set(control_.reading().queue_us);
-  door_us_.Set(control_.reading().door_us);
+  server_us_.Set(control_.reading().server_us);
   node_us_.Set(control_.reading().node_us);
 }
 
-void OverloadGate::NoteDoorWait(int64_t wait_us) {
+void OverloadGate::NoteServerWait(int64_t wait_us) {
   std::lock_guard lock(mutex_);
-  control_.meter().NoteDoorWait(wait_us);
+  control_.meter().NoteServerWait(wait_us);
 }
 
-void OverloadGate::NoteDoorWork(int64_t percent) {
+void OverloadGate::NoteServerWork(int64_t percent) {
   std::lock_guard lock(mutex_);
-  control_.meter().NoteDoorWork(percent);
+  control_.meter().NoteServerWork(percent);
 }
 
 void OverloadGate::NoteNodeWait(int64_t wait_us) {

@@ -26,7 +26,7 @@ struct GatePass {
   Allowance of_ledger{};
 };
 
-/// Overload control and quotas of one node, for all its API threads (docs/overload.md).
+/// Overload control and quotas of one node, for all its API threads (docs/operating/overload.md).
 /// Borrows: clock and metrics. Threads: any.
 class OverloadGate {
  public:
@@ -42,8 +42,8 @@ class OverloadGate {
 
   /// Every 50 ms or so.
   void Tick(const FleetView& fleet);
-  void NoteDoorWait(int64_t wait_us);
-  void NoteDoorWork(int64_t percent);
+  void NoteServerWait(int64_t wait_us);
+  void NoteServerWork(int64_t percent);
   void NoteNodeWait(int64_t wait_us);
   bool wants_probes() const;
   bool sheds() const;
@@ -60,11 +60,11 @@ class OverloadGate {
 
   Clock& clock_;
   Counter& overloaded_;
-  Counter& door_busy_;
+  Counter& server_busy_;
   Counter& over_quota_;
   Gauge& level_;
   Gauge& queue_us_;
-  Gauge& door_us_;
+  Gauge& server_us_;
   Gauge& node_us_;
   const Gauge& nodes_away_;
 

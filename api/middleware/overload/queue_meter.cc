@@ -35,13 +35,13 @@ QueueReading QueueMeter::EndWindow(int64_t now_us) {
   reading.ended = took_.count;
   // Where nothing came back in a whole window, things are no better than they were.
   const QueueReading before = under_way_ > 0 ? last_ : QueueReading{};
-  reading.door_us = door_.Take(before.door_us);
+  reading.server_us = door_.Take(before.server_us);
   reading.node_us = node_.Take(before.node_us);
-  reading.door_percent = work_.Take(before.door_percent);
-  reading.queue_us = reading.door_us + reading.node_us;
+  reading.server_percent = work_.Take(before.server_percent);
+  reading.queue_us = reading.server_us + reading.node_us;
   reading.took_us = took_.Take(before.took_us);
   reading.crowd =
-      (std::exchange(under_way_us_, 0) + std::exchange(read_, 0) * reading.door_us) / reading.span_us;
+      (std::exchange(under_way_us_, 0) + std::exchange(read_, 0) * reading.server_us) / reading.span_us;
   last_ = reading;
   return reading;
 }

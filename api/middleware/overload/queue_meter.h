@@ -7,13 +7,13 @@ namespace paxledger {
 /// What a window has shown.
 struct QueueReading {
   int64_t span_us = 0;
-  int64_t door_us = 0;       // the mean wait for an API thread...
-  int64_t node_us = 0;       // ...and for the strand...
-  int64_t queue_us = 0;      // ...and both: until the work on a request begins
-  int64_t took_us = 0;       // a timed request, on average
-  int64_t door_percent = 0;  // of its time that an API thread had a core
-  int64_t crowd = 0;         // timed requests that were under way, or waited to be read, on average
-  int64_t ended = 0;         // timed requests
+  int64_t server_us = 0;       // the mean wait for an API thread...
+  int64_t node_us = 0;         // ...and for the strand...
+  int64_t queue_us = 0;        // ...and both: until the work on a request begins
+  int64_t took_us = 0;         // a timed request, on average
+  int64_t server_percent = 0;  // of its time that an API thread had a core
+  int64_t crowd = 0;           // timed requests that were under way, or waited to be read, on average
+  int64_t ended = 0;           // timed requests
 };
 
 /// How long requests queue, by probes that wait as they do. How long they take says nothing of that: a far data centre, a slow disk and a
@@ -25,8 +25,8 @@ class QueueMeter {
   void End(int64_t took_us, int64_t now_us);
   /// A timed request was read, and refused.
   void NoteRefused() { ++read_; }
-  void NoteDoorWait(int64_t wait_us) { door_.Add(wait_us); }
-  void NoteDoorWork(int64_t percent) { work_.Add(percent); }
+  void NoteServerWait(int64_t wait_us) { door_.Add(wait_us); }
+  void NoteServerWork(int64_t percent) { work_.Add(percent); }
   void NoteNodeWait(int64_t wait_us) { node_.Add(wait_us); }
 
   int64_t under_way() const { return under_way_; }

@@ -10,7 +10,7 @@
 
 namespace paxledger {
 
-/// One door's part of a quota.
+/// One API server's part of a quota.
 struct Allowance {
   Quota quota;        // of the whole cluster; without a burst, that is a second's rate
   int64_t doors = 1;  // that share it

@@ -122,18 +122,19 @@ HttpResponse WrongOutcome(const Call& call, std::string_view reason) {
       {{ApiCode::kInvalidField, FieldPlace::kHeader, "Sandbox-Outcome", std::string(reason)}}, call.path);
 }
 
-/// The answer where the wish is all that there is to do, or cannot be met.
-std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome& wish) {
+/// The answer where the request is all that there is to do, or cannot be met.
+std::optional<HttpResponse> AnswerAtOnce(const Call& call, const SandboxOutcome& request) {
   constexpr std::string_view kAsked =
       "error simulated by the Sandbox-Outcome header; this attempt had no effect. Retry the request";
-  if (wish.kind == Kind::kUnavailable)
+  if (request.kind == Kind::kUnavailable)
     return ProblemAt(ApiCode::kUnavailable, call.path, std::string(kAsked));
-  if (wish.kind == Kind::kOverloaded) return ProblemAt(ApiCode::kOverloaded, call.path, std::string(kAsked));
-  if (wish.kind == Kind::kLate || wish == SandboxOutcome{}) return std::nullopt;
+  if (request.kind == Kind::kOverloaded)
+    return ProblemAt(ApiCode::kOverloaded, call.path, std::string(kAsked));
+  if (request.kind == Kind::kLate || request == SandboxOutcome{}) return std::nullopt;
   const RouteId route = call.route;
   const bool pays = route == RouteId::kPostTransfer || route == RouteId::kPostTransaction ||
                     route == RouteId::kPostTransfers;
-  const bool follows_up = call.spec->handler == PostFollowUp && wish == SandboxOutcome{Kind::kInDoubt};
+  const bool follows_up = call.spec->handler == PostFollowUp && request == SandboxOutcome{Kind::kInDoubt};
   if (!call.dry_run && (pays || follows_up)) return std::nullopt;
   return WrongOutcome(
       call,
@@ -159,13 +160,13 @@ Task<HttpResponse> HandleUsually(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> HandleInBooks(ApiContext& context, Call call, uint64_t generation) {
-  const std::optional<SandboxOutcome> wish =
+  const std::optional<SandboxOutcome> request =
       call.sandbox_outcome.empty() ? SandboxOutcome{} : ParseSandboxOutcome(call.sandbox_outcome);
-  if (!wish.has_value()) co_return WrongOutcome(call, kSandboxOutcomeForms);
-  if (std::optional<HttpResponse> answer = AnswerAtOnce(call, *wish)) co_return *std::move(answer);
+  if (!request.has_value()) co_return WrongOutcome(call, kSandboxOutcomeForms);
+  if (std::optional<HttpResponse> answer = AnswerAtOnce(call, *request)) co_return *std::move(answer);
   const bool lists = HasCursorOfBooks(call.route);
   if (lists && !UnmarkCursors(generation, &call)) co_return Emptied(call.path);
-  const int64_t due_us = context.clock.MonotonicMicros() + 1000 * wish->late_ms;
+  const int64_t due_us = context.clock.MonotonicMicros() + 1000 * request->late_ms;
   const std::string ledger = call.ledger;
   const std::string path = call.path;
   const RouteId route = call.route;
@@ -200,8 +201,8 @@ bool IsForSandboxesOnly(const Permit& permit) {
 void MarkAsSandbox(HttpResponse* response) { response->AddHeader("Sandbox", "true"); }
 
 std::optional<HttpResponse> RefuseStagedOutcome(const Call& call) {
-  const SandboxOutcome wish = ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{});
-  if (!wish.refusal.has_value() && wish.kind != Kind::kInDoubtAborted) return std::nullopt;
+  const SandboxOutcome request = ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{});
+  if (!request.refusal.has_value() && request.kind != Kind::kInDoubtAborted) return std::nullopt;
   return WrongOutcome(call,
                       "is not supported for a transaction with sources, which supports unavailable, "
                       "overloaded, late and in_doubt");

@@ -9,7 +9,7 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/recorded_requests.h"
 
-/// Ledgers that are a place to try (docs/sandbox.md).
+/// Ledgers that are a place to try (docs/guides/sandbox.md).
 namespace paxledger {
 
 /// Of a test key.

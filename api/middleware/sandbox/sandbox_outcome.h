@@ -8,7 +8,7 @@
 
 namespace paxledger {
 
-/// What the header Sandbox-Outcome asks for (docs/sandbox.md).
+/// What the header Sandbox-Outcome asks for (docs/guides/sandbox.md).
 struct SandboxOutcome {
   enum class Kind : uint8_t {
     kAsItComes,

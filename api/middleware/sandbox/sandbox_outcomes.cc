@@ -1,5 +1,5 @@
 // The outcomes that a test asks for are real ones: a refusal is recorded under its id, and the token of a 202 leads to what the books
-// know. So every door tells the same later, without knowing what was asked for.
+// know. So every API server tells the same later, without knowing what was asked for.
 #include <utility>
 
 #include "api/middleware/sandbox/sandbox.h"
@@ -16,7 +16,7 @@ namespace {
 
 using Kind = SandboxOutcome::Kind;
 
-SandboxOutcome WishOf(const Call& call) {
+SandboxOutcome RequestedOf(const Call& call) {
   return ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{});
 }
 
@@ -46,12 +46,12 @@ Task<std::optional<Executed>> ExecuteOrRepeat(ApiContext& context, std::vector<T
     const Transaction& asked = executed->transactions[i];
     const LedgerKey key{asked.ledger, asked.id};
     absl::StatusOr<TransferRead> read =
-        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), terms.deadline);
+        co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), terms.deadline);
     if (absl::IsCancelled(read.status())) co_return std::nullopt;
     if (!read.ok()) {
       if (absl::IsNotFound(read.status())) continue;
       result.state = TransactionState::kUnavailable;
-      result.reason = std::string(read.status().message());
+      result.Explain(read.status());
     } else if (read->result.state == TransactionState::kRefused && !read->transaction.transfers.empty() &&
                DifferencesOf(*read, asked).empty()) {
       result = std::move(read->result);
@@ -61,10 +61,10 @@ Task<std::optional<Executed>> ExecuteOrRepeat(ApiContext& context, std::vector<T
   co_return executed;
 }
 
-/// Those whose id is new are refused; the others end as they would without the wish.
+/// Those whose id is new are refused; the others end as they would without the request.
 Task<std::optional<Executed>> ExecuteRefused(ApiContext& context, std::vector<Transaction> transactions,
-                                             SandboxOutcome wish, Terms terms) {
-  const Outcome refusal = wish.refusal.value_or(Outcome::kDebitAccountNotFound);
+                                             SandboxOutcome request, Terms terms) {
+  const Outcome refusal = request.refusal.value_or(Outcome::kDebitAccountNotFound);
   for (Transaction& transaction : transactions) StageRefusal(refusal, &transaction);
   std::optional<Executed> executed = co_await ExecuteAsMeant(context, std::move(transactions), terms);
   if (!executed.has_value()) co_return std::nullopt;
@@ -73,7 +73,7 @@ Task<std::optional<Executed>> ExecuteRefused(ApiContext& context, std::vector<Tr
   for (size_t i = 0; i < executed->results.size(); ++i) {
     Transaction& transaction = executed->transactions[i];
     TransactionResult& result = executed->results[i];
-    if (wish.kind == Kind::kInDoubt && IsFinal(result)) result = InDoubt(context, transaction);
+    if (request.kind == Kind::kInDoubt && IsFinal(result)) result = InDoubt(context, transaction);
     TellStaged(UnstageRefusal(&transaction), &result);
     if (result.state != TransactionState::kConflict) continue;
     items.push_back(i);
@@ -90,7 +90,7 @@ Task<std::optional<Executed>> ExecuteRefused(ApiContext& context, std::vector<Tr
   co_return executed;
 }
 
-/// As if they were lost on their way to the shards. One whose id is taken ends as it would without the wish.
+/// As if they were lost on their way to the shards. One whose id is taken ends as it would without the request.
 Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Transaction> transactions,
                                           Terms terms) {
   Executed executed{std::move(transactions), {}, {}};
@@ -98,7 +98,7 @@ Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Trans
   for (Transaction& transaction : executed.transactions) {
     const LedgerKey key{transaction.ledger, transaction.id};
     const absl::StatusOr<TransferRead> read =
-        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), terms.deadline);
+        co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), terms.deadline);
     if (absl::IsNotFound(read.status()) ||
         (read.ok() && read->result.state == TransactionState::kContended)) {
       executed.results.push_back(InDoubt(context, transaction));
@@ -108,7 +108,7 @@ Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Trans
     if (!read.ok()) {
       TransactionResult& unread = executed.results.emplace_back();
       unread.state = TransactionState::kUnavailable;
-      unread.reason = std::string(read.status().message());
+      unread.Explain(read.status());
       continue;
     }
     std::vector<Transaction> alone(1, transaction);
@@ -138,10 +138,10 @@ Task<std::optional<Executed>> ExecuteAsAsked(ApiContext& context, const Call& ca
                                              std::vector<Transaction> transactions) {
   const Terms terms = TermsOf(call);
   if (!context.ledgers.IsSandbox(call.ledger)) return ExecuteAsMeant(context, std::move(transactions), terms);
-  const SandboxOutcome wish = WishOf(call);
-  if (wish.refusal.has_value()) return ExecuteRefused(context, std::move(transactions), wish, terms);
-  if (wish.kind == Kind::kInDoubtAborted) return ExecuteLost(context, std::move(transactions), terms);
-  if (wish.kind == Kind::kInDoubt) return ExecuteHidden(context, std::move(transactions), terms);
+  const SandboxOutcome request = RequestedOf(call);
+  if (request.refusal.has_value()) return ExecuteRefused(context, std::move(transactions), request, terms);
+  if (request.kind == Kind::kInDoubtAborted) return ExecuteLost(context, std::move(transactions), terms);
+  if (request.kind == Kind::kInDoubt) return ExecuteHidden(context, std::move(transactions), terms);
   return ExecuteOrRepeat(context, std::move(transactions), terms);
 }
 
@@ -162,7 +162,7 @@ Task<std::optional<Executed>> ExecuteCall(ApiContext& context, const Call& call,
 
 void HideOutcome(ApiContext& context, const Call& call, const Transaction& transaction,
                  TransactionResult* result) {
-  if (result->state == TransactionState::kCommitted && WishOf(call).kind == Kind::kInDoubt)
+  if (result->state == TransactionState::kCommitted && RequestedOf(call).kind == Kind::kInDoubt)
     *result = InDoubt(context, transaction);
 }
 

@@ -11,7 +11,7 @@
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
-#include "api/v1/requests/access_wishes.h"
+#include "api/v1/requests/access_requests.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
 #include "base/log.h"
@@ -28,7 +28,7 @@ using ListRead = absl::StatusOr<AccessStore::Head>;
 struct AccessDecision {
   HttpResponse answer;
   std::optional<std::variant<KeyRecord, TokenRefusal>> record{};  // to be written before the response is sent
-  std::string_view deed{};                                        // for the log
+  std::string_view action{};                                      // for the log
 };
 
 /// Calls `decide` again whenever another request was first.
@@ -44,7 +44,7 @@ Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
     if (!written.ok()) co_return UnknownOutcome(call.path);
     if (!*written) continue;
     const KeyRecord* key = std::get_if<KeyRecord>(&*decision.record);
-    Log(LogLevel::kInfo, "access", decision.deed)
+    Log(LogLevel::kInfo, "access", decision.action)
         .With("of", key != nullptr ? key->name : std::get<TokenRefusal>(*decision.record).value)
         .With("key", call.permit.key_name)
         .With("request_id", call.request_id);
@@ -121,8 +121,8 @@ HttpResponse RenderPage(const Call& call, const Records& records, Shown shown, A
 
 /// Reads the body with `parse`; an answer says why it cannot.
 template <class Wish>
-std::optional<HttpResponse> ReadWish(ApiContext& context, const Call& call,
-                                     Wish (*parse)(JsonValue, std::vector<FieldError>*), Wish* out) {
+std::optional<HttpResponse> ReadRequested(ApiContext& context, const Call& call,
+                                          Wish (*parse)(JsonValue, std::vector<FieldError>*), Wish* out) {
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) return malformed;
   std::vector<FieldError> errors;
   *out = parse(context.json.root(), &errors);
@@ -300,7 +300,7 @@ Task<HttpResponse> GetKey(ApiContext& context, Call call) {
 
 Task<HttpResponse> PostKey(ApiContext& context, Call call) {
   KeyRecord key;
-  std::optional<HttpResponse> refused = ReadWish(context, call, ParseNewKey, &key);
+  std::optional<HttpResponse> refused = ReadRequested(context, call, ParseNewKey, &key);
   if (!refused.has_value()) refused = RefuseToGive(key, call);
   if (refused.has_value()) co_return *std::move(refused);
   const auto decide = [&](const AccessList& list) { return DecideNewKey(context, call, key, list); };
@@ -310,7 +310,7 @@ Task<HttpResponse> PostKey(ApiContext& context, Call call) {
 
 Task<HttpResponse> RotateKey(ApiContext& context, Call call) {
   Rotation rotation;
-  std::optional<HttpResponse> refused = ReadWish(context, call, ParseRotation, &rotation);
+  std::optional<HttpResponse> refused = ReadRequested(context, call, ParseRotation, &rotation);
   if (refused.has_value()) co_return *std::move(refused);
   const auto decide = [&](const AccessList& list) { return DecideRotation(context, call, rotation, list); };
   HttpResponse response = co_await ChangeAccess(context, call, decide);
@@ -366,8 +366,9 @@ Task<HttpResponse> PostToken(ApiContext& context, Call call) {
   if (!refused.has_value()) refused = RefuseToGive(bearer.scopes, bearer.ledgers, bearer.quota, call);
   if (refused.has_value()) co_return *std::move(refused);
   const int64_t now_us = context.clock.WallMicros();
-  const int64_t wished_us = now_us + static_cast<int64_t>(body.seconds.value_or(kDefaultSeconds)) * 1'000'000;
-  bearer.expires_us = bearer.expires_us == 0 ? wished_us : std::min(bearer.expires_us, wished_us);
+  const int64_t requested_us =
+      now_us + static_cast<int64_t>(body.seconds.value_or(kDefaultSeconds)) * 1'000'000;
+  bearer.expires_us = bearer.expires_us == 0 ? requested_us : std::min(bearer.expires_us, requested_us);
   bearer.by_short_token = true;
   const std::optional<std::string> token = context.authenticator.keyring().MakeShortToken(bearer);
   if (!token.has_value())

@@ -58,7 +58,7 @@ Task<HttpResponse> GetAccessJournal(ApiContext& context, Call call) {
   const StatementRequest request = ReadJournalQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<StatementPage> page = co_await context.node.Ask(
-      &LedgerService::ReadStatement, request, ReadMode::kStrong, call.after, call.deadline);
+      &HistoryService::ReadStatement, request, ReadMode::kStrong, call.after, call.deadline);
   if (absl::IsNotFound(page.status())) page = StatementPage{};  // nothing of this caller was noted
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kNotFound, call.path);
   const bool has_more = page->has_more && !page->lines.empty();

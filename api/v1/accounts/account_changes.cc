@@ -101,7 +101,7 @@ Task<std::optional<HttpResponse>> SealPersonal(ApiContext& context, const Call& 
   Personal* personal = &*change->personal;
   if (!change->names_subject) {
     const absl::StatusOr<AccountRead> read =
-        co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+        co_await context.node.Ask(&AccountService::ReadAccount, LedgerKey{call.ledger, call.id},
                                   ReadMode::kSnapshot, call.after, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
     const std::optional<Account>& account = read->account;
@@ -123,7 +123,7 @@ Task<Account> WithAcknowledgedPayments(ApiContext& context, const Call& call, Ac
                                        Account before) {
   if (!AnythingInDoubt(changed)) co_return changed;
   const absl::StatusOr<AccountRead> read =
-      co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+      co_await context.node.Ask(&AccountService::ReadAccount, LedgerKey{call.ledger, call.id},
                                 ReadMode::kSnapshot, call.after, call.deadline);
   const std::optional<Account> now = read.ok() ? read->account : std::nullopt;
   if (now.has_value() && now->version == changed.version) co_return *now;
@@ -135,7 +135,7 @@ Task<Account> WithAcknowledgedPayments(ApiContext& context, const Call& call, Ac
 /// One round of read, merge, write; nullopt: somebody else changed the account in between.
 Task<std::optional<HttpResponse>> TryChange(ApiContext& context, Call call, AccountChange change) {
   absl::StatusOr<AccountRead> read =
-      co_await context.node.Ask(&LedgerService::ReadAccount, LedgerKey{call.ledger, call.id},
+      co_await context.node.Ask(&AccountService::ReadAccount, LedgerKey{call.ledger, call.id},
                                 ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   Plan plan = PlanChange(call, *read, change);
@@ -179,7 +179,7 @@ Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RefuseDryRun(parsed.change, call)) co_return *std::move(refused);
   call.body.clear();
   if (ExtrasChange& extras = parsed.change.extras; extras.any()) {
-    std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+    std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call);
     if (!refused.has_value()) refused = co_await SealPersonal(context, call, &extras);
     if (refused.has_value()) co_return *std::move(refused);
   }

@@ -17,6 +17,7 @@
 #include "api/v1/responses/render.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "base/status/cause.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
 
@@ -75,12 +76,12 @@ Task<std::optional<HttpResponse>> AdmitExtras(ApiContext& context, const Call& c
   const auto has_new_name = [](const OpenAccountRequest& account) {
     return account.key.id.size() > limits::kIdBytesMax || !HasPlainCode(account.spec.asset);
   };
-  if (std::ranges::any_of(accounts, has_new_name) && !IsAtLevel(kLevelOfOrders, context))
-    co_return RefuseBelowLevel(kLevelOfOrders, context, call);
+  if (std::ranges::any_of(accounts, has_new_name) && !context.node.IsActive(Feature::kOrders))
+    co_return RequireFeature(Feature::kOrders, context, call);
   if (std::ranges::none_of(accounts,
                            [](const OpenAccountRequest& account) { return account.spec.extras.any(); }))
     co_return std::nullopt;
-  std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call);
+  std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call);
   if (!refused.has_value()) refused = co_await SealAccounts(context, call, accounts);
   co_return refused;
 }
@@ -103,7 +104,7 @@ Task<std::optional<OpenAccountResult>> OpenOne(ApiContext& context, OpenAccountR
 
 Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccountRequest request,
                                                  Deadline deadline) {
-  absl::StatusOr<AccountRead> read = co_await context.node.Ask(&LedgerService::ReadAccount, request.key,
+  absl::StatusOr<AccountRead> read = co_await context.node.Ask(&AccountService::ReadAccount, request.key,
                                                                ReadMode::kSnapshot, LogTime{}, deadline);
   if (absl::IsCancelled(read.status())) co_return std::nullopt;
   OpenAccountResult result;
@@ -115,12 +116,11 @@ Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccoun
     SettleOpening(request.spec, &result);
   } else {
     result.account.spec = std::move(request.spec);
-    if (request.key.ledger.starts_with('!') || !IsAtLevel(kLevelOfCharts, context)) co_return result;
-    const absl::StatusOr<LedgerRules> rules =
-        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{request.key.ledger}, deadline);
+    if (request.key.ledger.starts_with('!') || !context.node.IsActive(Feature::kCharts)) co_return result;
+    const absl::StatusOr<LedgerRules> rules = co_await context.node.Ask(
+        &AccountingService::ChangeRules, RulesRequest{request.key.ledger}, deadline);
     if (!rules.ok()) {
-      result.failure = absl::UnavailableError(
-          absl::StrCat("the ledger's chart could not be read: ", rules.status().message()));
+      result.failure = AsUnavailable(WithContext("the ledger's chart could not be read", rules.status()));
     } else if (rules->chart.strict() && rules->chart.ClassOf(request.key.id) == nullptr) {
       result.status = OpenStatus::kWithoutClass;
     }
@@ -152,7 +152,7 @@ Task<HttpResponse> OpenAccount(ApiContext& context, Call call) {
       call.permit.scopes().Has(Scope::kAccountsRead)) {
     // The response shows balances, and the opener took them from a replica that may be behind.
     const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-        &LedgerService::ReadAccount, request.key, ReadMode::kSnapshot, LogTime{}, call.deadline);
+        &AccountService::ReadAccount, request.key, ReadMode::kSnapshot, LogTime{}, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
     result->account = read->account.value_or(result->account);
   }
@@ -179,7 +179,7 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
   if (refused.has_value()) co_return *std::move(refused);
 
   absl::StatusOr<std::vector<OpenAccountResult>> results =
-      co_await context.node.Ask(&LedgerService::OpenAccounts, batch.items, call.deadline);
+      co_await context.node.Ask(&AccountService::OpenAccounts, batch.items, call.deadline);
   if (!results.ok()) co_return AbandonedProblem(call.path);
   for (size_t i = 0; i < results->size(); ++i) SettleOpening(batch.items[i].spec, &(*results)[i]);
   co_return RenderOpenedBatch(ids, *results, batch.invalid, call.path);
@@ -188,7 +188,7 @@ Task<HttpResponse> OpenAccounts(ApiContext& context, Call call) {
 Task<HttpResponse> GetAccount(ApiContext& context, Call call) {
   if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-      &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
+      &AccountService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountRead& found = *read;
   if (!found.account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
@@ -210,8 +210,9 @@ Task<HttpResponse> GetAccounts(ApiContext& context, Call call) {
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   // A local list could be older than the token; a strong one is ordered after everything that was answered.
   ReadMode mode = call.after.value > 0 && call.mode == ReadMode::kLocal ? ReadMode::kSnapshot : call.mode;
-  absl::StatusOr<AccountPage> read = co_await context.node.Ask(
-      &LedgerService::ListAccounts, call.ledger, query.prefix, query.after, query.limit, mode, call.deadline);
+  absl::StatusOr<AccountPage> read =
+      co_await context.node.Ask(&AccountService::ListAccounts, call.ledger, query.prefix, query.after,
+                                query.limit, mode, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountPage& page = *read;
   AccountCursor next{call.ledger, query.prefix, ""};

@@ -41,7 +41,7 @@ Task<HttpResponse> GetPastBalance(ApiContext& context, Call call, LogTime at) {
   request.limit = 1;
   // Ordered after `at`, so that the shard's clock has passed it and no line will be added before.
   absl::StatusOr<StatementPage> read = co_await context.node.Ask(
-      &LedgerService::ReadStatement, std::move(request), call.mode, std::max(call.after, at), call.deadline);
+      &HistoryService::ReadStatement, std::move(request), call.mode, std::max(call.after, at), call.deadline);
   if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kAccountNotFound, call, AtInFuture());
   const StatementPage& page = *read;
   Amount debits = 0;
@@ -79,7 +79,7 @@ Task<HttpResponse> GetBalance(ApiContext& context, Call call) {
     co_return past;
   }
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-      &LedgerService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
+      &AccountService::ReadAccount, LedgerKey{call.ledger, call.id}, call.mode, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   const AccountRead& found = *read;
   if (!found.account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
@@ -105,7 +105,7 @@ Task<HttpResponse> GetTrialBalance(ApiContext& context, Call call) {
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, at, AtInFuture());
   if (early.has_value()) co_return *std::move(early);
   absl::StatusOr<TrialBalance> read =
-      co_await context.node.Ask(&LedgerService::ReadTrialBalance, call.ledger, at, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadTrialBalance, call.ledger, at, call.deadline);
   if (!read.ok()) co_return ProblemOfReadAt(read.status(), ApiCode::kLedgerNotFound, call, AtInFuture());
   HttpResponse response = RenderTrialBalance(call.ledger, *read);
   if (read->at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(read->at));

@@ -73,7 +73,7 @@ HttpResponse RenderBalanceOn(const DatedAccount& account, LogTime cut) {
 
 /// Ends a cursor with the edition of the calendar. Releases before level 7 would reject it.
 std::string CursorOf(const ApiContext& context, const Call& call, std::string place, uint64_t edition) {
-  if (IsAtLevel(kLevelOfStrictOrder, context)) ByteWriter(&place).U64(edition);
+  if (context.node.IsActive(Feature::kStrictOrder)) ByteWriter(&place).U64(edition);
   return KeptCursor(call, place);
 }
 
@@ -145,14 +145,15 @@ HttpResponse DaysProblem(const absl::Status& status, const Call& call) {
 }  // namespace
 
 Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
+    co_return *std::move(refused);
   std::vector<FieldError> errors;
   const DaysRequest request = ReadDaysQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (request.of == DaysRequest::Of::kAccount && !IsLongId(call.id))
     co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   const absl::StatusOr<DaysPage> page =
-      co_await context.node.Ask(&LedgerService::ReadDays, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadDays, request, call.deadline);
   if (!page.ok()) co_return DaysProblem(page.status(), call);
   HttpResponse response;
   if (request.of == DaysRequest::Of::kAccount) {
@@ -168,12 +169,13 @@ Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call) {
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
+    co_return *std::move(refused);
   std::vector<FieldError> errors;
   const DayLinesRequest request = ReadDayLinesQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<DayLinesPage> lines =
-      co_await context.node.Ask(&LedgerService::ReadDayLines, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadDayLines, request, call.deadline);
   if (!lines.ok()) co_return DaysProblem(lines.status(), call);
   HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(context, call, *lines));
   AddDay(&response, std::nullopt, lines->is_final);

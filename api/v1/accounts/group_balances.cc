@@ -113,7 +113,7 @@ Task<std::optional<HttpResponse>> ReadGroups(ApiContext& context, const Call& ca
       context, call, request.at == LogTime{} ? std::nullopt : std::optional(request.at), in_future);
   if (early.has_value()) co_return early;
   absl::StatusOr<BalancesPage> read =
-      co_await context.node.Ask(&LedgerService::ReadBalances, std::move(request), call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadBalances, std::move(request), call.deadline);
   if (absl::IsAlreadyExists(read.status()))
     co_return ProblemAt(
         ApiCode::kCursorExpired, call.path,
@@ -137,7 +137,7 @@ Task<HttpResponse> GetGroupBalances(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (only_unclassified) {
     const absl::StatusOr<LedgerRules> rules =
-        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+        co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     request.without_class_in = rules->chart;
   }
@@ -149,7 +149,7 @@ Task<HttpResponse> GetGroupBalances(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetTrialBalanceOfPrefix(ApiContext& context, Call call) {
-  std::optional<HttpResponse> problem = RefuseBelowLevel(kLevelOfCharts, context, call);
+  std::optional<HttpResponse> problem = RequireFeature(Feature::kCharts, context, call);
   if (problem.has_value()) co_return *std::move(problem);
   std::vector<FieldError> errors;
   BalancesRequest request{call.ledger, "", *call.Parameter("prefix")};

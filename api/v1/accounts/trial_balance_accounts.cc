@@ -120,11 +120,11 @@ Task<HttpResponse> GetTrialBalanceAccounts(ApiContext& context, Call call) {
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, query.at, in_future);
   if (early.has_value()) co_return *std::move(early);
   const absl::StatusOr<TrialBalance> moment =
-      co_await context.node.Ask(&LedgerService::ReadMoment, call.ledger, query.at, call.deadline);
+      co_await context.node.Ask(&HistoryService::ReadMoment, call.ledger, query.at, call.deadline);
   if (!moment.ok()) co_return ProblemOfReadAt(moment.status(), ApiCode::kLedgerNotFound, call, in_future);
   const LogTime at = moment->at;
   absl::StatusOr<AccountPage> page =
-      co_await context.node.Ask(&LedgerService::ListAccounts, call.ledger, query.place.prefix,
+      co_await context.node.Ask(&AccountService::ListAccounts, call.ledger, query.place.prefix,
                                 query.place.after, query.limit, ReadMode::kSnapshot, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   if (!page->accounts.empty()) query.place.after = page->accounts.back().key.id;

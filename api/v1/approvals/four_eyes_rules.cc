@@ -24,12 +24,12 @@ Task<HttpResponse> GetFourEyes(ApiContext& context, Call call) {
 Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
   std::vector<FieldError> errors;
-  const FourEyes wish = ParseFourEyes(context.json.root(), call.ledger, &errors);
+  const FourEyes request = ParseFourEyes(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const bool has_new_asset =
-      std::ranges::any_of(wish.amounts, [](const auto& rule) { return !HasPlainCode(rule.first); });
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel(wish.chart      ? kLevelOfCharts
-                                                             : has_new_asset ? kLevelOfOrders
+      std::ranges::any_of(request.amounts, [](const auto& rule) { return !HasPlainCode(rule.first); });
+  if (std::optional<HttpResponse> refused = RefuseBelowLevel(request.chart   ? LevelOf(Feature::kCharts)
+                                                             : has_new_asset ? LevelOf(Feature::kOrders)
                                                                              : 1,
                                                              context, call))
     co_return *std::move(refused);
@@ -37,19 +37,19 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   for (bool done = call.dry_run; !done;) {
     absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
-    if (kept->rules == wish) break;
+    if (kept->rules == request) break;
     if (!call.if_match.has_value()) call.if_match.emplace(1U, kept->version);
     if (std::ranges::count(*call.if_match, kept->version) == 0)
       co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,
                           "another request changed the approval policy in the meantime; this request changed "
                           "nothing. Read the policy again before you retry");
-    kept->rules = wish;
+    kept->rules = request;
     const absl::StatusOr<bool> written = co_await context.approvals.WriteRules(*kept, call.deadline);
     if (!written.ok()) co_return InDoubtAt(call.ledger, call.path);
     done = *written;
   }
   HttpResponse response;
-  response.body = EncodeFourEyes(wish);
+  response.body = EncodeFourEyes(request);
   if (call.dry_run) MarkDryRun(&response.body);
   co_return response;
 }

@@ -5,6 +5,7 @@
 
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
+#include "base/status/cause.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
 
@@ -36,12 +37,12 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   }
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<std::string> page =
-      co_await context.node.Ask(&LedgerService::ReadAuditPage, std::move(request), call.deadline);
+      co_await context.node.Ask(&AuditService::ReadAuditPage, std::move(request), call.deadline);
   if (absl::IsNotFound(page.status()) && call.route == RouteId::kAuditClassSums)
     co_return ProblemAt(ApiCode::kChartNotFound, call.path);
   if (!page.ok()) {
     const std::string cause(page.status().message());
-    co_return ProblemAt(UnavailableCode(cause), call.path, cause);
+    co_return ProblemAt(UnavailableCode(CauseOf(page.status())), call.path, cause);
   }
   HttpResponse response;
   response.content_type = "application/octet-stream";

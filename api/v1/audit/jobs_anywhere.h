@@ -11,7 +11,7 @@
 
 namespace paxledger {
 
-/// Audits, reconciliations and what they made are known to the node that ran them alone. Here every door answers for all.
+/// Audits, reconciliations and what they made are known to the node that ran them alone. Here every API server answers for all.
 
 /// What this node says of them. Of a POST: 202 where the job was begun here for the same `body`, 409 where for another; 404: not begun.
 Task<HttpResponse> JobHere(ApiContext& context, Call call, Digest body);
@@ -25,8 +25,8 @@ Task<HttpResponse> ReportHere(ApiContext& context, Call call);
 /// `kept`: of a list, more items in the same form.
 Task<HttpResponse> JobAnywhere(ApiContext& context, Call call, Digest body = {}, std::string kept = "");
 
-/// Answers the door of another node with `JobHere`.
-/// Format:  docs/formats.md#neighbour-messages
+/// Answers the API server of another node with `JobHere`.
+/// Format:  docs/internals/formats.md#neighbour-messages
 Task<void> AnswerNeighbour(ApiContext& context, std::string question,
                            absl::AnyInvocable<void(std::string)> reply);
 

@@ -12,8 +12,8 @@
 
 namespace paxledger {
 
-/// What one door asks another of a job: the call without its key, which was checked already.
-/// Format:  docs/formats.md#neighbour-messages
+/// What one API server asks another of a job: the call without its key, which was checked already.
+/// Format:  docs/internals/formats.md#neighbour-messages
 struct NeighbourQuestion {
   Call call;  // route, id, path and accept
   Digest body;

@@ -87,7 +87,7 @@ Task<HttpResponse> GetTreeHeads(ApiContext& context, Call call) {
     TreeRequest request;
     request.shard = ShardId{shard};
     absl::StatusOr<TreeRead> read =
-        co_await context.node.Ask(&LedgerService::ReadTree, std::move(request), call.deadline);
+        co_await context.node.Ask(&AuditService::ReadTree, std::move(request), call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kNotFound, call.path);
     heads.push_back(SignedHead(context, ShardId{shard}, *read));
   }
@@ -108,7 +108,7 @@ Task<HttpResponse> GetTreeConsistency(ApiContext& context, Call call) {
   request.from = *from;
   request.to = to.value_or(0);
   absl::StatusOr<TreeRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTree, std::move(request), call.deadline);
+      co_await context.node.Ask(&AuditService::ReadTree, std::move(request), call.deadline);
   if (absl::IsOutOfRange(read.status())) {
     errors.push_back(WrongParameter(to.value_or(0) == 0 ? "from" : "to", ToStd(read.status().message())));
     co_return RenderFieldErrors(std::move(errors), call.path);
@@ -124,7 +124,7 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   std::optional<std::string> id = TransactionOfTransfer(call.id);
   if (!id.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
   absl::StatusOr<TransferRead> transaction = co_await context.node.Ask(
-      &LedgerService::ReadTransaction, LedgerKey{call.ledger, *id}, "", call.deadline);
+      &PaymentService::ReadTransaction, LedgerKey{call.ledger, *id}, "", call.deadline);
   if (!transaction.ok()) co_return ReadProblem(transaction.status(), ApiCode::kTransferNotFound, call.path);
   const TransactionState state = transaction->result.state;
   if (state == TransactionState::kInDoubt)
@@ -144,7 +144,7 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   request.transfer = {LogTime{transfer->committed_at_us}, transfer->transaction_id, transfer->number};
   const ShardId shard = request.shard;
   absl::StatusOr<TreeRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTree, std::move(request), call.deadline);
+      co_await context.node.Ask(&AuditService::ReadTree, std::move(request), call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
   audit::TransferProof proof{*std::move(transfer), read->leaf, read->path, SignedHead(context, shard, *read)};
   // The record comes from the journal, the tree from when it was applied: here they meet.

@@ -40,7 +40,7 @@ Task<HttpResponse> GetAuditStatus(ApiContext& context, Call call) {
     }
     indexes = *std::move(parsed);
   }
-  absl::StatusOr<NodeReport> report = co_await context.node.Ask(&LedgerService::Report, std::move(indexes));
+  absl::StatusOr<NodeReport> report = co_await context.node.Ask(&AuditService::Report, std::move(indexes));
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderAuditStatus(*report);
 }

@@ -40,7 +40,7 @@ Task<HttpResponse> TryChart(ApiContext& context, const Call& call, Chart chart) 
   request.segments = limits::kLongIdBytesMax + 1;  // each account is a group
   request.limit = limits::kPageItemsMax;
   const absl::StatusOr<BalancesPage> page =
-      co_await context.node.Ask(&LedgerService::ReadBalances, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadBalances, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   const bool changes = page->chart_version == 0 || page->chart != chart;
   if (changes && call.if_match.has_value() && std::ranges::count(*call.if_match, page->chart_version) == 0)
@@ -69,7 +69,7 @@ Task<HttpResponse> GetChart(ApiContext& context, Call call) {
       co_return RenderFieldErrors({WrongParameter("version", "must be an integer, 1 or more")}, call.path);
   }
   const absl::StatusOr<ChartVersion> chart =
-      co_await context.node.Ask(&LedgerService::ReadChart, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadChart, request, call.deadline);
   if (!chart.ok()) co_return ReadProblem(chart.status(), ApiCode::kChartNotFound, call.path);
   co_return ShowChart(call, *chart);
 }
@@ -85,11 +85,11 @@ Task<HttpResponse> PutChart(ApiContext& context, Call call) {
   }
   const RulesRequest request{.ledger = call.ledger, .chart = chart, .replaces = call.if_match};
   const absl::StatusOr<LedgerRules> rules =
-      co_await context.node.Ask(&LedgerService::ChangeRules, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ChangeRules, request, call.deadline);
   if (absl::IsAlreadyExists(rules.status())) co_return ChartHasChanged(call, ToStd(rules.status().message()));
   if (!rules.ok()) co_return InDoubtAt(call.ledger, call.path);
   const absl::StatusOr<ChartVersion> stored = co_await context.node.Ask(
-      &LedgerService::ReadChart, ChartRequest{call.ledger, rules->chart_version}, call.deadline);
+      &AccountingService::ReadChart, ChartRequest{call.ledger, rules->chart_version}, call.deadline);
   co_return stored.ok() ? ShowChart(call, *stored) : InDoubtAt(call.ledger, call.path);
 }
 
@@ -101,7 +101,7 @@ Task<HttpResponse> GetUnclearedAccounts(ApiContext& context, Call call) {
   request.only_overdue = ReadFlagParameter(call, "overdue", &errors).value_or(false);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<UnclearedPage> page =
-      co_await context.node.Ask(&LedgerService::ListUncleared, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ListUncleared, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kChartNotFound, call.path);
   co_return RenderUncleared(*page, page->has_more ? KeptCursor(call, page->accounts.back().id) : "");
 }

@@ -48,7 +48,7 @@ Task<HttpResponse> Change(ApiContext& context, Call call, ParsedWish wish) {
   if (request.empty()) request = call.idempotency_key;
   if (request.empty()) request = context.ids.Uuid7(context.clock.WallMicros());
   absl::StatusOr<DirectoryResult> result =
-      co_await context.node.Ask(&LedgerService::ChangeCluster, std::move(wish.command), call.deadline);
+      co_await context.node.Ask(&ClusterService::ChangeCluster, std::move(wish.command), call.deadline);
   if (absl::IsCancelled(result.status())) co_return AbandonedProblem(call.path);
   if (absl::IsFailedPrecondition(result.status()))
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(result.status().message()));
@@ -76,13 +76,13 @@ Authorship AuthorOf(ApiContext& context, const Call& call) {
 }  // namespace
 
 Task<HttpResponse> GetCluster(ApiContext& context, Call call) {
-  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&LedgerService::ReadCluster);
+  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&ClusterService::ReadCluster);
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderCluster(*report);
 }
 
 Task<HttpResponse> GetClusterNodes(ApiContext& context, Call call) {
-  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&LedgerService::ReadCluster);
+  absl::StatusOr<ClusterReport> report = co_await context.node.Ask(&ClusterService::ReadCluster);
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderClusterNodes(*report);
 }
@@ -99,7 +99,7 @@ Task<HttpResponse> TrustDisk(ApiContext& context, Call call) {
   if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
   absl::StatusOr<DiskStanding> told =
-      co_await context.node.Ask(&LedgerService::TrustDisk, std::string(call.id));
+      co_await context.node.Ask(&ClusterService::TrustDisk, std::string(call.id));
   if (absl::IsCancelled(told.status())) co_return AbandonedProblem(call.path);
   if (!told.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(told.status().message()));
@@ -111,7 +111,7 @@ Task<HttpResponse> TrustDisk(ApiContext& context, Call call) {
 Task<HttpResponse> AcceptClock(ApiContext& context, Call call) {
   if (!IsNodeName(call.id)) co_return ProblemAt(ApiCode::kNotFound, call.path);
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
-  const absl::StatusOr<int64_t> moved_us = co_await context.node.Ask(&LedgerService::AcceptClock, call.id);
+  const absl::StatusOr<int64_t> moved_us = co_await context.node.Ask(&ClusterService::AcceptClock, call.id);
   if (absl::IsCancelled(moved_us.status())) co_return AbandonedProblem(call.path);
   if (!moved_us.ok())
     co_return ProblemAt(ApiCode::kClusterChangeRefused, call.path, std::string(moved_us.status().message()));

@@ -18,7 +18,9 @@ HttpResponse NoMonitor(const Call& call) {
 
 }  // namespace
 
-Task<HttpResponse> GetDoors(ApiContext& context, Call) { co_return RenderDoors(*context.node.fleet()); }
+Task<HttpResponse> GetEndpoints(ApiContext& context, Call) {
+  co_return RenderEndpoints(*context.node.fleet());
+}
 
 Task<HttpResponse> GetSettings(ApiContext& context, Call) { co_return RenderSettings(*context.node.fleet()); }
 
@@ -28,7 +30,7 @@ Task<HttpResponse> GetDrills(ApiContext& context, Call) { co_return RenderDrills
 
 Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call) {
   const absl::StatusOr<NodeReport> report =
-      co_await context.node.Ask(&LedgerService::Report, std::vector<LogIndex>());
+      co_await context.node.Ask(&AuditService::Report, std::vector<LogIndex>());
   if (!report.ok()) co_return AbandonedProblem(call.path);
   co_return RenderNodeStatus(*context.node.fleet(), *report);
 }
@@ -66,7 +68,7 @@ Task<HttpResponse> PutBackup(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetInDoubt(ApiContext& context, Call call) {
   absl::StatusOr<std::vector<DoubtfulTransaction>> doubtful =
-      co_await context.node.Ask(&LedgerService::ListDoubtful);
+      co_await context.node.Ask(&ClusterService::ListDoubtful);
   if (!doubtful.ok()) co_return AbandonedProblem(call.path);
   co_return RenderDoubtful(*context.node.fleet(), *doubtful);
 }

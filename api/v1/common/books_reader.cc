@@ -30,7 +30,7 @@ bool MayTryAgain(const absl::Status& status) {
 Task<absl::StatusOr<LogTime>> BooksReader::Close(ApiContext& context, std::string ledger, LogTime at,
                                                  Deadline deadline) {
   absl::StatusOr<TrialBalance> closed =
-      co_await context.node.Ask(&LedgerService::ReadMoment, std::move(ledger),
+      co_await context.node.Ask(&HistoryService::ReadMoment, std::move(ledger),
                                 at == LogTime{} ? std::nullopt : std::optional(at), deadline);
   if (!closed.ok()) co_return closed.status();
   co_return closed->at;
@@ -53,8 +53,9 @@ Task<absl::StatusOr<AccountPage>> BooksReader::ReadAccounts(std::string after) {
   const bool rested = co_await GiveWay();
   const size_t limit = rested ? kItemsBesidePayments : kAccountsPerPage;
   for (int attempt = 1;; ++attempt) {
-    absl::StatusOr<AccountPage> page = co_await context_.node.Ask(
-        &LedgerService::ListAccounts, ledger_, "", after, limit, ReadMode::kSnapshot, NextDeadline(context_));
+    absl::StatusOr<AccountPage> page =
+        co_await context_.node.Ask(&AccountService::ListAccounts, ledger_, "", after, limit,
+                                   ReadMode::kSnapshot, NextDeadline(context_));
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
 }
@@ -110,7 +111,7 @@ Task<absl::StatusOr<DaysPage>> BooksReader::ReadDays(DaysRequest request) {
   request.limit = rested ? kItemsBesidePayments : kAccountsPerPage;
   for (int attempt = 1;; ++attempt) {
     absl::StatusOr<DaysPage> page =
-        co_await context_.node.Ask(&LedgerService::ReadDays, request, NextDeadline(context_));
+        co_await context_.node.Ask(&AccountingService::ReadDays, request, NextDeadline(context_));
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
 }
@@ -125,7 +126,7 @@ Task<absl::StatusOr<DayLinesPage>> BooksReader::ReadDayLines(DayLinesRequest req
   for (int attempt = 1;; ++attempt) {
     request.limit = std::min(request.limit, lines_max_);
     absl::StatusOr<DayLinesPage> page =
-        co_await context_.node.Ask(&LedgerService::ReadDayLines, request, NextDeadline(context_));
+        co_await context_.node.Ask(&AccountingService::ReadDayLines, request, NextDeadline(context_));
     AdaptPageSize(page.status());
     if (page.ok() || attempt == kAttemptsMax || !MayTryAgain(page.status())) co_return page;
   }
@@ -143,8 +144,8 @@ Task<absl::StatusOr<StatementPage>> BooksReader::Read(StatementRequest request) 
   ReadMode mode = ReadMode::kLocal;
   for (int attempt = 1;; ++attempt) {
     request.limit = std::min(request.limit, lines_max_);
-    absl::StatusOr<StatementPage> page =
-        co_await context_.node.Ask(&LedgerService::ReadStatement, request, mode, at_, NextDeadline(context_));
+    absl::StatusOr<StatementPage> page = co_await context_.node.Ask(&HistoryService::ReadStatement, request,
+                                                                    mode, at_, NextDeadline(context_));
     AdaptPageSize(page.status());
     // A replica may have passed the moment and still hold something in doubt that was begun before it.
     const bool whole = page.ok() && page->closed_until >= request.until;

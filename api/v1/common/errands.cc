@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "absl/status/status.h"
+#include "base/status/cause.h"
 
 namespace paxledger {
 
@@ -13,15 +14,15 @@ namespace {
 
 enum class Effect : uint8_t { kReads, kWrites };
 
-Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Effect effect) {
+Task<HttpResponse> Run(ApiContext& context, std::string path, Errand work, Effect effect) {
   Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
-  const absl::StatusOr<audit::BegunJob> begun = context.errands.StartOrFind(
+  const absl::StatusOr<audit::BegunJob> begun = context.jobs.StartOrFind(
       audit::JobKind::kReconciliation, context.ids.Uuid7(context.clock.WallMicros()), Digest(),
-      [&service = context.service, &clock = context.clock, errand = std::move(errand),
+      [&service = context.service, &clock = context.clock, work = std::move(work),
        done = answer.Callback()](audit::JobRun& run) mutable {
         audit::Archive archive(service, clock, run);
         try {
-          done(errand(archive));
+          done(work(archive));
         } catch (const std::bad_alloc&) {
           done(absl::ResourceExhaustedError("the node does not have enough memory for this request now"));
         }
@@ -36,7 +37,7 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Eff
                        : absl::IsInvalidArgument(status) ? ApiCode::kInvalidField
                        : absl::IsOutOfRange(status)      ? ApiCode::kReconciliationExpired
                        : absl::IsDataLoss(status)        ? ApiCode::kInternal
-                                                         : UnavailableCode(ToStd(status.message()));
+                                                         : UnavailableCode(CauseOf(status));
   if (KindOf(code).retryable && effect == Effect::kWrites)
     co_return UnknownOutcome(path, "Read the resource to see whether it was stored");
   co_return ProblemAt(code, path, std::string(status.message()));
@@ -44,12 +45,12 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand errand, Eff
 
 }  // namespace
 
-Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand errand) {
-  return Run(context, std::move(path), std::move(errand), Effect::kReads);
+Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand work) {
+  return Run(context, std::move(path), std::move(work), Effect::kReads);
 }
 
-Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand errand) {
-  return Run(context, std::move(path), std::move(errand), Effect::kWrites);
+Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand work) {
+  return Run(context, std::move(path), std::move(work), Effect::kWrites);
 }
 
 absl::StatusOr<HttpResponse> Kept(const absl::Status& status) {

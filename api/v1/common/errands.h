@@ -12,9 +12,9 @@ using Errand = absl::AnyInvocable<absl::StatusOr<HttpResponse>(audit::Archive&)>
 
 /// Answers a call from the archive, on a thread that holds up neither payments nor jobs. `errand` may outlive the call, so it owns what it uses.
 /// A failure becomes the problem of its code.
-Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand errand);
-/// The same for an errand that writes to the archive. If the archive is unavailable, the outcome is unknown.
-Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand errand);
+Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand work);
+/// The same for a background job that writes to the archive. If the archive is unavailable, the outcome is unknown.
+Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand work);
 
 /// The answer to a write.
 absl::StatusOr<HttpResponse> Kept(const absl::Status& status);

@@ -10,7 +10,7 @@ Task<std::optional<HttpResponse>> AwaitTime(ApiContext& context, const Call& cal
                                             FieldError error) {
   if (!at.has_value() || at->value <= context.clock.WallMicros()) co_return std::nullopt;
   const absl::StatusOr<bool> reached =
-      co_await context.node.Ask(&LedgerService::AwaitTime, *at, call.deadline);
+      co_await context.node.Ask(&HistoryService::AwaitTime, *at, call.deadline);
   if (!reached.ok()) co_return ReadProblem(reached.status(), ApiCode::kNotFound, call.path);
   if (!*reached) co_return RenderFieldErrors({std::move(error)}, call.path);
   co_return std::nullopt;

@@ -10,6 +10,7 @@
 #include "base/json/json_fields.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "base/status/cause.h"
 #include "base/text/clipped.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
@@ -18,21 +19,16 @@
 
 namespace paxledger {
 
-bool IsAtLevel(uint32_t level, const ApiContext& context) {
-  const std::shared_ptr<const FleetView> fleet = context.service.fleet();
-  return fleet == nullptr || fleet->directory.level >= level;
-}
-
 std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call) {
-  if (IsAtLevel(level, context)) return std::nullopt;
+  if (context.node.level() >= level) return std::nullopt;
   return ProblemAt(ApiCode::kUpgradeUnfinished, call.path,
                    absl::StrCat("this request needs format level ", level,
                                 "; nothing was changed. Upgrade every node to this release, then run "
                                 "ledgerctl cluster upgrade finish"));
 }
 
-std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call) {
-  return RefuseBelowLevel(kLevelOfCorrections, context, call);
+std::optional<HttpResponse> RequireFeature(Feature feature, const ApiContext& context, const Call& call) {
+  return RefuseBelowLevel(LevelOf(feature), context, call);
 }
 
 void LimitTime(const FleetView& fleet, std::string_view account, Call& call) {
@@ -118,7 +114,7 @@ std::optional<FollowUpRoute> FollowUpRouteOf(RouteId route) {
 }
 
 uint32_t LevelOf(const Transaction& transaction) {
-  uint32_t level = transaction.id.size() > limits::kIdBytesMax ? kLevelOfOrders : 1;
+  uint32_t level = transaction.id.size() > limits::kIdBytesMax ? LevelOf(Feature::kOrders) : 1;
   const auto is_long = [](const Condition& condition) {
     return condition.account.size() > limits::kIdBytesMax;
   };
@@ -126,9 +122,10 @@ uint32_t LevelOf(const Transaction& transaction) {
     if (std::max(transfer.debit_account.size(), transfer.credit_account.size()) > limits::kIdBytesMax ||
         (transfer.kind == TransferKind::kHold && transfer.amount_mode == AmountMode::kUpTo) ||
         std::ranges::any_of(transfer.conditions, is_long))
-      return kLevelOfOrders;
+      return LevelOf(Feature::kOrders);
     if (transfer.extras.any())
-      level = std::max(level, HasOrderFields(*transfer.extras) ? kLevelOfOrders : kLevelOfCorrections);
+      level = std::max(level, HasOrderFields(*transfer.extras) ? LevelOf(Feature::kOrders)
+                                                               : LevelOf(Feature::kCorrections));
   }
   return level;
 }
@@ -136,10 +133,10 @@ uint32_t LevelOf(const Transaction& transaction) {
 uint32_t LevelOf(const FollowUpRequest& request) {
   if (request.needs_derivation() || request.force || request.over_capture || request.pending ||
       request.kind == TransferKind::kAdjust || request.id.size() > limits::kIdBytesMax)
-    return kLevelOfOrders;
+    return LevelOf(Feature::kOrders);
   const bool is_dated =
       request.effective_at_us != 0 || request.effective_on.has_value() || request.concerns.has_value();
-  return is_dated || request.refunds_in_part() ? kLevelOfCorrections : 1;
+  return is_dated || request.refunds_in_part() ? LevelOf(Feature::kCorrections) : 1;
 }
 
 Author AuthorOf(const Call& call) {
@@ -178,7 +175,7 @@ HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::str
       return ProblemAt(ApiCode::kUnavailable, path,
                        "the request timed out; this attempt had no effect. Retry the request");
     case absl::StatusCode::kUnavailable:
-      return ProblemAt(UnavailableCode(ToStd(status.message())), path,
+      return ProblemAt(UnavailableCode(CauseOf(status)), path,
                        absl::StrCat(status.message(), "; this attempt had no effect. Retry the request"));
     default:
       return ProblemAt(ApiCode::kUnavailable, path,

@@ -12,6 +12,7 @@
 #include "api/v1/common/handlers.gen.h"
 #include "api/v1/requests/bodies.gen.h"
 #include "api/v1/requests/parse.h"
+#include "base/level.h"
 
 namespace paxledger {
 
@@ -28,11 +29,9 @@ bool IsSupervised(const Call& call);
 
 // What handlers have in common.
 
-/// Of a request that only level 5 can hold (corrections.md); nullopt: the cluster is there.
-std::optional<HttpResponse> RefuseBelowLevel5(const ApiContext& context, const Call& call);
+/// The rejection of a request that needs a feature; nullopt if it is active.
+std::optional<HttpResponse> RequireFeature(Feature feature, const ApiContext& context, const Call& call);
 std::optional<HttpResponse> RefuseBelowLevel(uint32_t level, const ApiContext& context, const Call& call);
-/// Also where there is no cluster behind the service.
-bool IsAtLevel(uint32_t level, const ApiContext& context);
 /// Who sent the call.
 Author AuthorOf(const Call& call);
 /// Adds what the call says outside its body to a request whose id is settled.

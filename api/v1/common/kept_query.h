@@ -10,7 +10,7 @@
 #include "txn/context/ledger_requests.h"
 
 /// The queries of lists by day, of search, holds and periods. Their cursors keep the parameters of the first page as they were given.
-/// Format:  docs/formats.md#cursors
+/// Format:  docs/internals/formats.md#cursors
 namespace paxledger {
 
 /// `place`: where the list goes on, in bytes of its own.

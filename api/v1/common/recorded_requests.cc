@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/same_request.h"
+#include "base/status/cause.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -64,6 +65,7 @@ TransactionResult NotComparable(const absl::Status& unread) {
   result.reason = absl::StrCat(
       "the id was used before, and the server cannot check right now whether it was for the same request (",
       unread.message(), ")");
+  result.cause = CauseOf(unread);
   return result;
 }
 
@@ -75,7 +77,7 @@ TransactionResult ResultOf(absl::StatusOr<TransactionResult> tried) {
   const bool is_full = tried.status().code() == absl::StatusCode::kResourceExhausted;
   result.state = is_full ? TransactionState::kOverloaded : TransactionState::kUnavailable;
   const bool is_late = absl::IsDeadlineExceeded(tried.status());
-  result.reason = is_late ? "the request timed out" : std::string(tried.status().message());
+  result.Explain(is_late ? absl::DeadlineExceededError("the request timed out") : tried.status());
   return result;
 }
 

@@ -8,7 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "ledger/encoding.h"
 #include "ledger/settings.h"
-#include "services/privacy/custody.h"
+#include "services/privacy/key_coordinator.h"
 #include "services/runtime/gather.h"
 
 namespace paxledger {
@@ -137,10 +137,11 @@ Task<std::optional<HttpResponse>> Seal(ApiContext& context, const Call& call, st
   std::ranges::sort(subjects, {}, &Subject::id);
   subjects.erase(std::ranges::unique(subjects, {}, &Subject::id).begin(), subjects.end());
 
-  Custody custody(context.service, *context.vault, context.clock, context.queue, call.deadline);
-  absl::Status status = co_await custody.LookUp(subjects);
-  if (status.ok() && !call.dry_run) status = co_await custody.Provide(subjects);
-  if (status.ok()) status = co_await custody.Fetch(subjects);
+  KeyCoordinator key_coordinator(context.service, *context.vault, context.clock, context.queue,
+                                 call.deadline);
+  absl::Status status = co_await key_coordinator.LookUp(subjects);
+  if (status.ok() && !call.dry_run) status = co_await key_coordinator.Provide(subjects);
+  if (status.ok()) status = co_await key_coordinator.Fetch(subjects);
   if (!status.ok()) co_return ReadProblem(status, ApiCode::kUnavailable, call.path);
 
   std::vector<Text> forgotten, living;

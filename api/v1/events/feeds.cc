@@ -162,8 +162,8 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
   }
   StatementQuery query = ReadStatementQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
-  absl::StatusOr<StatementPage> page = co_await context.node.Ask(&LedgerService::ReadStatement, query.request,
-                                                                 call.mode, call.after, call.deadline);
+  absl::StatusOr<StatementPage> page = co_await context.node.Ask(
+      &HistoryService::ReadStatement, query.request, call.mode, call.after, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   HttpResponse response = RenderStatement(query.request, *page);
   if (page->closed_until.value > 0)
@@ -177,19 +177,20 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   EventsQuery query = ReadEventsQuery(call, context.service.shards());
   EventsForm form{ReadEventFilter(call, &query.errors), call.permit.scopes(), context.origin.cuts};
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
-  form.filter.cross_ledger = query.cross_ledger.value_or(IsAtLevel(kLevelOfStrictOrder, context));
+  form.filter.cross_ledger = query.cross_ledger.value_or(context.node.IsActive(Feature::kStrictOrder));
   if (form.filter.types > EventFilter::kAllTypes) {
-    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrderTerms, context, call))
+    if (std::optional<HttpResponse> refused = RequireFeature(Feature::kOrderTerms, context, call))
       co_return *std::move(refused);
   }
   // A cursor proves the level, though this node may not have heard of it yet.
   if (form.filter.cross_ledger && call.Parameter("cross_ledger") != nullptr) {
-    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfStrictOrder, context, call))
+    if (std::optional<HttpResponse> refused = RequireFeature(Feature::kStrictOrder, context, call))
       co_return *std::move(refused);
   }
   query.request.filter = form.filter;
   if (form.filter.types != 0 || !form.filter.account.empty()) {
-    if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+    if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
+      co_return *std::move(refused);
   }
   if (std::optional<HttpResponse> behind = BehindTheBooks(context, query, call.path); behind.has_value())
     co_return *std::move(behind);

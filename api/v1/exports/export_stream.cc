@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_replace.h"
+#include "base/status/cause.h"
 
 namespace paxledger {
 
@@ -88,7 +89,7 @@ Task<absl::Status> ExportStream::Fill(int64_t span_us) {
       state_ = State::kBroken;
       piece_.clear();
       const std::string_view cause = ToStd(step.status().message());
-      if (IsArchiveFailure(cause)) ExplainFailure(cause, &piece_);
+      if (CauseOf(step.status()) == Cause::kArchiveUnavailable) ExplainFailure(cause, &piece_);
       co_return step.status();
     }
     if (*step == Step::kLast) state_ = State::kWhole;

@@ -181,7 +181,7 @@ Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
   ExportQuery query = ReadExportQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   if (std::optional<HttpResponse> refused =
-          NamesDates(call) ? RefuseBelowLevel5(context, call) : std::nullopt)
+          NamesDates(call) ? RequireFeature(Feature::kCorrections, context, call) : std::nullopt)
     co_return *std::move(refused);
   const FieldError in_future =
       query.until == LogTime{}
@@ -200,8 +200,9 @@ Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
     at = co_await BooksReader::Close(context, call.ledger, query.from, call.deadline);
   if (!at.ok()) co_return ProblemOfReadAt(at.status(), ApiCode::kLedgerNotFound, call, in_future);
   absl::StatusOr<LedgerRules> rules = LedgerRules{};
-  if (IsAtLevel(kLevelOfCorrections, context))
-    rules = co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+  if (context.node.IsActive(Feature::kCorrections))
+    rules =
+        co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   BooksReader books(context, call.ledger, *at, *std::move(rules));
   if (NamesDates(call)) {
@@ -213,7 +214,7 @@ Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
   if (!query.account.empty()) {
     const LedgerKey key{call.ledger, query.account};
     absl::StatusOr<AccountRead> read =
-        co_await context.node.Ask(&LedgerService::ReadAccount, key, ReadMode::kSnapshot, *at, call.deadline);
+        co_await context.node.Ask(&AccountService::ReadAccount, key, ReadMode::kSnapshot, *at, call.deadline);
     if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
     if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
     account = AccountRow{key, *read->account};
@@ -238,7 +239,7 @@ Task<HttpResponse> GetExport(ApiContext& context, Call call) {
   HttpResponse response = co_await OpenExport(context, call);
   if (response.stream == nullptr) co_return response;
   const absl::StatusOr<NodeReport> report =
-      co_await context.node.Ask(&LedgerService::Report, std::vector<LogIndex>());
+      co_await context.node.Ask(&AuditService::Report, std::vector<LogIndex>());
   if (!report.ok() || !report->archive.configured) co_return response;
   // An outage of the archive is better reported as a 503 than as a 200 that breaks off.
   const absl::Status begun = co_await static_cast<ExportStream&>(*response.stream).Prefetch();

@@ -10,6 +10,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "absl/strings/str_join.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
@@ -19,6 +20,7 @@
 #include "base/level.h"
 #include "base/text/csv.h"
 #include "base/text/decimal.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 #include "files/payments/imported_transfers.h"
 #include "files/payments/posting.h"
@@ -29,7 +31,7 @@
 namespace paxledger {
 namespace {
 
-// The whole answer is in memory, here and in a browser. docs/files.md names these too.
+// The whole answer is in memory, here and in a browser. docs/guides/files.md names these too.
 constexpr uint64_t kRowsMax = 20'000;
 constexpr size_t kAnswerBytesMax = 32 << 20;
 constexpr size_t kNameBytesMax = 255;
@@ -60,8 +62,8 @@ PreviewRequest ParsePreview(Call& call, std::vector<FieldError>* errors) {
   const std::string doubtful = text("take_doubtful", "false");
   demand(files::Listed(doubtful, "true false"), "take_doubtful", "must be true or false");
   if (doubtful == "true") request.doubts = Doubts::kTake;
-  if (const std::string* wished = call.Parameter("ready")) {
-    const auto ready = std::ranges::find(files::BuiltInProfiles(), *wished, &files::BuiltInProfile::name);
+  if (const std::string* requested = call.Parameter("ready")) {
+    const auto ready = std::ranges::find(files::BuiltInProfiles(), *requested, &files::BuiltInProfile::name);
     const bool known = ready != files::BuiltInProfiles().end();
     demand(known, "ready", "must be the name of a built-in mapping, such as paypal");
     if (known) request.mapping.Propose(*files::Mapping::Parse(ready->text));
@@ -94,7 +96,7 @@ absl::Status Recall(const std::string& ledger, audit::Archive& archive, files::P
       status = absl::DataLossError("the duplicate-detection marks of an earlier import cannot be read");
     return status.ok();
   };
-  const absl::Status walked = archive.Walk(ShelfOfMarks(ledger, list->series()), recall);
+  const absl::Status walked = archive.Walk(CollectionOfMarks(ledger, list->series()), recall);
   return walked.ok() ? status : walked;
 }
 
@@ -104,7 +106,7 @@ absl::StatusOr<bool> OverlapsImportWithoutProfile(const std::string& ledger, aud
   if (!file.source_from_header || file.rejects || !list.days().has_value()) return false;
   bool found = false;
   const absl::Status walked =
-      archive.Walk(ShelfOfMarks(ledger, list.SeriesOf("")), [&](const audit::Card& card) {
+      archive.Walk(CollectionOfMarks(ledger, list.SeriesOf("")), [&](const audit::Card& card) {
         found = card.last_day >= list.days()->first && card.first_day <= list.days()->second;
         return !found;
       });
@@ -162,9 +164,11 @@ absl::Status CheckComplete(const files::File& file) {
   std::string lacking;
   for (const std::string_view option : files::LackingOptions(file))
     lacking += files::Cat(lacking.empty() ? "--" : ", --", option);
-  if (!lacking.empty()) return files::Question(lacking, " must be specified; the mapping is only a proposal");
+  if (!lacking.empty())
+    return files::AskFor(absl::StrJoin(files::LackingOptions(file), " ", absl::StreamFormatter()), lacking,
+                         " must be specified; the mapping is only a proposal");
   const absl::Status asset = AssetScale(file.given.Get("asset")).status();
-  return asset.ok() ? asset : files::Question("--asset: ", asset.message());
+  return asset.ok() ? asset : files::AskFor("asset", "--asset: ", asset.message());
 }
 
 /// Of a settled list. Errors: as above
@@ -172,12 +176,13 @@ absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const file
                                        const files::PaymentList& list) {
   // Without ids, a page that is there twice would be paid twice.
   if (!list.balances().findings.empty() && !file.Has(files::kId) && request.doubts == Doubts::kLeave)
-    return files::Question(
+    return files::AskFor(
+        "take-doubtful",
         "the file's balances do not match its rows. Download it again, or add --take-doubtful");
   std::string rows = "[";
   absl::Status status;
   list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
-    if (payment.cause == "no_fee_account") status = files::Question(payment.why);
+    if (payment.cause == "no_fee_account") status = files::AskFor("fee-account", payment.why);
     if (rows.size() > 1) rows.push_back(',');
     AppendRow(&rows, request, file, payment);
     if (rows.size() > kAnswerBytesMax)
@@ -194,6 +199,7 @@ absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const file
 void AddStatus(JsonFields& to, const absl::Status& status) {
   to.Text("status", status.ok() ? "ready" : absl::IsInvalidArgument(status) ? "asks" : "unreadable");
   to.TextIfAny("why", ToStd(status.message()));
+  if (absl::IsInvalidArgument(status)) to.TextList("asked_options", files::AskedOptions(status));
 }
 
 /// Errors: those of the archive. What is wrong with the file is part of the answer.
@@ -253,12 +259,12 @@ Task<HttpResponse> PostImportPreview(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   PreviewRequest request = ParsePreview(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  if (IsAtLevel(kLevelOfCorrections, context)) {
+  if (context.node.IsActive(Feature::kCorrections)) {
     // The upload may have taken long.
     const Deadline deadline = context.node.DefaultDeadline();
     RulesRequest read{call.ledger};
     const absl::StatusOr<LedgerRules> rules =
-        co_await context.node.Ask(&LedgerService::ChangeRules, std::move(read), deadline);
+        co_await context.node.Ask(&AccountingService::ChangeRules, std::move(read), deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     const Calendar& calendar = rules->calendar;
     if ((!calendar.zone.empty() && calendar.zone != "UTC") || calendar.ends_minute != 0)

@@ -5,7 +5,7 @@
 namespace paxledger {
 
 /// Where the archive has the marks of one source's rows.
-inline std::string ShelfOfMarks(const std::string& ledger, const std::string& series) {
+inline std::string CollectionOfMarks(const std::string& ledger, const std::string& series) {
   return "marks/" + ledger + "/" + series;
 }
 

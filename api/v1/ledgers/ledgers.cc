@@ -103,15 +103,16 @@ std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& cal
     if (*parsed.shard >= context.service.shards())
       return wrong("/shard",
                    absl::StrCat("must be a shard of this cluster, 0 to ", context.service.shards() - 1));
-    if (std::optional<HttpResponse> early = RefuseBelowLevel(kLevelOfArchive, context, call)) return early;
+    if (std::optional<HttpResponse> early = RequireFeature(Feature::kArchive, context, call)) return early;
   }
-  if (!parsed.sandbox) return parsed.rules.any() ? RefuseBelowLevel5(context, call) : std::nullopt;
+  if (!parsed.sandbox)
+    return parsed.rules.any() ? RequireFeature(Feature::kCorrections, context, call) : std::nullopt;
   if (!id.starts_with(kSandboxPrefix) || id.size() > kSandboxIdBytesMax)
     return wrong("/id", absl::StrCat("the id of a sandbox must begin with ", ToAbsl(kSandboxPrefix),
                                      " and have at most ", kSandboxIdBytesMax, " characters"));
   if (parsed.placement == LedgerPlacement::kSpread)
     return wrong("/placement", "must be together for a sandbox");
-  return RefuseBelowLevel(kLevelOfAccess, context, call);
+  return RequireFeature(Feature::kAccess, context, call);
 }
 
 /// Gives the new entry its placement, or says why it cannot have the one that is wished for.
@@ -123,7 +124,7 @@ Task<std::optional<HttpResponse>> Place(ApiContext& context, const Call& call,
     context.service.ReadCluster(answer.Callback());
     std::optional<ClusterReport> cluster = co_await answer;
     if (!cluster.has_value()) co_return AbandonedProblem(call.path);
-    if (cluster->directory.level < kLevelOfTogether) {
+    if (!IsActive(Feature::kTogether, cluster->directory.level)) {
       if (wish.has_value())
         co_return ProblemAt(
             ApiCode::kClusterChangeRefused, call.path,
@@ -144,7 +145,8 @@ Task<std::optional<HttpResponse>> AssignShard(ApiContext& context, const Call& c
     entry.asset = EntryAssetOnShard(entry.asset, ShardId{static_cast<uint32_t>(*parsed->shard)});
     co_return std::nullopt;
   }
-  if (entry.asset == EntryAsset(LedgerPlacement::kSpread) || !context.node.ClusterIsAt(kLevelOfArchive))
+  if (entry.asset == EntryAsset(LedgerPlacement::kSpread) || !context.node.has_cluster() ||
+      !context.node.IsActive(Feature::kArchive))
     co_return std::nullopt;
   const absl::StatusOr<ShardId> shard =
       co_await ChooseShard(context.node, parsed->entry.key.id, call.deadline);
@@ -183,7 +185,7 @@ Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledge
   // It is from before level 7.
   if (!wish.any()) co_return true;
   const absl::StatusOr<LedgerRules> rules =
-      co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{ledger}, deadline);
+      co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{ledger}, deadline);
   if (!rules.ok()) co_return rules.status();
   if (rules->version > 1)
     co_return true;  // its first rules are gone, and the response shows those that it has
@@ -191,7 +193,7 @@ Task<absl::StatusOr<bool>> WasCreatedWith(ApiContext& context, std::string ledge
     co_return FingerprintOf({rules->calendar.zone, rules->calendar.ends_minute, rules->search}) ==
         FingerprintOf(wish);
   const absl::StatusOr<AccountPage> accounts = co_await context.node.Ask(
-      &LedgerService::ListAccounts, ledger, "", "", size_t{1}, ReadMode::kSnapshot, deadline);
+      &AccountService::ListAccounts, ledger, "", "", size_t{1}, ReadMode::kSnapshot, deadline);
   if (!accounts.ok()) co_return accounts.status();
   const bool unused = accounts->accounts.empty();
   co_return unused;
@@ -244,12 +246,12 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
   absl::StatusOr<LedgerRules> rules =
       LedgerRules{call.dry_run && changes ? 1U : 0U, request.calendar.value_or(Calendar{}), std::nullopt,
                   request.search.value_or(SearchRules{})};
-  if (!call.dry_run && !RefuseBelowLevel5(context, call).has_value())
-    rules = co_await context.node.Ask(&LedgerService::ChangeRules, std::move(request), call.deadline);
+  if (!call.dry_run && context.node.IsActive(Feature::kCorrections))
+    rules = co_await context.node.Ask(&AccountingService::ChangeRules, std::move(request), call.deadline);
   const bool exists = entry.has_value() && (id == kMainLedger || entry->opened_at != LogTime{});
-  if (call.dry_run && exists && !RefuseBelowLevel5(context, call).has_value()) {
+  if (call.dry_run && exists && context.node.IsActive(Feature::kCorrections)) {
     absl::StatusOr<LedgerRules> kept =
-        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{id}, call.deadline);
+        co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{id}, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
     if (kept->version > 0) rules = std::move(kept);
   }
@@ -302,7 +304,7 @@ Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, con
       call.permit.covers_all() ? std::min(wanted, limits::kPageItemsMax) : limits::kPageItemsMax;
   for (bool has_more = true; has_more && known.size() < wanted;) {
     absl::StatusOr<AccountPage> page =
-        co_await context.node.Ask(&LedgerService::ListAccounts, std::string(kBookOfLedgers), "", after,
+        co_await context.node.Ask(&AccountService::ListAccounts, std::string(kBookOfLedgers), "", after,
                                   at_once, ReadMode::kStrong, call.deadline);
     if (!page.ok()) co_return page.status();
     has_more = page->has_more && !page->accounts.empty();
@@ -352,7 +354,7 @@ Task<HttpResponse> PostLedger(ApiContext& context, Call call) {
     refused = co_await RejectOldTzdata(context, call, nullptr, in_zone);
   }
   if (refused.has_value()) co_return *std::move(refused);
-  if (IsAtLevel(kLevelOfStrictOrder, context))
+  if (context.node.IsActive(Feature::kStrictOrder))
     parsed.entry.spec.extras.Edit().low_balance = FingerprintOf(parsed.rules);
   Task<std::optional<OpenAccountResult>> opening = call.dry_run
                                                        ? TryToOpen(context, parsed.entry, call.deadline)
@@ -424,7 +426,7 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> invalid = ReadBody(context, call, &body)) co_return *std::move(invalid);
   const RulesWish wish{body.time_zone, body.day_ends, body.search};
   const absl::StatusOr<LedgerRules> rules =
-      co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+      co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   RulesRequest request = RequestOf(call.ledger, wish, rules->calendar);
   // It took the half of the calendar that it does not name from these rules.
@@ -465,7 +467,7 @@ Task<HttpResponse> EmptySandbox(ApiContext& context, Call call) {
                         "this sandbox has been emptied the maximum number of times. Create a new sandbox");
   if (call.dry_run) {
     absl::StatusOr<LedgerRules> rules =
-        co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+        co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     const bool empties = meant == generation;
     if (empties) rules->closed_through.reset();

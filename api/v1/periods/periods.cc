@@ -108,7 +108,7 @@ class ReportStream : public BodyStream {
       DaysRequest request = PeriodReport::RequestOf(period_);
       request.after = page_.next;
       absl::StatusOr<DaysPage> page = co_await context_.node.Ask(
-          &LedgerService::ReadDays, request, Deadline{context_.clock.MonotonicMicros() + kPageUs});
+          &AccountingService::ReadDays, request, Deadline{context_.clock.MonotonicMicros() + kPageUs});
       over_ = !page.ok();
       if (page.ok()) page_ = *std::move(page);
     }
@@ -133,7 +133,7 @@ Task<HttpResponse> SendReport(ApiContext& context, Call call, ClosedPeriod perio
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many reports and exports are in progress. Retry later");
   absl::StatusOr<DaysPage> first =
-      co_await context.node.Ask(&LedgerService::ReadDays, PeriodReport::RequestOf(period), call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadDays, PeriodReport::RequestOf(period), call.deadline);
   if (!first.ok()) co_return ReadProblem(first.status(), ApiCode::kPeriodNotFound, call.path);
   HttpResponse response;
   response.stream =
@@ -149,7 +149,7 @@ Task<HttpResponse> PostPeriod(ApiContext& context, Call call) {
   const std::optional<Date>& through = body.through;
   const CloseRequest request{call.ledger, *through, call.dry_run};
   const absl::StatusOr<CloseResult> result =
-      co_await context.node.Ask(&LedgerService::ClosePeriod, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ClosePeriod, request, call.deadline);
   if (!result.ok()) co_return ReadProblem(result.status(), ApiCode::kLedgerNotFound, call.path);
   co_return RenderClosed(context, call, request.through, *result);
 }
@@ -162,7 +162,7 @@ Task<HttpResponse> GetPeriods(ApiContext& context, Call call) {
     errors.push_back(WrongCursor());
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<PeriodsPage> page =
-      co_await context.node.Ask(&LedgerService::ListPeriods, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ListPeriods, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   std::vector<std::string> items;
   if (const std::optional<Date> closing = page->closing) AppendClosing(call, *closing, &items.emplace_back());
@@ -188,7 +188,7 @@ Task<HttpResponse> GetPeriod(ApiContext& context, Call call) {
                         "a period is identified by its last day, such as 2026-03-31");
   const Date through = *named;
   const absl::StatusOr<PeriodsPage> page = co_await context.node.Ask(
-      &LedgerService::ListPeriods, PeriodsRequest{call.ledger, through}, call.deadline);
+      &AccountingService::ListPeriods, PeriodsRequest{call.ledger, through}, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   HttpResponse response;
   if (page->closing == through) {

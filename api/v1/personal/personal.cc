@@ -13,7 +13,7 @@
 #include "cluster/limits.h"
 #include "ledger/encoding.h"
 #include "ledger/order_terms.h"
-#include "services/privacy/custody.h"
+#include "services/privacy/key_coordinator.h"
 #include "services/runtime/gather.h"
 
 namespace paxledger {
@@ -23,7 +23,7 @@ Task<absl::StatusOr<Personal>> OfAccount(ApiContext& context, const Call& call) 
   if (!IsLongId(call.id)) co_return absl::NotFoundError("");
   const LedgerKey key{call.ledger, call.id};
   const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-      &LedgerService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
+      &AccountService::ReadAccount, key, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::optional<Account>& account = read->account;
   if (!account.has_value()) co_return absl::NotFoundError("");
@@ -36,7 +36,7 @@ Task<absl::StatusOr<Personal>> OfTransfer(ApiContext& context, const Call& call)
   const LedgerKey key{call.ledger, *id};
   const std::string no_token;
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, no_token, call.deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, no_token, call.deadline);
   if (!read.ok()) co_return read.status();
   const std::vector<Transfer>& transfers = read->transaction.transfers;
   for (size_t n = 0; n < transfers.size(); ++n) {
@@ -84,13 +84,13 @@ HttpResponse RenderKey(const Call& call, std::string_view status,
   return response;
 }
 
-Task<absl::Status> EnterDestruction(Custody& custody, const Call& call, SubjectId subject) {
+Task<absl::Status> EnterDestruction(KeyCoordinator& key_coordinator, const Call& call, SubjectId subject) {
   std::string remark;
   JsonFields(&remark)
       .Text("ledger", call.ledger)
       .Text("subject", call.id)
       .Text("by", std::string_view(call.permit.key_name).substr(0, limits::kRemarkBytesMax));
-  absl::Status entered = co_await custody.Forget(subject, std::move(remark));
+  absl::Status entered = co_await key_coordinator.Forget(subject, std::move(remark));
   if (entered.ok())
     Log(LogLevel::kInfo, "keys", "erased a subject's personal data")
         .With("key", call.permit.key_name)
@@ -103,9 +103,10 @@ Task<absl::Status> EnterDestruction(Custody& custody, const Call& call, SubjectI
 Task<HttpResponse> AnswerOfKey(ApiContext& context, Call call) {
   if (context.vault == nullptr) co_return ProblemAt(ApiCode::kNoKeyStore, call.path);
   if (!IsId(call.id)) co_return ProblemAt(ApiCode::kSubjectNotFound, call.path);
-  Custody custody(context.service, *context.vault, context.clock, context.queue, call.deadline);
+  KeyCoordinator key_coordinator(context.service, *context.vault, context.clock, context.queue,
+                                 call.deadline);
   Subject subject{IdOfSubject(context.cluster_id, call.ledger, call.id)};
-  absl::Status status = co_await custody.LookUp(std::span(&subject, 1));
+  absl::Status status = co_await key_coordinator.LookUp(std::span(&subject, 1));
   if (!status.ok()) co_return ReadProblem(status, ApiCode::kUnavailable, call.path);
   if (!subject.forgotten) {
     // A key that the journal does not name may be of the days behind the cut of a restore, and open their backup.
@@ -113,11 +114,11 @@ Task<HttpResponse> AnswerOfKey(ApiContext& context, Call call) {
       co_return ProblemAt(ApiCode::kSubjectNotFound, call.path);
     if (call.route != RouteId::kForgetSubject) co_return RenderKey(call, "active", {});
     if (call.dry_run) co_return RenderKey(call, "forgotten", {});
-    status = co_await EnterDestruction(custody, call, subject.id);
+    status = co_await EnterDestruction(key_coordinator, call, subject.id);
     if (!status.ok()) co_return UnknownOutcome(call.path);
   }
   if (call.dry_run) co_return RenderKey(call, "forgotten", {});
-  const absl::StatusOr<std::vector<std::string>> waiting = co_await custody.Destroy(subject.id);
+  const absl::StatusOr<std::vector<std::string>> waiting = co_await key_coordinator.Destroy(subject.id);
   if (!waiting.ok()) co_return AbandonedProblem(call.path);
   co_return RenderKey(call, waiting->empty() ? "forgotten" : "forgetting", *waiting);
 }
@@ -134,11 +135,12 @@ Task<HttpResponse> GetPersonal(ApiContext& context, Call call) {
   if (personal->subject.empty()) co_return RenderPersonal(call, *personal, {});
   if (context.vault == nullptr) co_return ProblemAt(ApiCode::kNoKeyStore, call.path);
 
-  Custody custody(context.service, *context.vault, context.clock, context.queue, call.deadline);
+  KeyCoordinator key_coordinator(context.service, *context.vault, context.clock, context.queue,
+                                 call.deadline);
   Subject subject{IdOfSubject(context.cluster_id, call.ledger, personal->subject)};
-  absl::Status status = co_await custody.LookUp(std::span(&subject, 1));
+  absl::Status status = co_await key_coordinator.LookUp(std::span(&subject, 1));
   subject.key_id = KeyIdIn(personal->sealed);
-  if (status.ok()) status = co_await custody.Fetch(std::span(&subject, 1));
+  if (status.ok()) status = co_await key_coordinator.Fetch(std::span(&subject, 1));
   if (!status.ok()) co_return ReadProblem(status, ApiCode::kUnavailable, call.path);
   const SecretKey* key = subject.key();
   if (subject.forgotten || key == nullptr) co_return RenderPersonal(call, *personal, subject);

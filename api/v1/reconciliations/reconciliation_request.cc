@@ -15,6 +15,7 @@
 #include "api/v1/requests/body_fields.h"
 #include "audit/reconcile/statement_lines.h"
 #include "base/digest.h"
+#include "base/status/cause.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
 #include "files/cells/text.h"
@@ -107,7 +108,7 @@ absl::Status CheckColumns(const ReconciliationRequest& request) {
   const files::Spool head(files::Clipped(request.csv, kHeadBytes));
   const absl::Status found =
       files::Inspect("", head, audit::MappingOf(request.format), files::Purpose::kReconcile).status();
-  return ToStd(found.message()).starts_with("--") ? strict : absl::OkStatus();
+  return CauseOf(found) == Cause::kWrongOption ? strict : absl::OkStatus();
 }
 
 void ReadNames(BodyFields& fields, std::string_view name, JsonValue value, std::vector<std::string>* out) {

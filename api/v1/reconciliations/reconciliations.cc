@@ -75,7 +75,7 @@ absl::StatusOr<audit::Documents> RunReconciliation(const KeyStoreAccess& access,
 }
 
 std::optional<HttpResponse> RejectRetention(const ApiContext& context, const Call& call) {
-  if (std::optional<HttpResponse> early = RefuseBelowLevel(kLevelOfArchive, context, call)) return early;
+  if (std::optional<HttpResponse> early = RequireFeature(Feature::kArchive, context, call)) return early;
   if (context.vault != nullptr) return std::nullopt;
   return ProblemAt(ApiCode::kNoKeyStore, call.path,
                    "a retention time needs a key store, and this node has no master key; nothing was stored. "
@@ -111,7 +111,7 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   const std::string path = absl::StrCat(kPath, "/", id);
 
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-      &LedgerService::ReadAccount, request.account, ReadMode::kSnapshot, call.after, call.deadline);
+      &AccountService::ReadAccount, request.account, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   request.asset = read->account->spec.asset;

@@ -55,7 +55,7 @@ Task<HttpResponse> GetFinancialReport(ApiContext& context, Call call) {
   request.time = BalancesTime::kDay;
   if (kind == ReportKind::kIncomeStatement) request.from = days.from.value_or(kDateMin);
   const absl::StatusOr<LedgerRules> rules =
-      co_await context.node.Ask(&LedgerService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
+      co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   if (rules->chart.empty()) co_return NoChart(call);
   request.through = days.until.value_or(rules->calendar.DateOf(LogTime{context.clock.WallMicros()}));
@@ -63,7 +63,7 @@ Task<HttpResponse> GetFinancialReport(ApiContext& context, Call call) {
     co_return RenderFieldErrors({WrongParameter("from_date", "is after today: give an until_date too")},
                                 call.path);
   const absl::StatusOr<BalancesPage> page =
-      co_await context.node.Ask(&LedgerService::ReadBalances, request, call.deadline);
+      co_await context.node.Ask(&AccountingService::ReadBalances, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
   HttpResponse response;
   response.content_type = format.content_type;

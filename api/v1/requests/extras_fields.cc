@@ -10,14 +10,14 @@ namespace {
 
 bool IsNull(JsonValue value) { return value.kind() == JsonKind::kNull; }
 
-void ReadWish(BodyFields& fields, std::string_view name, JsonValue value, ExtrasChange::Wish* out) {
+void ReadRequested(BodyFields& fields, std::string_view name, JsonValue value, ExtrasChange::Wish* out) {
   std::optional<Amount>& amount = out->emplace();
   if (!IsNull(value)) fields.AmountOrZero(name, value, &amount.emplace(0));
 }
 
 void ReadSpending(BodyFields& fields, JsonValue value, ExtrasChange* out) {
   if (IsNull(value)) {
-    for (ExtrasChange::Wish* wish : {&out->payment, &out->day, &out->month}) wish->emplace();
+    for (ExtrasChange::Wish* request : {&out->payment, &out->day, &out->month}) request->emplace();
     return;
   }
   if (!value.is_object())
@@ -28,8 +28,8 @@ void ReadSpending(BodyFields& fields, JsonValue value, ExtrasChange* out) {
     const std::string_view name = (*at).text();
     ++at;
     if (name == "payment" || name == "day" || name == "month") {
-      ReadWish(limits, name, *at,
-               name == "payment" ? &out->payment : (name == "day" ? &out->day : &out->month));
+      ReadRequested(limits, name, *at,
+                    name == "payment" ? &out->payment : (name == "day" ? &out->day : &out->month));
     } else {
       limits.Unknown(name);
     }
@@ -133,7 +133,7 @@ bool ReadAccountExtra(BodyFields& fields, std::string_view name, JsonValue value
   if (name == "spending") {
     ReadSpending(fields, value, out);
   } else if (name == "low_balance") {
-    ReadWish(fields, name, value, &out->low_balance);
+    ReadRequested(fields, name, value, &out->low_balance);
   } else if (name == "subject" || name == "personal") {
     (name == "subject" ? out->names_subject : out->names_text) = true;
     ReadPersonalField(fields, name, value,

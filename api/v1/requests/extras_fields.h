@@ -9,7 +9,7 @@
 #include "ledger/calendar.h"
 #include "ledger/transfer.h"
 
-/// The fields of bodies that came with level 5 (docs/corrections.md). Each reader leaves `out` alone where the value is wrong.
+/// The fields of bodies that came with level 5 (docs/internals/corrections.md). Each reader leaves `out` alone where the value is wrong.
 namespace paxledger {
 
 /// "2026-03-31"; nullopt: anything else, or no such day.
@@ -26,7 +26,7 @@ bool ReadPersonalField(BodyFields& fields, std::string_view name, JsonValue valu
 /// What each field allows by itself, but not together.
 void CheckPersonal(BodyFields& fields, const Personal& personal);
 
-/// What a request wishes of an account's extras; what it does not name stays.
+/// What a request requests of an account's extras; what it does not name stays.
 struct ExtrasChange {
   using Wish = std::optional<std::optional<Amount>>;  // the inner nullopt: none any more
   Wish payment, day, month, low_balance;

@@ -55,7 +55,7 @@ void AppendShardArchive(const ShardArchiveReport& archive, std::string* out) {
 
 }  // namespace
 
-HttpResponse RenderDoors(const FleetView& fleet) {
+HttpResponse RenderEndpoints(const FleetView& fleet) {
   std::vector<NodeEntry> nodes = fleet.directory.nodes;
   std::erase_if(nodes, [](const NodeEntry& node) { return node.state == NodeState::kGone; });
   const NodeEntry* resting = RestingNode(fleet.directory);

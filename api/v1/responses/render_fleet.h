@@ -10,7 +10,7 @@
 /// Lists that name the node whose knowledge they are.
 namespace paxledger {
 
-HttpResponse RenderDoors(const FleetView& fleet);
+HttpResponse RenderEndpoints(const FleetView& fleet);
 HttpResponse RenderSettings(const FleetView& fleet);
 HttpResponse RenderChanges(const FleetView& fleet);
 HttpResponse RenderDrills(const FleetView& fleet);

@@ -2,6 +2,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/responses/render.h"
+#include "files/cells/asked_options.h"
 
 namespace paxledger {
 
@@ -38,7 +39,8 @@ void AddJob(JsonFields& to, const audit::JobView& job) {
   AddTime(to, "ended_at", job.ended_at_us);
   if (job.expires_at_us != 0) AddTime(to, "expires_at", job.expires_at_us);
   to.TextOrNull("failure", ToStd(job.failure.message()));
-  if (absl::IsInvalidArgument(job.failure)) to.Flag("asks", true);
+  if (absl::IsInvalidArgument(job.failure))
+    to.Flag("asks", true).TextList("asked_options", files::AskedOptions(job.failure));
 }
 
 void AppendJob(const audit::JobView& job, std::string* out) {

@@ -6,6 +6,7 @@
 #include "api/v1/responses/render_orders.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/status/cause.h"
 
 namespace paxledger {
 
@@ -31,7 +32,7 @@ std::optional<ProblemKind> KindOf(const TransactionResult& result) {
     case TransactionState::kContended:
       return KindOf(ApiCode::kContended);
     case TransactionState::kUnavailable:
-      return KindOf(UnavailableCode(result.reason));
+      return KindOf(UnavailableCode(result.cause));
     case TransactionState::kOverloaded:
       return KindOf(ApiCode::kOverloaded);
     case TransactionState::kInvalid:
@@ -86,7 +87,7 @@ OpenedAs Describe(const OpenAccountResult& result) {
   }
   switch (result.failure.code()) {
     case absl::StatusCode::kUnavailable:
-      return {"aborted", KindOf(UnavailableCode(ToStd(result.failure.message())))};
+      return {"aborted", KindOf(UnavailableCode(CauseOf(result.failure)))};
     case absl::StatusCode::kResourceExhausted:
       return {"aborted", KindOf(ApiCode::kOverloaded)};
     default:
@@ -291,7 +292,7 @@ HttpResponse RenderPostedBatch(const std::vector<PostedItem>& items,
       status = "planned";
     JsonFields to(out);
     AddItem(to, items[i].id, status, KindOf(results[i]));
-    if (results[i].state == TransactionState::kUnavailable && IsArchiveFailure(results[i].reason))
+    if (results[i].state == TransactionState::kUnavailable && results[i].cause == Cause::kArchiveUnavailable)
       to.Text("detail", results[i].reason);
     if (!items[i].figures.empty()) to.Json("refusal_figures", items[i].figures);
     if (!items[i].differs_at.empty())

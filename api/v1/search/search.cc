@@ -44,11 +44,13 @@ HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
 }
 
 Task<HttpResponse> Search(ApiContext& context, Call call) {
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
+    co_return *std::move(refused);
   std::vector<FieldError> errors;
   const SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<SearchPage> page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
+  absl::StatusOr<SearchPage> page =
+      co_await context.node.Ask(&HistoryService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
   HttpResponse response;
   {
@@ -75,7 +77,7 @@ Task<HttpResponse> GetHolds(ApiContext& context, Call call) {
     errors.push_back(WrongCursor());
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   const absl::StatusOr<HoldsPage> page =
-      co_await context.node.Ask(&LedgerService::ReadHolds, request, call.deadline);
+      co_await context.node.Ask(&HistoryService::ReadHolds, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   const std::optional<Account>& account = page->account.account;
   if (!account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);

@@ -16,7 +16,7 @@ namespace {
 Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::string hold, Deadline deadline) {
   const LedgerKey key{ledger, TransactionOfTransfer(hold).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), deadline);
   LedgerKey last{ledger, ""};
   for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
     const std::optional<FollowUp>& row = read->follow_ups[i];
@@ -30,7 +30,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
     return found != one.transfers.end() && found->kind == TransferKind::kPost ? found->id : "";
   };
   const absl::StatusOr<TransferRead> ended_by =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, last, std::string(), deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, last, std::string(), deadline);
   if (std::string id = ended_by.ok() ? capture_in(ended_by->transaction) : ""; !id.empty()) co_return id;
   // The rest was voided, or has expired.
   SearchRequest follow_ups;
@@ -38,7 +38,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   follow_ups.filters.follows = hold;
   follow_ups.limit = limits::kPageItemsDefault;
   const absl::StatusOr<SearchPage> found =
-      co_await context.node.Ask(&LedgerService::Search, follow_ups, deadline);
+      co_await context.node.Ask(&HistoryService::Search, follow_ups, deadline);
   for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
     if (std::string id = capture_in(found->transfers[i].of.transaction); !id.empty()) co_return id;
   }
@@ -59,7 +59,7 @@ Amount HeldAtDecline(const TransferRead& record) {
 Task<std::optional<FollowUp>> ReadRow(ApiContext& context, const Call& call, std::string id) {
   const LedgerKey key{call.ledger, std::string(TransactionPart(id))};
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
   for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
     if (read->transaction.transfers[i].id == id) co_return read->follow_ups[i];
   }
@@ -91,7 +91,7 @@ Task<std::string> NameAssetsOf(ApiContext& context, const Call& call, const Tran
   const std::vector<LedgerKey> accounts = {DebitKey(transaction, transfer), CreditKey(transaction, transfer)};
   for (const LedgerKey& account : accounts) {
     const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
-        &LedgerService::ReadAccount, account, ReadMode::kSnapshot, LogTime{}, call.deadline);
+        &AccountService::ReadAccount, account, ReadMode::kSnapshot, LogTime{}, call.deadline);
     if (!read.ok()) continue;
     if (const std::optional<Account>& found = read->account)
       parts.push_back(absl::StrCat(account.id, " is in ", found->spec.asset));
@@ -182,7 +182,7 @@ HttpResponse NoSuchLeg(const Call& call, const Transaction& transaction) {
 Task<HttpResponse> ExplainNotFound(ApiContext& context, const Call& call) {
   const LedgerKey key{call.ledger, std::string(TransactionPart(call.id))};
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
   const bool is_booked = read.ok() && read->result.state == TransactionState::kCommitted;
   co_return NoSuchLeg(call, is_booked ? read->transaction : Transaction{});
 }

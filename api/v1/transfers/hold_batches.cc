@@ -8,6 +8,7 @@
 #include "api/v1/transfers/outcomes.h"
 #include "base/json/canonical_json.h"
 #include "base/json/json_member.h"
+#include "base/status/cause.h"
 #include "services/tracing/trace.h"
 #include "txn/write/follow_up_bodies.h"
 
@@ -22,7 +23,7 @@ Task<HoldOutcomes> SendHolds(ApiContext& context, const Call& call, HoldBatchReq
   const int64_t began_us = context.clock.MonotonicMicros();
   context.intake.Begin(count);
   absl::StatusOr<HoldBatchResult> batch =
-      co_await context.node.Ask(&LedgerService::ResolveHolds, std::move(request), call.after, call.deadline);
+      co_await context.node.Ask(&PaymentService::ResolveHolds, std::move(request), call.after, call.deadline);
   HoldOutcomes outcomes = batch.ok() ? std::move(batch->items) : HoldOutcomes(count, batch.status());
   const auto in_doubt = std::ranges::count_if(
       outcomes, [](const auto& one) { return one.ok() && one->result.state == TransactionState::kInDoubt; });
@@ -32,10 +33,12 @@ Task<HoldOutcomes> SendHolds(ApiContext& context, const Call& call, HoldBatchReq
 
 /// Only a failure of the archive is passed on, because other problems can describe a ledger that the caller may not see.
 absl::Status HoldNotRead(ApiContext& context, const HttpResponse& problem) {
-  if (!IsArchiveFailure(problem.body) || !context.json.Parse(problem.body).ok())
+  if (!context.json.Parse(problem.body).ok() ||
+      JsonMemberText(context.json.root(), "code") != "archive_unavailable")
     return absl::UnavailableError("the hold could not be read");
   const std::string_view detail = JsonMemberText(context.json.root(), "detail");
-  return absl::UnavailableError(ToAbsl(detail.substr(0, detail.rfind("; this attempt"))));
+  return WithCause(absl::UnavailableError(ToAbsl(detail.substr(0, detail.rfind("; this attempt")))),
+                   Cause::kArchiveUnavailable);
 }
 
 /// For a key that is limited to some ledgers, holds across ledgers are checked one by one, and sent afterwards.
@@ -78,8 +81,8 @@ FollowUpResult NotSent(const absl::Status& status) {
   FollowUpResult unsent;
   unsent.result.state =
       absl::IsResourceExhausted(status) ? TransactionState::kOverloaded : TransactionState::kUnavailable;
-  unsent.result.reason =
-      absl::IsDeadlineExceeded(status) ? "the request timed out" : std::string(status.message());
+  unsent.result.Explain(
+      absl::IsDeadlineExceeded(status) ? absl::DeadlineExceededError("the request timed out") : status);
   return unsent;
 }
 

@@ -5,6 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/responses/render_extras.h"
+#include "base/status/cause.h"
 #include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
@@ -39,7 +40,7 @@ HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::
 
 HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsUnavailable(status))
-    return ProblemAt(UnavailableCode(ToStd(status.message())), call.path,
+    return ProblemAt(UnavailableCode(CauseOf(status)), call.path,
                      absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
   if (absl::IsAborted(status))
     return ProblemAt(ApiCode::kContended, call.path,
@@ -56,7 +57,7 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
                                                         std::string original) {
   const LedgerKey key{call.ledger, TransactionOfTransfer(original).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
   if (read->result.state == TransactionState::kCancelled)
     co_return ProblemAt(ApiCode::kTransferNotFound, call.path);

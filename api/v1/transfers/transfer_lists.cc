@@ -66,7 +66,7 @@ Task<absl::StatusOr<SearchPage>> ListFollowers(ApiContext& context, const Call& 
   const std::string order = std::exchange(query.filters.follows, {});
   const RelatedRequest request{call.ledger, {order}, query};
   absl::StatusOr<RelatedPage> related =
-      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   if (!related.ok()) co_return related.status();
   const auto matches = [&](const Transfer& leg) { return related->matches.contains(leg.id); };
   SearchPage page;
@@ -96,7 +96,8 @@ bool HasCapturesOrStandby(const TransferRead& order) {
 }
 
 Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel5(context, call)) co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
+    co_return *std::move(refused);
   std::vector<FieldError> errors;
   SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
@@ -105,7 +106,7 @@ Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
   if (call.route == RouteId::kListTransactions && IsLongId(request.filters.follows)) {
     const LedgerKey key{call.ledger, request.filters.follows};
     const absl::StatusOr<TransferRead> followed =
-        co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+        co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
     if (!followed.ok() && !absl::IsNotFound(followed.status()))
       co_return SearchProblem(followed.status(), call);
     if (followed.ok() && HasCapturesOrStandby(*followed) && request.collection == Collection::kTransfers &&
@@ -116,7 +117,7 @@ Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
     if (followed.ok() && followed->transaction.transfers.size() > 1)
       std::swap(request.filters.follows, request.filters.follows_legs_of);
   }
-  if (by_index) page = co_await context.node.Ask(&LedgerService::Search, request, call.deadline);
+  if (by_index) page = co_await context.node.Ask(&HistoryService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
   co_return FoundPage{std::move(page->transfers), page->has_more ? SearchCursor(call, page->next) : "",
                       request, page->has_more ? page->searched_to : LogTime{}};
@@ -127,7 +128,7 @@ Task<FoundOrProblem> ListByFilters(ApiContext& context, Call& call) {
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
   TransferListRequest& request = query.request;
   absl::StatusOr<TransferPage> page =
-      co_await context.node.Ask(&LedgerService::ListTransfers, request, call.deadline);
+      co_await context.node.Ask(&HistoryService::ListTransfers, request, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
   request.after = page->next;
   FoundPage found{
@@ -196,7 +197,7 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
   page->query.ledger = call.ledger;
   const RelatedRequest request{owner, {ids.begin(), ids.end()}, page->query};
   const absl::StatusOr<RelatedPage> related =
-      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   if (!related.ok()) co_return related.status();
   const auto matches = [&](const Transfer& one) {
     return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one);
@@ -271,7 +272,8 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   ListForm form = TakeListForm(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  if (std::optional<HttpResponse> refused = form.related ? RefuseBelowLevel5(context, call) : std::nullopt)
+  if (std::optional<HttpResponse> refused =
+          form.related ? RequireFeature(Feature::kCorrections, context, call) : std::nullopt)
     co_return *std::move(refused);
   Task<FoundOrProblem> finding =
       IsSearch(call) ? SearchTransfers(context, call) : ListByFilters(context, call);

@@ -11,6 +11,7 @@
 #include "api/v1/responses/render_orders.h"
 #include "api/v1/transfers/explanations.h"
 #include "base/level.h"
+#include "base/status/cause.h"
 #include "base/text/fields.h"
 
 namespace paxledger {
@@ -23,9 +24,9 @@ Task<std::variant<TransferRead, HttpResponse>> ReadRecord(ApiContext& context, C
   const LedgerKey key{call.ledger, std::move(id)};
   absl::StatusOr<TransferRead> read;
   if (call.route == RouteId::kReadTransaction && token == nullptr) {
-    read = co_await context.node.Ask(&LedgerService::ReadOrder, key, call.deadline);
+    read = co_await context.node.Ask(&PaymentService::ReadOrder, key, call.deadline);
   } else {
-    read = co_await context.node.Ask(&LedgerService::ReadTransaction, key,
+    read = co_await context.node.Ask(&PaymentService::ReadTransaction, key,
                                      token == nullptr ? std::string() : *token, call.deadline);
   }
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
@@ -45,7 +46,7 @@ Task<absl::StatusOr<RelatedPage>> ReadRelatedOf(ApiContext& context, const Call&
   if (std::ranges::none_of(read.follow_ups, is_followed)) co_return RelatedPage{};
   const RelatedRequest request{call.ledger, {call.id}};
   absl::StatusOr<RelatedPage> page =
-      co_await context.node.Ask(&LedgerService::ReadRelated, request, call.deadline);
+      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   co_return page;
 }
 
@@ -62,10 +63,10 @@ Task<absl::StatusOr<TransferRead>> CancelOrTry(ApiContext& context, const Call& 
   const LedgerKey key{call.ledger, call.id};
   absl::StatusOr<TransferRead> read;
   if (!call.dry_run) {
-    read = co_await context.node.Ask(&LedgerService::CancelTransaction, key, call.deadline);
+    read = co_await context.node.Ask(&PaymentService::CancelTransaction, key, call.deadline);
     co_return read;
   }
-  read = co_await context.node.Ask(&LedgerService::ReadTransaction, key, std::string(), call.deadline);
+  read = co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
   if (read.ok() && read->result.state == TransactionState::kInDoubt)
     co_return absl::UnavailableError("the outcome for this id is not known yet");
   if (read.ok() ? read->result.state != TransactionState::kContended : !absl::IsNotFound(read.status()))
@@ -143,7 +144,7 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
   HttpResponse response;
   AppendTransaction(&response.body, call.id, found, call.permit.scopes());
   AddOrderFields(&response.body, found);
-  if (!found.totals.empty() && IsAtLevel(kLevelOfCorrections, context)) {
+  if (!found.totals.empty() && context.node.IsActive(Feature::kCorrections)) {
     const absl::StatusOr<RelatedPage> related = co_await ReadRelatedOf(context, call, found);
     // The transaction stays readable while its ledger's index is built, and with more follow-ups than a response can list.
     const bool is_left_out =
@@ -167,7 +168,7 @@ Task<HttpResponse> CancelId(ApiContext& context, Call call) {
   absl::StatusOr<TransferRead> read = co_await CancelOrTry(context, call);
   if (absl::IsCancelled(read.status())) co_return AbandonedProblem(call.path);
   // The archive is read only for an id that may have an outcome already, and a cancellation does not change that outcome.
-  if (!read.ok() && (call.dry_run || IsArchiveFailure(ToStd(read.status().message()))))
+  if (!read.ok() && (call.dry_run || CauseOf(read.status()) == Cause::kArchiveUnavailable))
     co_return ReadProblem(read.status(), ApiCode::kUnavailable, call.path);
   const TransactionState state = read.ok() ? read->result.state : TransactionState::kInDoubt;
   HttpResponse response;

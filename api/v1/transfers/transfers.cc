@@ -116,13 +116,13 @@ HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, const Trans
 
 Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole whole,
                                    ParsedTransaction parsed) {
-  std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrders, context, call);
+  std::optional<HttpResponse> refused = RequireFeature(Feature::kOrders, context, call);
   if (!refused.has_value()) refused = RefuseStagedOutcome(call);
   if (refused.has_value()) co_return *std::move(refused);
   NoteHandover(call.trace);
   SourcedRequest request{std::move(parsed.transaction), std::move(parsed.sources), call.dry_run};
   absl::StatusOr<FollowUpResult> done = co_await context.node.Ask(
-      &LedgerService::DrawFromSources, std::move(request), call.after, call.deadline);
+      &PaymentService::DrawFromSources, std::move(request), call.after, call.deadline);
   if (absl::IsFailedPrecondition(done.status())) {
     co_return ProblemAt(ApiCode::kSourcesSpread, call.path,
                         "a transaction with sources needs all of its accounts on one shard; this attempt had "

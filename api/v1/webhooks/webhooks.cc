@@ -9,7 +9,7 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
-#include "api/v1/webhooks/wishes.h"
+#include "api/v1/webhooks/webhook_requests.h"
 #include "base/digest.h"
 #include "base/json/json_fields.h"
 #include "base/level.h"
@@ -133,7 +133,7 @@ Task<HttpResponse> Change(ApiContext& context, const Call& call, Edit edit, Secr
 }
 
 /// `b` is asked for. Where it leaves `cross_ledger` out, the default may have been another when `a` was made.
-bool IsSameWish(const Subscription& a, const Subscription& b) {
+bool IsSameRequest(const Subscription& a, const Subscription& b) {
   if (b.cross_ledger.has_value() && *b.cross_ledger != a.cross_ledger.value_or(false)) return false;
   // A webhook for all types that was created before `hold_adjusted` existed does not have that one.
   const auto has_all = [](const Subscription& one) {
@@ -174,7 +174,7 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
   Hook row{HookRowId(made.ledger, made.id)};
   if (const auto found = std::ranges::find(*rows, row.id, &Hook::id); found != rows->end()) row = *found;
   if (std::optional<Subscription> there = row.value; there.has_value() && !there->has_ended()) {
-    if (!IsSameWish(*there, made))
+    if (!IsSameRequest(*there, made))
       co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                           "a webhook with this id already exists with different fields");
     const Secret secret = there->generation == 1 ? Secret::kShown : Secret::kHidden;
@@ -182,12 +182,12 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
     co_return again;
   }
   if (std::optional<HttpResponse> refused = RefuseOneMore(context, call, *rows, row)) co_return refused;
-  made.cross_ledger = made.cross_ledger.value_or(IsAtLevel(kLevelOfStrictOrder, context));
-  if (*made.cross_ledger && !IsAtLevel(kLevelOfStrictOrder, context))
-    co_return RefuseBelowLevel(kLevelOfStrictOrder, context, call);
+  made.cross_ledger = made.cross_ledger.value_or(context.node.IsActive(Feature::kStrictOrder));
+  if (*made.cross_ledger && !context.node.IsActive(Feature::kStrictOrder))
+    co_return RequireFeature(Feature::kStrictOrder, context, call);
   // The ledger's shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
   const absl::StatusOr<TrialBalance> moment = co_await context.node.Ask(
-      &LedgerService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
+      &HistoryService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
   if (!moment.ok()) co_return ReadProblem(moment.status(), ApiCode::kWebhookNotFound, call.path);
   made.start_us = moment->at.value;
   made.created_us = context.clock.WallMicros();
@@ -239,7 +239,7 @@ Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call&
   EventsRequest request{call.ledger, EventsRequest::Start::kPositions, {}, 1, call.deadline,
                         {types, ""}, EventSpan{before, before}};
   const absl::StatusOr<EventsPage> page =
-      co_await context.node.Ask(&LedgerService::ReadEvents, std::move(request));
+      co_await context.node.Ask(&HistoryService::ReadEvents, std::move(request));
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kWebhookNotFound, call.path);
   if (page->gone_until == LogTime{}) co_return std::nullopt;
   std::string detail = "events are only retained from ";
@@ -338,7 +338,7 @@ Task<HttpResponse> PostWebhook(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (std::optional<HttpResponse> refused = RefuseUrl(context, call, made.url)) co_return *std::move(refused);
   if (made.types > EventFilter::kAllTypes) {
-    if (std::optional<HttpResponse> refused = RefuseBelowLevel(kLevelOfOrderTerms, context, call))
+    if (std::optional<HttpResponse> refused = RequireFeature(Feature::kOrderTerms, context, call))
       co_return *std::move(refused);
   }
   made.ledger = call.ledger;

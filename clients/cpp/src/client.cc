@@ -68,6 +68,8 @@ bool IsForeign(const ClientCall& call, const ClientResponse& response, const Cli
   if (response.is_html) return !response.has_request_id || !WantsHtml(request);
   if (request.on_piece) return !response.has_request_id;
   const bool may_be_file = request.method == HttpMethod::kGet || !request.accept.empty();
+  // A proxy may drop Request-Id, but its own pages are text. A binary page of the journal names its cluster and position itself.
+  if (may_be_file && answer.body.find('\0') != std::string::npos) return false;
   if (!IsApiDocument(call.kind, answer.body)) return !may_be_file || (is_of_api && !response.has_request_id);
   // A canned response of a program's own tests has neither of these. Every response of a node has the first.
   const bool is_test_double =

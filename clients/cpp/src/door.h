@@ -6,9 +6,9 @@
 
 namespace paxledger {
 
-/// Judges one door of the cluster from what a client hears of it: whether it is in use, when to ask it for a sign of life, and
+/// Judges one endpoint of the cluster from what a client hears of it: whether it is in use, when to ask it for a sign of life, and
 /// how soon to come back to one that failed. A slow answer alone proves nothing, so a silence longer than usual only leads to
-/// a probe (GET /readyz), and a probe that is not answered either, or says no, takes the door out of use. Out of use it is
+/// a probe (GET /readyz), and a probe that is not answered either, or says no, takes the endpoint out of use. Out of use it is
 /// probed with growing pauses. Pure: time is an input.
 /// Units:   microseconds of the monotonic clock.
 class DoorWatch {
@@ -46,7 +46,7 @@ class DoorWatch {
     mean_us_ += (took_us - mean_us_) / 8;
   }
 
-  /// It had a call for long that another door then answered at once. After a few in a row it gets none for a while.
+  /// It had a call for long that another endpoint then answered at once. After a few in a row it gets none for a while.
   void Outrun(int64_t now_us) {
     if (++outrun_ >= kOutrunMax) back_us_ = now_us + kShunUs;
   }
@@ -54,7 +54,7 @@ class DoorWatch {
   /// The whole cluster has too much work: that it was late says nothing of it.
   void Excuse() { outrun_ = back_us_ = 0; }
 
-  /// For so long, up to now, the client was too busy to read answers: that says nothing of the door.
+  /// For so long, up to now, the client was too busy to read answers: that says nothing of the endpoint.
   void NobodyListened(int64_t for_us, int64_t now_us) {
     heard_us_ = std::min(heard_us_ + for_us, now_us);
     busy_since_us_ = std::min(busy_since_us_ + for_us, now_us);
@@ -104,7 +104,7 @@ class DoorWatch {
     down_for_us_ = std::clamp(2 * down_for_us_, kDownUsMin, kDownUsMax);
     probe_at_us_ = now_us + down_for_us_;
   }
-  /// Where no door is in use: worth trying, since it answers at least, or was left alone for long enough.
+  /// Where no endpoint is in use: worth trying, since it answers at least, or was left alone for long enough.
   bool Rested(int64_t now_us) const { return reachable_ || now_us >= probe_at_us_; }
 
   /// 0..1000: which part of the requests that would go there may, so that all do not come back to it at once.

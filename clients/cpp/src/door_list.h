@@ -23,7 +23,7 @@ struct DoorNews {
 /// nullopt: it is none.
 std::optional<DoorNews> ParseDoorNews(std::string_view json);
 
-/// The doors that a client knows, and which it would rather use. A door keeps its position for ever: the seeds come first, new ones at the end.
+/// The endpoints that a client knows, and which it would rather use. An endpoint keeps its position for ever: the seeds come first, new ones at the end.
 /// Pure: time is an input, in microseconds of the monotonic clock.
 class DoorList {
  public:
@@ -36,9 +36,9 @@ class DoorList {
   };
   /// The nearest are chosen no more often, or all clients would swing together.
   static constexpr int64_t kChoiceUs = 30'000'000;
-  static constexpr uint32_t kSamples = 3;  // of each door, for a choice
+  static constexpr uint32_t kSamples = 3;  // of each endpoint, for a choice
 
-  /// `data_centre`: the client's; empty: the nearest by the time that doors take.
+  /// `data_centre`: the client's; empty: the nearest by the time that endpoints take.
   DoorList(const std::vector<std::string>& seeds, std::string data_centre);
 
   /// Ignores news that are not newer, or of other books. Returns the positions at which another node is now, new ones among them.
@@ -72,7 +72,7 @@ class DoorList {
   const std::string data_centre_;
   std::string books_;
   uint64_t version_ = 0;
-  bool whole_ = false;  // each active node has announced its door: else a seed may be one of the others
+  bool whole_ = false;  // each active node has announced its endpoint: else a seed may be one of the others
   std::optional<int64_t> choose_at_us_;
 };
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/json/exact_json.h"
 #include "clients/cpp/client.h"
-#include "clients/cpp/src/exact_json.h"
 #include "clients/cpp/src/requests.h"
 
 namespace paxledger {

@@ -7,7 +7,7 @@
 #include "clients/cpp/client.h"
 
 /// What a response proves about a write. Pure functions.
-/// Source: docs/transactions.md
+/// Source: docs/internals/transactions.md
 namespace paxledger {
 
 /// What a request can change. It decides which responses count as the request's outcome.

@@ -10,8 +10,8 @@
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
-#include "clients/cpp/src/exact_json.h"
 
 namespace paxledger {
 namespace json = boost::json;

@@ -6,8 +6,8 @@
 
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
+#include "base/json/exact_json.h"
 #include "base/text/dot_segments.h"
-#include "clients/cpp/src/exact_json.h"
 
 namespace paxledger {
 namespace {

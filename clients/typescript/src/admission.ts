@@ -1,4 +1,4 @@
-/** What goes first under overload; doors and clients must agree on it (docs/overload.md). */
+/** What goes first under overload; doors and clients must agree on it (docs/operating/overload.md). */
 export const Work = { followUp: 0, payment: 1, read: 2, bulk: 3 } as const;
 
 export interface Priority {

@@ -1,4 +1,4 @@
-// Which responses settle a write. A call is "unsure" once one of its attempts may have had an effect (docs/clients.md).
+// Which responses settle a write. A call is "unsure" once one of its attempts may have had an effect (docs/guides/clients.md).
 import type { Problem } from "./types.js";
 import { headerOf, type Reply } from "./wire.js";
 

@@ -64,7 +64,7 @@ export function ImportForm({ ledger, upload, preview, onUpload }: { ledger: stri
     if (!asset) return setWrong("Neither account was found. Check the account names, or enter an asset such as EUR/2.");
     onUpload({ ...upload, ready, mapping: { ...mapping, asset } });
   };
-  const asked = preview.status === "asks" ? optionsAsked(preview.why) : [];
+  const asked = optionsAsked(preview);
   const hasFees = Boolean(mapping.fee ?? parseMapping(preview.mapping).fee);
   const first = ["credit", "debit", "asset", ...("amount" in mapping ? ["amount"] : []), ...(mapping.fee ? ["fee"] : []), ...(hasFees ? ["fee-account"] : []), ...asked];
   return (

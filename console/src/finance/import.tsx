@@ -152,7 +152,7 @@ function Question(props: StepProps) {
         {needsAccounts ? "A negative amount swaps the debit and credit accounts. You can review every row before it is posted." : <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>}
       </Headline>
       <Findings {...props} />
-      {why.includes("--take-doubtful") && <TakeDoubtful {...props}>Import anyway, including possible duplicates</TakeDoubtful>}
+      {props.trial.preview.asked_options?.includes("take-doubtful") && <TakeDoubtful {...props}>Import anyway, including possible duplicates</TakeDoubtful>}
       {unreadable ? (
         <details>
           <summary>Change file settings</summary>

@@ -78,9 +78,9 @@ export function mappingText(mapping: Mapping): string {
 
 const FLAG = /(?<![\w"'-])--([a-z][a-z0-9-]*)/g;
 
-/** The options that a question of the reader names. */
-export function optionsAsked(why = ""): string[] {
-  return [...new Set([...why.matchAll(FLAG)].map(([, name = ""]) => name))].filter((name) => name !== "take-doubtful");
+/** The fields of the form that can answer a question of the reader. */
+export function optionsAsked({ asked_options = [] }: { asked_options?: string[] }): string[] {
+  return asked_options.filter((name) => name !== "take-doubtful");
 }
 
 /** A sentence of the reader, which speaks of flags, with the names that the form has for them. */

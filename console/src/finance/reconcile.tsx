@@ -90,7 +90,7 @@ function Failed({ ledger, job }: { ledger: string; job: Schemas["Job"] }) {
       <Headline about={job.id} tone={job.asks ? undefined : "bad"} title={job.asks ? "Nothing was compared. More information is needed to read this file." : "This file could not be compared."}>
         <Text>{cause.charAt(0).toUpperCase() + cause.slice(1)}</Text>
       </Headline>
-      {comparison && <CompareForm first={comparison} asked={optionsAsked(job.failure ?? "")} />}
+      {comparison && <CompareForm first={comparison} asked={optionsAsked(job)} />}
       <p><a href={href(ledger, "reconcile")}>Compare another file</a></p>
     </>
   );

@@ -1,5 +1,6 @@
 #include "files/rows/checks/census.h"
 
+#include "files/cells/asked_options.h"
 #include "files/cells/text.h"
 #include "files/rows/row_selection.h"
 
@@ -20,8 +21,8 @@ absl::Status CensusTaker::See(const Record& record, uint64_t position,
                               const std::optional<AmountCell>& amount, const std::optional<DayCell>& date) {
   const Selection selection = Select(file_, record);
   if (selection.kind == Selection::Kind::kUnlisted && amount.has_value() && !file_.rejects)
-    return Question(CiteSelection(file_, record, selection),
-                    " is not a known kind of row: ", AdviseMovesOrSkip(file_, record, selection));
+    return AskFor("moves skip", CiteSelection(file_, record, selection),
+                  " is not a known kind of row: ", AdviseMovesOrSkip(file_, record, selection));
   if (selection.kind != Selection::Kind::kMoves) return absl::OkStatus();
   const bool zero = !amount.has_value() || amount->any().sign() == 0;
   if (!zero) {

@@ -7,6 +7,7 @@
 
 #include "absl/strings/ascii.h"
 #include "absl/time/time.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/column_hints.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
@@ -77,11 +78,11 @@ absl::Status CheckDirection(const ColumnCensus& census, const File& file, size_t
   const bool known = !FirstValue(census.values[column], [&](const std::string& value) {
                         return file.DirectionOfWord(value) == 0;
                       }).has_value();
-  return Question(CiteCell(file, column, *debit),
-                  " may give the direction of the row, and the amounts have no signs: add --direction '",
-                  Template::Of(column, file.header), "'",
-                  known ? "" : " and list its values in --credit-words and --debit-words",
-                  ", or add --direction '' if every row goes from --debit to --credit");
+  return AskFor("direction credit-words debit-words debit credit", CiteCell(file, column, *debit),
+                " may give the direction of the row, and the amounts have no signs: add --direction '",
+                Template::Of(column, file.header), "'",
+                known ? "" : " and list its values in --credit-words and --debit-words",
+                ", or add --direction '' if every row goes from --debit to --credit");
 }
 
 absl::Status CheckFeeDirection(const ColumnCensus& census, const File& file, size_t column) {
@@ -96,9 +97,9 @@ absl::Status CheckFeeDirection(const ColumnCensus& census, const File& file, siz
     return absl::OkStatus();
   // The direction of signed amounts may stand beside the fee too.
   if (!SuggestsFee(file.header[column]) && !file.Has(kDirection)) return absl::OkStatus();
-  return Question(CiteCell(file, column, *credit),
-                  " may mean that the fee is returned: add --fee-direction '",
-                  Template::Of(column, file.header), "', or --fee-direction '' if every fee is a charge");
+  return AskFor("fee-direction", CiteCell(file, column, *credit),
+                " may mean that the fee is returned: add --fee-direction '",
+                Template::Of(column, file.header), "', or --fee-direction '' if every fee is a charge");
 }
 
 absl::Status CheckStatus(const ColumnCensus& census, const File& file, size_t column) {
@@ -109,8 +110,8 @@ absl::Status CheckStatus(const ColumnCensus& census, const File& file, size_t co
     const uint64_t position = seen.second;
     const auto lists = [&](const RowRule& rule) { return covers(rule) && rule.moves.Match(value); };
     if (!SuggestsFailure(value) || std::ranges::any_of(file.rules, lists)) continue;
-    return Question(CiteCell(file, column, position), " may mean that no money has moved: ",
-                    AdviseMovesOrSkip(file, file.RecordAt(position), {.column = column}));
+    return AskFor("moves skip", CiteCell(file, column, position), " may mean that no money has moved: ",
+                  AdviseMovesOrSkip(file, file.RecordAt(position), {.column = column}));
   }
   return absl::OkStatus();
 }
@@ -121,9 +122,9 @@ absl::Status CheckUnit(const ColumnCensus& census, const File& file, size_t colu
     return value == "分" || (Pieces(value).size() <= 2 && !HasDigit(value) && NamesMinorUnits(value));
   });
   if (!unit.has_value()) return absl::OkStatus();
-  return Question(CiteCell(file, column, *unit),
-                  " may be the unit of the amounts: add --minor-units if they are in cents, or --ignore '",
-                  Template::Of(column, file.header), "' if they are not");
+  return AskFor("minor-units ignore", CiteCell(file, column, *unit),
+                " may be the unit of the amounts: add --minor-units if they are in cents, or --ignore '",
+                Template::Of(column, file.header), "' if they are not");
 }
 
 absl::Status CheckZone(const ColumnCensus& census, const File& file, size_t column) {
@@ -140,9 +141,9 @@ absl::Status CheckZone(const ColumnCensus& census, const File& file, size_t colu
     return !zone.has_value() || (zone != absl::UTCTimeZone() && !Listed(value, "Etc/UTC Etc/GMT"));
   });
   if (!local.has_value()) return absl::OkStatus();
-  return Question(CiteCell(file, column, *local), " may be the time zone of the row: add --time-zone '",
-                  Template::Of(column, file.header),
-                  "', or name one zone for all rows, as in --time-zone UTC");
+  return AskFor("time-zone", CiteCell(file, column, *local),
+                " may be the time zone of the row: add --time-zone '", Template::Of(column, file.header),
+                "', or name one zone for all rows, as in --time-zone UTC");
 }
 
 }  // namespace

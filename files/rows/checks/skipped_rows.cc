@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "files/cells/asked_options.h"
 #include "files/cells/column_hints.h"
 #include "files/cells/text.h"
 #include "files/rows/checks/checks.h"
@@ -110,8 +111,8 @@ absl::Status AskAboutRow(const File& file, uint64_t position, std::string_view w
   Selection selection = Select(file, record);
   // Otherwise the status was written in place of the date.
   if (selection.kind == Selection::Kind::kMoves) selection.column = file.roles[kDate].columns().front();
-  return Question(CiteSelection(file, record, selection), " would be skipped, but ", why, ": ",
-                  AdviseMovesOrSkip(file, record, selection));
+  return AskFor("moves skip", CiteSelection(file, record, selection), " would be skipped, but ", why, ": ",
+                AdviseMovesOrSkip(file, record, selection));
 }
 
 }  // namespace

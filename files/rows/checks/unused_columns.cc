@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "absl/strings/str_join.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/column_hints.h"
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
@@ -260,9 +261,10 @@ class UnusedColumns {
     const std::optional<Parts> parts = PartsOf(gross, 1, beyond_fee);
     if (has_fees_ &&
         (parts.has_value() || InAllBookedRows([&](size_t i) { return beyond_fee(i).sign() == 0; })))
-      return Question("the amount is already net of the fee, because ", Quoted(file_.header[gross.index]),
-                      " less the fees gives it, so --fee would deduct the fee again: leave out --fee, or add "
-                      "--fee-included all");
+      return AskFor("fee fee-included", "the amount is already net of the fee, because ",
+                    Quoted(file_.header[gross.index]),
+                    " less the fees gives it, so --fee would deduct the fee again: leave out --fee, or add "
+                    "--fee-included all");
     if (!parts.has_value()) return absl::OkStatus();
     for (NumberColumn* part : *parts) part->explained = true;
     gross.explained = true;
@@ -353,13 +355,13 @@ class UnusedColumns {
     const Record record = file_.RecordAt(rows_[row].position);
     const std::string own = Template::Of(column.index, file_.header);
     const std::string_view ignored = file_.mapping.Get("ignore");
-    return Question(file_.Place(record, column.index), ": ", Quoted(record.cells[column.index]),
-                    " looks like money, but it is not booked: add --ignore '", ignored,
-                    ignored.empty() ? "" : ",", own, "' if the amount already accounts for it, or ",
-                    IsLikelyNet(column)
-                        ? Cat("--net '", own, "' if it is the amount after fees")
-                        : Cat("--fee '", file_.mapping.Get("fee"), file_.Has(kFee) ? " + " : "", own,
-                              "' if it is charged in addition to the amount"));
+    return AskFor("ignore net fee", file_.Place(record, column.index), ": ",
+                  Quoted(record.cells[column.index]),
+                  " looks like money, but it is not booked: add --ignore '", ignored,
+                  ignored.empty() ? "" : ",", own, "' if the amount already accounts for it, or ",
+                  IsLikelyNet(column) ? Cat("--net '", own, "' if it is the amount after fees")
+                                      : Cat("--fee '", file_.mapping.Get("fee"), file_.Has(kFee) ? " + " : "",
+                                            own, "' if it is charged in addition to the amount"));
   }
 
   const ColumnCensus& census_;

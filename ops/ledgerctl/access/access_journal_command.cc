@@ -53,7 +53,7 @@ ExitCode Run(const Arguments& arguments) {
     if (arguments.Given(name))
       absl::StrAppend(&list.first_query, "&", name, "=", UrlEncode(arguments.Get(name)));
   }
-  Table table({"at", "node", "caller", "person", "request", "request id", "client address"});
+  TextTable table({"at", "node", "caller", "person", "request", "request id", "client address"});
   return ShowList(kName, arguments, **client, list, &table,
                   [&](const boost::json::object& note, const auto&) {
                     table.Add({JsonText(note, "at"), JsonText(note, "node"), JsonText(note, "caller"),

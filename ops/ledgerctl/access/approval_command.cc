@@ -42,7 +42,7 @@ std::string ActInWords(const boost::json::object& act) {
 }
 
 void PrintApproval(const boost::json::object& approval) {
-  Table table({"approval", JsonText(approval, "id")});
+  TextTable table({"approval", JsonText(approval, "id")});
   table.Add({"status", JsonText(approval, "status")});
   if (const std::string next = JsonText(approval, "replaced_by"); !next.empty())
     table.Add(
@@ -108,7 +108,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
   const std::string& status = arguments.Get("status");
   const ListAddress list{LedgerPath(arguments) + "/approvals",
                          status == "any" ? "" : "&status=" + UrlEncode(status)};
-  Table table({"id", "status", "requested at", "person", "request", "amounts", "reason"});
+  TextTable table({"id", "status", "requested at", "person", "request", "amounts", "reason"});
   return ShowList(kName, arguments, client, list, &table,
                   [&](const boost::json::object& approval, const auto&) {
                     const boost::json::object& asked = JsonObject(approval, "asked");
@@ -135,22 +135,22 @@ void PrintRules(const boost::json::object& rules) {
   }
 }
 
-absl::StatusOr<std::string> RulesBody(const Words& wishes) {
-  if (wishes == Words{"none"}) return "{}";
+absl::StatusOr<std::string> RulesBody(const Words& requests) {
+  if (requests == Words{"none"}) return "{}";
   boost::json::object amounts;
   bool periods = false;
   bool chart = false;
-  for (const std::string& wish : wishes) {
-    periods = periods || wish == "periods";
-    chart = chart || wish == "chart";
-    if (wish == "periods" || wish == "chart") continue;
-    const size_t equals = wish.find('=');
-    const std::string asset = wish.substr(0, equals);
+  for (const std::string& requested : requests) {
+    periods = periods || requested == "periods";
+    chart = chart || requested == "chart";
+    if (requested == "periods" || requested == "chart") continue;
+    const size_t equals = requested.find('=');
+    const std::string asset = requested.substr(0, equals);
     if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
-      return absl::InvalidArgumentError(absl::StrCat("'", wish,
+      return absl::InvalidArgumentError(absl::StrCat("'", requested,
                                                      "' must be 'periods', 'chart' or ASSET=AMOUNT, such as "
                                                      "USD/2=1000.00, and each asset may appear only once"));
-    const absl::StatusOr<Uint128> amount = InMinorUnits(wish.substr(equals + 1), asset);
+    const absl::StatusOr<Uint128> amount = InMinorUnits(requested.substr(equals + 1), asset);
     if (!amount.ok()) return amount.status();
     amounts[asset] = FormatDecimal(*amount, 0);
   }
@@ -165,9 +165,9 @@ absl::StatusOr<std::string> RulesBody(const Words& wishes) {
 
 ExitCode Rules(const Arguments& arguments, Client& client) {
   const std::string path = LedgerPath(arguments) + "/four-eyes";
-  const Words wishes(arguments.positional().begin() + 1, arguments.positional().end());
-  if (wishes.empty()) return PrintAnswer(arguments, client.Call({.target = path}), PrintRules);
-  const absl::StatusOr<std::string> body = RulesBody(wishes);
+  const Words requests(arguments.positional().begin() + 1, arguments.positional().end());
+  if (requests.empty()) return PrintAnswer(arguments, client.Call({.target = path}), PrintRules);
+  const absl::StatusOr<std::string> body = RulesBody(requests);
   if (!body.ok()) return ReportUsage(kName, body.status());
   return PrintAnswer(arguments, client.Call({.method = HttpMethod::kPut, .target = path, .body = *body}),
                      PrintRules);

@@ -147,7 +147,7 @@ std::string Joined(const boost::json::object& object, std::string_view name) {
 /// Of a key, the caller, or a refusal.
 void PrintRecord(const boost::json::object& record) {
   const char* title = record.contains("name") ? "name" : "issuer";
-  Table table({title, JsonText(record, title)});
+  TextTable table({title, JsonText(record, title)});
   for (const char* name : {"person", "source", "proof", "status", "scopes", "ledgers", "expires_at", "rate",
                            "burst", "made_at", "made_by", "revoked_at", "claim", "value", "until"}) {
     const boost::json::value* value = record.if_contains(name);
@@ -158,7 +158,7 @@ void PrintRecord(const boost::json::object& record) {
   }
   WriteTable(table);
   if (!record.contains("proofs")) return;
-  Table proofs({"credential", "kind", "hint", "created at", "ends at", "last used (hour)"});
+  TextTable proofs({"credential", "kind", "hint", "created at", "ends at", "last used (hour)"});
   for (const boost::json::object& proof : JsonObjects(record, "proofs")) {
     proofs.Add({absl::StrCat(JsonInteger(proof, "number")), JsonText(proof, "kind"), JsonText(proof, "hint"),
                 JsonText(proof, "made_at"), JsonText(proof, "ends_at"), JsonText(proof, "last_used_hour")});
@@ -178,7 +178,7 @@ ExitCode Ask(const Arguments& arguments, Client& client, ClientRequest request) 
   return ExitCode::kOk;
 }
 
-/// Until the doors that answer know it, so that a script's next command does not meet one that has yet to hear.
+/// Until the endpoints that answer know it, so that a script's next command does not meet one that has yet to hear.
 void AwaitSecret(const Arguments& arguments, std::string secret) {
   absl::StatusOr<ClientOptions> options = ReadClientOptions(arguments, 1);
   if (!options.ok()) return;
@@ -229,7 +229,7 @@ ExitCode MakeOrRotate(const Arguments& arguments, Client& client) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"key", "person", "status", "scopes", "ledgers", "expires at", "last used (hour)"});
+  TextTable table({"key", "person", "status", "scopes", "ledgers", "expires at", "last used (hour)"});
   return ShowList(
       kName, arguments, client, {kKeys}, &table, [&](const boost::json::object& key, const auto&) {
         std::string used;
@@ -241,7 +241,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
 }
 
 ExitCode ListRefused(const Arguments& arguments, Client& client) {
-  Table table({"issuer", "claim", "value", "until"});
+  TextTable table({"issuer", "claim", "value", "until"});
   return ShowList(kName, arguments, client, {kRefused}, &table,
                   [&](const boost::json::object& row, const auto&) {
                     table.Add({JsonText(row, "issuer"), JsonText(row, "claim"), JsonText(row, "value"),

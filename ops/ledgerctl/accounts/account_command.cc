@@ -80,7 +80,7 @@ std::string StatusOf(const boost::json::object& account) {
   return JsonText(account, "status") + (overdrawn ? ", overdrawn" : "");
 }
 
-void AddSpending(const boost::json::object& account, Table* table) {
+void AddSpending(const boost::json::object& account, TextTable* table) {
   const std::string asset = JsonText(account, "asset");
   for (const std::string name : {"payment", "day", "month"}) {
     const std::string limit = JsonMoney(JsonObject(account, "spending"), name, asset);
@@ -96,7 +96,7 @@ void AddSpending(const boost::json::object& account, Table* table) {
 void PrintAccount(const boost::json::object& account) {
   const absl::StatusOr<uint32_t> scale = AssetScale(JsonText(account, "asset"));
   const boost::json::object& balances = JsonObject(account, "balances");
-  Table table({"account", JsonText(account, "id")});
+  TextTable table({"account", JsonText(account, "id")});
   const bool is_whole = account.contains("balances");  // who may not read it is told less
   for (const char* name : {"asset", "normal_side", "limit", "frozen"}) {
     if (is_whole || account.contains(name)) table.Add({name, JsonText(account, name)});
@@ -262,7 +262,7 @@ ExitCode Change(const Arguments& arguments, Client& client) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"account", "asset", "limit", "status", "balance"});
+  TextTable table({"account", "asset", "limit", "status", "balance"});
   const absl::StatusOr<std::string> metadata = MetadataQuery(arguments);
   if (!metadata.ok()) return ReportUsage(kName, metadata.status());
   const ListAddress list{LedgerPath(arguments) + "/accounts",

@@ -24,7 +24,7 @@ void PrintBalances(const boost::json::object& answer) {
   Say("%s %s\n", JsonText(answer, "account"), MomentInWords(answer));
   const std::string asset = JsonText(answer, "asset");
   const boost::json::object& balances = JsonObject(answer, "balances");
-  Table table({"asset", asset});
+  TextTable table({"asset", asset});
   for (const char* name :
        {"debits_posted", "credits_posted", "debits_pending", "credits_pending", "balance", "available"}) {
     if (balances.contains(name)) table.Add({name, JsonMoney(balances, name, asset)});
@@ -63,7 +63,7 @@ ExitCode PrintHolds(const Arguments& arguments, Client& client) {
     PrintBalances(page);
     Say("\n");
   };
-  Table table({"hold", "side", "counterpart", "amount", "remaining", "expires at"});
+  TextTable table({"hold", "side", "counterpart", "amount", "remaining", "expires at"});
   return ShowList(
       kName, arguments, client, list, &table,
       [&](const boost::json::object& hold, const boost::json::object& page) {

@@ -62,7 +62,8 @@ std::string MoneyOf(const boost::json::object& row, std::string_view name) {
 
 void PrintBalance(const boost::json::object& balance) {
   Say("%s %s\n", JsonText(balance, "ledger"), MomentInWords(balance));
-  Table table({"asset", "accounts", "debits posted", "credits posted", "debit balances", "credit balances"});
+  TextTable table(
+      {"asset", "accounts", "debits posted", "credits posted", "debit balances", "credit balances"});
   for (const boost::json::value& row : JsonArray(balance, "data")) {
     if (!row.is_object()) continue;
     const boost::json::object& asset = row.get_object();
@@ -79,7 +80,7 @@ std::string ShardText(const boost::json::object& ledger) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"ledger", "placement", "shard", "created at"});
+  TextTable table({"ledger", "placement", "shard", "created at"});
   return ShowList(
       kName, arguments, client, {"/v1/ledgers"}, &table, [&](const boost::json::object& ledger, const auto&) {
         const std::string placement = JsonTrue(ledger, "sandbox") ? "sandbox" : JsonText(ledger, "placement");
@@ -90,7 +91,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
 ExitCode ListBalances(const Arguments& arguments, Client& client) {
   const ListAddress list{LedgerPath(arguments) + "/trial-balance/accounts",
                          QueryOf(arguments, {"at", "on", "prefix"})};
-  Table table({"account", "asset", "debits posted", "credits posted", "normal side", "balance"});
+  TextTable table({"account", "asset", "debits posted", "credits posted", "normal side", "balance"});
   bool titled = false;
   return ShowList(
       kName, arguments, client, list, &table,
@@ -133,7 +134,7 @@ absl::StatusOr<boost::json::object> RulesOf(const Arguments& arguments) {
 }
 
 void PrintLedger(const boost::json::object& ledger) {
-  Table table({"ledger", JsonText(ledger, "id")});
+  TextTable table({"ledger", JsonText(ledger, "id")});
   if (JsonTrue(ledger, "sandbox"))
     table.Add({"sandbox", absl::StrCat("no real money; generation ", JsonInteger(ledger, "generation"))});
   if (const std::string shard = ShardText(ledger); !shard.empty()) table.Add({"shard", shard});

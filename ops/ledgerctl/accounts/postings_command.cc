@@ -20,7 +20,8 @@ std::string OwnOrOriginal(const boost::json::object& line, std::string_view name
   return JsonText(JsonText(line, name).empty() ? JsonObject(line, "original") : line, name);
 }
 
-void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset, Table* table) {
+void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset,
+             TextTable* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
   std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "type"), ids.Id("transfer_id"),
@@ -43,7 +44,7 @@ ExitCode PrintPostings(const Arguments& arguments, Client& client) {
   std::vector<std::string> header(
       {"committed at", "type", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
   if (!QueryOf(arguments, {"on", "from-date", "until-date"}).empty()) header.insert(header.begin(), "date");
-  Table table(std::move(header));
+  TextTable table(std::move(header));
   const ListAddress list{
       absl::StrCat(LedgerPath(arguments), "/accounts/", UrlEncode(arguments.positional()[1]), "/postings"),
       FirstPage(arguments), ConsistencyQuery(arguments)};

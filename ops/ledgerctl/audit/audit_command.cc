@@ -66,7 +66,7 @@ void PrintList(const char* title, const std::vector<std::string>& texts) {
 }
 
 void PrintTable(const AuditFindings& findings, const std::vector<NodeStatus>& nodes) {
-  Table table({"data centre", "shards", "entries applied", "in doubt"});
+  TextTable table({"data centre", "shards", "entries applied", "in doubt"});
   for (const NodeStatus& node : nodes) {
     if (!node.failure.ok()) continue;
     const auto hosted = std::count_if(node.shards.begin(), node.shards.end(),

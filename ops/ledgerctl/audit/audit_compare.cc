@@ -198,7 +198,7 @@ class Comparison {
   Day last_day_ = 0;
   bool by_business_day_ = false;
   uint64_t agree_ = 0;
-  Table table_{{"account", "day", "theirs", "ours", "difference"}};
+  TextTable table_{{"account", "day", "theirs", "ours", "difference"}};
   boost::json::array differences_;
 };
 

@@ -120,7 +120,7 @@ absl::StatusOr<size_t> FindEndpoint(Client& client, const std::string& data_cent
 // --- what came out --------------------------------------------------------------------------------------------------
 
 void PrintTables(const audit::AuditReport& report) {
-  Table assets({"ledger", "asset", "accounts", "debits posted", "credits posted", "held"});
+  TextTable assets({"ledger", "asset", "accounts", "debits posted", "credits posted", "held"});
   for (const audit::AssetFacts& asset : report.assets) {
     assets.Add({asset.ledger, asset.asset, Grouped(asset.accounts), asset.debits_posted.Text(),
                 asset.credits_posted.Text(), asset.held.Text()});

@@ -110,7 +110,7 @@ absl::StatusOr<std::string> Fetch(Client& client, const std::string& path, const
 void PrintFigures(const boost::json::object& report) {
   Say("cluster: %s\nverdict: %s\nbalances as of: %s\nrequested by: %s\n", JsonText(report, "cluster_id"),
       JsonText(report, "verdict"), JsonText(report, "balances_at"), JsonText(report, "ordered_by"));
-  Table table({"asset", "accounts", "debits posted", "credits posted", "held"});
+  TextTable table({"asset", "accounts", "debits posted", "credits posted", "held"});
   for (const boost::json::object& total : JsonObjects(report, "totals")) {
     const std::string asset = JsonText(total, "asset");
     table.Add({asset, absl::StrCat(JsonInteger(total, "accounts")), JsonMoney(total, "debits_posted", asset),

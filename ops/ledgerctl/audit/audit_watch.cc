@@ -59,7 +59,7 @@ boost::json::object JsonOf(const NodeStatus& node) {
 }
 
 ExitCode Show(const Arguments& arguments, const std::vector<NodeStatus>& nodes) {
-  Table table({"data centre", "shards", "entries applied", "behind by", "in doubt", "accounts"});
+  TextTable table({"data centre", "shards", "entries applied", "behind by", "in doubt", "accounts"});
   std::vector<std::string> differences;
   size_t answered = 0;
   for (const NodeStatus& node : nodes) {

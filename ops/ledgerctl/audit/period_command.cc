@@ -68,7 +68,7 @@ ExitCode PrintPeriod(const Arguments& arguments, const ClientAnswer& answer) {
     WriteJson(answer.body);
     return ExitCode::kOk;
   }
-  Table table({"ledger", JsonText(*period, "ledger")});
+  TextTable table({"ledger", JsonText(*period, "ledger")});
   for (const char* name : {"from", "through", "status", "ends_at", "cut", "report_sha256"}) {
     if (const std::string text = JsonText(*period, name); !text.empty()) table.Add({name, text});
   }
@@ -98,7 +98,7 @@ ExitCode Close(const Arguments& arguments, Client& client) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"from", "through", "status", "report sha256"});
+  TextTable table({"from", "through", "status", "report sha256"});
   return ShowList(kName, arguments, client, {LedgerPath(arguments) + "/periods", "", "", 100}, &table,
                   [&](const boost::json::object& period, const auto&) {
                     table.Add({JsonText(period, "from"), JsonText(period, "through"),
@@ -118,7 +118,7 @@ ExitCode PrintReport(const Arguments& arguments, Client& client) {
   const std::string from = JsonText(*report, "from");
   Say("%s from %s through %s\n", JsonText(*report, "ledger"), from.empty() ? "its beginning" : from,
       JsonText(*report, "through"));
-  Table table({"account", "asset", "normal side", "opening", "debits", "credits", "closing"});
+  TextTable table({"account", "asset", "normal side", "opening", "debits", "credits", "closing"});
   for (const boost::json::object& row : JsonObjects(*report, "accounts")) {
     const std::string asset = JsonText(row, "asset");
     table.Add({JsonText(row, "account"), asset, JsonText(row, "normal_side"),

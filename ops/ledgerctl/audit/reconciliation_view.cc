@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "absl/status/status.h"
+#include "base/json/exact_json.h"
 #include "base/text/decimal.h"
-#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "ledger/limits.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -38,7 +38,7 @@ std::vector<Object> SideOf(const Object& entry, std::string_view side) {
 }
 
 /// Says how many rows there are.
-uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, Table* table) {
+uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, TextTable* table) {
   const uint32_t scale = AssetScale(JsonText(result, "asset")).value_or(0);
   uint64_t rows = 0;
   for (const Object& entry : JsonObjects(result, kind)) {
@@ -60,7 +60,7 @@ void Print(const Object& result, uint64_t max) {
     for (const boost::json::value& line : JsonArray(result, told))
       Complain("%s: %s\n", told, line.is_string() ? line.get_string().c_str() : "");
   }
-  Table table({"result", "theirs", "date", "amount", "ours", "date", "amount", "line"});
+  TextTable table({"result", "theirs", "date", "amount", "ours", "date", "amount", "line"});
   uint64_t most = 0;
   for (const char* kind : {"differing", "missing_here", "missing_there", "proposed"})
     most = std::max(most, AddRows(result, kind, max, &table));

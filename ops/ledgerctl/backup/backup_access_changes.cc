@@ -6,13 +6,14 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "backup/replay/access_changes.h"
 #include "base/json/json_fields.h"
-#include "ops/ledgerctl/backup/backup_books.h"
+#include "base/text/moment.h"
+#include "ops/ledgerctl/backup/backup_flags.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "services/auth/access_list.h"
 
 namespace paxledger {
 namespace {
@@ -37,67 +38,7 @@ Exit codes:
   4  the store does not respond
 )";
 
-constexpr ShardId kAccessShard{0};
-
-/// Builds the one shard that stores access, and reads its access list as it was at a given time.
-class AccessHistory : public backup::JournalSink {
- public:
-  AccessHistory(backup::BuiltBooks& books, int64_t at_us) : books_(books), at_us_(at_us) {}
-
-  absl::Status Take(const backup::CopiedEntry& entry) override {
-    if (entry.shard != kAccessShard) return absl::OkStatus();
-    if (!earlier_.has_value() && entry.mark.clock_us > at_us_) earlier_ = Latest();
-    return books_.Add(entry.shard, entry.value);
-  }
-
-  AccessList Earlier() const { return earlier_.has_value() ? *earlier_ : Latest(); }
-  AccessList Latest() const {
-    AccessList list;
-    for (const backup::BuiltBooks::AccountLine& row : books_.AccountsOf("!access")) {
-      if (row.id != "head" && !row.id.starts_with(kRowsOfKeys) && !row.id.starts_with(kRowsOfRefusals))
-        continue;
-      if (std::optional<AccessChange> change = DecodeAccessChange(row.account.spec.metadata))
-        list.Take(*std::move(change));
-    }
-    return list;
-  }
-
- private:
-  backup::BuiltBooks& books_;
-  int64_t at_us_;
-  std::optional<AccessList> earlier_;
-};
-
-struct LostChange {
-  std::string_view change;
-  std::string name;
-  std::string_view effect;
-};
-
-std::vector<LostChange> CompareAccess(const AccessList& restored, const AccessList& latest) {
-  std::vector<LostChange> lost;
-  for (const auto& [name, key] : latest.keys) {
-    const auto found = restored.keys.find(name);
-    const KeyRecord* earlier =
-        found == restored.keys.end() || found->second.revoked_at_us != 0 ? nullptr : &found->second;
-    if (earlier == nullptr) {
-      if (key.revoked_at_us == 0) lost.push_back({"created", name, "the key is missing: create it again"});
-    } else if (key.revoked_at_us != 0 || key.made_at_us != earlier->made_at_us) {
-      lost.push_back({"revoked", name, "the key works again: revoke it"});
-      if (key.revoked_at_us == 0)
-        lost.push_back({"created", name, "a new key had this name: create it again"});
-    } else if (key != *earlier) {
-      lost.push_back({"rotated", name, "only the old secret works: rotate the key"});
-    }
-  }
-  for (const auto& [name, block] : latest.refusals) {
-    const auto found = restored.refusals.find(name);
-    if (found != restored.refusals.end() && found->second == block) continue;
-    lost.push_back({"token_block", absl::StrCat(block.issuer, " ", block.claim, "=", block.value),
-                    "the block was added or changed: repeat that"});
-  }
-  return lost;
-}
+using backup::LostChange;
 
 void PrintLostChanges(const Arguments& arguments, const std::vector<LostChange>& lost) {
   if (arguments.Given("json")) {
@@ -109,7 +50,7 @@ void PrintLostChanges(const Arguments& arguments, const std::vector<LostChange>&
   } else if (lost.empty()) {
     Say("the backup has no change to API keys or blocked tokens after %s\n", arguments.Get("after"));
   } else {
-    Table table({"change", "key or token", "in the restored cluster"});
+    TextTable table({"change", "key or token", "in the restored cluster"});
     for (const LostChange& one : lost)
       table.Add({std::string(one.change), one.name, std::string(one.effect)});
     WriteTable(table);
@@ -120,18 +61,14 @@ ExitCode ListAccessChanges(const Arguments& arguments) {
   if (!arguments.Given("after"))
     return ReportUsage(kName,
                        absl::InvalidArgumentError("--after is required: give the time that you restored to"));
-  const absl::StatusOr<int64_t> after_us = backup::ReadMoment(arguments.Get("after"));
+  const absl::StatusOr<int64_t> after_us = ParseMoment(arguments.Get("after"));
   if (!after_us.ok()) return ReportUsage(kName, after_us.status());
-  const absl::StatusOr<BackupBooks> archive = BackupBooks::Open(arguments);
-  if (!archive.ok()) return ReportBackupTrouble(kName, archive.status());
-  const absl::StatusOr<backup::Cut> cut = archive->FindCut("");
-  if (!cut.ok()) return ReportBackupTrouble(kName, cut.status());
-  const absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> books = archive->NewBooks();
-  if (!books.ok()) return ReportFailure(kName, books.status());
-  AccessHistory history(**books, *after_us);
-  if (const absl::Status fed = archive->Feed(*cut, history); !fed.ok()) return ReportFailure(kName, fed);
-  (*books)->Finish();
-  PrintLostChanges(arguments, CompareAccess(history.Earlier(), history.Latest()));
+  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  if (!opened.ok()) return ReportBackupError(kName, opened.status());
+  const absl::StatusOr<std::vector<LostChange>> lost =
+      backup::FindLostAccessChanges(opened->source, opened->listing, *after_us, opened->workspace);
+  if (!lost.ok()) return ReportBackupError(kName, lost.status());
+  PrintLostChanges(arguments, *lost);
   return ExitCode::kOk;
 }
 

@@ -10,11 +10,11 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
 #include "audit/report/text.h"
+#include "backup/format/age.h"
+#include "backup/format/listing.h"
+#include "backup/replay/recovery_point.h"
+#include "backup/snapshots/catalog.h"
 #include "base/json/json_fields.h"
-#include "ops/backup/age.h"
-#include "ops/backup/archive.h"
-#include "ops/backup/cut.h"
-#include "ops/backup/snapshots/catalog.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -118,78 +118,78 @@ uint64_t EntriesOf(const std::vector<backup::Mark>& marks) {
 }
 
 /// A cluster's books in the store, and how their last drill ended.
-struct Shelf {
-  backup::ArchiveView archive;
+struct BackupSummary {
+  backup::BackupListing listing;
   std::string drill_at;  // empty: there was none
   std::string drill_verdict;
   std::string snapshot_at;  // empty: there is none
 };
 
-absl::StatusOr<Shelf> ReadShelf(backup::Store& store, const std::string& cluster) {
-  absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(store, cluster);
-  if (!archive.ok()) return archive.status();
-  Shelf shelf{*std::move(archive), "", "", ""};
+absl::StatusOr<BackupSummary> ReadSummary(ObjectStore& store, const std::string& cluster) {
+  absl::StatusOr<backup::BackupListing> listing = backup::ReadListing(store, cluster);
+  if (!listing.ok()) return listing.status();
+  BackupSummary summary{*std::move(listing), "", "", ""};
   const absl::StatusOr<std::vector<backup::ListedSnapshot>> snapshots = backup::ListSnapshots(store, cluster);
   if (!snapshots.ok()) return snapshots.status();
-  if (!snapshots->empty()) shelf.snapshot_at = audit::TimeText(snapshots->front().created_at_us);
-  const absl::StatusOr<std::vector<backup::StoredObject>> drills = store.List(cluster + "/drills/");
+  if (!snapshots->empty()) summary.snapshot_at = audit::TimeText(snapshots->front().created_at_us);
+  const absl::StatusOr<std::vector<StoredObject>> drills = store.List(cluster + "/drills/");
   if (!drills.ok()) return drills.status();
-  if (drills->empty()) return shelf;
+  if (drills->empty()) return summary;
   const absl::StatusOr<std::string> record = store.Get(drills->back().name);
   if (!record.ok()) return record.status();
   const absl::StatusOr<boost::json::object> read = ParseJsonObject(*record);
   if (!read.ok()) return absl::DataLossError(absl::StrCat(drills->back().name, " is damaged"));
   const boost::json::object& drill = JsonObject(*read, "drill");
-  shelf.drill_at = JsonText(drill, "at");
-  shelf.drill_verdict = JsonText(drill, "verdict");
-  return shelf;
+  summary.drill_at = JsonText(drill, "at");
+  summary.drill_verdict = JsonText(drill, "verdict");
+  return summary;
 }
 
-void AppendArchive(const Shelf& shelf, std::string* out) {
-  const backup::ArchiveView& archive = shelf.archive;
+void AppendBackup(const BackupSummary& summary, std::string* out) {
+  const backup::BackupListing& listing = summary.listing;
   JsonFields to(out);
-  to.TextOrNull("last_drill_at", shelf.drill_at).TextOrNull("last_drill", shelf.drill_verdict);
-  to.TextOrNull("last_snapshot_at", shelf.snapshot_at);
-  to.Text("cluster_id", archive.cluster_id)
-      .Flag("whole", !archive.has_hole())
-      .Number("shards", archive.whole.size());
-  to.TextOrNull("complete_at", archive.complete_at_us() > 0 ? audit::TimeText(archive.complete_at_us()) : "");
-  const int64_t until_us = backup::RestorableUntil(archive);
+  to.TextOrNull("last_drill_at", summary.drill_at).TextOrNull("last_drill", summary.drill_verdict);
+  to.TextOrNull("last_snapshot_at", summary.snapshot_at);
+  to.Text("cluster_id", listing.cluster_id)
+      .Flag("whole", !listing.has_hole())
+      .Number("shards", listing.whole.size());
+  to.TextOrNull("complete_at", listing.complete_at_us() > 0 ? audit::TimeText(listing.complete_at_us()) : "");
+  const int64_t until_us = backup::RestorableUntil(listing);
   to.TextOrNull("restorable_until", until_us > 0 ? audit::TimeText(until_us) : "");
-  to.Number("entries", EntriesOf(archive.whole))
-      .Number("entries_missing", EntriesOf(archive.newest) - EntriesOf(archive.whole));
-  to.Number("bytes", archive.bytes).Number("writers", archive.writers.size());
+  to.Number("entries", EntriesOf(listing.whole))
+      .Number("entries_missing", EntriesOf(listing.newest) - EntriesOf(listing.whole));
+  to.Number("bytes", listing.bytes).Number("writers", listing.writers.size());
 }
 
-void Print(const Shelf& shelf) {
-  const backup::ArchiveView& archive = shelf.archive;
-  Say("cluster %s: %s entries in %d shards, %s MiB\n", archive.cluster_id, Grouped(EntriesOf(archive.whole)),
-      archive.whole.size(), Grouped(archive.bytes >> 20));
-  for (const std::string& writer : archive.damaged)
+void Print(const BackupSummary& summary) {
+  const backup::BackupListing& listing = summary.listing;
+  Say("cluster %s: %s entries in %d shards, %s MiB\n", listing.cluster_id, Grouped(EntriesOf(listing.whole)),
+      listing.whole.size(), Grouped(listing.bytes >> 20));
+  for (const std::string& writer : listing.damaged)
     Say("  cannot tell what this backup writer stored: %s\n", writer);
-  if (shelf.drill_at.empty()) {
+  if (summary.drill_at.empty()) {
     Say("  never verified: run `ledgerctl backup verify` to test a restore\n");
   } else {
-    Say("  last verification: %s at %s\n", shelf.drill_verdict, shelf.drill_at);
+    Say("  last verification: %s at %s\n", summary.drill_verdict, summary.drill_at);
   }
-  if (shelf.snapshot_at.empty()) {
+  if (summary.snapshot_at.empty()) {
     Say("  no snapshot, so a restore replays all entries: run `ledgerctl backup verify --state DIR`\n");
   } else {
-    Say("  last snapshot: %s\n", shelf.snapshot_at);
+    Say("  last snapshot: %s\n", summary.snapshot_at);
   }
-  if (const int64_t until_us = backup::RestorableUntil(archive); until_us > 0)
+  if (const int64_t until_us = backup::RestorableUntil(listing); until_us > 0)
     Say("  a point-in-time restore is possible up to %s\n", audit::TimeText(until_us));
-  if (!archive.has_hole()) {
-    const int64_t at_us = archive.complete_at_us();
+  if (!listing.has_hole()) {
+    const int64_t at_us = listing.complete_at_us();
     if (at_us > 0)
       Say("  the backup has no gaps, and last caught up with the cluster at %s (%s)\n",
           audit::TimeText(at_us), AgeText(at_us));
     if (at_us == 0) Say("  the first copy is not finished\n");
     return;
   }
-  for (size_t shard = 0; shard < archive.whole.size(); ++shard) {
-    const uint64_t whole = archive.whole[shard].index.value;
-    if (archive.newest[shard].index.value > whole)
+  for (size_t shard = 0; shard < listing.whole.size(); ++shard) {
+    const uint64_t whole = listing.whole[shard].index.value;
+    if (listing.newest[shard].index.value > whole)
       Say("  MISSING: shard %d has a gap after entry %s\n", shard, Grouped(whole));
   }
   Say("  run `ledgerctl backup run` to copy the missing entries again\n");
@@ -199,27 +199,27 @@ ExitCode ShowStatus(const Arguments& arguments) {
   if (!arguments.Given("from"))
     return ReportUsage(kStatusName,
                        absl::InvalidArgumentError("--from is required: give the location of the backup"));
-  const absl::StatusOr<std::unique_ptr<backup::Store>> store = backup::OpenStore(arguments.Get("from"));
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> store = OpenStore(arguments.Get("from"));
   if (!store.ok()) return ReportUsage(kStatusName, store.status());
-  const absl::StatusOr<std::vector<std::string>> clusters = backup::ListArchives(**store);
+  const absl::StatusOr<std::vector<std::string>> clusters = backup::ListBackups(**store);
   if (!clusters.ok()) return ReportFailure(kStatusName, clusters.status());
-  std::vector<Shelf> archives;
+  std::vector<BackupSummary> backups;
   bool whole = !clusters->empty();
   for (const std::string& cluster : *clusters) {
-    absl::StatusOr<Shelf> shelf = ReadShelf(**store, cluster);
-    if (!shelf.ok()) return ReportFailure(kStatusName, shelf.status());
-    whole = whole && !shelf->archive.has_hole();
-    archives.push_back(*std::move(shelf));
+    absl::StatusOr<BackupSummary> summary = ReadSummary(**store, cluster);
+    if (!summary.ok()) return ReportFailure(kStatusName, summary.status());
+    whole = whole && !summary->listing.has_hole();
+    backups.push_back(*std::move(summary));
   }
   if (const std::string warning = (*store)->listing_warning(); !warning.empty() && !whole)
     Complain("%s: %s\n", kStatusName, warning);
   if (arguments.Given("json")) {
     std::string out;
-    JsonFields(&out).List("clusters", archives, AppendArchive);
+    JsonFields(&out).List("clusters", backups, AppendBackup);
     WriteJson(out);
   } else {
-    if (archives.empty()) Say("there is no backup\n");
-    for (const Shelf& shelf : archives) Print(shelf);
+    if (backups.empty()) Say("there is no backup\n");
+    for (const BackupSummary& summary : backups) Print(summary);
   }
   return whole ? ExitCode::kOk : ExitCode::kUnfinished;
 }

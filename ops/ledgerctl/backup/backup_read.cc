@@ -7,9 +7,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
+#include "backup/replay/ledger_export.h"
 #include "base/json/json_fields.h"
-#include "ops/backup/ledger_export.h"
-#include "ops/ledgerctl/backup/backup_books.h"
+#include "base/text/moment.h"
+#include "ops/ledgerctl/backup/backup_flags.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/table.h"
@@ -50,7 +51,7 @@ std::vector<Flag> ReadFlags() {
        {"after", "TIME", "", "with csv: only later transfers, which a restore to this time leaves out"}});
 }
 
-using Line = backup::BuiltBooks::AccountLine;
+using Line = backup::AccountLine;
 
 constexpr std::pair<std::string_view, audit::JournalFormat> kJournals[] = {
     {"hledger", audit::JournalFormat::kHledger},
@@ -97,7 +98,7 @@ void Print(const Arguments& arguments, const std::vector<Line>& lines, int64_t a
     WriteJson(out);
     return;
   }
-  Table table({"account", "asset", "debits", "credits", "held debits", "held credits"});
+  TextTable table({"account", "asset", "debits", "credits", "held debits", "held credits"});
   for (const Line& line : lines) {
     table.Add({line.id, line.account.spec.asset,
                audit::MoneyText(line.account.totals.debits_posted, line.account.spec.asset),
@@ -118,20 +119,11 @@ absl::Status Export(const backup::LedgerPart& part, const std::string& format, i
   return written && FlushOutput() ? made : absl::FailedPreconditionError("standard output cannot be written");
 }
 
-ExitCode Run(const Arguments& arguments) {
-  if (absl::Status format = CheckFormat(arguments); !format.ok()) return ReportUsage(kName, format);
-  const absl::StatusOr<int64_t> after_us =
-      arguments.Given("after") ? backup::ReadMoment(arguments.Get("after")) : absl::StatusOr<int64_t>(0);
-  if (!after_us.ok()) return ReportUsage(kName, after_us.status());
-  const absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
-  if (!books.ok()) return ReportBackupTrouble(kName, books.status());
-  const absl::StatusOr<backup::Cut> cut = books->FindCut(arguments.Get("at"));
-  if (!cut.ok()) return ReportBackupTrouble(kName, cut.status());
-  const absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = books->Build(*cut);
-  if (!built.ok()) return ReportFailure(kName, built.status());
-  backup::LedgerPart part{**built, arguments.Get("ledger"), arguments.Get("account"),
-                          (*built)->AccountsOf(arguments.Get("ledger")), cut->at_us};
-  for (const backup::Mark& mark : cut->shards) part.at_us = std::max(part.at_us, mark.clock_us);
+ExitCode ShowLedger(const Arguments& arguments, backup::Replayer& replayed, const backup::Cut& cut,
+                    int64_t after_us) {
+  backup::LedgerPart part{replayed, arguments.Get("ledger"), arguments.Get("account"),
+                          backup::AccountsOf(replayed, arguments.Get("ledger")), cut.at_us};
+  for (const backup::Mark& mark : cut.shards) part.at_us = std::max(part.at_us, mark.clock_us);
   if (!part.account.empty())
     std::erase_if(part.accounts, [&](const Line& line) { return line.id != part.account; });
   if (part.accounts.empty()) {
@@ -143,8 +135,26 @@ ExitCode Run(const Arguments& arguments) {
     Print(arguments, part.accounts, part.at_us);
     return ExitCode::kOk;
   }
-  const absl::Status exported = Export(part, arguments.Get("format"), *after_us);
+  const absl::Status exported = Export(part, arguments.Get("format"), after_us);
   return exported.ok() ? ExitCode::kOk : ReportFailure(kName, exported);
+}
+
+ExitCode Run(const Arguments& arguments) {
+  if (absl::Status format = CheckFormat(arguments); !format.ok()) return ReportUsage(kName, format);
+  const absl::StatusOr<int64_t> after_us =
+      arguments.Given("after") ? ParseMoment(arguments.Get("after")) : absl::StatusOr<int64_t>(0);
+  if (!after_us.ok()) return ReportUsage(kName, after_us.status());
+  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  if (!opened.ok()) return ReportBackupError(kName, opened.status());
+  const absl::StatusOr<backup::Cut> cut = FindCut(*opened, arguments.Get("at"));
+  if (!cut.ok()) return ReportBackupError(kName, cut.status());
+  ExitCode code = ExitCode::kOk;
+  const absl::Status read = backup::ReadReplayed(opened->source, opened->listing, *cut, opened->workspace,
+                                                 [&](backup::Replayer& replayed) {
+                                                   code = ShowLedger(arguments, replayed, *cut, *after_us);
+                                                   return absl::OkStatus();
+                                                 });
+  return read.ok() ? code : ReportFailure(kName, read);
 }
 
 }  // namespace

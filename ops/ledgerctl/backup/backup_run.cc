@@ -12,16 +12,16 @@
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
 #include "audit/report/text.h"
+#include "backup/writer/copier.h"
 #include "base/json/json_fields.h"
 #include "base/metrics/metrics.h"
 #include "base/system_clock.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
-#include "ops/backup/copier.h"
-#include "ops/ledgerctl/backup/backup_door.h"
 #include "ops/ledgerctl/backup/backup_writer.h"
 #include "ops/ledgerctl/backup/help_backup.h"
-#include "ops/ledgerctl/backup/metrics_door.h"
+#include "ops/ledgerctl/backup/https_journal_source.h"
+#include "ops/ledgerctl/backup/metrics_server.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/table.h"
@@ -107,7 +107,7 @@ class ReloadingClient {
     return true;
   }
   /// Calls `Reload` at most once a second, and logs the result.
-  void Refresh(HttpsJournalDoor& journals) {
+  void Refresh(HttpsJournalSource& journals) {
     const int64_t now_us = SystemClock().MonotonicMicros();
     if (now_us - looked_us_ < 1'000'000) return;
     looked_us_ = now_us;
@@ -246,7 +246,7 @@ ExitCode ReportDone(const Arguments& arguments, const backup::Copier& copier) {
   return ExitCode::kOk;
 }
 
-ExitCode Follow(const Arguments& arguments, ReloadingClient& client, HttpsJournalDoor& journals,
+ExitCode Follow(const Arguments& arguments, ReloadingClient& client, HttpsJournalSource& journals,
                 backup::Copier& copier, Display& display) {
   const bool once = arguments.Given("once");
   SystemClock clock;
@@ -295,26 +295,26 @@ ExitCode RunBackup(const Arguments& arguments) {
   if (!every.ok()) return ReportUsage(kName, every.status());
   const absl::StatusOr<uint64_t> rate = arguments.GetNumber("rate", 1, 100'000);
   if (!rate.ok()) return ReportUsage(kName, rate.status());
-  const auto open = [&] { return backup::OpenStore(arguments.Get("to"), backup::StoreUse::kWriter); };
-  const absl::StatusOr<std::unique_ptr<backup::Store>> store = open();
+  const auto open = [&] { return OpenStore(arguments.Get("to"), StoreUse::kWriter); };
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> store = open();
   if (!store.ok()) return ReportUsage(kName, store.status());
-  const absl::StatusOr<std::unique_ptr<backup::Store>> upkeep_store = open();
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> upkeep_store = open();
   if (!upkeep_store.ok()) return ReportUsage(kName, upkeep_store.status());
   ReloadingClient client(arguments);
   if (const absl::StatusOr<bool> loaded = client.Reload(); !loaded.ok())
     return ReportUsage(kName, loaded.status());
   StopOnSignal();
-  HttpsJournalDoor journals(client.get(), arguments.Get("data-centre"));
+  HttpsJournalSource journals(client.get(), arguments.Get("data-centre"));
   SystemClock clock;
   backup::Copier copier(journals, **store, clock,
                         {*std::move(recipients), absl::ToInt64Microseconds(*every), *rate << 20, NameWriter,
                          upkeep_store->get()});
   Metrics metrics;
   Display display(copier, metrics);
-  std::unique_ptr<MetricsDoor> door;
+  std::unique_ptr<MetricsServer> door;
   if (arguments.Given("metrics")) {
-    absl::StatusOr<std::unique_ptr<MetricsDoor>> opened =
-        MetricsDoor::Open(arguments.Get("metrics"), metrics, [&display] { display.RefreshAge(); });
+    absl::StatusOr<std::unique_ptr<MetricsServer>> opened =
+        MetricsServer::Open(arguments.Get("metrics"), metrics, [&display] { display.RefreshAge(); });
     if (!opened.ok()) return ReportUsage(kName, opened.status());
     door = *std::move(opened);
   }

@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "backup/writer/salvage.h"
 #include "base/json/json_fields.h"
 #include "base/system_clock.h"
-#include "ops/backup/salvage.h"
-#include "ops/ledgerctl/backup/backup_books.h"
+#include "ops/ledgerctl/backup/backup_flags.h"
 #include "ops/ledgerctl/backup/backup_writer.h"
 #include "ops/ledgerctl/backup/help_backup.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -45,16 +45,16 @@ absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
   if (!document.ok()) return document.status();
   const absl::StatusOr<Genesis> genesis = ParseGenesis(*document, arguments.Get("genesis"));
   if (!genesis.ok()) return genesis.status();
-  const absl::StatusOr<std::unique_ptr<backup::Store>> store =
-      backup::OpenStore(arguments.Get("to"), backup::StoreUse::kSalvage);
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> store =
+      OpenStore(arguments.Get("to"), StoreUse::kSalvage);
   if (!store.ok()) return store.status();
-  const absl::StatusOr<backup::ArchiveView> archive = backup::ReadArchive(**store, genesis->cluster_id);
-  if (!archive.ok()) return archive.status();
-  if (archive->whole.size() != genesis->shards)
+  const absl::StatusOr<backup::BackupListing> listing = backup::ReadListing(**store, genesis->cluster_id);
+  if (!listing.ok()) return listing.status();
+  if (listing->whole.size() != genesis->shards)
     return absl::FailedPreconditionError(
         absl::StrCat("the store has no backup of cluster ", genesis->cluster_id));
-  backup::ArchiveWriter writer(**store, genesis->cluster_id, NameWriter(), *std::move(recipients),
-                               archive->whole);
+  backup::SliceWriter writer(**store, genesis->cluster_id, NameWriter(), *std::move(recipients),
+                             listing->whole);
   writer.set_main_ledger(genesis->main_together ? "together" : "spread");
   if (absl::Status begun = writer.Begin(); !begun.ok()) return begun;
   return backup::Salvage(*genesis, arguments.positional(), writer, SystemClock().WallMicros());
@@ -62,7 +62,7 @@ absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
 
 ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<backup::Salvaged> salvaged = Add(arguments);
-  if (!salvaged.ok()) return ReportBackupTrouble(kName, salvaged.status());
+  if (!salvaged.ok()) return ReportBackupError(kName, salvaged.status());
   if (arguments.Given("json")) {
     std::string out;
     JsonFields(&out).Number("entries", salvaged->entries).Number("shards_undecided", salvaged->undecided);

@@ -1,3 +1,5 @@
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
 #include <memory>
@@ -8,13 +10,14 @@
 #include "absl/functional/function_ref.h"
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
-#include "ops/ledgerctl/backup/backup_books.h"
+#include "audit/report/text.h"
+#include "backup/verify/everything.h"
+#include "backup/verify/incremental.h"
+#include "backup/verify/result.h"
+#include "ops/ledgerctl/backup/backup_flags.h"
 #include "ops/ledgerctl/backup/help_backup.h"
-#include "ops/ledgerctl/backup/verify_audit.h"
-#include "ops/ledgerctl/backup/verify_incremental.h"
-#include "ops/ledgerctl/backup/verify_replay.h"
-#include "ops/ledgerctl/backup/verify_result.h"
 #include "ops/ledgerctl/cli/commands.h"
+#include "ops/ledgerctl/cli/table.h"
 #include "ops/ledgerctl/cli/terminal.h"
 
 namespace paxledger {
@@ -62,30 +65,40 @@ std::vector<Flag> VerifyFlags() {
   return flags;
 }
 
-absl::Status VerifyEverything(const BackupBooks& books, VerifyResult* result) {
-  const absl::StatusOr<backup::Cut> cut = books.FindCut("");
-  if (!cut.ok()) return cut.status();
-  result->until_us = cut->at_us;
-  const absl::StatusOr<std::unique_ptr<backup::BuiltBooks>> built = books.NewBooks();
-  if (!built.ok()) return built.status();
-  {
-    ComparingReplay replay(*result, cut->shards.size(), backup::JournalPosition{cut->shards, {}}.entries());
-    replay.set_books(**built);
-    if (absl::Status fed = books.Feed(*cut, replay); !fed.ok()) return fed;
+std::string MibRoundedUp(uint64_t bytes) { return Grouped((bytes + (1 << 20) - 1) >> 20); }
+
+void PrintIncremental(const backup::IncrementalResult& run) {
+  Say("new since the last run: %s entries\n", Grouped(run.new_entries));
+  Say("read again: %s of %s MiB of older data\n", MibRoundedUp(run.reread_bytes),
+      MibRoundedUp(run.stored_bytes));
+  for (const std::string& damage : run.snapshot_damage)
+    Say("warning: the last snapshot was damaged: %s\n", damage);
+  if (!run.snapshot.empty())
+    Say("snapshot: %s, %s MiB uploaded\n", run.snapshot, MibRoundedUp(run.uploaded_bytes));
+}
+
+void PrintVerifyResult(const backup::VerifyResult& result) {
+  for (const std::string& finding : result.findings) Say("finding: %s\n", finding);
+  Say("restored: %s entries, %s transfers\n", Grouped(result.entries), Grouped(result.transfers));
+  if (result.last_entry_us > 0) {
+    Say("newest restored entry: %s\n", audit::TimeText(result.last_entry_us));
+    Say("guaranteed complete up to: %s\n", audit::TimeText(result.until_us));
   }
-  for (const backup::Mark& mark : cut->shards)
-    result->last_entry_us = std::max(result->last_entry_us, mark.clock_us);
-  (*built)->Finish();
-  return AuditRestoredData(**built, books.folder() + "/audit", std::nullopt, result);
+  Say("compared with %s state digests from the replicas, and %s signed tree heads\n", Grouped(result.states),
+      Grouped(result.heads));
+  if (result.incremental.has_value()) PrintIncremental(*result.incremental);
+  Say("%s in %.0f s\n", result.passed() ? "PASSED" : "FAILED", result.seconds);
 }
 
 /// Runs `verify`, then prints and stores its result.
-ExitCode VerifyAndRecord(const Arguments& arguments, backup::Store& store, const std::string& cluster_id,
-                         absl::FunctionRef<absl::Status(VerifyResult*)> verify) {
-  VerifyResult result;
+ExitCode VerifyAndRecord(const Arguments& arguments, const backup::BackupSource& source,
+                         const backup::Workspace& workspace,
+                         absl::FunctionRef<absl::Status(backup::VerifyResult*)> verify) {
+  backup::VerifyResult result;
   result.at_us = absl::ToUnixMicros(absl::Now());
   const auto began = std::chrono::steady_clock::now();
   const absl::Status verified = verify(&result);
+  workspace.show_progress({});
   if (absl::IsDataLoss(verified)) {
     result.AddIncomplete(std::string(verified.message()));
   } else if (!verified.ok()) {
@@ -95,11 +108,12 @@ ExitCode VerifyAndRecord(const Arguments& arguments, backup::Store& store, const
   if (!result.findings.empty() && result.passed()) result.verdict = "fail";
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
   if (arguments.Given("json")) {
-    WriteJson(VerifyResultJson(result, cluster_id));
+    WriteJson(VerifyResultJson(result, source.cluster_id));
   } else {
     PrintVerifyResult(result);
   }
-  if (absl::Status kept = StoreVerifyResult(store, cluster_id, result, arguments.Get("signing-key"));
+  if (absl::Status kept =
+          StoreVerifyResult(*source.store, source.cluster_id, result, arguments.Get("signing-key"));
       !kept.ok())
     return ReportFailure(kName, kept);
   if (result.passed()) return ExitCode::kOk;
@@ -111,11 +125,11 @@ ExitCode VerifyWithScratch(const Arguments& arguments) {
     if (arguments.Given(flag))
       return ReportUsage(kName, absl::InvalidArgumentError(absl::StrCat("--", flag, " needs --state")));
   }
-  const absl::StatusOr<BackupBooks> books = BackupBooks::Open(arguments);
-  if (!books.ok()) return ReportBackupTrouble(kName, books.status());
-  return VerifyAndRecord(arguments, books->store(), books->archive().cluster_id, [&](VerifyResult* result) {
-    absl::Status verified = VerifyEverything(*books, result);
-    if (books->archive().has_hole()) result->AddIncomplete(kHoleFinding);
+  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  if (!opened.ok()) return ReportBackupError(kName, opened.status());
+  return VerifyAndRecord(arguments, opened->source, opened->workspace, [&](backup::VerifyResult* result) {
+    absl::Status verified = VerifyEverything(opened->source, opened->listing, opened->workspace, result);
+    if (opened->listing.has_hole()) result->AddIncomplete(backup::kHoleFinding);
     return verified;
   });
 }
@@ -125,12 +139,20 @@ ExitCode VerifyWithState(const Arguments& arguments) {
   if (!reread_mib.ok()) return ReportUsage(kName, reread_mib.status());
   const absl::StatusOr<absl::Duration> save_every = arguments.GetDuration("save-every");
   if (!save_every.ok()) return ReportUsage(kName, save_every.status());
-  const IncrementalOptions options{arguments.Get("state"), *reread_mib << 20, *save_every,
-                                   !arguments.Given("no-snapshot")};
-  const absl::StatusOr<BackupSource> source = OpenBackupSource(arguments);
-  if (!source.ok()) return ReportBackupTrouble(kName, source.status());
-  return VerifyAndRecord(arguments, *source->store, source->cluster_id,
-                         [&](VerifyResult* result) { return VerifyIncrementally(*source, options, result); });
+  const auto give_up = [folder = arguments.Get("state")] {
+    Complain("%s: cannot write to %s: put --state on a working disk with enough free space\n", kName, folder);
+    ::_exit(static_cast<int>(ExitCode::kUsage));
+  };
+  const backup::IncrementalOptions options{
+      {arguments.Get("state"), give_up, ProgressDisplay({"entries", "findings"})},
+      *reread_mib << 20,
+      *save_every,
+      !arguments.Given("no-snapshot")};
+  const absl::StatusOr<backup::BackupSource> source = OpenBackupSource(arguments);
+  if (!source.ok()) return ReportBackupError(kName, source.status());
+  return VerifyAndRecord(arguments, *source, options.workspace, [&](backup::VerifyResult* result) {
+    return VerifyIncrementally(*source, options, result);
+  });
 }
 
 ExitCode VerifyBackup(const Arguments& arguments) {

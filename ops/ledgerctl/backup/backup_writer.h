@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
-#include "ops/backup/age.h"
+#include "backup/format/age.h"
 
 // What the commands share that write to a backup.
 namespace paxledger {

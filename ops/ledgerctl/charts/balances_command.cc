@@ -54,7 +54,7 @@ ExitCode ShowNamedBalances(const Arguments& arguments, Client& client) {
   const ClientAnswer answer = client.Call({.target = WithQuery(LedgerPath(arguments) + "/balances", query)});
   const absl::StatusOr<boost::json::object> page = ReadObject(answer);
   if (!page.ok()) return ReportFailure(kName, page.status());
-  Table table({"account", "asset", "normal side", "balance", "available"});
+  TextTable table({"account", "asset", "normal side", "balance", "available"});
   for (const boost::json::object& row : JsonObjects(*page, "data")) {
     const std::string asset = JsonText(row, "asset");
     const boost::json::object& balances = JsonObject(row, "balances");
@@ -82,8 +82,8 @@ ExitCode ShowBalances(const Arguments& arguments, Client& client) {
                    arguments.Given("unclassified") ? "&unclassified=true" : "",
                    has_pattern ? "&match=" + UrlEncode(arguments.positional().front()) : "");
   const std::string all = has_pattern ? arguments.positional().front() : "**";
-  Table table({"group", "asset", "accounts", "debit balances", "credit balances", "debits pending",
-               "credits pending"});
+  TextTable table({"group", "asset", "accounts", "debit balances", "credit balances", "debits pending",
+                   "credits pending"});
   return ShowList(
       kName, arguments, client,
       {.path = LedgerPath(arguments) + "/balances",

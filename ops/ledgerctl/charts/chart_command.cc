@@ -159,7 +159,7 @@ ExitCode SetChart(const Arguments& arguments, Client& client) {
 
 }  // namespace
 
-CliCommand ChartCommand() {
+CliCommand ChartCliCommand() {
   return {kName,
           kHelp,
           ChartFlags(),

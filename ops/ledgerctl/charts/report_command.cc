@@ -59,7 +59,7 @@ constexpr ReportHeading kIncomeStatementHeadings[] = {{"revenue", "Revenue", "re
 void PrintReportOfAsset(const boost::json::object& row, std::span<const ReportHeading> headings) {
   const std::string asset = JsonText(row, "asset");
   const std::vector<boost::json::object> classes = JsonObjects(row, "classes");
-  Table table({asset, "accounts", "amount"});
+  TextTable table({asset, "accounts", "amount"});
   for (const ReportHeading& heading : headings) {
     if (heading.hides_zero && JsonText(row, heading.field) == "0") continue;
     table.Add({heading.label, "", JsonMoney(row, heading.field, asset)});
@@ -104,7 +104,7 @@ ExitCode ShowFinancialReport(const Arguments& arguments, Client& client) {
 }
 
 ExitCode ShowUncleared(const Arguments& arguments, Client& client) {
-  Table table({"account", "asset", "balance", "since", "hours", "overdue"});
+  TextTable table({"account", "asset", "balance", "since", "hours", "overdue"});
   return ShowList(
       kName, arguments, client,
       {LedgerPath(arguments) + "/uncleared-accounts", arguments.Given("overdue") ? "&overdue=true" : ""},

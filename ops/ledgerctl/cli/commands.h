@@ -17,7 +17,7 @@ CliCommand AccountCommand();
 CliCommand TransferCommand();
 CliCommand TransactionCommand();
 CliCommand LedgerCommand();
-CliCommand ChartCommand();
+CliCommand ChartCliCommand();
 CliCommand BalancesCommand();
 CliCommand ReportCommand();
 CliCommand PeriodCommand();
@@ -33,7 +33,7 @@ CliCommand AlertsCommand();
 CliCommand DoctorCommand();
 CliCommand CapacityCommand();
 CliCommand ClusterCommand();
-CliCommand ArchiveCommand();
+CliCommand ArchiveCliCommand();
 CliCommand AuditCommand();  // quick
 CliCommand AuditRunCommand();
 CliCommand AuditReportCommand();

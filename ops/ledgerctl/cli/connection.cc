@@ -9,8 +9,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
+#include "base/json/exact_json.h"
 #include "base/limits.h"
-#include "clients/cpp/src/exact_json.h"
 #include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -148,37 +148,6 @@ ClientAnswer CallAtLiveEndpoint(Client& client, ClientRequest request) {
     if (found.failure.ok()) request.prefer = found.endpoint;
   }
   return client.Call(std::move(request));
-}
-
-std::string UrlEncode(std::string_view text) {
-  static constexpr char kHex[] = "0123456789ABCDEF";
-  std::string out;
-  for (const char c : text) {
-    const bool plain = absl::ascii_isalnum(static_cast<unsigned char>(c)) ||
-                       std::string_view("-._~:@").find(c) != std::string_view::npos;
-    if (plain) {
-      out.push_back(c);
-    } else {
-      out.push_back('%');
-      out.push_back(kHex[static_cast<unsigned char>(c) >> 4]);
-      out.push_back(kHex[static_cast<unsigned char>(c) & 15]);
-    }
-  }
-  return out;
-}
-
-absl::Status AnswerStatus(const ClientAnswer& answer) {
-  if (!answer.failure.ok() && answer.unsure) {
-    return absl::UnknownError(absl::StrCat("the outcome is not known, and the change may have been made (",
-                                           answer.failure.message(), ")"));
-  }
-  if (!answer.failure.ok()) return answer.failure;
-  if (answer.http_status >= 200 && answer.http_status < 300) return absl::OkStatus();
-  const std::string text = DescribeProblem(answer.http_status, answer.body);
-  if (answer.http_status == 401 || answer.http_status == 403) return absl::PermissionDeniedError(text);
-  if (answer.http_status == 404) return absl::NotFoundError(text);
-  if (answer.http_status == 503 || answer.http_status == 429) return absl::UnavailableError(text);
-  return absl::FailedPreconditionError(text);
 }
 
 absl::Status UnreadAfterWrite(const absl::Status& read) {

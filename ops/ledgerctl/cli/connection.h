@@ -7,7 +7,9 @@
 
 #include "absl/status/statusor.h"
 #include "base/text/arguments.h"
+#include "base/text/url_encode.h"
 #include "clients/cpp/client.h"
+#include "clients/cpp/src/answer_status.h"
 
 namespace paxledger {
 
@@ -50,12 +52,6 @@ std::string LedgerPath(const Arguments& arguments);
 /// Like `Client::Call`. For a request that cannot be repeated, it first finds an endpoint whose node responds. Otherwise every run would
 /// fail at a proxy whose node is down.
 ClientAnswer CallAtLiveEndpoint(Client& client, ClientRequest request);
-
-/// Percent-encodes what may not stand in a path segment or query value.
-std::string UrlEncode(std::string_view text);
-
-/// The status of an answer that is not 2xx; OK otherwise. It is kUnknown for a write that may have had an effect.
-absl::Status AnswerStatus(const ClientAnswer& answer);
 
 /// For a read that failed after the command's write succeeded. It is kUnknown, so that the exit code does not say "nothing was changed".
 absl::Status UnreadAfterWrite(const absl::Status& read);

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "clients/cpp/src/exact_json.h"
+#include "base/json/exact_json.h"
 #include "ops/ledgerctl/cli/consistency.h"
 #include "ops/ledgerctl/cli/terminal.h"
 
@@ -55,7 +55,7 @@ absl::StatusOr<bool> WalkList(Client& client, const ListAddress& list, uint64_t 
 }
 
 ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& client,
-                  const ListAddress& list, Table* table, EachListed add_row) {
+                  const ListAddress& list, TextTable* table, EachListed add_row) {
   const absl::StatusOr<uint64_t> max = ListedMax(arguments);
   if (!max.ok()) return ReportUsage(command, max.status());
   std::string data;

@@ -7,12 +7,12 @@
 
 #include "absl/functional/function_ref.h"
 #include "absl/status/statusor.h"
+#include "base/limits.h"
 #include "base/text/arguments.h"
 #include "ops/ledgerctl/cli/command_table.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/table.h"
-#include "txn/shard/limits.h"
 
 /// Lists for people and scripts. None ends early in silence.
 namespace paxledger {
@@ -45,6 +45,6 @@ using EachListed = absl::FunctionRef<void(const boost::json::object& item, const
 
 /// As many as --max and --all say: `add_row` puts each into `table`, or with --json they are one page, with `has_more`.
 ExitCode ShowList(std::string_view command, const Arguments& arguments, Client& client,
-                  const ListAddress& list, Table* table, EachListed add_row);
+                  const ListAddress& list, TextTable* table, EachListed add_row);
 
 }  // namespace paxledger

@@ -81,7 +81,7 @@ ExitCode PrintPersonal(std::string_view command, const Arguments& arguments, Cli
   } else if (JsonTrue(*opened, "forgotten")) {
     Say("the personal data of subject %s was erased and can no longer be read\n", subject);
   } else {
-    Table table({"subject", subject});
+    TextTable table({"subject", subject});
     for (const auto& [name, value] : JsonObject(*opened, "personal")) {
       const std::string json = ExactJsonText(value);
       table.Add({std::string(name), json.starts_with('"') ? std::string(value.get_string()) : json});

@@ -24,12 +24,12 @@ bool LooksNumeric(std::string_view cell) {
 
 }  // namespace
 
-void Table::Add(std::vector<std::string> row) {
+void TextTable::Add(std::vector<std::string> row) {
   for (std::string& cell : row) cell = Shown(cell);
   rows_.push_back(std::move(row));
 }
 
-void Table::DropEmptyColumns() {
+void TextTable::DropEmptyColumns() {
   if (rows_.size() == 1) return;
   for (size_t c = rows_.front().size(); c-- > 0;) {
     const auto has_cell = [c](const std::vector<std::string>& row) {
@@ -42,7 +42,7 @@ void Table::DropEmptyColumns() {
   }
 }
 
-std::string Table::Render() const {
+std::string TextTable::Render() const {
   std::vector<size_t> widths;
   std::vector<bool> numeric;
   for (size_t r = 0; r < rows_.size(); ++r) {

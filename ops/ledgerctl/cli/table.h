@@ -8,9 +8,9 @@ namespace paxledger {
 
 /// Rows for people: columns as wide as their widest cell, those of numbers alone to the right. Each row is one line, whatever its cells
 /// hold: they are Shown (terminal.h).
-class Table {
+class TextTable {
  public:
-  explicit Table(std::vector<std::string> header) { Add(std::move(header)); }
+  explicit TextTable(std::vector<std::string> header) { Add(std::move(header)); }
   void Add(std::vector<std::string> row);
   /// Removes each column that has only its header. A table without rows stays as it is.
   void DropEmptyColumns();

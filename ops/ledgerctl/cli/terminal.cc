@@ -54,7 +54,7 @@ bool WriteDocument(std::string_view document) {
 
 void WriteJson(std::string_view json) { WriteDocument(absl::StrCat(ToAbsl(json), "\n")); }
 
-void WriteTable(const Table& table) { WriteDocument(table.Render()); }
+void WriteTable(const TextTable& table) { WriteDocument(table.Render()); }
 
 void WriteHelp(std::string_view what, const std::vector<Flag>& flags, std::string_view exit_codes) {
   WriteDocument(absl::StrCat(ToAbsl(what), DescribeFlags(flags), ToAbsl(exit_codes)));

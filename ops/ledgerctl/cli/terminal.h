@@ -27,7 +27,7 @@ enum class Stream : uint8_t { kOut, kErr };
 bool WriteDocument(std::string_view document);
 /// With a line end.
 void WriteJson(std::string_view json);
-void WriteTable(const Table& table);
+void WriteTable(const TextTable& table);
 void WriteHelp(std::string_view what, const std::vector<Flag>& flags, std::string_view exit_codes);
 /// False: not all of it could be written.
 bool FlushOutput();

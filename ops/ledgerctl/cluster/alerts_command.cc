@@ -29,7 +29,7 @@ Exit codes:
 ExitCode Run(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  Table table({"node", "alert", "state", "since (UTC)", "summary"});
+  TextTable table({"node", "alert", "state", "since (UTC)", "summary"});
   boost::json::array nodes;
   absl::Status failure;
   size_t open = 0;

@@ -137,7 +137,7 @@ ExitCode WaitForArchive(const Arguments& arguments) {
 
 }  // namespace
 
-CliCommand ArchiveCommand() {
+CliCommand ArchiveCliCommand() {
   return {kName,
           kHelp,
           WithConnectionFlags({{"timeout", "DURATION", "600s", "how long to wait"}}),

@@ -118,8 +118,9 @@ std::string WhyNothingIsArchived(const std::vector<NodeArchiveProgress>& nodes) 
     reasons.emplace_back(
         "No node that responded has an archive. Name one in each node's configuration, and restart the "
         "nodes.");
-  if (std::ranges::max(nodes, {}, &NodeArchiveProgress::format_level).format_level < kLevelOfArchive) {
-    reasons.push_back(absl::StrCat("The cluster's format level is below ", kLevelOfArchive,
+  if (!IsActive(Feature::kArchive,
+                std::ranges::max(nodes, {}, &NodeArchiveProgress::format_level).format_level)) {
+    reasons.push_back(absl::StrCat("The cluster's format level is below ", LevelOf(Feature::kArchive),
                                    ". Upgrade every node, then run: ledgerctl cluster upgrade finish"));
   }
   return reasons.empty() ? "" : "History is not being archived. " + absl::StrJoin(reasons, " ");

@@ -31,8 +31,8 @@ std::vector<std::string> ArchiveWarnings(const std::vector<NodeArchiveProgress>&
 }
 
 void PrintArchiveTables(const std::vector<NodeArchiveProgress>& nodes) {
-  Table archived({"shard", "archived through", "until (UTC)", "segments", "bytes"});
-  Table local({"shard", "node", "applied", "removed through", "due"});
+  TextTable archived({"shard", "archived through", "until (UTC)", "segments", "bytes"});
+  TextTable local({"shard", "node", "applied", "removed through", "due"});
   for (const auto& [number, shard] : ArchivedShards(nodes)) {
     archived.Add({absl::StrCat(number), Grouped(shard.archived_through), shard.archived_until.substr(0, 19),
                   Grouped(shard.segments), Grouped(shard.bytes)});

@@ -16,7 +16,7 @@ constexpr double kGib = 1 << 30;
 constexpr double kCpuUsed = 0.6;
 constexpr double kDiskUsed = 0.7;
 constexpr double kFilterBytes = 2.5;  // of an id
-// Of the cache memory, which is three quarters of a machine that does nothing else (ops/ledgerd/memory_shares.h).
+// Of the cache memory, which is three quarters of a machine that does nothing else (cluster/memory_shares.h).
 constexpr double kAccountsShare = 0.75 * 3 / 8;
 constexpr double kFiltersShare = 0.75 / 8;
 constexpr double kMemoryGibMin = 2;

@@ -93,7 +93,7 @@ void Write(const Capacity& plan, const Arguments& arguments) {
                                                    {"ledger_accounts_max", plan.ledger_accounts_max},
                                                    {"price_per_month", plan.price}}));
   }
-  Table table({"what", "needed"});
+  TextTable table({"what", "needed"});
   table.Add({"clusters", Grouped(plan.clusters)});
   table.Add({"nodes per data centre and cluster", Grouped(plan.nodes_per_data_centre)});
   table.Add({absl::StrCat("total nodes (", ToAbsl(plan.bound_by), " runs out first)"), Grouped(plan.nodes)});

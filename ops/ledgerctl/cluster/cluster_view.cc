@@ -154,7 +154,7 @@ absl::StatusOr<ClusterView> ParseClusterView(std::string_view text) {
 std::string RenderLevels(const ClusterView& view) {
   uint64_t newest = view.level;
   for (const ClusterView::Node& node : view.nodes) newest = std::max(newest, node.level_max);
-  Table nodes({"node", "supported format levels"});
+  TextTable nodes({"node", "supported format levels"});
   std::string waits;
   for (const ClusterView::Node& node : view.nodes) {
     const bool heard = node.level_max > 0;
@@ -174,12 +174,12 @@ std::string RenderLevels(const ClusterView& view) {
 }
 
 std::string RenderClusterView(const ClusterView& view) {
-  Table nodes({"node", "number", "data centre", "state", "up", "replicas", "peer address"});
+  TextTable nodes({"node", "number", "data centre", "state", "up", "replicas", "peer address"});
   for (const ClusterView::Node& node : view.nodes) {
     nodes.Add({node.name, absl::StrCat(node.number), node.data_centre, node.state, node.up ? "yes" : "NO",
                absl::StrCat(node.replicas), node.peer_address.empty() ? "-" : node.peer_address});
   }
-  Table shards({"shard", "owner", "members", "entries", "also held by", "step"});
+  TextTable shards({"shard", "owner", "members", "entries", "also held by", "step"});
   for (const ClusterView::Shard& shard : view.shards) {
     std::string members;
     std::string others;

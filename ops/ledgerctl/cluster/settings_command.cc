@@ -170,7 +170,7 @@ ExitCode SettingsCommand::ShowEnd(const absl::StatusOr<Json>& change) {
 ExitCode SettingsCommand::List() {
   const absl::StatusOr<Json> settings = Read("/v1/cluster/settings");
   if (!settings.ok() || arguments_.Given("json")) return Show(settings);
-  Table table({"setting", "value", "default", "min", "max", "unit", "description"});
+  TextTable table({"setting", "value", "default", "min", "max", "unit", "description"});
   for (const Json& spec : JsonObjects(*settings, "data")) {
     std::string values;
     for (const Json& value : JsonObjects(*settings, "values")) {
@@ -197,7 +197,8 @@ ExitCode SettingsCommand::List() {
 ExitCode SettingsCommand::History() {
   const absl::StatusOr<Json> changes = Read("/v1/cluster/changes");
   if (!changes.ok() || arguments_.Given("json")) return Show(changes);
-  Table table({"version", "at (UTC)", "by", "setting", "scope", "from", "to", "state", "reason", "result"});
+  TextTable table(
+      {"version", "at (UTC)", "by", "setting", "scope", "from", "to", "state", "reason", "result"});
   for (const Json& change : JsonObjects(*changes, "data")) {
     table.Add({absl::StrCat(JsonInteger(change, "version")), JsonText(change, "at").substr(0, 19),
                JsonText(change, "by"), JsonText(change, "name"), PlaceOf(change),

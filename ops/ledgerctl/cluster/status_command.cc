@@ -67,8 +67,8 @@ uint64_t Lag(const NodeStatus& node, const std::vector<NodeStatus>& all) {
 std::string YesNo(const bool yes) { return yes ? "yes" : "NO"; }
 
 void PrintTable(const std::vector<NodeStatus>& nodes, const std::vector<bool>& ready) {
-  Table table({"data centre", "endpoint", "ready", "quorum", "peers reached", "applied", "lag", "in doubt",
-               "disk MiB", "clock offset", "disk"});
+  TextTable table({"data centre", "endpoint", "ready", "quorum", "peers reached", "applied", "lag",
+                   "in doubt", "disk MiB", "clock offset", "disk"});
   for (size_t i = 0; i < nodes.size(); ++i) {
     const NodeStatus& node = nodes[i];
     if (!node.failure.ok()) {

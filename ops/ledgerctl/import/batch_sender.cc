@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/status/cause.h"
 
 namespace paxledger {
 namespace {
@@ -107,6 +108,8 @@ absl::StatusOr<std::vector<ItemResult>> BatchSender::Read(size_t count, const Cl
     if (answer.http_status == 200) return ParseBatchAnswer(answer.body, count);
     const std::string problem = DescribeProblem(answer.http_status, answer.body);
     if (answer.http_status == 401 || answer.http_status == 403) return absl::PermissionDeniedError(problem);
+    if (ProblemCode(answer.body) == "not_found")
+      return WithCause(absl::InvalidArgumentError(problem), Cause::kUnknownRoute);
     if (answer.http_status >= 400 && answer.http_status < 500) return absl::InvalidArgumentError(problem);
     return absl::InternalError(problem);
   }

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "clients/cpp/src/exact_json.h"
+#include "base/json/exact_json.h"
 #include "ops/ledgerctl/cli/progress.h"
 
 namespace paxledger {

@@ -11,9 +11,11 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
+#include "base/limits.h"
+#include "base/status/cause.h"
 #include "base/text/decimal.h"
-#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "files/payments/posting.h"
 #include "files/rows/reader.h"
@@ -22,7 +24,6 @@
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/import/import_run.h"
 #include "ops/ledgerctl/import/mappings.h"
-#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {
@@ -210,7 +211,7 @@ absl::Status CheckCountedIds(const ImportRun& run) {
                                 "remove the rows that were already imported, and leave out --id from now on");
         return found.ok();
       });
-  if (!ToStd(tried.message()).starts_with("404 not_found")) return tried.ok() ? found : tried;
+  if (CauseOf(tried) != Cause::kUnknownRoute) return tried.ok() ? found : tried;
   Complain(
       "the cluster runs an older release, so the ids cannot be checked for conflicts before the import\n");
   return absl::OkStatus();

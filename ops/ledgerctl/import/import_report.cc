@@ -28,7 +28,7 @@ std::string_view NameOf(RowOutcome::Kind kind) {
   return kNames[static_cast<size_t>(kind)];
 }
 
-void TellTable(const Table& table) {
+void TellTable(const TextTable& table) {
   const std::string text = table.Render();
   for (std::string_view line : files::Split(text, "\n")) Complain("  %s\n", line);
 }
@@ -125,7 +125,7 @@ void ImportReport::TellRows() const {
 }
 
 void ImportReport::PrintTable() const {
-  Table table({"outcome", "rows"});
+  TextTable table({"outcome", "rows"});
   table.Add({"accepted", Grouped(result_.accepted)});
   for (const auto& [kind, name] : {std::pair(kAlreadyThere, "  of these already there"),
                                    std::pair(kSkipped, "skipped"), std::pair(kInDoubt, "in doubt")}) {
@@ -153,7 +153,8 @@ void TellReading(const files::File& file) {
 absl::Status Preview(const files::File& file, const files::PaymentList& list) {
   const uint32_t scale = AssetScale(file.mapping.Get("asset")).value_or(0);
   const std::string code(file.Code());
-  Table first({"at", "day", "from", "to", code, "reference"}), sums({"account", code + " in", code + " out"});
+  TextTable first({"at", "day", "from", "to", code, "reference"}),
+      sums({"account", code + " in", code + " out"});
   std::map<std::string, std::array<files::Number, 2>> accounts;
   std::array<files::Number, 2> others;
   uint64_t payments = 0, back = 0;
@@ -184,7 +185,7 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
   if (!status.ok()) return status;
   for (const auto& [id, sum] : accounts) sums.Add({id, sum[0].Text(scale), sum[1].Text(scale)});
   if (others != decltype(others)()) sums.Add({"(all others)", others[0].Text(scale), others[1].Text(scale)});
-  for (const Table* table : {&first, &sums}) {
+  for (const TextTable* table : {&first, &sums}) {
     if (payments > 0) TellTable(*table);
   }
   const files::Balances& balances = list.balances();

@@ -77,13 +77,13 @@ class Window {
     }
     const TransferFields transfer = TransferOf(payment, part, "");
     const bool conflict = item.code == "idempotency_conflict";
-    const bool at_door = files::Listed(item.code, "subject_forgotten no_key_store upgrade_unfinished");
+    const bool at_server = files::Listed(item.code, "subject_forgotten no_key_store upgrade_unfinished");
     ++shown_.refused;
     outcome.kind = kRefused;
     outcome.code = item.code.empty() ? "refused" : item.code;
     outcome.of_fee = part == Part::kFee;
     outcome.id_spent =
-        item.status == ItemStatus::kRefused && !conflict && !at_door && (!tries_ || item.replayed);
+        item.status == ItemStatus::kRefused && !conflict && !at_server && (!tries_ || item.replayed);
     outcome.why = files::Cat("line ", payment.line, ": ", outcome.of_fee ? "its fee " : "", transfer.id,
                              ", from ", transfer.debit_account, " to ", transfer.credit_account, ": ",
                              conflict ? "this id already belongs to another payment" : outcome.code,

@@ -9,8 +9,8 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
-#include "clients/cpp/src/exact_json.h"
 #include "files/cells/text.h"
 #include "files/profiles/profile.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -50,7 +50,7 @@ Exit codes:
 )";
 
 ExitCode Show(const Arguments& arguments, std::string_view name, const absl::Status& status,
-              const boost::json::array& data, const Table& table) {
+              const boost::json::array& data, const TextTable& table) {
   if (!status.ok()) return ReportFailure(name, status);
   arguments.Given("json") ? WriteJson(ExactJsonText(boost::json::object{{"data", data}})) : WriteTable(table);
   return ExitCode::kOk;
@@ -68,7 +68,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
       });
   for (const auto& [name, text] : files::BuiltInProfiles())
     places.emplace(name, files::Cat("ready:", text.substr(1, text.find('\n') - 1)));
-  Table table({"name", "from"});
+  TextTable table({"name", "from"});
   boost::json::array data;
   for (const auto& [name, place] : places) {
     table.Add({name, place});
@@ -100,7 +100,8 @@ ExitCode ListImports(const Arguments& arguments) {
   constexpr std::string_view kImports = "ledgerctl imports";
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kImports, client.status());
-  Table table({"at", "by", "file", "rows", "accepted", "already there", "refused", "in doubt", "unknown"});
+  TextTable table(
+      {"at", "by", "file", "rows", "accepted", "already there", "refused", "in doubt", "unknown"});
   const ListAddress list{.path = LedgerPath(arguments) + "/imports", .page_items_max = 25};
   return ShowList(
       kImports, arguments, **client, list, &table, [&](const boost::json::object& kept, const auto&) {

@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_document.h"
+#include "base/limits.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -11,7 +12,6 @@
 #include "ops/ledgerctl/cli/qualified_id.h"
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/cli/words/approval_words.h"
-#include "txn/shard/limits.h"
 
 namespace paxledger {
 namespace {

@@ -86,16 +86,16 @@ std::vector<std::string> TransactionRow(const boost::json::object& transaction, 
           ids.Kind()};
 }
 
-Table ListTable(std::string_view command, const Arguments& arguments) {
+TextTable ListTable(std::string_view command, const Arguments& arguments) {
   const bool declined = arguments.Get("status") == "refused";
   const char* time = declined ? "declined at" : "committed at";
   if (command == kTransactionName)
-    return Table({time, "transaction", "total", "held", "captured", "refunded", "asset", "status",
-                  "reference", "kind"});
+    return TextTable({time, "transaction", "total", "held", "captured", "refunded", "asset", "status",
+                      "reference", "kind"});
   std::vector<std::string> header(
       {time, "transfer", "debit", "credit", "amount", "asset", "status", "reference", "kind"});
   if (declined) header.emplace_back("reason");
-  return Table(std::move(header));
+  return TextTable(std::move(header));
 }
 
 bool HasAsset(const boost::json::object& item, const std::string& asset) {
@@ -111,7 +111,7 @@ ExitCode PrintList(std::string_view command, const Arguments& arguments, Client&
   const absl::StatusOr<std::string> filters = FiltersOf(arguments, client);
   if (absl::IsInvalidArgument(filters.status())) return ReportUsage(command, filters.status());
   if (!filters.ok()) return ReportFailure(command, filters.status());
-  Table table = ListTable(command, arguments);
+  TextTable table = ListTable(command, arguments);
   // With --json each line is a transfer, so the last one says whether there is more.
   std::optional<boost::json::object> last;
   const absl::StatusOr<bool> more = WalkList(

@@ -26,7 +26,7 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
   const bool are_alike = std::ranges::all_of(legs, [&](const boost::json::object& leg) {
     return JsonText(leg, "kind") == JsonText(legs.front(), "kind");
   });
-  Table table(
+  TextTable table(
       {"transfer", "debit", "credit", "amount", "asset", "status", "held", "captured", "refunded", "kind"});
   for (const boost::json::object& leg : legs) {
     const QualifiedIds ids = of_transaction.Of(leg);
@@ -44,14 +44,14 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
 
 /// The totals of a transaction, and its captures, voids, adjustments and refunds.
 void PrintOrder(const boost::json::object& transaction) {
-  Table totals({"asset", "total", "held", "captured", "refunded", "refundable"});
+  TextTable totals({"asset", "total", "held", "captured", "refunded", "refundable"});
   for (const boost::json::object& of : JsonObjects(transaction, "totals")) {
     totals.Add({JsonText(of, "asset"), DecimalAmount(of, "total"), DecimalAmount(of, "held"),
                 DecimalAmount(of, "captured"), DecimalAmount(of, "refunded"),
                 DecimalAmount(of, "refundable")});
   }
   if (!JsonArray(transaction, "totals").empty()) WriteTable(totals);
-  Table related({"committed at", "related", "kind", "amount", "asset", "status"});
+  TextTable related({"committed at", "related", "kind", "amount", "asset", "status"});
   for (const boost::json::object& one : JsonObjects(transaction, "related")) {
     related.Add({JsonText(one, "committed_at"), JsonText(one, "id"), QualifiedIds(one, "").Kind(),
                  one.contains("amount") ? DecimalAmount(one, "amount") : "", JsonText(one, "asset"),
@@ -63,7 +63,7 @@ void PrintOrder(const boost::json::object& transaction) {
 }  // namespace
 
 void PrintTransfer(const boost::json::object& transfer) {
-  Table table({"transfer", JsonText(transfer, "id")});
+  TextTable table({"transfer", JsonText(transfer, "id")});
   for (const char* name :
        {"type", "kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});

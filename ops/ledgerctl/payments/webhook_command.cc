@@ -114,7 +114,7 @@ ExitCode Print(const Arguments& arguments, const ClientAnswer& answer) {
     WriteJson(answer.body);
     return ExitCode::kOk;
   }
-  Table table({"webhook", JsonText(*webhook, "id")});
+  TextTable table({"webhook", JsonText(*webhook, "id")});
   const auto add = [&](const char* name, const std::string& text) {
     if (!text.empty()) table.Add({name, text});
   };
@@ -132,7 +132,7 @@ ExitCode Print(const Arguments& arguments, const ClientAnswer& answer) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  Table table({"webhook", "status", "sender", "delivered until", "dead letters", "last error", "url"});
+  TextTable table({"webhook", "status", "sender", "delivered until", "dead letters", "last error", "url"});
   return ShowList(kName, arguments, client, {LedgerPath(arguments) + "/webhooks", "", "", 100}, &table,
                   [&](const boost::json::object& webhook, const auto&) {
                     const boost::json::object& delivery = JsonObject(webhook, "delivery");
@@ -144,7 +144,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
 }
 
 ExitCode ListDeadLetters(const Arguments& arguments, Client& client) {
-  Table table({"at", "event", "type", "transaction", "status", "last error"});
+  TextTable table({"at", "event", "type", "transaction", "status", "last error"});
   return ShowList(kName, arguments, client, {PathOf(arguments) + "/dead-letters"}, &table,
                   [&](const boost::json::object& letter, const auto&) {
                     table.Add({JsonText(letter, "at"), JsonText(letter, "event_id"), JsonText(letter, "type"),

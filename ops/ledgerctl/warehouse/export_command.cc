@@ -10,14 +10,16 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/time/clock.h"
+#include "base/json/json_objects.h"
 #include "ops/ledgerctl/audit/proof_file.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/help_topics.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
-#include "ops/ledgerctl/warehouse/export_files.h"
-#include "ops/ledgerctl/warehouse/exporter.h"
-#include "ops/ledgerctl/warehouse/verifier.h"
+#include "ops/ledgerctl/warehouse/https_source.h"
+#include "warehouse/destinations/export_files.h"
+#include "warehouse/exporter.h"
+#include "warehouse/verify/verifier.h"
 
 namespace paxledger {
 namespace {
@@ -135,14 +137,15 @@ absl::Status MergeDays(const Arguments& arguments, warehouse::Destination& desti
 /// Exports until it fails, or with --once until it has caught up.
 absl::Status Follow(const Arguments& arguments, Client& client, const warehouse::ExportOptions& options,
                     absl::Duration every) {
-  warehouse::Source source(client, arguments.Get("ledger"));
+  warehouse::HttpsSource source(client, arguments.Get("ledger"));
   // First, so that a wrong ledger or key leaves no empty folder or schema behind.
   if (const absl::StatusOr<warehouse::Origin> origin = source.ReadOrigin(); !origin.ok())
     return origin.status();
   const std::string& url = arguments.Get("to");
   const absl::StatusOr<std::unique_ptr<warehouse::Destination>> destination =
       warehouse::IsPostgresUrl(url)
-          ? warehouse::OpenPostgresDestination(url, arguments.Get("schema"))
+          ? warehouse::OpenPostgresDestination(url, arguments.Get("schema"),
+                                               [](const std::string& warning) { Complain("%s\n", warning); })
           : warehouse::OpenFileDestination(url, arguments.Get("compression") == "gzip"
                                                     ? warehouse::Compression::kGzip
                                                     : warehouse::Compression::kZstd);
@@ -266,10 +269,15 @@ ExitCode RunVerify(const Arguments& arguments) {
       !folder.empty() && !std::filesystem::exists(folder, error) && !error)
     return ReportFailure(kVerifyName,
                          absl::NotFoundError(absl::StrCat("the folder ", folder, " does not exist")));
-  const absl::StatusOr<std::unique_ptr<backup::Store>> store =
+  const absl::StatusOr<std::unique_ptr<ObjectStore>> store =
       warehouse::OpenExportStore(arguments.Get("from"));
   if (!store.ok()) return ReportUsage(kVerifyName, store.status());
-  const absl::StatusOr<warehouse::VerifiedExport> result = warehouse::VerifyExport(**store, *keys);
+  const auto check_head = [&keys](const boost::json::object& head, const std::string& public_key) {
+    return keys->empty() && JsonText(head, "signature").empty()
+               ? absl::OkStatus()
+               : CheckHead({head, public_key}, *keys).status();
+  };
+  const absl::StatusOr<warehouse::VerifiedExport> result = warehouse::VerifyExport(**store, check_head);
   if (result.ok() && arguments.Given("ledger") && result->ledger != arguments.Get("ledger")) {
     return ReportFailure(kVerifyName, absl::FailedPreconditionError(
                                           absl::StrCat("this is an export of the ledger ", result->ledger,

@@ -19,7 +19,7 @@ struct ClusterOptions {
   uint32_t shards = 0;
   ShardMode mode = ShardMode::kLeaderless;
   bool main_together = true;
-  RestoreWish restore;  // if it names a backup, that determines `shards` and `main_together`
+  RestoreRequest restore;  // if it names a backup, that determines `shards` and `main_together`
 };
 
 struct NewCluster {

@@ -280,8 +280,8 @@ absl::Status RestoreCommand(const Arguments& line) {
   if (absl::Status complete = CheckSecrets(*old); !complete.ok()) return complete;
   const auto specs = line.Given("nodes") ? ReadNodeList(line, *old) : ReuseNodeList(line, *old);
   if (!specs.ok()) return specs.status();
-  const RestoreWish source{line.Get("from"), line.Get("identity"), line.Get("at"), line.Get("cluster"),
-                           line.Given("drill")};
+  const RestoreRequest source{line.Get("from"), line.Get("identity"), line.Get("at"), line.Get("cluster"),
+                              line.Given("drill")};
   const absl::StatusOr<NewCluster> planned =
       PlanCluster({MembersOf(*specs), 0, old->genesis.mode, true, source});
   if (!planned.ok()) return planned.status();

@@ -1,4 +1,4 @@
-"""A ledger's calendar (docs/corrections.md, rules 4 and 5)."""
+"""A ledger's calendar (docs/internals/corrections.md, rules 4 and 5)."""
 import dataclasses
 import datetime
 import zoneinfo

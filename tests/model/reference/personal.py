@@ -1,4 +1,4 @@
-"""Personal data and its erasure (docs/personal.md)."""
+"""Personal data and its erasure (docs/guides/personal.md)."""
 from typing import Any
 
 from patterns import exactly, one_of

@@ -49,7 +49,7 @@ class Account:
     created_at: int = 0
     version: int = 1
     totals: Totals = dataclasses.field(default_factory=Totals)
-    spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/corrections.md, rule 12).
+    spent_margin: int = 0  # How much more than `totals.spent` a recounted window may hold (docs/internals/corrections.md, rule 12).
     may_exceed_limit: bool = False  # A statement line may, after a forced transfer.
     postings: "list[Posting]" = dataclasses.field(default_factory=list)
 

@@ -35,18 +35,18 @@ class PagesOfCluster : public audit::PageSource {
   PagesOfCluster(ShellCluster& cluster, std::optional<audit::PagePart> forged)
       : cluster_(cluster), forged_(forged) {}
 
-  std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& wishes) override {
+  std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& requests) override {
     std::vector<absl::StatusOr<std::string>> pages;
-    for (const audit::PageWish& wish : wishes) {
-      const uint32_t node = cluster_.HostIn(1, wish.shard);
-      const AuditPageRequest request{static_cast<AuditPageRequest::Part>(wish.part), wish.shard, wish.from,
-                                     wish.after, 50};
+    for (const audit::PageWish& requested : requests) {
+      const uint32_t node = cluster_.HostIn(1, requested.shard);
+      const AuditPageRequest request{static_cast<AuditPageRequest::Part>(requested.part), requested.shard,
+                                     requested.from, requested.after, 50};
       absl::StatusOr<std::string>& page = pages.emplace_back(cluster_.Await<std::string>([&](auto done) {
         cluster_.node(node).ReadAuditPage(request, cluster_.In(node, absl::Seconds(20)), done);
       }));
-      const size_t asset = page.ok() && wish.part == forged_ ? page->rfind("USD/2") : std::string::npos;
+      const size_t asset = page.ok() && requested.part == forged_ ? page->rfind("USD/2") : std::string::npos;
       if (asset != std::string::npos)
-        (*page)[wish.part == audit::PagePart::kClassDays ? page->size() - 1 : asset + 5] ^= 2;
+        (*page)[requested.part == audit::PagePart::kClassDays ? page->size() - 1 : asset + 5] ^= 2;
     }
     return pages;
   }

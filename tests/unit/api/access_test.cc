@@ -1,4 +1,4 @@
-// The cluster's keys, short tokens, and how soon a door learns that one has ended.
+// The cluster's keys, short tokens, and how soon an API server learns that one has ended.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -24,7 +24,7 @@ using testing::Not;
 constexpr char kKeys[] = "/v1/access/keys";
 constexpr int64_t kDayS = 86'400;
 
-/// Two doors of one cluster.
+/// Two API servers of one cluster.
 class AccessTest : public AccessWorld {
  protected:
   AccessTest() {
@@ -76,14 +76,14 @@ TEST(Rights, OfOldScopesAreTheFinerOnesAndNoOthers) {
   for (const RouteSpec& route : Routes()) EXPECT_TRUE(KnownRights({"*"}).Has(route.scope));
 }
 
-TEST(DoorsConfirm, WhereMostDataCentresHaveNothingNewer) {
+TEST(NodesConfirm, WhereMostDataCentresHaveNothingNewer) {
   using Doors = std::vector<HeardAccess>;
-  EXPECT_TRUE(DoorsConfirm(7, Doors{{"a", 7}}));
-  EXPECT_TRUE(DoorsConfirm(7, Doors{{"a", 7}, {"b", 6}, {"c", {}}}));
-  EXPECT_FALSE(DoorsConfirm(7, Doors{{"a", 7}, {"b", 7}, {"c", 8}}));
-  EXPECT_FALSE(DoorsConfirm(7, Doors{{"a", 7}, {"a", 7}, {"a", 7}, {"b", {}}, {"c", {}}}))
+  EXPECT_TRUE(NodesConfirm(7, Doors{{"a", 7}}));
+  EXPECT_TRUE(NodesConfirm(7, Doors{{"a", 7}, {"b", 6}, {"c", {}}}));
+  EXPECT_FALSE(NodesConfirm(7, Doors{{"a", 7}, {"b", 7}, {"c", 8}}));
+  EXPECT_FALSE(NodesConfirm(7, Doors{{"a", 7}, {"a", 7}, {"a", 7}, {"b", {}}, {"c", {}}}))
       << "nodes of one site";
-  EXPECT_FALSE(DoorsConfirm(7, Doors{{"a", 7}, {"b", {}}}));
+  EXPECT_FALSE(NodesConfirm(7, Doors{{"a", 7}, {"b", {}}}));
 }
 
 TEST(AccessChange, KeepsItsFormat) {
@@ -112,7 +112,7 @@ TEST_F(AccessTest, AKeyIsMadeOnceAndItsNameAndSecretAreItsOwn) {
   EXPECT_EQ(authenticator().NameOf(CredentialsOf(With(shop, {}))), "shop");
 }
 
-TEST_F(AccessTest, AWrongWishNamesItsField) {
+TEST_F(AccessTest, AWrongRequestNamesItsField) {
   const std::vector<std::pair<std::string, std::string>> wrong = {
       {"name", R"("a b")"},    {"scopes", "[]"},           {"scopes", R"(["fly"])"},
       {"ledgers", "[]"},       {"sha256", R"("AB")"},      {"ledgers", R"(["*shop"])"},
@@ -237,7 +237,7 @@ TEST_F(AccessTest, WhatIsPublicOfACertificateShowsNothing) {
   EXPECT_EQ(door_.Ask(of_page).status, 401);
 }
 
-TEST_F(AccessTest, AShortTokenIsTakenByEachDoorAndHasNoMoreThanItWasGiven) {
+TEST_F(AccessTest, AShortTokenIsTakenByEachServerAndHasNoMoreThanItWasGiven) {
   const Credential token = ShortToken(root_, R"({"scopes":["reader"],"ledgers":["main"]})");
   EXPECT_EQ(Status(token, other_), 200);
   EXPECT_EQ(Ask(token, "GET", "/v1/ledgers/main/accounts/alice").status, 200);
@@ -288,7 +288,7 @@ TEST_F(AccessTest, WhoAskedIsRecalledOverARotationAndNotOverARevocation) {
   EXPECT_FALSE(authenticator().Recall(asked.reference()).has_value());
 }
 
-TEST_F(AccessTest, DoorsAgreeWhereverAWriterDies) {
+TEST_F(AccessTest, ServersAgreeWhereverAWriterDies) {
   std::vector<Credential> proofs;
   for (int fatal = 1; fatal <= 12; ++fatal) {
     const std::string name = absl::StrCat("k", fatal);
@@ -313,8 +313,8 @@ TEST_F(AccessTest, DoorsAgreeWhereverAWriterDies) {
 TEST_F(AccessTest, OfTwoWritersAtOnceNeitherIsLost) {
   const Credential stolen = Make("stolen", "reader");
   bool rivalled = false;
-  service_.before = [&](std::string_view deed, const std::string& row) {
-    if (deed == "write" && row == "head" && !std::exchange(rivalled, true)) {
+  service_.before = [&](std::string_view action, const std::string& row) {
+    if (action == "write" && row == "head" && !std::exchange(rivalled, true)) {
       EXPECT_EQ(other_.Ask(HandlerDoor::Request("DELETE", "/v1/access/keys/stolen")).status, 200);
     }
     return absl::OkStatus();
@@ -324,7 +324,7 @@ TEST_F(AccessTest, OfTwoWritersAtOnceNeitherIsLost) {
   EXPECT_EQ(Status(SecretOf("second")), 401);
 }
 
-TEST_F(AccessTest, ADoorThatIsCutOffStopsTenSecondsAfterItLastAsked) {
+TEST_F(AccessTest, AServerThatIsCutOffStopsTenSecondsAfterItLastAsked) {
   const Credential key = Make("shop", "reader");
   const Credential jwt{issuer_.Token(now_s())};
   const Permit stream = PermitOf(key);
@@ -345,7 +345,7 @@ TEST_F(AccessTest, ADoorThatIsCutOffStopsTenSecondsAfterItLastAsked) {
   EXPECT_EQ(Status(key), 200);
 }
 
-TEST_F(AccessTest, WithoutTheRowsADoorGoesOnWhileOthersHaveNothingNewer) {
+TEST_F(AccessTest, WithoutTheRowsAServerGoesOnWhileOthersHaveNothingNewer) {
   const Credential key = Make("shop", "reader");
   CutOff();
   service_.neighbours = {{ReplicaId{2}, "dc2", "1"}, {ReplicaId{3}, "dc3", std::nullopt}};
@@ -357,7 +357,7 @@ TEST_F(AccessTest, WithoutTheRowsADoorGoesOnWhileOthersHaveNothingNewer) {
   EXPECT_EQ(Status(key), 503);
 }
 
-TEST_F(AccessTest, AUseIsWrittenOnceAnHourAndAnIdleDoorWritesNothing) {
+TEST_F(AccessTest, AUseIsWrittenOnceAnHourAndAnIdleServerWritesNothing) {
   const Credential key = Make("shop", "reader");
   other_.Follow();
   const size_t writes = service_.writes;
@@ -407,7 +407,7 @@ TEST_F(AccessTest, APayerLearnsHowItsOwnRequestEndedAndNoMore) {
   EXPECT_EQ(Ask(payer, "POST", "/v1/ledgers/main/trials/batch", R"({"transfers":[]})").status, 403);
 }
 
-TEST_F(AccessTest, PagesOfTheClustersOwnDoorsAloneMayCall) {
+TEST_F(AccessTest, PagesOfTheClustersOwnServersAloneMayCall) {
   const auto headers = [this](std::string origin, std::string method) {
     HttpRequest request = HandlerDoor::Request(std::move(method), "/v1/ledgers");
     request.origin = std::move(origin);

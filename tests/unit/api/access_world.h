@@ -32,7 +32,7 @@ class RowService : public FakeService {
   /// From now on it is the first of a cluster's three data centres.
   void JoinCluster() {
     auto fleet = std::make_shared<FleetView>();
-    fleet->directory.level = kLevelOfAccess;
+    fleet->directory.level = LevelOf(Feature::kAccess);
     for (uint16_t n = 1; n <= 3; ++n) {
       const std::string name = absl::StrCat("dc", n);
       fleet->directory.nodes.push_back({ReplicaId{n}, name, name, "", name + ".test:443"});
@@ -43,7 +43,7 @@ class RowService : public FakeService {
   std::shared_ptr<const FleetView> fleet() const override { return fleet_; }
 
   /// Is asked before each reading and writing of a row of the access list, with "read" or "write"; what it gives, that fails with.
-  std::function<absl::Status(std::string_view deed, const std::string& row)> before;
+  std::function<absl::Status(std::string_view action, const std::string& row)> before;
   std::vector<NeighbourAnswer> neighbours;
   size_t writes = 0;
 
@@ -108,10 +108,10 @@ class RowService : public FakeService {
   }
 
  private:
-  absl::Status Before(std::string_view deed, const std::string& row) {
+  absl::Status Before(std::string_view action, const std::string& row) {
     if (row != "head" && !row.starts_with("key:") && !row.starts_with("used:")) return absl::OkStatus();
-    if (deed == "write") ++writes;
-    return before ? before(deed, row) : absl::OkStatus();
+    if (action == "write") ++writes;
+    return before ? before(action, row) : absl::OkStatus();
   }
 
   std::shared_ptr<const FleetView> fleet_;
@@ -124,7 +124,7 @@ struct Credential {
   std::shared_ptr<const ClientCertificate> certificate{};
 };
 
-/// A door with a door key and two issuers, whose time passes when the test says so.
+/// An API server with a signing secret and two issuers, whose time passes when the test says so.
 class AccessWorld : public testing::Test {
  protected:
   static constexpr const char* kIssuerOfShops = "https://shops.test";
@@ -148,7 +148,7 @@ class AccessWorld : public testing::Test {
 
   void Equip(HandlerDoor& door) {
     door.context().authenticator.set_tokens(&verifier_);
-    door.context().authenticator.set_door_key(&door_key_);
+    door.context().authenticator.set_door_key(&signing_secret_);
   }
   Authenticator& authenticator() { return door_.context().authenticator; }
   void SetFileKeys(std::vector<ApiKey> keys) {
@@ -202,8 +202,8 @@ class AccessWorld : public testing::Test {
                                     {"value", TestIssuer::Quoted(value)},
                                     {"until", until}}));
   }
-  Credential ShortToken(const Credential& of, std::string wish = "") {
-    const HttpResponse answer = Ask(of, "POST", "/v1/access/tokens", std::move(wish));
+  Credential ShortToken(const Credential& of, std::string requested = "") {
+    const HttpResponse answer = Ask(of, "POST", "/v1/access/tokens", std::move(requested));
     EXPECT_EQ(answer.status, 201) << answer.body;
     const size_t begin = std::min(answer.body.find("pxl_short_"), answer.body.size());
     return {answer.body.substr(begin, answer.body.find('"', begin) - begin)};
@@ -212,7 +212,7 @@ class AccessWorld : public testing::Test {
   HandClock clock_;
   const std::string key_set_ = absl::StrCat(testing::TempDir(), "access-keys-", ::getpid(), ".json");
   const TestIssuer issuer_;
-  const DoorKey door_key_ = DoorKey::Of("a door key of thirty-two bytes or more");
+  const DoorKey signing_secret_ = DoorKey::Of("a door key of thirty-two bytes or more");
   TokenVerifier verifier_{Issuers(), "", nullptr, clock_};
   RowService service_;
   HandlerDoor door_{service_, clock_};

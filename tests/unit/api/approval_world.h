@@ -11,16 +11,16 @@
 #include "base/json/json_member.h"
 #include "base/level.h"
 #include "base/log.h"
+#include "tests/unit/api/api_nodes.h"
 #include "tests/unit/api/handler_door.h"
-#include "tests/unit/api/nodes_behind_doors.h"
 #include "txn/ledger_names.h"
 
 namespace paxledger::approval_test {
 
 /// A node's, whose wall clock a test may set forward without living through that time.
-class DoorClock : public Clock {
+class ServerClock : public Clock {
  public:
-  explicit DoorClock(Clock& node) : node_(node) {}
+  explicit ServerClock(Clock& node) : node_(node) {}
   int64_t WallMicros() override { return node_.WallMicros() + ahead_us; }
   int64_t MonotonicMicros() override { return node_.MonotonicMicros(); }
   int64_t ahead_us = 0;
@@ -53,7 +53,7 @@ class World {
   explicit World(uint64_t seed = 1, uint32_t level = kLevelMax) : cluster(seed, level) {
     SetLogLevel(LogLevel::kError);
     for (uint32_t id = 1; id <= 3; ++id) {
-      clocks[id] = std::make_unique<DoorClock>(cluster.clock(id));
+      clocks[id] = std::make_unique<ServerClock>(cluster.clock(id));
       names_[id] = std::make_unique<LedgerNames>(cluster.node(id), LedgerPlacement::kSpread);
       doors[id] = std::make_unique<HandlerDoor>(*names_[id], *clocks[id], Keys());
       doors[id]->context().ids = IdMaker(id);
@@ -66,7 +66,7 @@ class World {
   }
   ~World() {
     doors.clear();
-    duties_.Abandon();
+    background_.Abandon();
   }
 
   /// A path that does not begin with /v1 is one of the ledger main.
@@ -106,17 +106,17 @@ class World {
     };
     return cluster.RunUntil(serve, time);
   }
-  /// One round at each of these doors, at once.
+  /// One round at each of these API servers, at once.
   template <class Pick>
   void Do(Pick worker, const std::vector<uint32_t>& via) {
-    for (const uint32_t id : via) duties_.Spawn(Round(worker(doors[id]->workers())));
-    EXPECT_TRUE(RunUntil([&] { return duties_.running() == 0; }));
+    for (const uint32_t id : via) background_.Spawn(Round(worker(doors[id]->workers())));
+    EXPECT_TRUE(RunUntil([&] { return background_.running() == 0; }));
   }
   template <class T>
   absl::StatusOr<T> Run(Task<absl::StatusOr<T>> task) {
     absl::StatusOr<T> result;
-    duties_.Spawn(Store(std::move(task), &result));
-    EXPECT_TRUE(RunUntil([&] { return duties_.running() == 0; }));
+    background_.Spawn(Store(std::move(task), &result));
+    EXPECT_TRUE(RunUntil([&] { return background_.running() == 0; }));
     return result;
   }
   void Kill(uint32_t id) {
@@ -124,8 +124,8 @@ class World {
     cluster.Kill(id);
   }
 
-  NodesBehindDoors cluster;
-  std::map<uint32_t, std::unique_ptr<DoorClock>> clocks;
+  NodesBehindServers cluster;
+  std::map<uint32_t, std::unique_ptr<ServerClock>> clocks;
   std::map<uint32_t, std::unique_ptr<HandlerDoor>> doors;
   std::string if_match;
 
@@ -138,7 +138,7 @@ class World {
     const int64_t next_us = co_await worker.RunOnce();
     EXPECT_GT(next_us, 0);
   }
-  TaskGroup duties_;
+  TaskGroup background_;
 };
 
 inline Worker& FinishApprovals(ApiWorkers& workers) { return workers.approvals; }

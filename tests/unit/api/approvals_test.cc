@@ -1,4 +1,4 @@
-// Four eyes and the access journal: the pure parts, and the handlers of three doors over simulated nodes.
+// Four eyes and the access journal: the pure parts, and the handlers of three API servers over simulated nodes.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -120,7 +120,7 @@ TEST(FourEyes, TheLargestRecordsFitTheirRows) {
 Worker& WriteRefusalSums(ApiWorkers& workers) { return workers.access_log; }
 
 TEST(FourEyes, ARefundWaitsForAnotherPersonAndIsDoneOnce) {
-  World world(1, kLevelOfAccess);
+  World world(1, LevelOf(Feature::kAccess));
   const HttpResponse waits = world.Refund(R"({"id":"r","amount":"1000"})");
   ASSERT_EQ(Member(waits, "code"), "approval_needed") << waits.body;
   EXPECT_EQ(Member(world.Refund(R"({ "amount":"1000", "id":"r" })", 2), "approval", "id"),

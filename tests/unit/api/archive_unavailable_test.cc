@@ -16,7 +16,7 @@ namespace {
 
 using testing::HasSubstr;
 
-constexpr char kOutage[] = "archived history is unavailable: the bucket is gone";
+constexpr char kOutage[] = "the bucket is gone";
 
 /// Has its accounts, and none of their history.
 class ServiceWithoutHistory : public FakeService {
@@ -32,7 +32,7 @@ class ServiceWithoutHistory : public FakeService {
     for (size_t i = 0; i < results.size(); ++i) {
       const bool is_new = transactions[i].id == "new";
       results[i].state = is_new ? TransactionState::kCommitted : TransactionState::kUnavailable;
-      results[i].reason = is_new ? "" : kOutage;
+      if (!is_new) results[i].Explain(Outage());
     }
     done(std::move(results));
   }
@@ -68,7 +68,9 @@ class ServiceWithoutHistory : public FakeService {
   bool announces_archive = true;
 
  private:
-  static absl::Status Outage() { return absl::UnavailableError(kOutage); }
+  static absl::Status Outage() {
+    return WithCause(absl::UnavailableError(kOutage), Cause::kArchiveUnavailable);
+  }
 };
 
 class ArchiveOutage : public testing::Test {

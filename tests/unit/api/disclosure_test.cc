@@ -1,5 +1,5 @@
 // Who is let in at each route, and what an answer tells one who may only do what the route is for. A new route must say both here.
-// The service behind this door knows accounts and transfers alone: tests/integration/rights_test.py has the real answers of all routes.
+// The service behind this API server knows accounts and transfers alone: tests/integration/rights_test.py has the real answers of all routes.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

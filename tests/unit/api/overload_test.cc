@@ -273,8 +273,8 @@ class GateTest : public testing::Test, public Clock {
     for (int window = 0; window < 100 && metrics_.gauge("paxledger_overload_level").value() > kLots * 3 / 2;
          ++window) {
       for (int i = 0; i < 1000; ++i) Ask(Payment(i));
-      gate_.NoteDoorWait(50'000);
-      gate_.NoteDoorWork(percent);
+      gate_.NoteServerWait(50'000);
+      gate_.NoteServerWork(percent);
       now_us_ += OverloadControl::kWindowUs;
       gate_.Tick(fleet_);
     }
@@ -316,7 +316,7 @@ TEST_F(GateTest, ShedsByClassAndSaysItsLevel) {
     EXPECT_EQ(Ask(CallOf("GET", vital)).status, 201) << vital;
 }
 
-TEST_F(GateTest, SendsClientsElsewhereOnlyWhereTheDoorIsFull) {
+TEST_F(GateTest, SendsClientsElsewhereOnlyWhereTheServerIsFull) {
   Overload(95);
   const HttpResponse refused = Ask(CallOf("GET", "/v1/ledgers/main/accounts"));
   EXPECT_EQ(refused.status, 503);
@@ -324,7 +324,7 @@ TEST_F(GateTest, SendsClientsElsewhereOnlyWhereTheDoorIsFull) {
   EXPECT_THAT(refused.headers, HasSubstr(";ttl=2;door\r\n"));
 }
 
-TEST_F(GateTest, NoClientHoldsBackWhatTheDoorRanksBetter) {
+TEST_F(GateTest, NoClientHoldsBackWhatTheServerRanksBetter) {
   for (const RouteSpec& route : Routes()) {
     std::string target(route.pattern);
     for (const std::string name : {"{ledger}", "{id}"}) {

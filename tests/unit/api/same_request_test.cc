@@ -81,7 +81,7 @@ TEST(IsOpenedAsMeant, KnowsAnAccountWhateverWasChangedSince) {
   EXPECT_THAT(DifferencesOf(account, again), IsEmpty());
 }
 
-// --- through the door -----------------------------------------------------------------------------------------------
+// --- through the API server -----------------------------------------------------------------------------------------------
 
 /// Binds ids to bytes, as the shards do.
 class ByteBooks : public FakeService {

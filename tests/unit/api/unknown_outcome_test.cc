@@ -55,7 +55,7 @@ class NoReceiver : public Outbound {
 class UnknownOutcomes : public AccessWorld {
  protected:
   UnknownOutcomes() {
-    server_.context().door_key = &door_key_;
+    server_.context().door_key = &signing_secret_;
     server_.context().outbound = &outbound_;
   }
 

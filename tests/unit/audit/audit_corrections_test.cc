@@ -278,7 +278,7 @@ TEST_F(AuditCorrections, APlanIsDueByTheNewCalendarOrBelowLevel7ByThatOfItsVote)
   ExpectSound();
   for (const auto& shard : world.shards) shard->Say(FinishCommand{TryOf(plan), decision}, world.Now());
   NextDay();
-  if (TestLevel() >= kLevelOfStrictOrder) {
+  if (IsActive(Feature::kStrictOrder, TestLevel())) {
     // By the new calendar, day 1 begins in half an hour (corrections.md rule 4).
     EXPECT_EQ(world.Run(CarryingOut(Spend("blocked", 5), "rent")).kind, DecisionKind::kAborted);
     world.MustCommit(Spend("early", 5));
@@ -451,7 +451,7 @@ TEST_F(AuditCorrections, JudgesWindowsAgainAfterAChangeOfCalendar) {
   ExpectSound();
   NextDay();
   // It is the same day, which is longer now. Below level 7, its window has ended at the old time.
-  if (TestLevel() >= kLevelOfStrictOrder) {
+  if (IsActive(Feature::kStrictOrder, TestLevel())) {
     EXPECT_EQ(world.Run(Spend("same-day", 1)).refusal, Outcome::kSpendingLimitExceeded);
     ExpectSound();
     NextDay();

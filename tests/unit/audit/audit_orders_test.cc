@@ -128,7 +128,7 @@ TEST_F(AuditOrders, ASaleThatLowersADebtIsBookedOnlyFromLevel13) {
         {Pay(id + "~0", "cash", "shop", 15).transfers[0], Pay(id + "~1", "shop", "world", fee).transfers[0]}};
     return shard.Say(Execute(body)).finished.refusal;
   };
-  shard.level = kLevelOfOrderTerms - 1;
+  shard.level = LevelOf(Feature::kOrderTerms) - 1;
   EXPECT_EQ(sale("before", 2), Outcome::kInsufficientFunds);
   shard.level = kLevelMax;
   EXPECT_EQ(sale("before", 2), Outcome::kInsufficientFunds) << "a retry gets its first outcome";

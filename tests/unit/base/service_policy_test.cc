@@ -48,7 +48,7 @@ std::map<uint64_t, absl::StatusCode> Answers(const std::string& frame) {
   ShellCluster cluster;
   cluster.node(1).replica().set_app_handler([&](ReplicaId, const AppMessage& message) {
     for (const NodeMessage& one : DecodeNodeMessages(message.bytes).value_or(std::vector<NodeMessage>())) {
-      if (const auto* answer = std::get_if<Answer>(&one))
+      if (const auto* answer = std::get_if<NodeReply>(&one))
         answers[answer->call] = answer->body.status().code();
     }
   });

@@ -20,7 +20,7 @@ std::vector<DoorList::Rank> Ranks(const DoorList& list) {
   return ranks;
 }
 
-TEST(DoorList, DoorsKeepTheirPositions) {
+TEST(DoorList, ServersKeepTheirPositions) {
   DoorList list({"name", "b"}, "");
   EXPECT_THAT(list.Learn(kThree), ElementsAre(2, 3));
   EXPECT_THAT(Ranks(list), ElementsAre(kLastResort, kNear, kNear, kNear));
@@ -96,7 +96,7 @@ TEST(Hedging, NamesACallOnceThatIsLaterThanUsual) {
   }
 }
 
-TEST(DoorWatch, ShunsADoorThatOthersOutrunThreeTimesInARow) {
+TEST(DoorWatch, ShunsAServerThatOthersOutrunThreeTimesInARow) {
   DoorWatch watch;
   watch.Outrun(1);
   watch.KeptUp();

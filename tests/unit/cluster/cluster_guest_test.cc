@@ -51,15 +51,15 @@ TEST_F(ClusterGuest, MayAskForTheDirectoryAndForItsOwnNumberAlone) {
   std::vector<ClusterMessage> answers = Say("dc9", AskDirectory{});
   ASSERT_EQ(answers.size(), 1u);
   EXPECT_EQ(std::get<DirectoryNews>(answers[0]).directory, registrar().directory());
-  auto wish = [](std::string request, auto change) {
+  auto requested = [](std::string request, auto change) {
     return ProposeCommand{1, DirectoryCommand{.request = std::move(request), .change = std::move(change)}};
   };
-  EXPECT_TRUE(Say("dc3", wish("a", ReplaceNode{.name = "dc2"})).empty()) << "another's number";
-  EXPECT_TRUE(Say("dc3", wish("b", SetNodeState{.name = "dc3", .state = NodeState::kDraining})).empty());
-  EXPECT_TRUE(Say("dc3", wish("c", ReplaceNode{.name = "dc3", .peer_address = "elsewhere:1"})).empty())
+  EXPECT_TRUE(Say("dc3", requested("a", ReplaceNode{.name = "dc2"})).empty()) << "another's number";
+  EXPECT_TRUE(Say("dc3", requested("b", SetNodeState{.name = "dc3", .state = NodeState::kDraining})).empty());
+  EXPECT_TRUE(Say("dc3", requested("c", ReplaceNode{.name = "dc3", .peer_address = "elsewhere:1"})).empty())
       << "where peers find it is for an operator to say";
   EXPECT_EQ(registrar().directory().version, 0u);
-  answers = Say("dc3", wish("d", ReplaceNode{.name = "dc3"}));
+  answers = Say("dc3", requested("d", ReplaceNode{.name = "dc3"}));
   ASSERT_EQ(answers.size(), 1u);
   EXPECT_EQ(std::get<CommandDone>(answers[0]).result->number, ReplicaId{4});
 }

@@ -28,7 +28,7 @@ constexpr char kTimeout[] = "request.timeout_ms";
 class SettingsTest : public testing::Test {
  protected:
   SettingsTest() {
-    directory_.level = kLevelOfSettings;
+    directory_.level = LevelOf(Feature::kSettings);
     for (const char* name : {"dc1", "dc2", "dc3"}) Do(AddNode{name, name, "host:1"});
   }
 
@@ -43,8 +43,8 @@ class SettingsTest : public testing::Test {
     EXPECT_EQ(DecodeDirectory(EncodeDirectory(directory_)).value(), directory_);
     return outcome;
   }
-  uint64_t Wish(const SettingWish& wish) {
-    EXPECT_EQ(Do(PlanChange(wish, directory_).value()), DirectoryOutcome::kDone);
+  uint64_t Wish(const SettingWish& request) {
+    EXPECT_EQ(Do(PlanChange(request, directory_).value()), DirectoryOutcome::kDone);
     return directory_.version;
   }
   uint64_t Set(SettingKey key, std::string value) {
@@ -58,8 +58,8 @@ class SettingsTest : public testing::Test {
   Settings On(std::string_view node) {
     return {directory_.settings.values, directory_.settings.UnderWay(), *directory_.FindName(node)};
   }
-  std::string Refusal(const SettingWish& wish) {
-    return std::string(PlanChange(wish, directory_).status().message());
+  std::string Refusal(const SettingWish& request) {
+    return std::string(PlanChange(request, directory_).status().message());
   }
 
   Directory directory_;
@@ -105,7 +105,7 @@ TEST_F(SettingsTest, WhatAnotherReleaseAllowedIsKeptAndIgnored) {
 }
 
 TEST_F(SettingsTest, NothingIsKeptBeforeTheUpgradeIsFinished) {
-  directory_.level = kLevelOfSettings - 1;
+  directory_.level = LevelOf(Feature::kSettings) - 1;
   EXPECT_EQ(Do(SettingChange{{kTimeout}, "100"}), DirectoryOutcome::kLevelTooLow);
   EXPECT_EQ(Do(DrillRecord{}), DirectoryOutcome::kLevelTooLow);
 }

@@ -224,7 +224,7 @@ TEST(FileProperties, BalancesAndIdsOfTheBankRaiseDoubtsToo) {
   EXPECT_EQ(doubts("", "3.3.26,-2,,T1\n3.3.26,-2,,T1"), 1U);
 }
 
-// Computed from docs/formats.md. With other ids, old files would be paid again.
+// Computed from docs/internals/formats.md. With other ids, old files would be paid again.
 TEST(FileProperties, IdsNeverChange) {
   EXPECT_THAT(Import(Plain({{9, 320, "tea"}, {9, 320, "tea"}})),
               testing::ElementsAre("f-7edl7sxrs6twzpcoc2rnjrxv5m-1", "f-7edl7sxrs6twzpcoc2rnjrxv5m-2"));

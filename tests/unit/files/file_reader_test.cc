@@ -10,6 +10,7 @@
 #include "absl/status/statusor.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_replace.h"
+#include "files/cells/asked_options.h"
 #include "files/cells/bounds.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
@@ -27,6 +28,12 @@ std::string Reading(const std::string& bytes, std::string_view options = "", std
   Mapping mapping = Mapping::Parse(absl::StrReplaceAll(ToAbsl(options), {{";", "\n"}})).value();
   mapping.Propose("asset", "EUR/2");
   const absl::StatusOr<File> file = Inspect("", Spool(bytes), mapping, Purpose::kImport);
+  const std::vector<std::string> asked = AskedOptions(file.status());
+  for (const Option& option : OptionsFor(Purpose::kImport)) {
+    if (!absl::IsInvalidArgument(file.status())) break;
+    if (Holds(Cat(file.status().message(), " "), Cat("--", option.name, " ")))
+      EXPECT_THAT(asked, testing::Contains(option.name)) << file.status();
+  }
   if (!file.ok())
     return Cat(absl::IsInvalidArgument(file.status()) ? "asks: " : "refuses: ", file.status().message());
   std::vector<std::string> rows;

@@ -45,12 +45,12 @@ TEST(Calendar, AnotherZoneLeavesClosedDaysAlone) {
   for (uint32_t seed = 0; seed < 300; ++seed) {
     std::mt19937 random(seed);
     const Calendar before = SomeZone(random);
-    const Calendar wished = SomeZone(random);
+    const Calendar requested = SomeZone(random);
     const Date closed{static_cast<int32_t>(random() % 60)};
-    const Calendar spliced = Spliced(before, closed, wished);
+    const Calendar spliced = Spliced(before, closed, requested);
     for (Date date{-5}; date < Date{70}; date = Next(date)) {
       const LogTime end =
-          date <= closed ? before.EndOf(date) : std::max(wished.EndOf(date), before.EndOf(closed));
+          date <= closed ? before.EndOf(date) : std::max(requested.EndOf(date), before.EndOf(closed));
       ASSERT_EQ(spliced.EndOf(date), end) << "seed " << seed << ", " << DateText(date);
     }
     std::string bytes;

@@ -552,8 +552,8 @@ TEST(Requests, ReadSingleAnswers) {
   EXPECT_EQ(ParseSingleAnswer(500, "oh").status().code(), absl::StatusCode::kInternal);
 }
 
-TEST(Table, AlignsNumbersToTheRight) {
-  Table table({"what", "count"});
+TEST(TextTable, AlignsNumbersToTheRight) {
+  TextTable table({"what", "count"});
   table.Add({"a", "7"});
   table.Add({"long one", "1,234"});
   EXPECT_EQ(table.Render(), "what      count\na             7\nlong one  1,234\n");

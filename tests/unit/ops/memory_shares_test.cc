@@ -1,4 +1,4 @@
-#include "ops/ledgerd/memory_shares.h"
+#include "cluster/memory_shares.h"
 
 #include <cstddef>
 

@@ -57,7 +57,7 @@ INSTANTIATE_TEST_SUITE_P(Texts, ShownText,
                          [](const auto& info) { return info.param.name; });
 
 TEST(TableOfTexts, HasOneLineForEachRow) {
-  Table table({"transfer", "reference"});
+  TextTable table({"transfer", "reference"});
   table.Add({"pay-1", kActs});
   table.Add({"pay-2", "bill 8"});
   const std::string text = table.Render();

@@ -43,11 +43,11 @@ class InFolder : public testing::Test {
   const std::string folder = testing::TempDir() + "identity_test." + std::to_string(::getpid());
 };
 
-// --- the door key ---
+// --- the signing secret ---
 
-using DoorKeys = InFolder;
+using SigningSecrets = InFolder;
 
-TEST_F(DoorKeys, AgreeWithThePublishedVectors) {
+TEST_F(SigningSecrets, AgreeWithThePublishedVectors) {
   // RFC 4231, test case 2; RFC 5869, test case 3.
   EXPECT_EQ(ToHex(HmacSha256("Jefe", "what do ya want for nothing?")),
             "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
@@ -58,7 +58,7 @@ TEST_F(DoorKeys, AgreeWithThePublishedVectors) {
   EXPECT_FALSE(SameSecret("ab", "ac") || SameSecret("ab", "a"));
 }
 
-TEST_F(DoorKeys, AreLongEnoughAndTheSameWithOrWithoutALineEnd) {
+TEST_F(SigningSecrets, AreLongEnoughAndTheSameWithOrWithoutALineEnd) {
   const std::string path = folder + "/door.key";
   EXPECT_TRUE(absl::IsNotFound(DoorKey::Read(path).status()));
   EXPECT_TRUE(absl::IsNotFound(DoorKey::Read(folder).status()));

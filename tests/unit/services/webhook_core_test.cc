@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "absl/strings/escaping.h"
-#include "api/v1/webhooks/wishes.h"
+#include "api/v1/webhooks/webhook_requests.h"
 #include "base/limits.h"
 #include "base/random.h"
 #include "services/webhooks/messages.h"
@@ -344,7 +344,7 @@ TEST(WebhookMessages, AreSignedAsTheStandardSays) {
             "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
 }
 
-TEST(WebhookWishes, NameWhatIsWrong) {
+TEST(WebhookRequests, NameWhatIsWrong) {
   const std::vector<std::pair<std::string, std::string>> cases = {
       {R"([])", ""},
       {R"({"url":"https://a.example/"})", "/id"},

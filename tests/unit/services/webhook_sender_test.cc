@@ -1,4 +1,4 @@
-// The senders of three doors over simulated nodes. The receiver is a function: nothing here opens a socket.
+// The senders of three API servers over simulated nodes. The receiver is a function: nothing here opens a socket.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,8 +16,8 @@
 #include "services/auth/door_key.h"
 #include "services/http_client/outbound.h"
 #include "services/webhooks/options.h"
+#include "tests/unit/api/api_nodes.h"
 #include "tests/unit/api/handler_door.h"
-#include "tests/unit/api/nodes_behind_doors.h"
 #include "tests/unit/txn/test_level.h"
 #include "txn/ledger_names.h"
 
@@ -40,7 +40,7 @@ class Receiver : public Outbound {
  public:
   static constexpr int kLost = 0;  // as a status: the request stays under way
 
-  explicit Receiver(NodesBehindDoors& cluster) : cluster_(cluster) {}
+  explicit Receiver(NodesBehindServers& cluster) : cluster_(cluster) {}
 
   void Send(OutboundRequest request, absl::AnyInvocable<void(OutboundAnswer)> done) override {
     coming_.emplace(cluster_.now_us() + random_.Between(0, 30'000),
@@ -67,12 +67,12 @@ class Receiver : public Outbound {
     std::string body;
     absl::AnyInvocable<void(OutboundAnswer)> done;
   };
-  NodesBehindDoors& cluster_;
+  NodesBehindServers& cluster_;
   Random random_{1};
   std::multimap<int64_t, Request> coming_;
 };
 
-/// Hears what the door says is owed, and says of events up to `gone_until` that they were trimmed.
+/// Hears what the API server says is owed, and says of events up to `gone_until` that they were trimmed.
 class Outboxes : public LedgerNames {
  public:
   using LedgerNames::LedgerNames;
@@ -99,7 +99,7 @@ class World {
       doors_[id] = std::make_unique<HandlerDoor>(*outboxes[id], cluster.clock(id));
       ApiContext& context = doors_[id]->context();
       context.ids = IdMaker(id);
-      context.door_key = &door_key_;
+      context.door_key = &signing_secret_;
       context.outbound = &receiver;
       context.webhook_options = options_;
     }
@@ -178,7 +178,7 @@ class World {
     outboxes.erase(id);
   }
 
-  NodesBehindDoors cluster;
+  NodesBehindServers cluster;
   Receiver receiver{cluster};
   std::map<uint32_t, std::unique_ptr<Outboxes>> outboxes;
   int64_t tick_us = 50'000;
@@ -200,7 +200,7 @@ class World {
 
   Random random_;
   WebhookOptions options_;
-  const DoorKey door_key_ = DoorKey::Of("a door key of thirty-two bytes or more");
+  const DoorKey signing_secret_ = DoorKey::Of("a door key of thirty-two bytes or more");
   std::map<uint32_t, std::unique_ptr<HandlerDoor>> doors_;
   std::map<std::string, std::pair<Transfer, LogTime>> paid_;
   int64_t tick_at_us_ = 0;

@@ -57,7 +57,7 @@ class BusyReads : public testing::TestWithParam<Distance> {
       const std::function<void(Node&, Deadline, std::function<void(absl::StatusOr<Answer>)>)>& ask,
       const std::function<uint64_t(const Answer&)>& saw, ReadMode mode = ReadMode::kSnapshot) {
     // From level 7 on a strong read may need a fence, and must first wait out the pause after that of the read before it (rule 10c).
-    const bool fences = mode == ReadMode::kStrong && TestLevel() >= kLevelOfStrictOrder;
+    const bool fences = mode == ReadMode::kStrong && IsActive(Feature::kStrictOrder, TestLevel());
     const int64_t limit_ms = (100 + 24 * GetParam().one_way_ms) * (fences ? FenceTable::kPauseFactor : 1);
     for (uint32_t via = 1; via <= cluster_.nodes(); ++via) {
       const uint64_t before = acknowledged_;

@@ -122,7 +122,7 @@ TEST_F(WordIndex, AMissingRowIsNoShorterAnswer) {
 TEST(Words, OfAReferenceAreSmallAndEndAtPunctuation) {
   EXPECT_EQ(WordsOfText("INV-2026/77, Müller—ÄPFEL Счёт"),
             (Words{"inv", "2026", "77", "müller", "äpfel", "счёт"}));
-  EXPECT_EQ(WordsOfText(std::string(40, 'A'), kLevelOfAccess), Words{std::string(32, 'a')});
+  EXPECT_EQ(WordsOfText(std::string(40, 'A'), LevelOf(Feature::kAccess)), Words{std::string(32, 'a')});
   EXPECT_TRUE(WordsOfText(" -- ").empty());
 }
 

@@ -35,8 +35,8 @@ class TogetherLedgers : public testing::Test {
       for (const char* account : {"world", "alice", "bob", "carol"}) OpenAccount({ledger, account});
     }
   }
-  template <class T, class... Parameters, class... Arguments>
-  T Ask(uint32_t via, void (LedgerService::*call)(Parameters...), Arguments... arguments) {
+  template <class T, class Service, class... Parameters, class... Arguments>
+  T Ask(uint32_t via, void (Service::*call)(Parameters...), Arguments... arguments) {
     std::optional<T> result;
     (doors_[via - 1].get()->*call)(std::move(arguments)..., [&](T r) { result = std::move(r); });
     EXPECT_TRUE(cluster_.RunUntil([&] { return result.has_value(); }));
@@ -47,7 +47,7 @@ class TogetherLedgers : public testing::Test {
     OpenAccountRequest request{std::move(key), {}};
     request.spec.asset = asset;
     const auto opened = Ask<std::vector<OpenAccountResult>>(
-        1, &LedgerService::OpenAccounts, std::vector<OpenAccountRequest>{request}, Soon(1));
+        1, &AccountService::OpenAccounts, std::vector<OpenAccountRequest>{request}, Soon(1));
     EXPECT_TRUE(opened.front().failure.ok()) << opened.front().failure;
     EXPECT_EQ(opened.front().status, OpenStatus::kOpened);
   }
@@ -56,8 +56,9 @@ class TogetherLedgers : public testing::Test {
   }
   void OpenAccount(LedgerKey key) { Open(std::move(key), "USD/2"); }
   TransactionResult Pay(uint32_t via, Transaction transaction) {
-    auto results = Ask<std::vector<TransactionResult>>(
-        via, &LedgerService::Execute, std::vector<Transaction>{std::move(transaction)}, LogTime{}, Soon(via));
+    auto results = Ask<std::vector<TransactionResult>>(via, &PaymentService::Execute,
+                                                       std::vector<Transaction>{std::move(transaction)},
+                                                       LogTime{}, Soon(via));
     return std::move(results.front());
   }
   static Transaction In(std::string ledger, std::string id, std::string credit_ledger = "") {
@@ -67,7 +68,7 @@ class TogetherLedgers : public testing::Test {
     return transaction;
   }
   Amount Credits(uint32_t via, LedgerKey key) {
-    const auto read = Ask<absl::StatusOr<AccountRead>>(via, &LedgerService::ReadAccount, std::move(key),
+    const auto read = Ask<absl::StatusOr<AccountRead>>(via, &AccountService::ReadAccount, std::move(key),
                                                        ReadMode::kStrong, LogTime{}, Soon(via));
     return read.ok() && read->account.has_value() ? read->account->totals.credits_posted : Amount{0};
   }
@@ -86,7 +87,7 @@ TEST_F(TogetherLedgers, NoTransferWithinOneCrossesShards) {
   EXPECT_TRUE(Credits(1, {"main", "alice"}) == 28);
 }
 
-TEST_F(TogetherLedgers, AReplayIsOneThroughEveryDoor) {
+TEST_F(TogetherLedgers, AReplayIsOneThroughEveryServer) {
   EXPECT_EQ(Pay(1, In("shop", "once")).state, TransactionState::kCommitted);
   for (uint32_t via : {2u, 3u}) EXPECT_TRUE(Pay(via, In("shop", "once")).replayed);
   EXPECT_TRUE(Credits(2, {"shop", "alice"}) == 7);
@@ -95,25 +96,25 @@ TEST_F(TogetherLedgers, AReplayIsOneThroughEveryDoor) {
 TEST_F(TogetherLedgers, AnswersHaveTheNamesThatClientsGave) {
   EXPECT_EQ(Pay(1, In("shop", "out", "wide")).state, TransactionState::kCommitted);
   EXPECT_EQ(Pay(1, In("wide", "in", "shop")).state, TransactionState::kCommitted);
-  const auto read = Ask<absl::StatusOr<TransferRead>>(3, &LedgerService::ReadTransaction,
+  const auto read = Ask<absl::StatusOr<TransferRead>>(3, &PaymentService::ReadTransaction,
                                                       LedgerKey{"wide", "in"}, std::string(), Soon(3));
   ASSERT_TRUE(read.ok()) << read.status();
   EXPECT_EQ(read->transaction, In("wide", "in", "shop"));
-  // As its digest was taken: the door has learnt the other ledger from the answer.
+  // As its digest was taken: the API server has learnt the other ledger from the answer.
   EXPECT_EQ(doors_[2]->AsRecorded(read->transaction).transfers.front().credit_ledger,
             TogetherName("shop", 4));
 
   StatementRequest statement;
   statement.account = {"shop", "alice"};
   statement.limit = 10;
-  const auto page = Ask<absl::StatusOr<StatementPage>>(2, &LedgerService::ReadStatement, statement,
+  const auto page = Ask<absl::StatusOr<StatementPage>>(2, &HistoryService::ReadStatement, statement,
                                                        ReadMode::kStrong, LogTime{}, Soon(2));
   ASSERT_TRUE(page.ok()) << page.status();
   ASSERT_THAT(page->lines, SizeIs(1));
   EXPECT_EQ(page->lines.front().counterpart_ledger, "wide");
 
   const auto list =
-      Ask<absl::StatusOr<AccountPage>>(2, &LedgerService::ListAccounts, std::string("shop"), std::string(),
+      Ask<absl::StatusOr<AccountPage>>(2, &AccountService::ListAccounts, std::string("shop"), std::string(),
                                        std::string(), size_t{10}, ReadMode::kStrong, Soon(2));
   ASSERT_TRUE(list.ok()) << list.status();
   ASSERT_THAT(list->accounts, SizeIs(4));
@@ -123,7 +124,7 @@ TEST_F(TogetherLedgers, AnswersHaveTheNamesThatClientsGave) {
   events.ledger = "shop";
   events.limit = 10;
   events.wait = Soon(1);
-  const auto feed = Ask<absl::StatusOr<EventsPage>>(1, &LedgerService::ReadEvents, events);
+  const auto feed = Ask<absl::StatusOr<EventsPage>>(1, &HistoryService::ReadEvents, events);
   ASSERT_TRUE(feed.ok()) << feed.status();
   ASSERT_THAT(feed->events, SizeIs(1));
   EXPECT_EQ(feed->events.front().transaction.ledger, "shop");
@@ -139,7 +140,7 @@ TEST_F(TogetherLedgers, AFollowUpIsMadeWhereTheHoldIs) {
   post.of = "hold";
   post.stem = "posted";
   const auto posted =
-      Ask<absl::StatusOr<FollowUpResult>>(2, &LedgerService::ExecuteFollowUp, post, LogTime{}, Soon(2));
+      Ask<absl::StatusOr<FollowUpResult>>(2, &PaymentService::ExecuteFollowUp, post, LogTime{}, Soon(2));
   ASSERT_TRUE(posted.ok()) << posted.status();
   EXPECT_EQ(posted->result.state, TransactionState::kCommitted);
   EXPECT_EQ(posted->transaction.ledger, "shop");
@@ -149,7 +150,7 @@ TEST_F(TogetherLedgers, AFollowUpIsMadeWhereTheHoldIs) {
 TEST_F(TogetherLedgers, ATrialBalanceIsOfTheWholeLedger) {
   EXPECT_EQ(Pay(1, In("shop", "pay")).state, TransactionState::kCommitted);
   const auto balance = Ask<absl::StatusOr<TrialBalance>>(
-      3, &LedgerService::ReadTrialBalance, std::string("shop"), std::optional<LogTime>(), Soon(3));
+      3, &AccountingService::ReadTrialBalance, std::string("shop"), std::optional<LogTime>(), Soon(3));
   ASSERT_TRUE(balance.ok()) << balance.status();
   ASSERT_THAT(balance->assets, SizeIs(1));
   EXPECT_EQ(balance->assets.front().accounts, 4u);
@@ -178,7 +179,7 @@ TEST_F(TogetherLedgers, TheLongestNameIsAsGoodAsAnother) {
   StatementRequest statement;
   statement.account = {"wide", "world"};
   statement.limit = 10;
-  const auto page = Ask<absl::StatusOr<StatementPage>>(2, &LedgerService::ReadStatement, statement,
+  const auto page = Ask<absl::StatusOr<StatementPage>>(2, &HistoryService::ReadStatement, statement,
                                                        ReadMode::kStrong, LogTime{}, Soon(2));
   ASSERT_TRUE(page.ok()) << page.status();
   ASSERT_THAT(page->lines, SizeIs(1));

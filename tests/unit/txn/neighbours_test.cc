@@ -1,4 +1,4 @@
-// What the door of one node learns from those of the others.
+// What the API server of one node learns from those of the others.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -17,11 +17,13 @@ const std::string kDave = AccountOn(ShardId{0}, 1);
 
 /// Level 7 replaced the strong read (ADR 0031), and each of the two has its own counters.
 uint64_t ReadsThatMetDoubt(const ShellCluster& cluster) {
-  return cluster.Hits(TestLevel() >= kLevelOfStrictOrder ? "txn.strong_read_of_doubt" : "txn.doubtful_read");
+  return cluster.Hits(IsActive(Feature::kStrictOrder, TestLevel()) ? "txn.strong_read_of_doubt"
+                                                                   : "txn.doubtful_read");
 }
 uint64_t RepeatedRounds(ShellCluster& cluster, uint32_t host) {
-  return TestLevel() >= kLevelOfStrictOrder ? cluster.Metric(host, "paxledger_read_rounds_failed_total")
-                                            : cluster.Hits("txn.read_again");
+  return IsActive(Feature::kStrictOrder, TestLevel())
+             ? cluster.Metric(host, "paxledger_read_rounds_failed_total")
+             : cluster.Hits("txn.read_again");
 }
 
 /// With several nodes in each data centre a node hosts some shards, and is a gateway to all.

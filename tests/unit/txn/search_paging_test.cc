@@ -59,7 +59,8 @@ TEST(SearchPaging, PagesFromDifferentNodesNeitherSkipNorRepeat) {
 
 // This shows that the test above reaches the case.
 TEST(SearchPaging, BeforeLevel7NodesNumberedTheirDocumentsDifferently) {
-  ShellCluster cluster(1, 1, ShellCluster::Founders::kAll, ShellCluster::kShards, {}, kLevelOfAccess);
+  ShellCluster cluster(1, 1, ShellCluster::Founders::kAll, ShellCluster::kShards, {},
+                       LevelOf(Feature::kAccess));
   EXPECT_THAT(PagesOfTwoNodes(cluster), testing::Each(IdAt(kHome, "slow")));
 }
 

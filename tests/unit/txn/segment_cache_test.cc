@@ -9,12 +9,13 @@
 #include <vector>
 
 #include "tests/sim/scheduler.h"
+#include "tests/sim/write_once_store.h"
 
 namespace paxledger {
 namespace {
 
 /// One object, whose reads all take `latency`.
-class SlowStore : public ArchiveWorkers, private ObjectStore {
+class SlowStore : public ArchiveWorkers, private WriteOnceStore {
  public:
   explicit SlowStore(Executor& executor) : executor_(executor) {}
   void Run(Lane /*lane*/, absl::AnyInvocable<void(ObjectStore&)> job,

@@ -6,12 +6,13 @@
 #include <vector>
 
 #include "base/random.h"
+#include "tests/sim/write_once_store.h"
 #include "txn/shard/archive/archive_catalog.h"
 
 namespace paxledger {
 namespace {
 
-class OneObject : public ObjectStore {
+class OneObject : public WriteOnceStore {
  public:
   absl::Status Put(const std::string& /*name*/, std::string_view content) override {
     bytes = content;

@@ -28,7 +28,7 @@ TEST(FundedSources, AreBlockedIfTheDeficitChangedAfterItWasRead) {
 }
 
 TEST(FundedSources, UseNoNewGuardBeforeTheirLevelAndKeepTheirDigest) {
-  const Transaction older = TopUpAndPay(0, kLevelOfOrderChecks - 1);
+  const Transaction older = TopUpAndPay(0, LevelOf(Feature::kOrderChecks) - 1);
   ASSERT_EQ(older.derived->guards.size(), 2u);
   for (const Guard& guard : older.derived->guards) EXPECT_EQ(guard.of, Guard::Of::kAccount);
   EXPECT_EQ(older.transfers.back().debit_account, "cash");

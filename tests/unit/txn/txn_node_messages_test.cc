@@ -6,6 +6,7 @@
 #include "gtest/gtest.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_messages.h"
+#include "txn/shard/archive/history_block.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -40,7 +41,7 @@ Body Asked(Body body) {
 
 template <class Body>
 Body Answered(Body body) {
-  Answer answer = Again(Answer{6, AnswerBody(std::move(body))});
+  NodeReply answer = Again(NodeReply{6, AnswerBody(std::move(body))});
   EXPECT_EQ(answer.call, 6u);
   EXPECT_TRUE(answer.body.ok()) << answer.body.status();
   return std::get<Body>(*std::move(answer.body));
@@ -187,7 +188,7 @@ TEST(NodeMessages, GiveBackAnswers) {
 }
 
 TEST(NodeMessages, GiveBackFailures) {
-  Answer answer = Again(Answer{6, absl::NotFoundError("no such transaction")});
+  NodeReply answer = Again(NodeReply{6, absl::NotFoundError("no such transaction")});
   EXPECT_EQ(answer.body.status(), absl::NotFoundError("no such transaction"));
 }
 
@@ -251,7 +252,8 @@ TEST(NodeMessages, GiveBackStatementsAndOutboxes) {
   EXPECT_EQ(told.next, (QueuePosition{LogIndex{8}, 4}));
   EXPECT_TRUE(told.has_more);
   std::string frame;
-  AppendNodeMessage(Answer{6, AnswerBody(OutboxPage{{}, {LogIndex{8}, 2}, {LogIndex{8}, 2}, true})}, &frame);
+  AppendNodeMessage(NodeReply{6, AnswerBody(OutboxPage{{}, {LogIndex{8}, 2}, {LogIndex{8}, 2}, true})},
+                    &frame);
   EXPECT_FALSE(DecodeNodeMessages(frame).ok()) << "who asks again would ask for ever";
 }
 
@@ -323,7 +325,7 @@ TEST(NodeMessages, TheirBytesStayAsTheyAre) {
   AppendNodeMessage(WatchTry{1, ShardId{9}, kTry}, &frame);
   AppendNodeMessage(ToldVote{3, ToldVote::Why::kApplied, refused}, &frame);
   const auto ask = [&](auto body) { AppendNodeMessage(Question{5, 1'000, std::move(body)}, &frame); };
-  const auto say = [&](auto body) { AppendNodeMessage(Answer{5, AnswerBody(std::move(body))}, &frame); };
+  const auto say = [&](auto body) { AppendNodeMessage(NodeReply{5, AnswerBody(std::move(body))}, &frame); };
   ask(VotesQuestion{ShardId{2}, {kTry}, Freshness::kBarrier, LogTime{8}});
   ask(OpenQuestion{{{LedgerKey{"main", "alice"}, SomeAccount().spec}}});
   ask(StatementQuestion{statement, ReadMode::kLocal, LogTime{4}});
@@ -335,7 +337,7 @@ TEST(NodeMessages, TheirBytesStayAsTheyAre) {
   say(read);
   say(DigestsAnswer{
       {{LogIndex{9}, LogTime{8}, DigestsAtIndex{LogIndex{8}, Sha256("j"), Sha256("s")}, true}}});
-  AppendNodeMessage(Answer{6, absl::AbortedError("moved")}, &frame);
+  AppendNodeMessage(NodeReply{6, absl::AbortedError("moved")}, &frame);
   EXPECT_EQ(Sha256(frame).hex(), "52a13d4e32a89b06fe1892d8dfa41cd63e1c0c65885d922fb0c0d36e62e4f233");
 }
 
@@ -395,7 +397,7 @@ TEST(NodeMessages, TheBytesOfTheOtherRequestsStayAsTheyAre) {
 
 TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
   std::string frame;
-  const auto say = [&](auto body) { AppendNodeMessage(Answer{5, AnswerBody(std::move(body))}, &frame); };
+  const auto say = [&](auto body) { AppendNodeMessage(NodeReply{5, AnswerBody(std::move(body))}, &frame); };
   const AssetBalances sums{"USD/2", 3, 70, 70, 20, 20};
   StatementPage statement;
   statement.spec = SomeAccount().spec;
@@ -427,7 +429,7 @@ TEST(NodeMessages, TheBytesOfTheOtherResponsesStayAsTheyAre) {
 TEST(NodeMessages, TheBytesOfASegmentCheckStayAsTheyAre) {
   std::string frame;
   AppendNodeMessage(Question{5, 1'000, SegmentQuestion{ShardId{2}, "record"}, 77}, &frame);
-  AppendNodeMessage(Answer{5, AnswerBody(SegmentAnswer{"defect"})}, &frame);
+  AppendNodeMessage(NodeReply{5, AnswerBody(SegmentAnswer{"defect"})}, &frame);
   EXPECT_EQ(DigestAfterRoundTrip(frame), "010c6c3d14686cb382e1298489bb02f3e9ad59fd80b0a1321536b020e9d23d0e");
 }
 
@@ -450,8 +452,8 @@ TEST(NodeMessages, EachKindOfBoundInTheProtoIsChecked) {
     EXPECT_EQ(accepted(Question{5, 1, TransactionQuestion{kTry.key, std::string((8 << 10) + more, 'a')}}),
               more == 0);
   }
-  EXPECT_FALSE(accepted(Answer{5, AnswerBody(AssetsAnswer{{"USD/2", "US D"}})}));
-  EXPECT_FALSE(accepted(Answer{5, AnswerBody(HoldsPage{{}, {}, true})}));
+  EXPECT_FALSE(accepted(NodeReply{5, AnswerBody(AssetsAnswer{{"USD/2", "US D"}})}));
+  EXPECT_FALSE(accepted(NodeReply{5, AnswerBody(HoldsPage{{}, {}, true})}));
 }
 
 TEST(NodeMessages, WhatBreaksABoundIsRefused) {
@@ -512,8 +514,19 @@ TEST(NodeMessages, ATokenIsNothingButAToken) {
   EXPECT_EQ(Answered(read).result.recovery_token, read.result.recovery_token);
   read.result.recovery_token = "x\r\nSet-Cookie: y";  // it stands in a header of the answer to the client
   std::string frame;
-  AppendNodeMessage(Answer{5, AnswerBody(read)}, &frame);
+  AppendNodeMessage(NodeReply{5, AnswerBody(read)}, &frame);
   EXPECT_FALSE(DecodeNodeMessages(frame).ok());
+}
+
+TEST(NodeMessages, AFailureKeepsItsCause) {
+  const auto sent = [](const absl::Status& failure) {
+    return CauseOf(Again(NodeReply{6, failure}).body.status());
+  };
+  EXPECT_EQ(sent(WithContext("reworded", ArchiveUnavailable("no bucket"))), Cause::kArchiveUnavailable);
+  EXPECT_EQ(sent(absl::UnavailableError("no quorum")), Cause::kNone);
+  // As an older node sends it.
+  EXPECT_EQ(sent(absl::UnavailableError("archived history is unavailable: no bucket")),
+            Cause::kArchiveUnavailable);
 }
 
 }  // namespace

@@ -83,7 +83,7 @@ void ArchiveCatalog::Prune(LogIndex through, EngineBatch* batch) {
   Check(through >= pruned_through_ && EndingAt(through).through == through,
         "whole segments are pruned, in order");
   SetPruned(through);
-  batch->Need(kLevelOfArchive);
+  batch->Need(LevelOf(Feature::kArchive));
   batch->Add(
       EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kPruned, {}), EncodePrunedRow(through)});
 }
@@ -123,7 +123,7 @@ void ArchiveCatalog::AppendRows(EngineBatch* batch) {
   for (const size_t position : std::exchange(changed_, {})) {
     std::string key = StateRowKey(shard_, StateRow::kSegment, {});
     AppendBigEndian64(&key, segments_[position].through.value);
-    batch->Need(kLevelOfArchive);
+    batch->Need(LevelOf(Feature::kArchive));
     batch->Add(EngineBatch::Put{Table::kState, std::move(key), EncodeSegmentRow(segments_[position])});
   }
 }

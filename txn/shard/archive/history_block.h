@@ -10,6 +10,7 @@
 
 #include "absl/status/statusor.h"
 #include "base/bytes.h"
+#include "base/status/cause.h"
 #include "txn/shard/archive/archive_command.h"
 
 namespace paxledger {
@@ -68,12 +69,15 @@ class SegmentSource {
                                                                    Series series, uint64_t from) = 0;
 };
 
+/// Nodes of format level 12 send and recognise the cause only as this text.
+inline constexpr std::string_view kArchiveUnavailableText = "archived history is unavailable: ";
 /// The status of a read that needs the archive and cannot get it. It is never kNotFound, because the data exists.
 inline absl::Status ArchiveUnavailable(std::string_view cause) {
-  return absl::UnavailableError("archived history is unavailable: " + std::string(cause));
+  return WithCause(absl::UnavailableError(std::string(kArchiveUnavailableText).append(cause)),
+                   Cause::kArchiveUnavailable);
 }
 inline bool IsArchiveUnavailable(const absl::Status& status) {
-  return ToStd(status.message()).starts_with("archived history is unavailable: ");
+  return CauseOf(status) == Cause::kArchiveUnavailable;
 }
 
 }  // namespace paxledger

@@ -70,7 +70,7 @@ std::vector<LineRange> LineSums::TakeWanted() {
 
 void LineSums::AppendRows(EngineBatch* batch) {
   if (!std::exchange(changed_, false)) return;
-  batch->Need(kLevelOfArchive);
+  batch->Need(LevelOf(Feature::kArchive));
   batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kLineSums, {}), row_});
 }
 

@@ -164,7 +164,7 @@ void Checkpoints::AfterEntry(uint32_t commands) {
   // An empty entry counts too: what matters is how much would have to be replayed.
   SetCommands(commands_ + std::max(commands, 1u));
   ++entries_;
-  if (state_.level >= kLevelOfHistory) history_allowed_ = true;
+  if (IsActive(Feature::kHistory, state_.level)) history_allowed_ = true;
   if (running_) MakeRows();
   BeginIfDue();
 }

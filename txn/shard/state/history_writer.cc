@@ -160,7 +160,7 @@ void HistoryWriter::IngestIndexes() { Ingest(Table::kTables, &Job::MakeIndexes, 
 // Lookups switch to the new rows here, because the batch's deletions become visible before the engine reports them.
 void HistoryWriter::Commit() {
   const std::shared_ptr<Job> job = std::move(job_);
-  batch_->Need(kLevelOfHistory);
+  batch_->Need(LevelOf(Feature::kHistory));
   state_.ids.store().Commit(job->update, batch_);
   if (job->has_damaged_row) read_failed_ = true;
   if (has_turn_ && !read_failed_) {

@@ -13,7 +13,7 @@
 namespace paxledger {
 
 /// What the journal keeps of a period once it is closed (corrections.md rule 9): the metadata of an account of a book that no client can name.
-/// Format:  docs/formats.md#closed-periods
+/// Format:  docs/internals/formats.md#closed-periods
 struct ClosedPeriod {
   std::string ledger;
   Date from = kDateMin;  // of the first period: all that was before

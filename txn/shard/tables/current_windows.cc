@@ -109,7 +109,7 @@ absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAcco
 
 Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   Totals totals = account.account.totals;
-  if (state.level < kLevelOfOrderChecks) return totals;
+  if (!IsActive(Feature::kOrderChecks, state.level)) return totals;
   const bool debits = SpendingSide(account.account) == Side::kDebit;
   WideAmount held;
   for (const std::string& key : state.follow_ups.HoldsOn(account.key, "", SIZE_MAX)) {

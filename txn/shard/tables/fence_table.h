@@ -16,7 +16,7 @@ namespace paxledger {
 /// so a node that dies leaves none behind.
 /// Owns:    its part of the checkpoint's head row. It is in no digest.
 /// Threads: the node's strand.
-/// Format:  docs/formats.md#shard-state
+/// Format:  docs/internals/formats.md#shard-state
 class FenceTable {
  public:
   static constexpr int64_t kReadFenceUs = 1'000'000;  // at most

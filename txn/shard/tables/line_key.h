@@ -13,7 +13,7 @@ namespace paxledger {
 VotePosition OrderingVote(LogTime strict_since, LogTime committed_at, VotePosition vote);
 
 /// Appends `line` to the key of a row, so that rows sort as their lines do.
-/// Format:  docs/formats.md#transfer-index
+/// Format:  docs/internals/formats.md#transfer-index
 void AppendLineKey(std::string* row_key, const LineKey& line);
 /// nullopt: `bytes` is not what `AppendLineKey` appends.
 std::optional<LineKey> ParseLineKey(std::string_view bytes);

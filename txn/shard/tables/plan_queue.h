@@ -15,7 +15,7 @@ namespace paxledger {
 /// Follows from the plans' rows, and is in no digest.
 /// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine.
 /// Threads: the node's strand.
-/// Format:  docs/formats.md#shard-state
+/// Format:  docs/internals/formats.md#shard-state
 class PlanQueue {
  public:
   PlanQueue(ShardId shard, Engine& engine) : places_(shard, StateRow::kPlanDue, engine) {}

@@ -40,6 +40,16 @@ Digest ElementOf(const MultisetDigest& digest, std::string_view ledger, std::str
 
 }  // namespace
 
+bool RulesTakeEffect(const LedgerRules& before, const LedgerRules& rules, LogTime at, ShardId shard,
+                     ShardId home) {
+  if (rules.version <= before.version || rules.closed_through < before.closed_through) return false;
+  if (shard == home && rules.version != before.version + 1) return false;
+  const bool closes = rules.closed_through.has_value() && rules.closed_through != before.closed_through;
+  if (!closes || at >= rules.calendar.EndOf(*rules.closed_through)) return true;
+  Mark("period.not_yet");
+  return false;
+}
+
 const KeptRules& RulesTable::Of(std::string_view ledger) const {
   const auto found = kept_.find(ledger);
   return found == kept_.end() ? none_ : found->second;
@@ -47,10 +57,8 @@ const KeptRules& RulesTable::Of(std::string_view ledger) const {
 
 void RulesTable::Set(std::string_view ledger, const LedgerRules& rules, LogTime at, VotePosition command) {
   const KeptRules& before = Of(ledger);
-  if (rules.version <= before.rules.version || rules.closed_through < before.rules.closed_through) return;
-  if (ShardOfRules(ledger, shards_) == shard_ && rules.version != before.rules.version + 1) return;
-  const bool closes = rules.closed_through.has_value() && rules.closed_through != before.rules.closed_through;
-  if (closes && at < rules.calendar.EndOf(*rules.closed_through)) return Mark("period.not_yet");
+  if (!RulesTakeEffect(before.rules, rules, at, shard_, ShardOfRules(ledger, shards_))) return;
+  const bool closes = rules.closed_through != before.rules.closed_through;
   KeptRules now{rules, closes || Bug("period.gate_restamped") ? at : before.gate_at, before.charts};
   if (ShardOfRules(ledger, shards_) == shard_ && rules.chart_version > before.rules.chart_version)
     now.charts.push_back({command.entry, command.command, at});

@@ -15,10 +15,15 @@
 
 namespace paxledger {
 
+/// Whether a shard replaces `before` with `rules` in an entry at `at`. It does not if they are older, open a closed day, close a day that is
+/// not over, or skip a version on `home`, the shard that assigns the ledger's versions.
+bool RulesTakeEffect(const LedgerRules& before, const LedgerRules& rules, LogTime at, ShardId shard,
+                     ShardId home);
+
 /// The rules of those ledgers that have any, as one shard knows them (corrections.md rules 4 and 8). All are in memory.
 /// Owns:    its rows in kState, which a checkpoint writes. Borrows the digest.
 /// Threads: the node's strand.
-/// Format:  docs/formats.md#ledger-rules
+/// Format:  docs/internals/formats.md#ledger-rules
 class RulesTable {
  public:
   using All = std::map<std::string, KeptRules, std::less<>>;
@@ -29,7 +34,7 @@ class RulesTable {
   /// Of version 0 where there are none. Good until the next `Set`.
   const KeptRules& Of(std::string_view ledger) const;
   const All& all() const { return kept_; }
-  /// Takes them, unless they are older, skip a version where versions are given out, open a closed day, or close one that is not over at `at`.
+  /// Takes them if `RulesTakeEffect`.
   void Set(std::string_view ledger, const LedgerRules& rules, LogTime at, VotePosition command = {});
 
   /// Adds the rows of all that changed since the last call.

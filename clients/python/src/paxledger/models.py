@@ -341,6 +341,8 @@ class AuditReport(Model):
     """The reason why the job failed."""
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
+    asked_options: list[str] | None = None
+    """The options that can resolve `failure`, without their dashes."""
     expires_at: dt.datetime | None = None
     """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
     result: AuditJobResult | None = None
@@ -1512,6 +1514,8 @@ class ImportPreview(Model):
     columns: list[str] | None = None
     lacking: list[str] | None = None
     """Options that you still have to set."""
+    asked_options: list[str] | None = None
+    """The options that can resolve `why`, without their dashes."""
     findings: list[str] | None = None
     """Inconsistencies in the file's balances."""
     plan: ImportPlan | None = None
@@ -1577,6 +1581,8 @@ class Job(Model):
     """The reason why the job failed."""
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
+    asked_options: list[str] | None = None
+    """The options that can resolve `failure`, without their dashes."""
     expires_at: dt.datetime | None = None
     """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
 
@@ -2109,6 +2115,8 @@ class Reconciliation(Model):
     """The reason why the job failed."""
     asks: bool | None = None
     """True if you can fix the failure by setting the option that `failure` names."""
+    asked_options: list[str] | None = None
+    """The options that can resolve `failure`, without their dashes."""
     expires_at: dt.datetime | None = None
     """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
     result: ReconciliationResult | None = None

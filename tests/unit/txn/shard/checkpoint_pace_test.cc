@@ -50,9 +50,9 @@ class CheckpointPace : public testing::Test {
 };
 
 TEST_F(CheckpointPace, AShardUsesTheReplayBudgetThatOthersLeave) {
-  PacedShard busy(memory_, kLevelOfHistory);
+  PacedShard busy(memory_, LevelOf(Feature::kHistory));
   {
-    PacedShard other(memory_, kLevelOfHistory);
+    PacedShard other(memory_, LevelOf(Feature::kHistory));
     for (uint32_t i = 0; i < 3 * kCommands + 5; ++i) other.shard.Apply({});
     EXPECT_EQ(busy.CommandsUntilCheckpoint(Tick), kCommands);
   }
@@ -60,7 +60,7 @@ TEST_F(CheckpointPace, AShardUsesTheReplayBudgetThatOthersLeave) {
 }
 
 TEST_F(CheckpointPace, ManyChangedAccountsEndTheWait) {
-  PacedShard busy(memory_, kLevelOfHistory);
+  PacedShard busy(memory_, LevelOf(Feature::kHistory));
   const auto open = [](uint32_t number) {
     return OpenAccountCommand{{"main!0000", absl::StrCat("a", number)}, Unlimited()};
   };
@@ -68,10 +68,10 @@ TEST_F(CheckpointPace, ManyChangedAccountsEndTheWait) {
 }
 
 TEST_F(CheckpointPace, ShardsConvertOneAtATime) {
-  PacedShard first(memory_, kLevelOfHistory - 1);
-  PacedShard second(memory_, kLevelOfHistory - 1);
+  PacedShard first(memory_, LevelOf(Feature::kHistory) - 1);
+  PacedShard second(memory_, LevelOf(Feature::kHistory) - 1);
   for (PacedShard* paced : {&first, &second}) {
-    paced->shard.level = kLevelOfHistory;
+    paced->shard.level = LevelOf(Feature::kHistory);
     paced->shard.Apply({});
   }
   second.shard.engine.PumpAll();

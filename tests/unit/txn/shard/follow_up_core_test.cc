@@ -145,7 +145,7 @@ TEST_F(FollowUpOnAShard, ACloseThatArrivesAfterItsFenceHasExpiredIsRejected) {
   AccountSettings closed = SettingsOf(AccountOf(poor));
   closed.closed = true;
   shard.Apply({ChangeAccountCommand{{"main", poor}, 1, closed, LogTime{40'000}}}, 40'000);
-  const bool rejected = shard.level >= kLevelOfStrictOrder;
+  const bool rejected = IsActive(Feature::kStrictOrder, shard.level);
   EXPECT_EQ(shard.changed.back().status, rejected ? ChangeStatus::kOtherVersion : ChangeStatus::kDone);
   EXPECT_EQ(AccountOf(poor).closed, !rejected);
 }

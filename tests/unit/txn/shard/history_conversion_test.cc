@@ -26,7 +26,7 @@ absl::Status CheckAsSnapshot(TestShard& shard) {
 class TwinShards {
  public:
   explicit TwinShards(uint64_t seed) : shard(ShardId{0}, 1, 8U << seed % 4), random_(seed) {
-    reference.level = shard.level = kLevelOfHistory - 1;
+    reference.level = shard.level = LevelOf(Feature::kHistory) - 1;
     Apply({Open("payer", Unlimited()), Open("shop", Limited())});
     shard.CheckpointNow();
   }
@@ -105,7 +105,7 @@ TEST_P(HistoryConversion, ChangesNoResultWheneverTheShardCrashes) {
   ASSERT_GT(shard.machine->tree().size(), 256U) << "there is a full tile to convert";
   for (int round = 0; round < 8; ++round) {
     // A proposer that lags can still write an entry of the older level.
-    shard.level = round == 1 ? kLevelOfHistory - 1 : kLevelOfHistory;
+    shard.level = round == 1 ? LevelOf(Feature::kHistory) - 1 : LevelOf(Feature::kHistory);
     twins.Run(20);
     twins.ExpectSameHistory();
   }
@@ -127,7 +127,7 @@ TEST(HistoryConversionOfAnIdleShard, GoesOnAfterARestart) {
   TestShard& shard = twins.shard;
   twins.Run(50);
   shard.CheckpointNow();
-  shard.level = kLevelOfHistory;
+  shard.level = LevelOf(Feature::kHistory);
   shard.Apply({});
   for (int step = 0; step < 12; ++step) shard.engine.Pump();
   shard.Crash();
@@ -144,7 +144,7 @@ TEST(HistoryConversionOfAnIdleShard, WaitsForRoomAndSurvivesADamagedRow) {
   shard.CheckpointNow();
   const auto rows = shard.engine.rows(Table::kTables);
   shard.engine.little_room = true;
-  shard.level = kLevelOfHistory;
+  shard.level = LevelOf(Feature::kHistory);
   shard.Apply({});
   shard.CheckpointNow();
   EXPECT_EQ(shard.engine.rows(Table::kTables), rows);
@@ -164,7 +164,7 @@ TEST(HistoryConversionOfAnIdleShard, WaitsForRoomAndSurvivesADamagedRow) {
 // A read that waited for votes can resume while a snapshot replaces the shard's rows.
 TEST(IdStoreOfAReleasedShard, DoesNotTakeRemovedRowsForDamage) {
   TestShard shard;
-  shard.level = kLevelOfHistory;
+  shard.level = LevelOf(Feature::kHistory);
   shard.Apply({Open("payer", Unlimited()), Open("shop", Limited()), Execute(Pay("pay", "payer", "shop", 1))});
   shard.CheckpointNow();
   shard.machine->Release([] {});
@@ -175,7 +175,7 @@ TEST(IdStoreOfAReleasedShard, DoesNotTakeRemovedRowsForDamage) {
 
 TEST(IdStoreInASnapshot, IsRejectedIfAnyRowIsAlteredOrMissing) {
   TestShard shard(ShardId{0}, 1, 16);
-  shard.level = kLevelOfHistory;
+  shard.level = LevelOf(Feature::kHistory);
   shard.Apply({Open("payer", Unlimited()), Open("shop", Limited())});
   for (int id = 0; id < 150; ++id) {
     shard.Apply({Execute(Pay(absl::StrCat("pay-", id), "payer", "shop", 1))});

@@ -49,7 +49,7 @@ class Ledger {
     for (uint64_t n = random.Below(5); n > 0; --n) {
       Transaction body = Body();
       // transactions.md rule 20: the position of the vote orders lines with equal commit times.
-      if (shard.level >= kLevelOfStrictOrder)
+      if (IsActive(Feature::kStrictOrder, shard.level))
         votes_[body.id] = {Next(shard.machine->applied()),
                            shard.first_command() + static_cast<uint32_t>(commands.size())};
       bool single = Participants(body, kShards).size() == 1;
@@ -273,7 +273,7 @@ TEST(Statement, RowsOfALostCheckpointChangeNothing) {
   };
   EXPECT_EQ(rows_of(shard.postings_table(), TableRow::kEntry), 200);
   EXPECT_GT(rows_of(Table::kTables, TableRow::kStatementCell), 0);
-  if (shard.level >= kLevelOfHistory) {
+  if (IsActive(Feature::kHistory, shard.level)) {
     EXPECT_EQ(rows_of(Table::kHistory, TableRow::kIdBlock), 4) << "of up to 64 ids each";
   } else {
     EXPECT_EQ(rows_of(Table::kTables, TableRow::kId), 200);

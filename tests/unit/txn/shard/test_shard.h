@@ -70,14 +70,16 @@ class TestShard : public ShardObserver {
   /// Runs a checkpoint up to its last step: its history is durable, but its head and its accounts are not written.
   void CheckpointAllButHead() {
     machine->Checkpoint([] { Check(false, "the checkpoint never completes"); });
-    const int ingested_tables = level >= kLevelOfHistory ? 2 : 1;
+    const int ingested_tables = IsActive(Feature::kHistory, level) ? 2 : 1;
     for (int i = 0; i < ingested_tables; ++i) engine.Pump();
     Check(engine.pending() == 1, "the write of the head is pending");
   }
   /// The position of an entry's first command. Above level 1, a no-op that names the level comes before it.
   uint32_t first_command() const { return level > 1 ? 1 : 0; }
   /// The table that holds the postings of entries.
-  Table postings_table() const { return level >= kLevelOfHistory ? Table::kHistory : Table::kTables; }
+  Table postings_table() const {
+    return IsActive(Feature::kHistory, level) ? Table::kHistory : Table::kTables;
+  }
 
   void OnVote(ShardId, const Vote& vote) override { votes.push_back(vote); }
   void OnOpened(ShardId, const LedgerKey&, const AccountSpec&, OpenStatus status) override {

@@ -62,7 +62,7 @@ TEST(TransferTree, GrowsOverThreeLevelsOfTilesAndCrashes) {
     std::vector<EngineRow> rows;
     EngineBatch batch;
     tree->AppendRows(&batch);
-    if (TestLevel() >= kLevelOfHistory) {
+    if (IsActive(Feature::kHistory, TestLevel())) {
       engine.IngestPacked(
           Table::kHistory, [tiles = tree->FreezeHistory(&rows)] { return PackedPieces{tiles()}; },
           [](const absl::Status& status) { EXPECT_EQ(status, absl::OkStatus()); });

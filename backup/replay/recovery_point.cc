@@ -1,0 +1,328 @@
+#include "backup/replay/recovery_point.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "absl/time/time.h"
+#include "audit/report/text.h"
+#include "backup/format/journal_feed.h"
+#include "base/bytes.h"
+#include "base/planted.h"
+#include "txn/shard/journal/decoded_entry.h"
+#include "txn/shard/placement.h"
+#include "txn/shard/tables/closed_period.h"
+
+namespace paxledger::backup {
+namespace {
+
+// Exceeds the clock skew between data centres. An entry that appears this long after a time T has a timestamp after T.
+constexpr int64_t kClockSkewMarginUs = 10'000'000;
+// Nearly every transaction is finished sooner. Who takes longer is cut off, which loses no consistency.
+constexpr int64_t kInFlightUs = 10'000'000;
+constexpr size_t kHeadBytes = 1 << 20;
+
+/// A try of a transaction.
+using TryKey = std::string;
+
+TryKey KeyOf(const CommandView& command) {
+  std::string key;
+  ByteWriter out(&key);
+  out.Bytes(command.ledger);
+  out.Bytes(command.id);
+  out.Raw(command.digest.view());
+  out.Varint(command.attempt);
+  return key;
+}
+
+TryKey KeyOfRules(const CommandView& command) {
+  return absl::StrCat("rules ", command.rules->version, " ", ToAbsl(command.ledger));
+}
+
+/// The last entries of a shard, with what in them concerns others.
+struct Tail {
+  Mark from;  // what comes before them
+  struct Entry {
+    Mark mark;
+    std::vector<TryKey> prepared;
+    std::vector<std::pair<TryKey, int64_t>>
+        committed;  // what needs other shards, and the time until which it does
+  };
+  std::vector<Entry> entries;
+  const Mark& end() const { return entries.empty() ? from : entries.back().mark; }
+};
+
+/// Goes through the objects of a backup from the newest to the oldest, until each shard has its entries from a moment on.
+class TailReader {
+ public:
+  TailReader(ObjectStore& store, const BackupListing& listing, const std::vector<Identity>& identities)
+      : store_(store), listing_(listing), identities_(identities), tails_(listing.whole.size()) {}
+
+  /// By shard: the entries later than `from_us` up to the first later than `until_us`, and some more on both sides.
+  absl::StatusOr<std::vector<Tail>> Read(int64_t from_us, int64_t until_us) {
+    from_us = std::max<int64_t>(from_us, 0);
+    std::vector<Mark> at = listing_.whole;
+    std::vector<std::string> names;
+    // Several writers may have written at once, each a part that the other lacks.
+    for (bool moved = true; moved;) {
+      moved = false;
+      for (auto writer = listing_.writers.rbegin(); writer != listing_.writers.rend(); ++writer) {
+        const std::vector<SliceObject> slices = WithoutJoinedParts(writer->slices);
+        for (auto object = slices.rbegin(); object != slices.rend(); ++object) {
+          const bool all_there =
+              std::none_of(at.begin(), at.end(), [&](const Mark& mark) { return mark.clock_us > from_us; });
+          if (all_there) return Open(names, at, until_us);
+          const std::string name =
+              SliceName(listing_.cluster_id, writer->writer, object->first, object->last);
+          const absl::StatusOr<SliceHead*> head = HeadOf(name);
+          if (!head.ok()) return head.status();
+          bool needed = false;
+          for (const ShardPart& part : (*head)->parts) {
+            if (part.shard.value >= at.size())
+              return absl::DataLossError(
+                  absl::StrCat(name, " refers to a shard that the cluster did not have"));
+            Mark& mark = at[part.shard.value];
+            if (mark.clock_us <= from_us || part.from.index >= mark.index || part.to.index < mark.index)
+              continue;
+            mark = part.from;
+            moved = true;
+            needed = needed || part.from.clock_us <= until_us;
+          }
+          if (needed) names.push_back(name);
+        }
+      }
+    }
+    for (size_t shard = 0; shard < at.size(); ++shard) {
+      if (at[shard].clock_us > from_us)
+        return absl::DataLossError(absl::StrCat("entry ", at[shard].index.value, " of shard ", shard,
+                                                " is missing from the backup"));
+    }
+    return Open(names, at, until_us);
+  }
+
+  /// Of the tries whose Prepare was read.
+  const std::map<TryKey, std::vector<ShardId>>& participants() const { return participants_; }
+
+ private:
+  absl::StatusOr<SliceHead*> HeadOf(const std::string& name) {
+    const auto known = heads_.find(name);
+    if (known != heads_.end()) return &known->second;
+    const absl::StatusOr<std::string> start = store_.GetStart(name, kHeadBytes);
+    if (!start.ok()) return start.status();
+    absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
+    if (!head.ok()) return absl::DataLossError(absl::StrCat(name, ": ", head.status().message()));
+    return &heads_.emplace(name, *std::move(head)).first->second;
+  }
+
+  absl::StatusOr<std::vector<Tail>> Open(const std::vector<std::string>& names, std::vector<Mark> at,
+                                         int64_t until_us) {
+    for (size_t shard = 0; shard < at.size(); ++shard) tails_[shard].from = at[shard];
+    // What one writer has may go on from what is in a later name: that is read again.
+    std::vector<std::string> left(names.rbegin(), names.rend());
+    for (std::vector<Mark> before; before != at;) {
+      before = at;
+      for (const std::string& name : std::exchange(left, {})) {
+        const absl::StatusOr<std::vector<Slice>> slices = ReadSlices(store_, name, identities_);
+        if (!slices.ok()) return slices.status();
+        for (const Slice& slice : *slices) {
+          if (absl::Status read =
+                  ReadEntries(slice, &at, [&](const CopiedEntry& entry) { return Take(entry, until_us); });
+              !read.ok())
+            return read;
+        }
+        const std::vector<ShardPart>& parts = heads_.at(name).parts;
+        if (std::any_of(parts.begin(), parts.end(),
+                        [&](const ShardPart& part) { return at[part.shard.value].index < part.to.index; }))
+          left.push_back(name);
+      }
+    }
+    for (size_t shard = 0; shard < at.size(); ++shard) {
+      if (at[shard].index < listing_.whole[shard].index && at[shard].clock_us <= until_us)
+        return absl::DataLossError(absl::StrCat("entry ", at[shard].index.value + 1, " of shard ", shard,
+                                                " is missing from the backup"));
+    }
+    return std::move(tails_);
+  }
+
+  absl::Status Take(const CopiedEntry& entry, int64_t until_us) {
+    if (entry.mark.index > listing_.whole[entry.shard.value].index) return absl::OkStatus();
+    Tail::Entry& taken = tails_[entry.shard.value].entries.emplace_back();
+    taken.mark = entry.mark;
+    const absl::StatusOr<DecodedEntry> decoded = DecodedEntry::View(entry.value);
+    // A later entry is left out, so an older release can still restore a time before an upgrade.
+    if (!decoded.ok()) return entry.mark.clock_us > until_us ? absl::OkStatus() : decoded.status();
+    decoded->ForEachCommand([&](const CommandView& command) {
+      if (command.kind == CommandKind::kPrepare) {
+        const TryKey key = KeyOf(command);
+        participants_[key] = command.participants;
+        taken.prepared.push_back(key);
+      }
+      if (command.kind == CommandKind::kFinish && command.decision.kind == DecisionKind::kCommitted)
+        taken.committed.emplace_back(KeyOf(command), command.decision.committed_at.value);
+      if (command.kind == CommandKind::kSetRules) TakeRules(entry.shard, command, &taken);
+      if (command.kind == CommandKind::kOpenAccount && command.ledger == kBookOfPeriods)
+        TakePeriod(command, &taken);
+    });
+    return absl::OkStatus();
+  }
+
+  /// A version that is missing where versions are given out would be given out again, with other content.
+  void TakeRules(ShardId shard, const CommandView& command, Tail::Entry* taken) {
+    const TryKey key = KeyOfRules(command);
+    if (shard == ShardOfRules(command.ledger, static_cast<uint32_t>(tails_.size()))) {
+      participants_[key] = {shard};
+      taken->prepared.push_back(key);
+    } else {
+      taken->committed.emplace_back(key, taken->mark.clock_us);
+    }
+  }
+
+  /// By its cut every shard had the gate, and had committed all that its report is of.
+  void TakePeriod(const CommandView& command, Tail::Entry* taken) {
+    const std::optional<ClosedPeriod> period = PeriodIn(command.spec.metadata);
+    if (!period.has_value()) return;
+    const TryKey key = absl::StrCat("period ", period->through.value, " ", period->ledger);
+    std::vector<ShardId>& shards = participants_[key];
+    for (uint32_t shard = 0; shard < tails_.size(); ++shard) shards.push_back(ShardId{shard});
+    taken->committed.emplace_back(key, period->cut.value);
+  }
+
+  ObjectStore& store_;
+  const BackupListing& listing_;
+  const std::vector<Identity>& identities_;
+  std::map<std::string, SliceHead> heads_;
+  std::vector<Tail> tails_;
+
+  std::map<TryKey, std::vector<ShardId>> participants_;
+};
+
+/// Cuts each shard before the first Finish whose votes are not all there, until there is none; so too before rules and closed periods that lack what they rest on.
+/// `whole_us`: all entries up to then should be
+/// there. Returns until when nothing is missing in what is left.
+int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<ShardId>>& participants,
+                     int64_t whole_us) {
+  int64_t kept_us = whole_us;
+  for (bool again = true; again;) {
+    again = false;
+    std::vector<std::set<TryKey>> prepared(tails->size());
+    for (size_t shard = 0; shard < tails->size(); ++shard) {
+      for (const Tail::Entry& entry : (*tails)[shard].entries)
+        prepared[shard].insert(entry.prepared.begin(), entry.prepared.end());
+    }
+    auto founded = [&](const std::pair<TryKey, int64_t>& committed) {
+      const auto found = participants.find(committed.first);
+      // Prepared before all that was read, so who takes part is not known. No vote is later than the commit.
+      if (found == participants.end()) {
+        return committed.second <= whole_us ||
+               std::all_of(tails->begin(), tails->end(),
+                           [&](const Tail& tail) { return tail.end().clock_us >= committed.second; });
+      }
+      return std::all_of(found->second.begin(), found->second.end(), [&](ShardId shard) {
+        return shard.value < tails->size() && (prepared[shard.value].contains(committed.first) ||
+                                               (*tails)[shard.value].end().clock_us >= committed.second);
+      });
+    };
+    for (Tail& tail : *tails) {
+      const auto bad = std::find_if(tail.entries.begin(), tail.entries.end(), [&](const Tail::Entry& entry) {
+        return !std::all_of(entry.committed.begin(), entry.committed.end(), founded);
+      });
+      if (bad == tail.entries.end()) continue;
+      for (const auto& committed : bad->committed) {
+        if (!founded(committed)) kept_us = std::min(kept_us, committed.second - 1);
+      }
+      tail.entries.erase(bad, tail.entries.end());
+      again = true;
+    }
+  }
+  return kept_us;
+}
+
+Cut CutOf(const BackupListing& listing, const std::vector<Tail>& tails, int64_t at_us) {
+  Cut cut;
+  cut.at_us = at_us;
+  for (size_t shard = 0; shard < tails.size(); ++shard) {
+    cut.shards.push_back(tails[shard].end());
+    cut.entries_left += listing.newest[shard].index.value - tails[shard].end().index.value;
+  }
+  return cut;
+}
+
+/// The time up to which the backup has every entry of every shard. It does not depend on the backup writer's clock.
+int64_t CompleteThrough(const BackupListing& listing) {
+  const auto earliest =
+      std::min_element(listing.whole.begin(), listing.whole.end(),
+                       [](const Mark& a, const Mark& b) { return a.clock_us < b.clock_us; });
+  return earliest == listing.whole.end() ? 0 : earliest->clock_us;
+}
+
+/// The time of the last entry of all.
+int64_t LastOf(const BackupListing& listing) {
+  int64_t last_us = 0;
+  for (const Mark& mark : listing.whole) last_us = std::max(last_us, mark.clock_us);
+  return last_us;
+}
+
+}  // namespace
+
+int64_t RestorableUntil(const BackupListing& listing) {
+  return std::max(CompleteThrough(listing), listing.complete_at_us() - kClockSkewMarginUs);
+}
+
+absl::StatusOr<Cut> CutAt(ObjectStore& store, const BackupListing& listing,
+                          const std::vector<Identity>& identities, int64_t at_us) {
+  const int64_t until_us = RestorableUntil(listing);
+  if (at_us > until_us) {
+    return absl::FailedPreconditionError(
+        until_us <= 0
+            ? "the first copy of the backup was not finished, so no point in time can be restored"
+            : absl::StrCat("the latest time that you can give with --at is ", audit::TimeText(until_us),
+                           "; omit --at to restore everything in the backup"));
+  }
+  TailReader reader(store, listing, identities);
+  const bool sure = at_us <= CompleteThrough(listing);
+  absl::StatusOr<std::vector<Tail>> tails =
+      reader.Read(sure ? at_us : std::min(at_us, LastOf(listing)) - kInFlightUs, at_us);
+  if (!tails.ok()) return tails.status();
+  for (Tail& tail : *tails) {
+    std::erase_if(tail.entries, [&](const Tail::Entry& entry) { return entry.mark.clock_us > at_us; });
+  }
+  if (!sure) at_us = CutUnfounded(&*tails, reader.participants(), at_us);
+  return CutOf(listing, *tails, at_us);
+}
+
+absl::StatusOr<Cut> NewestCut(ObjectStore& store, const BackupListing& listing,
+                              const std::vector<Identity>& identities) {
+  const int64_t until_us = RestorableUntil(listing);
+  if (until_us <= 0)
+    return absl::FailedPreconditionError(
+        "the first copy of the backup was not finished, so nothing can be restored");
+  TailReader reader(store, listing, identities);
+  absl::StatusOr<std::vector<Tail>> tails =
+      reader.Read(std::min(until_us, LastOf(listing)) - kInFlightUs, std::numeric_limits<int64_t>::max());
+  if (!tails.ok()) return tails.status();
+  const int64_t kept_us =
+      Bug("backup.finish_without_votes") ? until_us : CutUnfounded(&*tails, reader.participants(), until_us);
+  return CutOf(listing, *tails, kept_us);
+}
+
+absl::StatusOr<ListedCut> FindCutFrom(ObjectStore& store, const std::string& cluster_id,
+                                      const std::vector<Identity>& identities,
+                                      const JournalPosition& verified, std::optional<int64_t> at_us) {
+  const auto find = [&](const JournalPosition& from) -> absl::StatusOr<ListedCut> {
+    absl::StatusOr<BackupListing> listing = ReadListingFrom(store, cluster_id, from);
+    if (!listing.ok()) return listing.status();
+    absl::StatusOr<Cut> cut = at_us.has_value() ? CutAt(store, *listing, identities, *at_us)
+                                                : NewestCut(store, *listing, identities);
+    if (!cut.ok()) return cut.status();
+    return ListedCut{*std::move(listing), *std::move(cut)};
+  };
+  absl::StatusOr<ListedCut> found = find(verified);
+  if (!absl::IsDataLoss(found.status()) || verified.shards.empty()) return found;
+  return find(JournalPosition{});
+}
+
+}  // namespace paxledger::backup

@@ -1,0 +1,184 @@
+#include "backup/writer/salvage.h"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "backup/format/next_mark.h"
+#include "base/async/asio_executor.h"
+#include "cluster/node_identity.h"
+#include "replication/driver/log_store.h"
+#include "replication/store/read_only_engine.h"
+#include "txn/shard/audit_pages.h"
+#include "txn/shard/journal/pages.h"
+
+namespace paxledger::backup {
+namespace {
+
+constexpr size_t kSliceBytes = 16 << 20;
+
+/// What the disks have of one shard.
+class LeftLog {
+ public:
+  explicit LeftLog(ShardId shard) : shard_(shard) {}
+
+  absl::Status Add(Engine& engine, const Genesis& genesis, std::vector<ReplicaId> first_members) {
+    const LogStore store(engine);
+    const absl::StatusOr<LogIndex> chosen = store.ReadChosenThrough(shard_);
+    const absl::StatusOr<std::optional<LogGap>> gap = store.ReadGap(shard_);
+    if (!chosen.ok() || !gap.ok()) return chosen.ok() ? gap.status() : chosen.status();
+    const LogIndex begun_at =
+        genesis.restored.has_value() ? genesis.restored->shards[shard_.value].index : LogIndex{};
+    absl::StatusOr<RecoveredLog> log = store.Recover(
+        shard_, {*chosen, *chosen, *gap, GenesisDigest(genesis), {begun_at, std::move(first_members)}});
+    if (!log.ok()) return log.status();
+    disks_.push_back({store, *gap, *std::move(log)});
+    return absl::OkStatus();
+  }
+
+  /// Null: these disks do not tell, or contradict each other.
+  SharedBytes Chosen(LogIndex index) const {
+    SharedBytes known;
+    std::optional<size_t> majority;  // only who knows the entry before knows the members
+    for (const Disk& disk : disks_) {
+      if (Next(disk.log.chosen) == index) majority = disk.log.members.majority();
+      SharedBytes value = ChosenOn(disk, index);
+      if (value != nullptr && known != nullptr && *value != *known) return nullptr;
+      if (value != nullptr) known = std::move(value);
+    }
+    if (known != nullptr) return known;
+    std::map<Ballot, size_t> votes;
+    for (const Disk& disk : disks_) {
+      for (const RecoveredLog::Row& row : disk.log.above) {
+        if (row.index == index && row.value != nullptr && ++votes[row.record.accepted] == majority)
+          return row.value;
+      }
+    }
+    return nullptr;
+  }
+  /// False: a disk has another entry there.
+  bool Agrees(const Mark& mark) const {
+    return std::all_of(disks_.begin(), disks_.end(), [&](const Disk& disk) {
+      const SharedBytes value = ChosenOn(disk, mark.index);
+      return value == nullptr || Sha256(mark.chain_before.view(), Sha256(*value).view()) == mark.chain;
+    });
+  }
+  bool GoesBeyond(LogIndex index) const {
+    const auto later = [index](const RecoveredLog::Row& row) {
+      return row.index > index && row.value != nullptr;
+    };
+    return std::any_of(disks_.begin(), disks_.end(), [&](const Disk& disk) {
+      return std::max(disk.log.chosen, disk.log.damaged) > index ||
+             std::any_of(disk.log.above.begin(), disk.log.above.end(), later);
+    });
+  }
+
+ private:
+  struct Disk {
+    LogStore store;
+    std::optional<LogGap> gap;
+    RecoveredLog log;
+  };
+  SharedBytes ChosenOn(const Disk& disk, LogIndex index) const {
+    if (index > disk.log.chosen || (disk.gap.has_value() && disk.gap->Contains(index))) return nullptr;
+    return disk.store.ReadValue(shard_, index).value_or(nullptr);
+  }
+
+  ShardId shard_;
+  std::vector<Disk> disks_;
+};
+
+/// What follows `from`, as much as a slice holds; without parts: there is nothing.
+Slice NextSlice(const LeftLog& log, const PageOrigin& origin, const Mark& from) {
+  Mark to = from;
+  std::string entries;
+
+  while (entries.size() < kSliceBytes) {
+    const SharedBytes value = log.Chosen(Next(to.index));
+    if (value == nullptr) break;
+    to = NextMark(to, *value);
+    AppendJournalEntry(*value, "", &entries);
+  }
+  Slice slice;
+  if (to == from) return slice;
+  slice.head.cluster_id = origin.cluster_id;
+  slice.head.parts = {{origin.shard, from, to}};
+  AppendJournalHead(origin, {to.index, to.chain, Digest{}}, LogTime{to.clock_us}, Next(from.index),
+                    &slice.pages.emplace_back());
+  slice.pages.back().append(entries);
+  return slice;
+}
+
+absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<std::string>& data_dirs,
+                                                             Executor& executor) {
+  std::vector<std::unique_ptr<Engine>> engines;
+  std::set<Incarnation> processes;
+  for (const std::string& data_dir : data_dirs) {
+    absl::StatusOr<std::unique_ptr<Engine>> engine = OpenReadOnlyEngine(data_dir, executor);
+    if (!engine.ok()) return engine.status();
+    const absl::StatusOr<std::vector<Incarnation>> lineage = LogStore(**engine).ReadLineage();
+    if (!lineage.ok()) return lineage.status();
+    // Its votes would count twice.
+    for (Incarnation process : *lineage) {
+      if (!processes.insert(process).second)
+        return absl::InvalidArgumentError(absl::StrCat(
+            data_dir, " is a copy of another data directory in the list: give only the newer one"));
+    }
+    engines.push_back(*std::move(engine));
+  }
+  return engines;
+}
+
+}  // namespace
+
+absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::string>& data_dirs,
+                                 SliceWriter& writer, int64_t now_us) {
+  // A cluster that was restored from this backup has the same entries up to its cut, and others behind it. Each of its disks names it.
+  for (const std::string& data_dir : data_dirs) {
+    const absl::StatusOr<std::optional<NodeIdentity>> identity = ReadNodeIdentity(data_dir);
+    if (!identity.ok()) return identity.status();
+    if (identity->has_value() ? (*identity)->cluster_id != genesis.cluster_id : genesis.restored.has_value())
+      return absl::DataLossError(
+          absl::StrCat(data_dir, " does not belong to cluster ", genesis.cluster_id, "; nothing was added"));
+  }
+  boost::asio::io_context context{1};
+  AsioExecutor executor(context);
+  const absl::StatusOr<std::vector<std::unique_ptr<Engine>>> engines = OpenAll(data_dirs, executor);
+  if (!engines.ok()) return engines.status();
+  const std::vector<std::vector<ReplicaId>> placement = CreationPlacement(genesis);
+  const std::vector<Mark>& marks = writer.standing().shards;
+  std::vector<LeftLog> logs;
+  for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
+    LeftLog& log = logs.emplace_back(ShardId{shard});
+    for (const std::unique_ptr<Engine>& engine : *engines) {
+      if (absl::Status added = log.Add(*engine, genesis, placement[shard]); !added.ok()) return added;
+    }
+    if (!log.Agrees(marks[shard]))
+      return absl::DataLossError(absl::StrCat("a disk's entry ", marks[shard].index.value, " of shard ",
+                                              shard,
+                                              " differs from the backup, so the disk belongs to a different "
+                                              "cluster or history; nothing was added"));
+  }
+  Salvaged salvaged;
+  for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
+    const LogIndex before = marks[shard].index;
+    for (;;) {
+      Slice slice = NextSlice(logs[shard], {genesis.cluster_id, "salvaged", genesis.shards, ShardId{shard}},
+                              marks[shard]);
+      if (slice.head.parts.empty()) break;
+      // Nobody knows what the disks that are lost had.
+      if (absl::Status written = writer.Write(std::move(slice), now_us, /*complete_at_us=*/0); !written.ok())
+        return written;
+    }
+    salvaged.entries += marks[shard].index.value - before.value;
+    salvaged.undecided += logs[shard].GoesBeyond(marks[shard].index) ? 1 : 0;
+  }
+  return salvaged;
+}
+
+}  // namespace paxledger::backup

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "absl/status/status.h"
+#include "absl/status/statusor.h"
+#include "backup/format/listing.h"
+#include "backup/replay/recovery_point.h"
+#include "backup/replay/source.h"
+#include "base/text/arguments.h"
+#include "ops/ledgerctl/cli/connection.h"
+#include "ops/ledgerctl/cli/progress.h"
+
+namespace paxledger {
+
+class ScratchFolder;
+
+/// --from, --identity, --scratch, --cluster; --json and --help where `own` has no --help. `own` comes first.
+std::vector<Flag> WithBackupFlags(std::vector<Flag> own);
+
+/// The backup that --from, --identity and --cluster name.
+/// Errors: kInvalidArgument  a flag is wrong; those of the store
+[[nodiscard]] absl::StatusOr<backup::BackupSource> OpenBackupSource(const Arguments& arguments);
+
+struct OpenedBackup {
+  backup::BackupSource source;
+  backup::BackupListing listing;
+  backup::Workspace workspace;
+  std::shared_ptr<const ScratchFolder> scratch;  // removes the workspace's folder
+};
+/// The same with its listing, and a folder in --scratch.
+[[nodiscard]] absl::StatusOr<OpenedBackup> OpenBackupWithScratch(const Arguments& arguments);
+
+/// `at`: a time; empty: as much as there is.
+/// Errors: kInvalidArgument  it is not a time; those of `CutAt`
+[[nodiscard]] absl::StatusOr<backup::Cut> FindCut(const OpenedBackup& opened, const std::string& at);
+
+/// Shows each phase on standard error. A phase without a name ends the display.
+backup::ShowProgress ProgressDisplay(Progress::Words words);
+
+/// As a wrong command line if it is kInvalidArgument, and otherwise as a failure.
+ExitCode ReportBackupError(std::string_view name, const absl::Status& status);
+
+}  // namespace paxledger
