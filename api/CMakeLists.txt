@@ -68,6 +68,7 @@ paxledger_library(api_handlers
     v1/common/books_reader.cc v1/cluster/cluster.cc v1/site/console.cc v1/accounts/days.cc v1/site/docs.cc v1/common/errands.cc
     v1/exports/export_statement.cc v1/exports/export_stream.cc v1/exports/exports.cc v1/events/feeds.cc
   GROUP COLD
+    v1/cluster/archive_segments.cc
     v1/cluster/fleet.cc v1/transfers/explanations.cc v1/transfers/follow_ups.cc v1/common/future_times.cc v1/imports/import_preview.cc v1/audit/jobs_anywhere.cc
     v1/ledgers/ledgers.cc v1/audit/neighbour_words.cc v1/periods/periods.cc v1/personal/personal.cc v1/audit/proofs.cc
     v1/reconciliations/reconciliation_request.cc v1/reconciliations/reconciliations.cc v1/common/recorded_requests.cc v1/audit/reports.cc

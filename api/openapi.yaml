@@ -2393,6 +2393,35 @@ paths:
         "200": {$ref: "#/components/responses/AuditPage"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/archive/{id}:
+    parameters:
+      - $ref: "#/components/parameters/Shard"
+    get:
+      operationId: readArchiveSegments
+      x-route: {handler: GetArchiveSegments, id: kArchiveSegments, scope: "audit:read", priority: background, level: 13}
+      summary: List or verify a shard's archived segments
+      description: Requires the scope `audit:read`. Lists the objects of the archive that the shard uses, oldest first. `ledgerctl archive verify` calls this.
+      tags: [operations]
+      parameters:
+        - name: after
+          in: query
+          description: Lists the segments that end after this journal entry
+          schema: {type: integer, format: int64, minimum: 0, default: 0}
+        - name: verify
+          in: query
+          description: Reads and checks each object. The page ends early if that takes half of the request's timeout
+          schema: {type: boolean, default: false}
+        - $ref: "#/components/parameters/limit"
+      responses:
+        "200":
+          description: A page of segments
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ArchiveSegments"}
+              example: {segments: [], has_more: false}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/class-sums/{id}:
     parameters:
       - $ref: "#/components/parameters/Shard"
@@ -2616,6 +2645,37 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/AcceptedClock"}
               example: {node: dc1, moved_us: 3600000000, time: "2026-03-31T10:00:00.000000Z"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/archive/{id}:
+    parameters:
+      - $ref: "#/components/parameters/Shard"
+    put:
+      operationId: repairArchiveSegment
+      x-route: {handler: PutArchiveSegment, id: kRepairArchiveSegment, scope: "cluster:write", priority: vital, level: 13}
+      summary: Replace a damaged object of the archive
+      description: |
+        Requires the scope `cluster:write`. If the segment's object can be read, nothing changes. Otherwise a node in another data centre checks the new
+        object against the journal's hash chain, and the shard records it. `ledgerctl archive repair` calls this. It is safe to repeat.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SegmentRepair"}
+            example: {last_entry: 1200}
+      responses:
+        "200":
+          description: The segment has a good object
+          headers: *common-headers
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [object]
+                properties:
+                  object: {description: Its name in the store, type: string}
+              example: {object: 4f1c/history/0003/00000000000000000001-00000000000000001200.9a0e}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/cluster/format-level:
@@ -3490,6 +3550,12 @@ paths:
       x-route: {handler: GetReady, priority: vital}
       summary: Check readiness
       description: Tells a load balancer whether to send requests to this node. If the node is not ready, a 503 gives the reason.
+      parameters:
+        - name: all_shards
+          in: query
+          description: Requires a majority for every shard, and not only for one. Use it between the steps of a rolling restart. The value can be omitted
+          allowEmptyValue: true
+          schema: {type: boolean, default: false}
       tags: [operations]
       security: []
       responses:
@@ -6024,6 +6090,30 @@ components:
       properties:
         node: {type: string}
         disk_standing: {$ref: "#/components/schemas/DiskStanding"}
+    ArchiveSegments:
+      type: object
+      required: [segments, has_more]
+      properties:
+        segments: {type: array, items: {$ref: "#/components/schemas/ArchiveSegment"}}
+        has_more: {type: boolean}
+    ArchiveSegment:
+      type: object
+      required: [first_entry, last_entry, object, bytes, record]
+      properties:
+        first_entry: {type: integer, format: int64}
+        last_entry: {type: integer, format: int64}
+        object: {description: Its name in the store, type: string}
+        bytes: {type: integer, format: int64}
+        record: {description: "The segment's record in the journal, in base64", type: string}
+        error: {description: "Why the object cannot be read. Without `verify`, only damage that the node has already found", type: string}
+    SegmentRepair:
+      x-struct: SegmentRepairBody
+      type: object
+      additionalProperties: false
+      required: [last_entry]
+      properties:
+        last_entry: {description: The journal entry at which the segment ends, type: integer, format: int64, minimum: 1}
+        record: {description: "The record of an uploaded replacement, in base64. Without it, a replica writes one from its own disk", type: string, maxLength: 1024}
     AcceptedClock:
       type: object
       required: [node, moved_us, time]

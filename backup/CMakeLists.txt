@@ -4,18 +4,19 @@ paxledger_protobuf(backup_proto backup/format/backup.proto)
 paxledger_library(backup_core
   PLANTED
   format/age.cc format/bech32.cc format/journal_feed.cc format/listing.cc format/slice.cc replay/recovery_point.cc writer/copier.cc
-  writer/join_slices.cc writer/journal_copy.cc writer/slice_writer.cc writer/upkeep.cc)
-target_link_libraries(backup_core PUBLIC cluster_core object_store_core txn_core PRIVATE audit_text backup_proto zstd)
+  writer/join_slices.cc writer/journal_copy.cc writer/slice_writer.cc writer/upkeep.cc format/writer_gaps.cc)
+target_link_libraries(backup_core PUBLIC cluster_core object_store_core txn_core PRIVATE absl::cord audit_text backup_proto zstd)
 
 # Snapshots in a backup, and the state of the verification that writes them.
 paxledger_library(backup_snapshots
   snapshots/catalog.cc snapshots/chunks.cc snapshots/download.cc snapshots/local_file.cc snapshots/manifest.cc snapshots/reread.cc
-  snapshots/upload.cc snapshots/verify_state.cc)
+  snapshots/upload.cc snapshots/verify_state.cc snapshots/expiry.cc)
 target_link_libraries(backup_snapshots PUBLIC backup_core PRIVATE base_log OpenSSL::Crypto zstd)
 
 # What opens a node's database.
 paxledger_library(backup_replay COLD
-  replay/access_changes.cc replay/ledger_export.cc replay/reclaim_space.cc replay/replayed_ledgers.cc replay/replayer.cc writer/salvage.cc)
+  replay/access_changes.cc replay/ledger_export.cc replay/reclaim_space.cc replay/replayed_ledgers.cc replay/replayer.cc writer/salvage.cc
+  format/history_archive.cc replay/recorded_changes.cc writer/archived_entries.cc)
 target_link_libraries(backup_replay
   PUBLIC audit_exports audit_text backup_snapshots base_io object_store_io replication_store replication_driver txn_segments
   PRIVATE services_auth services_state RocksDB::rocksdb-shared)
@@ -23,5 +24,7 @@ target_link_libraries(backup_replay
 # What only ledgerctl runs.
 paxledger_library(backup_tools COLD
   resend/id_list.cc resend/recorded_request.cc resend/resend.cc verify/everything.cc verify/incremental.cc verify/replay_check.cc
-  verify/restored_audit.cc verify/result.cc)
+  verify/restored_audit.cc verify/result.cc
+  GROUP COLD
+    archive/copy.cc archive/repair.cc archive/segment_list.cc resend/change_sender.cc resend/recorded_amounts.cc resend/transaction_sender.cc)
 target_link_libraries(backup_tools PUBLIC backup_replay client_core PRIVATE audit_scratch)

@@ -163,8 +163,10 @@ absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& gen
     return absl::InvalidArgumentError("restored: is required in format 3, and not allowed in other formats");
   if (!document.has_restored()) return absl::OkStatus();
   const cluster::RestoredBooks& from = document.restored();
-  RestoredBooks restored{
-      {from.books(), from.generation(), ReadCuts(from), from.drill()}, from.from_cluster(), {}};
+  RestoredBooks restored{{from.books(), from.generation(), ReadCuts(from), from.drill()},
+                         from.from_cluster(),
+                         {},
+                         from.paused()};
   if (!IsClusterId(restored.books.id) || !IsClusterId(restored.from_cluster) ||
       restored.books.generation == 0)
     return absl::InvalidArgumentError("restored: books, from_cluster and generation are required");
@@ -268,6 +270,7 @@ std::string FormatGenesis(const Genesis& genesis) {
     restored.set_generation(genesis.restored->books.generation);
     WriteCuts(genesis.restored->books.cuts, restored);
     restored.set_drill(genesis.restored->books.drill);
+    restored.set_paused(genesis.restored->paused);
     restored.set_from_cluster(genesis.restored->from_cluster);
     for (const RestoredBooks::Shard& shard : genesis.restored->shards) {
       cluster::RestoredShard& one = *restored.add_shards();
@@ -293,6 +296,8 @@ Directory CreationDirectory(const Genesis& genesis) {
   }
   directory.next_number = static_cast<uint32_t>(genesis.members.size()) + 1;
   directory.level = genesis.level;
+  if (genesis.restored.has_value() && genesis.restored->paused)
+    directory.settings.values.push_back({{.name = std::string(kTimersPausedName)}, "1"});
   return directory;
 }
 
@@ -344,7 +349,7 @@ Digest GenesisDigest(const Genesis& genesis) {
       out.Varint(shard.index.value);
       out.Raw(shard.chain.view());
     }
-    out.U8(genesis.restored->books.drill ? 1 : 0);
+    out.U8((genesis.restored->books.drill ? 1 : 0) | (genesis.restored->paused ? 2 : 0));
     for (const BooksCut& cut : genesis.restored->books.cuts) {
       out.Varint(cut.generation);
       out.I64(cut.complete_until_us);

@@ -38,6 +38,7 @@ struct RestoredBooks {
   BooksId books;
   std::string from_cluster;  // whose backup it was
   std::vector<Shard> shards;
+  bool paused = false;  // the cluster starts with the setting timers.paused
   friend bool operator==(const RestoredBooks&, const RestoredBooks&) = default;
 };
 

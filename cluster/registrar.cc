@@ -134,13 +134,18 @@ void Registrar::ShowNodes() {
   std::vector<ReplicaId> near;
   std::vector<PeerAddress> peers;
   const NodeEntry* self = directory_.Find(options_.self);
+  PeerDataCentres data_centres;
+  std::map<std::string, ReplicaId> first_of;
+  if (self != nullptr) first_of[self->data_centre] = ReplicaId{};
   for (const NodeEntry& node : directory_.nodes) {
     if (node.state == NodeState::kGone && node.number != options_.self) continue;
     nodes.push_back(node.number);
     if (self != nullptr && node.data_centre == self->data_centre) near.push_back(node.number);
     if (node.number == options_.self) continue;
     peers.push_back(AddressOf(node, options_.creation_addresses));
+    data_centres[node.number] = first_of.try_emplace(node.data_centre, node.number).first->second;
   }
+  replica_.SetDataCentres(data_centres);
   // The replica must be able to admit all that the transport greets: those who leave it forgets last.
   std::vector<ReplicaId> all = nodes;
   all.insert(all.end(), shown_.begin(), shown_.end());

@@ -17,6 +17,7 @@ namespace paxledger {
 inline constexpr std::string_view kProgramOfNode = "node.program";
 /// Becomes 1 for a node whose new program is worse.
 inline constexpr std::string_view kRestOfNode = "node.rest";
+inline constexpr std::string_view kTimersPausedName = "timers.paused";
 
 /// A setting, and for whom it holds. What is empty does not limit that.
 struct SettingKey {

@@ -29,6 +29,9 @@ enum class Setting : uint8_t {
   kQuotaPerSecond = 13,
   kQuotaBurst = 14,
   kArchiveKeepLocalS = 15,
+  kArchiveScrubPeriodS = 16,
+  kTimersPaused = 17,
+  kShutdownLeaveNote = 18,
 };
 
 struct SettingSpec {

@@ -520,7 +520,7 @@ void WriteSubmission(ByteWriter& out, const Submission& submission) {
   out.U8(kSubmissionVersion);
   out.Bytes(submission.author.caller);
   out.Bytes(submission.author.person);
-  out.U8(submission.max_amount.has_value() ? 1 : 0);
+  out.U8((submission.max_amount.has_value() ? 1 : 0) | (submission.ignores_expiry ? 2 : 0));
   if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
 }
 
@@ -531,9 +531,10 @@ Submission ReadSubmission(ByteReader& in) {
     *name = in.Bytes();
     if (name->size() > limits::kAuthorBytesMax) in.Fail();
   }
-  const uint8_t has_max = in.U8();
-  if (has_max == 1) submission.max_amount = ReadAmount(in);
-  if (has_max > 1 || submission == Submission{}) in.Fail();
+  const uint8_t flags = in.U8();
+  submission.ignores_expiry = (flags & 2) != 0;
+  if ((flags & 1) != 0) submission.max_amount = ReadAmount(in);
+  if (flags > 3 || submission == Submission{}) in.Fail();
   return submission;
 }
 

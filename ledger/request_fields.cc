@@ -1,5 +1,6 @@
 #include "ledger/request_fields.h"
 
+#include "absl/strings/str_cat.h"
 #include "base/json/json_time.h"
 
 namespace paxledger {
@@ -28,6 +29,50 @@ void AppendCondition(const Condition& condition, std::string* out) {
   to.Text("account", condition.account);
   JsonFields(to.Value(condition.figure == BalanceKind::kAvailable ? "available" : "balance"))
       .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
+}
+
+std::string_view NameOfLimitRule(LimitRule limit) {
+  constexpr std::string_view kNames[] = {"none", "debits_must_not_exceed_credits",
+                                         "credits_must_not_exceed_debits"};
+  return kNames[static_cast<size_t>(limit)];
+}
+
+void AddRequestedExtras(JsonFields& to, const AccountExtras& extras) {
+  if (const SpendingLimits& limits = extras.spending; limits.any()) {
+    JsonFields spending(to.Value("spending"));
+    for (const auto& [name, limit] : {std::pair("payment", limits.payment), std::pair("day", limits.day),
+                                      std::pair("month", limits.month)}) {
+      if (limit.has_value()) spending.Amount(name, *limit);
+    }
+  }
+  if (extras.low_balance.has_value()) to.Amount("low_balance", *extras.low_balance);
+  to.TextIfAny("subject", extras.personal.subject);
+}
+
+void AppendAccountClass(const AccountClass& one, std::string* out) {
+  JsonFields to(out);
+  to.Text("match", one.match).Text("type", AccountTypeName(one.type)).TextIfAny("name", one.name);
+  if (const std::optional<AccountSpec>& spec = one.open_on_first_credit) {
+    JsonFields(to.Value("open_on_first_credit"))
+        .Text("asset", spec->asset)
+        .Text("normal_side", spec->normal_side == Side::kDebit ? "debit" : "credit")
+        .Text("limit", NameOfLimitRule(spec->limit))
+        .Amount("overdraft", spec->overdraft);
+  }
+  if (one.clears_within_hours.has_value()) to.Number("clears_within_hours", *one.clears_within_hours);
+}
+
+void AddLedgerSettings(JsonFields& to, const LedgerRules& rules) {
+  const Calendar& calendar = rules.calendar;
+  to.Text("time_zone", calendar.zone.empty() ? "UTC" : calendar.zone);
+  to.Text("day_ends", absl::StrCat(absl::Dec(calendar.ends_minute / 60, absl::kZeroPad2), ":",
+                                   absl::Dec(calendar.ends_minute % 60, absl::kZeroPad2)));
+  const SearchRules& search = rules.search;
+  JsonFields(to.Value("search"))
+      .TextList("metadata", search.metadata)
+      .Flag("reference", search.reference)
+      .Flag("amount", search.amount)
+      .Flag("refused", search.refused);
 }
 
 }  // namespace paxledger

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/json/json_fields.h"
+#include "ledger/rules.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -35,5 +36,12 @@ void AddRequestNotes(JsonFields& to, const Transfer& transfer);
 void AddTransferRequest(JsonFields& to, const Transfer& transfer);
 /// `{"account":"alice","available":{"gte":"100"}}`.
 void AppendCondition(const Condition& condition, std::string* out);
+
+std::string_view NameOfLimitRule(LimitRule limit);
+/// Adds those that are set, without personal text.
+void AddRequestedExtras(JsonFields& to, const AccountExtras& extras);
+void AppendAccountClass(const AccountClass& one, std::string* out);
+/// Adds `time_zone`, `day_ends` and `search`.
+void AddLedgerSettings(JsonFields& to, const LedgerRules& rules);
 
 }  // namespace paxledger

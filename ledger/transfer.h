@@ -174,7 +174,8 @@ struct Author {
 struct Submission {
   Author author;
   std::optional<Amount>
-      max_amount{};  // a shard votes Blocked while a transfer would move more (orders.md rule 12)
+      max_amount{};             // a shard votes Blocked while a transfer would move more (orders.md rule 12)
+  bool ignores_expiry = false;  // it may change an open hold after its timeout, because expiries are paused
   friend bool operator==(const Submission&, const Submission&) = default;
 };
 

@@ -63,6 +63,18 @@ class ObjectStore {
   virtual std::string listing_warning() const { return ""; }
 };
 
+/// Calls `read`, which fetches and checks the object `name`. If that finds it missing or damaged, this looks for the object's first version,
+/// which a bucket with versioning still has behind a delete marker or an overwrite (ADR 0034), and calls `read` again.
+template <class Read>
+auto ReadOriginal(ObjectStore& store, const std::string& name, Read read) {
+  auto result = read();
+  if (!absl::IsNotFound(result.status()) && !absl::IsDataLoss(result.status())) return result;
+  const absl::StatusOr<std::vector<StoredObject>> found = store.Find({name});
+  if (absl::IsUnavailable(found.status())) result = found.status();
+  if (found.ok() && !found->empty()) result = read();
+  return result;
+}
+
 enum class StoreUse : uint8_t {
   kReader,
   kWriter,   // gives up on a request sooner, because it has its own retry loop and must report the delay

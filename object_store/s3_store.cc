@@ -47,6 +47,7 @@ void PauseAfter(int attempt) {
 }
 
 bool RejectsCredentials(long http_status, const std::string& code) {
+  if (code == "InvalidObjectState") return false;
   return http_status == 401 || http_status == 403 || code == "ExpiredToken" || code == "InvalidToken" ||
          code == "InvalidTokenId" || code == "TokenRefreshRequired";
 }
@@ -65,6 +66,11 @@ absl::Status StatusOf(const CurlResponse& response, const std::string& code, con
   if (IsTransient(http, code)) return absl::UnavailableError(said);
   if (code == "RequestTimeTooSkewed")
     return absl::PermissionDeniedError(absl::StrCat(said, ": the clock of this machine is wrong"));
+  if (code == "InvalidObjectState")
+    return absl::PermissionDeniedError(
+        absl::StrCat(said,
+                     ": the object is in offline storage, such as Glacier. Restore it, and remove the "
+                     "lifecycle rule that moved it"));
   if (code == "NoSuchBucket")
     return absl::PermissionDeniedError(absl::StrCat(said, ": create the bucket first"));
   if (code == "NoSuchKey" || code == "NoSuchVersion") return absl::NotFoundError(said);
@@ -217,7 +223,8 @@ absl::StatusOr<std::string> S3Store::Download(const std::string& name, std::stri
     request.query["versionId"] = version->second;
   Reply reply = Send(request);
   if (reply.http_status == 416) return std::string();  // an empty object has no first byte
-  if (reply.http_status == 403 && !request.query.empty())
+  if (reply.code == "NoSuchVersion") versions_.erase(name);
+  if (reply.http_status == 403 && reply.code != "InvalidObjectState" && !request.query.empty())
     return absl::PermissionDeniedError(absl::StrCat(
         reply.status.message(),
         ". The object was deleted or overwritten; reading the original needs s3:GetObjectVersion"));

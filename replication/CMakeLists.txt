@@ -12,7 +12,7 @@ paxledger_library(replication_driver
     recovery/backfill.cc recovery/catch_up.cc driver/command_router.cc driver/disk_watch.cc recovery/entry_fetch.cc
     recovery/journal_repair.cc driver/log_row.cc driver/log_store.cc driver/peer_watch.cc driver/replica.cc driver/replica_hosting.cc
     driver/replica_reads.cc driver/routing.cc recovery/row_pull.cc recovery/row_source.cc recovery/scrub.cc driver/shard_replica.cc
-    recovery/snapshot_install.cc driver/state_health.cc recovery/catch_up_floor.cc recovery/catch_up_progress.cc)
+    recovery/snapshot_install.cc driver/state_health.cc recovery/catch_up_floor.cc recovery/catch_up_progress.cc recovery/readable_rows.cc)
 target_link_libraries(replication_driver PUBLIC replication_core PRIVATE base_log)
 
 # The data models over the engine port: 2-D table and FIFO queue.
@@ -23,7 +23,7 @@ target_link_libraries(replication_models PUBLIC base_core)
 paxledger_library(replication_store
   store/blob_sweep.cc store/compaction_room.cc store/data_directory.cc store/disk_room.cc store/merges_under_way.cc
   store/read_only_engine.cc store/rocks_engine.cc store/rocks_options.cc store/rocks_reader.cc store/tmpfs_memory.cc
-  store/write_ahead_check.cc store/history_files.cc store/batch_file.cc store/range_reclaimer.cc)
+  store/write_ahead_check.cc store/history_files.cc store/batch_file.cc store/range_reclaimer.cc store/manifest_check.cc)
 target_link_libraries(replication_store PUBLIC base_core base_log PRIVATE RocksDB::rocksdb-shared)
 
 # Frames between nodes, and the transport over mutual TLS that carries them.

@@ -42,14 +42,14 @@ KNOW_THE_SERVER = ("ops/ledgerctl/access/keys_command.cc", "ops/ledgerctl/cli/tr
 JOURNAL_DECODERS = {"DecodeEnvelope": ("replication/", "txn/shard/journal/decoded_entry.cc"), "ReadJournalValue": ("audit/fold/",),
                     "SkimAnyLevel": ("txn/shard/journal/decoded_entry.", "backup/format/next_mark.h")}
 # A command group of ledgerctl may include itself, cli/ and these. Reconciliations read files with the flags of an import, and an
-# export has the tree heads of proofs.
-COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}}
+# export has the tree heads of proofs. The archive is repaired from a backup.
+COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}, "cluster": {"backup"}}
 
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
     "files": ("cells", "formats", "profiles", "rows", "payments"),
     "txn": ("shard", "segments", "context", "write", "read", "index", "orders", "days", "balances", "compare", "archive"),
-    "backup": ("format", "snapshots", "writer", "replay", "verify", "resend"),
+    "backup": ("format", "snapshots", "writer", "replay", "verify", "resend", "archive"),
     "warehouse": ("windows", "follower", "destinations", "verify"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",

@@ -23,7 +23,7 @@ target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_direc
 # The objects of the archive, and their cache.
 paxledger_library(txn_segments
   PLANTED
-  segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc)
+  segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc segments/segment_rows.cc)
 target_link_libraries(txn_segments PUBLIC object_store_core txn_core replication_driver absl::cord PRIVATE zstd)
 
 # Messages between nodes about transactions.
@@ -67,5 +67,5 @@ paxledger_library(txn_shell
     index/posted_lines.cc
   GROUP PLANTED
     archive/archiver.cc archive/collected_history.cc archive/pruner.cc archive/segment_check.cc archive/segment_writer.cc
-    context/history_reader.cc)
+    archive/archive_scrubber.cc context/history_reader.cc)
 target_link_libraries(txn_shell PUBLIC txn_core txn_segments txn_messages replication_driver cluster_shell PRIVATE icuuc)

@@ -104,6 +104,15 @@ class LedgerNames : public LedgerService {
   }
   void AnswerNeighbours(NeighbourHandler handler) override { books_.AnswerNeighbours(std::move(handler)); }
   void Ready(Done<absl::Status> done) override { books_.Ready(std::move(done)); }
+  void ReadyForSomeShard(Done<absl::Status> done) override { books_.ReadyForSomeShard(std::move(done)); }
+  void ListSegments(SegmentListQuestion question, Deadline deadline,
+                    DoneOr<SegmentListAnswer> done) override {
+    books_.ListSegments(question, deadline, std::move(done));
+  }
+  void RepairSegment(SegmentRepairQuestion question, Deadline deadline,
+                     DoneOr<SegmentRepairAnswer> done) override {
+    books_.RepairSegment(std::move(question), deadline, std::move(done));
+  }
   void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override {
     books_.ListDoubtful(std::move(done));
   }

@@ -26,6 +26,14 @@ Task<void> Deliver(Task<T> task, Done<T> done) {
   done(std::move(result));
 }
 
+/// Touches the node only when the task starts, so any thread can create it.
+template <class Request>
+Task<absl::StatusOr<AnswerTo<Request>>> AskOnEventLoop(NodeContext* node, Request request,
+                                                       Deadline deadline) {
+  absl::StatusOr<AnswerTo<Request>> answer = co_await AskShard(*node, request.shard, request, deadline);
+  co_return answer;
+}
+
 /// A success without its originals would differ from its replay. The client asks again instead.
 Task<absl::StatusOr<FollowUpResult>> CompleteOrUnknown(Originals& originals,
                                                        Task<absl::StatusOr<FollowUpResult>> write,
@@ -79,10 +87,13 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       balances_(node_, rules_, days_),
       archiver_(node_, cluster_.registrar(),
                 [this] { return fleet()->settings.Of(Setting::kArchiveKeepLocalS); }),
+      scrubber_(node_, cluster_.registrar(),
+                [this] { return fleet()->settings.Of(Setting::kArchiveScrubPeriodS); }),
       neighbours_(node_, cluster_.registrar()),
-      host_({node_, opener_, changer_, reader_, transaction_reader_, statement_reader_, event_reader_,
-             follow_ups_, dry_run_, lister_, trial_balancer_, journal_reader_, digest_watch_, tree_reader_,
-             rules_, days_, searcher_, shard_balances_, last_change_}) {
+      host_({node_,         opener_,      changer_, reader_, transaction_reader_, statement_reader_,
+             event_reader_, follow_ups_,  dry_run_, lister_, trial_balancer_,     journal_reader_,
+             digest_watch_, tree_reader_, rules_,   days_,   searcher_,           shard_balances_,
+             last_change_,  scrubber_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(
@@ -122,6 +133,7 @@ void Node::Start() {
     closer_.Look(shard);
     class_totals_.Look(shard);
     archiver_.Look(shard);
+    scrubber_.Look();
   }));
   node_.tasks().Spawn(digest_watch_.Run());
   archiver_.Start();
@@ -148,13 +160,13 @@ void Node::OnMessage(ReplicaId from, AppMessage message) {
 
 void Node::CatchUpAll() {
   ++catch_up_round_;
-  behind_ = 0;
+  behind_.clear();
   // Those too that do not serve yet: their tasks of the round before end.
   for (ShardId shard : node_.replica().Hosted()) StartCatchUp(shard);
 }
 
 void Node::StartCatchUp(ShardId shard) {
-  ++behind_;
+  behind_.insert(shard);
   node_.tasks().Spawn(CatchUp(shard, catch_up_round_));
 }
 
@@ -166,7 +178,7 @@ Task<void> Node::CatchUp(ShardId shard, uint64_t round) {
     co_await SleepFor(*node_.ports().executor, absl::Milliseconds(50));
   }
   if (round != catch_up_round_) co_return;
-  --behind_;
+  behind_.erase(behind_.find(shard));
   node_.replica().NoteCaughtUp(shard);
 }
 
@@ -200,7 +212,12 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   }
   absl::Status checkpointed = co_await CheckpointAll();
   (void)checkpointed;
-  node_.replica().Rest(std::move(done));
+  // Without a note, the stop is like a crash of the process, and the machine keeps its record (ADR 0054).
+  if (fleet()->settings.Of(Setting::kShutdownLeaveNote) == 0) {
+    node_.ports().executor->Post(std::move(done));
+  } else {
+    node_.replica().Rest(std::move(done));
+  }
 }
 
 Task<absl::Status> Node::CheckpointAll() {
@@ -466,6 +483,7 @@ NodeReport Node::ReportNow(const std::vector<LogIndex>& indexes) {
   report.has_quorum = node_.replica().HasQuorum();
   report.disk = node_.ports().engine->disk_use();
   report.archive = archiver_.Report();
+  scrubber_.AddTo(&report.archive);
   report.disk_standing = node_.replica().disk_doubt();
   report.disk_waits_for = DiskWaitsFor();
   report.trusted_disks = cluster_.registrar().directory().trusted_disks;
@@ -569,7 +587,21 @@ void Node::Ready(Done<absl::Status> done) {
   node_.ports().executor->Post([this, done = std::move(done)]() mutable { done(ReadyNow()); });
 }
 
-absl::Status Node::ReadyNow() const {
+void Node::ReadyForSomeShard(Done<absl::Status> done) {
+  node_.ports().executor->Post(
+      [this, done = std::move(done)]() mutable { done(ReadyNow(Needed::kSomeShard)); });
+}
+
+void Node::ListSegments(SegmentListQuestion question, Deadline deadline, DoneOr<SegmentListAnswer> done) {
+  Run(AskOnEventLoop(&node_, question, deadline), std::move(done));
+}
+
+void Node::RepairSegment(SegmentRepairQuestion question, Deadline deadline,
+                         DoneOr<SegmentRepairAnswer> done) {
+  Run(AskOnEventLoop(&node_, std::move(question), deadline), std::move(done));
+}
+
+absl::Status Node::ReadyNow(Needed needed) const {
   switch (phase_) {
     case Phase::kStarting:
       return absl::UnavailableError("the node is starting");
@@ -583,12 +615,16 @@ absl::Status Node::ReadyNow() const {
         absl::StrCat("the disk of this node may be an older copy; the node is waiting for a response from ",
                      absl::StrJoin(DiskWaitsFor(), ", ")));
   }
-  if (!node_.replica().HasQuorum())
+  std::vector<ShardId> shards;
+  for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
+    if (needed == Needed::kAllShards || node_.replica().HearsMajority(shard)) shards.push_back(shard);
+  }
+  if (needed == Needed::kAllShards ? !node_.replica().HasQuorum() : shards.empty())
     return absl::UnavailableError("this node cannot reach a majority of data centres");
   if (absl::Status may = node_.replica().MayBegin(); !may.ok()) return may;
-  if (behind_ > 0) return absl::UnavailableError("shards are catching up");
-  for (uint32_t shard = 0; shard < node_.shards(); ++shard) {
-    if (!node_.Hosts(ShardId{shard}) && node_.remote().HostsOf(ShardId{shard}).empty())
+  for (const ShardId shard : shards) {
+    if (behind_.contains(shard)) return absl::UnavailableError("shards are catching up");
+    if (!node_.Hosts(shard) && node_.remote().HostsOf(shard).empty())
       return absl::UnavailableError("at least one shard has no reachable node");
   }
   return absl::OkStatus();

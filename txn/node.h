@@ -3,12 +3,14 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
 #include "base/async/task.h"
+#include "txn/archive/archive_scrubber.h"
 #include "txn/archive/archiver.h"
 #include "txn/balances/balances_reader.h"
 #include "txn/balances/shard_balances.h"
@@ -142,6 +144,10 @@ class Node : public LedgerService {
   void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) override;
   std::shared_ptr<const FleetView> fleet() const override { return cluster_.fleet().view(); }
   void Ready(Done<absl::Status> done) override;
+  void ReadyForSomeShard(Done<absl::Status> done) override;
+  void ListSegments(SegmentListQuestion question, Deadline deadline, DoneOr<SegmentListAnswer> done) override;
+  void RepairSegment(SegmentRepairQuestion question, Deadline deadline,
+                     DoneOr<SegmentRepairAnswer> done) override;
   uint32_t shards() const override { return node_.shards(); }
   // A node takes stored names as they are. LedgerNames knows the names that clients use.
   LedgerPlacement main_placement() const override { return LedgerPlacement::kSpread; }
@@ -170,7 +176,8 @@ class Node : public LedgerService {
   Task<void> DrainTask(absl::AnyInvocable<void()> done);
   Task<absl::Status> CheckpointAll();
   void OnMessage(ReplicaId from, AppMessage message);
-  absl::Status ReadyNow() const;
+  enum class Needed : uint8_t { kAllShards, kSomeShard };
+  absl::Status ReadyNow(Needed needed = Needed::kAllShards) const;
   /// Names of those whose answers the disk waits for.
   std::vector<std::string> DiskWaitsFor() const;
   Task<std::vector<ShardComparison>> CompareAll(Deadline deadline);
@@ -215,10 +222,11 @@ class Node : public LedgerService {
   ShardBalances shard_balances_;
   BalancesReader balances_;
   Archiver archiver_;
+  ArchiveScrubber scrubber_;
   Neighbours neighbours_;
   ShardHost host_;
   Phase phase_ = Phase::kStarting;
-  uint32_t behind_ = 0;  // shards that have not caught up since the start, or since touch was lost
+  std::multiset<ShardId> behind_;  // shards that have not caught up since the start, or since touch was lost
   uint64_t catch_up_round_ = 0;
 };
 

@@ -68,6 +68,11 @@ void NodeFleet::Show() {
   if (changed(Setting::kBackfillMibPerSecond))
     node_.replica().SetBackfillRate(bytes(Setting::kBackfillMibPerSecond));
   node_.remote().set_hedges(view->settings.Of(Setting::kCallsHedge) != 0);
+  // A pause protects money, so --default-settings does not end it.
+  node_.set_timers_paused(options.default_settings ? view->directory.settings.ValueOf(
+                                                         {.name = std::string(kTimersPausedName)}) == "1"
+                                                   : view->settings.Of(Setting::kTimersPaused) != 0);
+  node_.ports().metrics->gauge("paxledger_timers_paused").Set(node_.timers_paused() ? 1 : 0);
   node_.replica().Spare(resting == nullptr ? ReplicaId{} : resting->number);
   std::lock_guard lock(mutex_);
   view_ = std::move(view);

@@ -229,6 +229,8 @@ auto Handle(NodeParts& to, SegmentQuestion q, Deadline until) {
   return VerifySegment(&to.node, std::move(q), until);
 }
 
+auto Handle(NodeParts& to, SegmentListQuestion q, Deadline until) { return to.scrubber.List(q, until); }
+auto Handle(NodeParts& to, SegmentRepairQuestion q, Deadline) { return to.scrubber.Repair(std::move(q)); }
 auto Handle(NodeParts& to, AccountQuestion q, Deadline until) {
   return to.reader.ReadAccount(std::move(q.key), q.mode, q.after, until);
 }

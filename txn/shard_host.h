@@ -9,6 +9,7 @@
 #include "base/async/task.h"
 #include "base/digest.h"
 #include "base/metrics/metrics.h"
+#include "txn/archive/archive_scrubber.h"
 #include "txn/balances/shard_balances.h"
 #include "txn/compare/digest_watch.h"
 #include "txn/context/node_context.h"
@@ -54,6 +55,7 @@ struct NodeParts {
   Searcher& searcher;
   ShardBalances& balances;
   LastChangeReader& last_change;
+  ArchiveScrubber& scrubber;
 };
 
 /// Answers the gateways of other nodes for the shards that are hosted here (ADR 0008): the other end of `RemoteShards`.

@@ -26,6 +26,7 @@ struct OpenTry {
   uint64_t attempt = 0;
   bool has_vote = true;  // false: recovery came before the vote, so the try cannot commit
   bool has_author = false;
+  bool ignores_expiry = false;
   int64_t voted_at_us = 0;
   ByRules by_rules;
   LogIndex body_at;

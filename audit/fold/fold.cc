@@ -286,6 +286,7 @@ void Fold::Prepare(Shard& shard, const Command& command) {
   opened.participants = command.participants;
   opened.body = command.body.bytes;
   opened.has_author = command.body.has_author;
+  opened.ignores_expiry = command.body.ignores_expiry;
   tries_bytes_ += opened.Bytes();
   shard.tries.emplace(command.digest, std::move(opened));
 }
@@ -315,6 +316,7 @@ void Fold::Finish(Shard& shard, const Command& command) {
   decisions_.Finish(place_, key, command.digest, open, decision);
   Body body;
   body.has_author = open.has_author;
+  body.ignores_expiry = open.ignores_expiry;
   if (committed && (!open.has_vote || !ReadBody(open.body, &body))) {
     findings_.Add(Check::kOutcomesAgree, place_, key,
                   absl::StrCat("transaction ", NameOfKey(key), " was committed against the vote of shard ",

@@ -24,6 +24,7 @@ class OpenHolds {
     std::string_view transaction;
     uint32_t asset = 0;
     int64_t committed_at_us = 0;
+    bool ignores_expiry = false;
   };
   Moved Open(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
              Amount amount);

@@ -562,16 +562,25 @@ bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
   }
   const uint64_t count = in.Varint();
   uint8_t machine = kMachineOfNothing;
+  bool ignores_expiry = false;
   for (uint64_t i = 0; i < count && in.ok(); ++i) {
     const bool has_author = machine == kAttachment;
     machine = in.U8();
     const std::string_view command = in.Bytes();
     if (i == 0 && machine == kMachineOfNothing && !command.empty())
       value->level = ByteReader(command).Varint();
+    if (machine == kAttachment) {
+      ByteReader submission(command);
+      submission.U8();
+      submission.Bytes();  // the caller
+      submission.Bytes();  // the person
+      ignores_expiry = (submission.U8() & 2) != 0;
+    }
     if (machine != kMachineOfTransactions) continue;
     Command& read = value->commands.emplace_back();
     read.number = static_cast<uint32_t>(i);
     read.body.has_author = has_author;
+    read.body.ignores_expiry = has_author && ignores_expiry;
     if (!ReadCommand(command, &read)) value->commands.pop_back();
   }
   return in.AtEnd();

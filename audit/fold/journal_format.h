@@ -196,8 +196,9 @@ struct Body {
   std::string_view ledger;
   std::string_view id;
   std::vector<BodyTransfer> transfers;
-  bool has_author = false;     // only a coordinator at level 13 or later names one
-  std::string_view request{};  // of a derived transaction, as JSON
+  bool has_author = false;      // only a coordinator at level 13 or later names one
+  bool ignores_expiry = false;  // expiries were paused
+  std::string_view request{};   // of a derived transaction, as JSON
   std::vector<RowGuard> guards{};
 };
 

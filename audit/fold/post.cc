@@ -119,8 +119,12 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   const bool credit_here = credit_shard == shard.shard;
   if (!debit_here && !credit_here) return;
   const FoldedAccount* known = shard.books.Find(debit_here ? debit : credit);
-  const OpenHolds::Here here{debit_here, effect.voted_at_us, effect.key, known == nullptr ? 0 : known->asset,
-                             effect.committed_at_us};
+  const OpenHolds::Here here{debit_here,
+                             effect.voted_at_us,
+                             effect.key,
+                             known == nullptr ? 0 : known->asset,
+                             effect.committed_at_us,
+                             effect.body.ignores_expiry};
   const bool may_free = !transfer.of.empty() && !shard.spending.empty();
   const int64_t held_at_us = may_free ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
   const Moved moved = Carry(shard, effect, number, here);

@@ -76,7 +76,8 @@ Settings ReadSettings(ByteReader& in) {
 void WriteTry(ByteWriter& out, const OpenTry& open) {
   out.Bytes(open.key);
   out.Varint(open.attempt);
-  out.U8(static_cast<uint8_t>((open.has_vote ? 1 : 0) | (open.has_author ? 2 : 0)));
+  out.U8(static_cast<uint8_t>((open.has_vote ? 1 : 0) | (open.has_author ? 2 : 0) |
+                              (open.ignores_expiry ? 4 : 0)));
   out.I64(open.voted_at_us);
   out.Varint(open.body_at.value);
   out.Varint(open.command);
@@ -102,6 +103,7 @@ OpenTry ReadTry(ByteReader& in, uint8_t version) {
   const unsigned marks = in.U8();
   open.has_vote = (marks & 1) != 0;
   open.has_author = (marks & 2) != 0;
+  open.ignores_expiry = (marks & 4) != 0;
   open.voted_at_us = in.I64();
   open.body_at = LogIndex{in.Varint()};
   open.command = static_cast<uint32_t>(in.Varint());

@@ -10,6 +10,7 @@
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
 #include "backup/format/next_mark.h"
+#include "base/status/cause.h"
 #include "txn/shard/journal/pages.h"
 
 namespace paxledger::backup {
@@ -17,10 +18,6 @@ namespace {
 
 constexpr std::chrono::minutes kPatience{5};
 constexpr std::chrono::seconds kPause{5};
-
-absl::Status Named(const std::string& name, const absl::Status& status) {
-  return absl::Status(status.code(), absl::StrCat(name, ": ", status.message()));
-}
 
 /// Explains a slice that none of the keys opens. Its time tells the operator which key to look for.
 absl::Status MissingKey(std::string_view slice, const std::vector<Identity>& identities,
@@ -30,11 +27,12 @@ absl::Status MissingKey(std::string_view slice, const std::vector<Identity>& ide
   std::string keys;
   for (const Identity& identity : identities)
     absl::StrAppend(&keys, keys.empty() ? "" : ", ", identity.recipient().text());
-  return absl::PermissionDeniedError(absl::StrCat(cause.message(), ". It was written at ",
-                                                  audit::TimeText(head->made_at_us),
-                                                  ", and --identity has only the private keys for ", keys,
-                                                  ". If the backup key was rotated, put the old and the new "
-                                                  "private keys in one file and pass that file"));
+  return absl::PermissionDeniedError(
+      absl::StrCat(cause.message(), ". It was written at ", audit::TimeText(head->made_at_us),
+                   ", and --identity has only the private keys for ", keys,
+                   ". If the backup key was rotated, put the old and the new "
+                   "private keys in one file and pass that file. If it was not, the object is damaged: see "
+                   "`ledgerctl backup mark-damaged`"));
 }
 
 /// True if the writer has the next entry of a shard that has not reached the cut.
@@ -69,17 +67,10 @@ std::vector<std::string> NamesOf(const BackupListing& listing, const WriterView&
 
 /// False also if the head of the object cannot be read.
 bool EndsAtOrBefore(ObjectStore& store, const std::string& name, const std::vector<Mark>& marks) {
-  // Only a cluster with very many shards has a head that needs the second size.
-  for (const size_t bytes : {size_t{64} << 10, size_t{1} << 20}) {
-    const absl::StatusOr<std::string> start = store.GetStart(name, bytes);
-    if (!start.ok()) return false;
-    const absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
-    if (!head.ok()) continue;
-    return std::ranges::all_of(head->parts, [&](const ShardPart& part) {
-      return part.shard.value < marks.size() && part.to.index <= marks[part.shard.value].index;
-    });
-  }
-  return false;
+  const absl::StatusOr<SliceHead> head = FetchSliceHead(store, name);
+  return head.ok() && std::ranges::all_of(head->parts, [&](const ShardPart& part) {
+           return part.shard.value < marks.size() && part.to.index <= marks[part.shard.value].index;
+         });
 }
 
 absl::Status WrongChain(size_t shard, LogIndex index) {
@@ -166,13 +157,13 @@ absl::StatusOr<std::vector<Slice>> ReadSlices(ObjectStore& store, const std::str
   const absl::StatusOr<std::string> object = GetWithRetries(store, name);
   if (!object.ok()) return object.status();
   const absl::StatusOr<std::vector<std::string_view>> parts = SplitObject(*object);
-  if (!parts.ok()) return Named(name, parts.status());
+  if (!parts.ok()) return SliceError(name, parts.status());
   std::vector<Slice> slices;
   for (std::string_view part : *parts) {
     absl::StatusOr<Slice> slice = OpenSlice(part, identities);
     if (absl::IsPermissionDenied(slice.status()))
-      return Named(name, MissingKey(part, identities, slice.status()));
-    if (!slice.ok()) return Named(name, slice.status());
+      return SliceError(name, MissingKey(part, identities, slice.status()));
+    if (!slice.ok()) return SliceError(name, slice.status());
     slices.push_back(*std::move(slice));
   }
   return slices;
@@ -228,10 +219,10 @@ absl::Status FeedJournalFrom(ObjectStore& store, const BackupListing& listing,
     before.clear();
   }
   for (size_t shard = 0; shard < cut.size(); ++shard) {
-    if (marks[shard].index < cut[shard].index)
-      return absl::DataLossError(absl::StrCat("entry ", marks[shard].index.value + 1, " of shard ", shard,
-                                              " is missing from the backup", fault.ok() ? "" : "; ",
-                                              fault.message()));
+    if (marks[shard].index >= cut[shard].index) continue;
+    return WithMessage(absl::IsDataLoss(fault) ? fault : absl::DataLossError(""),
+                       absl::StrCat("entry ", marks[shard].index.value + 1, " of shard ", shard,
+                                    " is missing from the backup", fault.ok() ? "" : "; ", fault.message()));
   }
   return absl::OkStatus();
 }

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "absl/strings/cord.h"
 #include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
@@ -11,7 +12,9 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "backup/format/writer_gaps.h"
 #include "base/bytes.h"
+#include "base/status/cause.h"
 
 namespace paxledger::backup {
 namespace {
@@ -21,6 +24,7 @@ constexpr absl::string_view kNewest = "newest.json";
 constexpr absl::string_view kProgress = "progress/";
 constexpr absl::string_view kDamageSuffix = ".damaged.json";
 constexpr uint64_t kProgressNumberMax = 9'999'999'999;
+constexpr char kDamagedSlicePayload[] = "paxledger/damaged-slice";
 constexpr int kProgressListings = 3;
 // A joined object holds up to this many slices, and its name starts with the first of them.
 constexpr uint64_t kJoinedSlicesMax = 4096;
@@ -31,6 +35,7 @@ constexpr int64_t kLookBackUs = 60'000'000;
 struct ListedRange {
   const JournalPosition& from;
   const JournalPosition* until;
+  const std::set<std::string>& ignored;
 };
 
 bool IsWriterFolder(const std::string& name) { return name != "drills" && name != "snapshots"; }
@@ -62,11 +67,6 @@ absl::StatusOr<Standing> ReadDocument(ObjectStore& store, const std::string& nam
   if (!json.ok()) return json.status();
   if (*json == kFormatMarker) return absl::NotFoundError("the writer's progress documents are missing");
   return ReadStanding(*json, name);
-}
-
-/// True if the error is about the data, and false if it is about the store.
-bool IsMissingOrDamaged(const absl::Status& status) {
-  return absl::IsNotFound(status) || absl::IsDataLoss(status);
 }
 
 /// The newest progress document that can be read, if there is one. Damaged ones are noted in `listing`.
@@ -159,6 +159,7 @@ absl::StatusOr<uint64_t> ListSlices(ObjectStore& store, const std::string& folde
     if (!listed.ok()) return listed.status();
     objects = *std::move(listed);
   }
+  std::erase_if(objects, [&](const StoredObject& object) { return range.ignored.contains(object.name); });
   writer->slices = SlicesOf(objects);
   writer->first_missing = FirstMissing(writer->slices, next, last);
   uint64_t bytes = 0;
@@ -176,6 +177,13 @@ absl::Status ReadWriter(ObjectStore& store, const std::string& name, const Liste
   const std::string start_name = StartName(listing->cluster_id, name);
   if (const auto found = store.Find({start_name}); !found.ok()) return found.status();
   absl::StatusOr<Standing> start = ReadDocument(store, start_name);
+  if (IsMissingOrDamaged(start.status())) {
+    absl::StatusOr<Standing> derived = DeriveStart(store, listing->cluster_id, writer);
+    if (!IsMissingOrDamaged(derived.status())) {
+      listing->damaged.push_back(absl::StrCat(name, ": ", start.status().message()));
+      start = std::move(derived);
+    }
+  }
   if (!start.ok()) return start.status();
   writer.start = *std::move(start);
   if (!IsOutside(writer, range)) {
@@ -191,6 +199,7 @@ absl::Status ReadWriter(ObjectStore& store, const std::string& name, const Liste
   const bool fits = writer.start.shards.size() == shards && writer.newest.shards.size() == shards &&
                     (writer.newest.checked.empty() || writer.newest.checked.size() == shards);
   if (!fits) return absl::DataLossError("the writer's metadata files do not match each other");
+  if (absl::Status found = FindReach(store, listing->cluster_id, &writer); !found.ok()) return found;
   listing->newest.resize(shards);
   listing->writers.push_back(std::move(writer));
   return absl::OkStatus();
@@ -203,6 +212,11 @@ absl::StatusOr<bool> HasWriter(ObjectStore& store, const std::string& cluster_id
     const absl::StatusOr<std::vector<StoredObject>> found = store.Find({NewestName(cluster_id, writer)});
     if (!found.ok()) return found.status();
     if (!found->empty()) return true;
+    if (!IsWriterFolder(writer)) continue;
+    // That object may be lost. A second progress document shows too that the writer started.
+    const absl::StatusOr<FolderListing> progress = store.ListFolder(NameOf(cluster_id, writer, kProgress), 2);
+    if (!progress.ok()) return progress.status();
+    if (progress->objects.size() == 2) return true;
   }
   return false;
 }
@@ -213,7 +227,7 @@ absl::Status Extend(const BackupListing& listing, size_t shard, Mark* whole) {
     again = false;
     for (const WriterView& writer : listing.writers) {
       const Mark& from = writer.start.shards[shard];
-      const Mark& to = writer.covered()[shard];
+      const Mark& to = writer.covered().shards[shard];
       if (from.index > whole->index || to.index < whole->index) continue;
       const bool differs = (from.index == whole->index && from.chain != whole->chain) ||
                            (to.index == whole->index && to.chain != whole->chain);
@@ -251,6 +265,33 @@ std::string DamageMarkerName(std::string_view slice_name) {
   return absl::StrCat(ToAbsl(slice_name), kDamageSuffix);
 }
 
+absl::Status StoreDamageMarker(ObjectStore& store, const std::string& slice_name) {
+  return store.Put(DamageMarkerName(slice_name), "{}\n");
+}
+
+absl::Status SliceError(const std::string& name, const absl::Status& status) {
+  absl::Status named(status.code(), absl::StrCat(name, ": ", status.message()));
+  if (absl::IsDataLoss(status) && CauseOf(status) != Cause::kNewerFormat)
+    named.SetPayload(kDamagedSlicePayload, absl::Cord(name));
+  return named;
+}
+
+std::string DamagedSliceOf(const absl::Status& status) {
+  return std::string(status.GetPayload(kDamagedSlicePayload).value_or(absl::Cord()));
+}
+
+absl::StatusOr<SliceHead> FetchSliceHead(ObjectStore& store, const std::string& name) {
+  absl::StatusOr<SliceHead> head;
+  // Only a cluster with very many shards has a head that needs the second size.
+  for (const size_t bytes : {size_t{64} << 10, size_t{1} << 20}) {
+    const absl::StatusOr<std::string> start = store.GetStart(name, bytes);
+    if (!start.ok()) return start.status();
+    head = ReadSliceHead(*start);
+    if (head.ok()) return head;
+  }
+  return SliceError(name, head.status());
+}
+
 uint64_t JournalPosition::NextSliceOf(const std::string& writer) const {
   const auto found = slices.find(writer);
   return found == slices.end() ? 1 : found->second;
@@ -262,14 +303,9 @@ uint64_t JournalPosition::entries() const {
   return count;
 }
 
-const std::vector<Mark>& WriterView::covered() const {
-  if (first_missing == 0) return newest.shards;
-  return first_missing > newest.checked_number && !newest.checked.empty() ? newest.checked : start.shards;
-}
-
 bool BackupListing::has_hole() const {
-  return !std::equal(whole.begin(), whole.end(), newest.begin(), newest.end(),
-                     [](const Mark& a, const Mark& b) { return a.index == b.index; });
+  return end_is_unknown || !std::equal(whole.begin(), whole.end(), newest.begin(), newest.end(),
+                                       [](const Mark& a, const Mark& b) { return a.index == b.index; });
 }
 
 int64_t BackupListing::complete_at_us() const {
@@ -313,14 +349,17 @@ absl::StatusOr<BackupListing> ReadListing(ObjectStore& store, const std::string&
 }
 
 absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::string& cluster_id,
-                                              const JournalPosition& from, const JournalPosition* until) {
+                                              const JournalPosition& from, const JournalPosition* until,
+                                              const std::set<std::string>& ignored) {
   BackupListing listing;
   listing.cluster_id = cluster_id;
   const absl::StatusOr<FolderListing> listed = store.ListFolder(cluster_id + "/", kAllObjects);
   if (!listed.ok()) return listed.status();
   for (const std::string& name : listed->folders) {
     if (!IsWriterFolder(name)) continue;
-    absl::Status read = ReadWriter(store, name, {from, until}, &listing);
+    absl::Status read = ReadWriter(store, name, {from, until, ignored}, &listing);
+    if (!read.ok() || (!listing.writers.empty() && listing.writers.back().writer == name))
+      listing.end_is_unknown = !read.ok();
     if (read.ok()) continue;
     if (!IsMissingOrDamaged(read)) return read;
     listing.damaged.push_back(absl::StrCat(name, ": ", read.message()));

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,16 @@ std::string SliceName(std::string_view cluster_id, std::string_view writer, uint
 std::string ProgressName(std::string_view cluster_id, std::string_view writer, uint64_t number);
 /// An object with this name tells readers to treat the object `slice_name` as missing.
 std::string DamageMarkerName(std::string_view slice_name);
+
+/// Makes all readers treat the object as missing, so the next writer copies its entries again. A marker works where deleting is forbidden.
+[[nodiscard]] absl::Status StoreDamageMarker(ObjectStore& store, const std::string& slice_name);
+
+/// Adds the name of the object to an error. If the object is damaged, `DamagedSliceOf` then returns that name.
+absl::Status SliceError(const std::string& name, const absl::Status& status);
+std::string DamagedSliceOf(const absl::Status& status);
+
+/// Errors: those of the store and of `ReadSliceHead`
+[[nodiscard]] absl::StatusOr<SliceHead> FetchSliceHead(ObjectStore& store, const std::string& name);
 
 /// An object with one slice, or several that were joined.
 struct SliceObject {
@@ -64,8 +75,10 @@ struct WriterView {
   Standing newest;
   std::vector<SliceObject> slices;  // by number; those that were joined may still be there alone too
   uint64_t first_missing = 0;       // number of the first slice that is not there; 0: all are
-  /// How far it goes without a hole.
-  const std::vector<Mark>& covered() const;
+  Standing before_gap{};            // its `shards` and `complete_at_us` just before that slice
+
+  /// How far it goes without a gap.
+  const Standing& covered() const { return first_missing == 0 ? newest : before_gap; }
 };
 
 /// What a store has of a cluster.
@@ -78,6 +91,8 @@ struct BackupListing {
   BooksId books;
   std::string main_ledger;  // see Standing
   uint64_t bytes = 0;
+  bool end_is_unknown = false;  // the last writer is among `damaged`, so the backup may go on after `newest`
+
   bool has_hole() const;
   /// All that there was then can be read; 0: not known.
   int64_t complete_at_us() const;
@@ -88,10 +103,12 @@ struct BackupListing {
 [[nodiscard]] absl::StatusOr<BackupListing> ReadListing(ObjectStore& store, const std::string& cluster_id);
 /// Like `ReadListing`, but lists only the slices from shortly before `from`, and assumes that earlier ones are
 /// intact. With `until`, the listing also ends shortly after that position, and only its slices are meaningful.
+/// The objects in `ignored` count as missing.
 /// Errors: as above; kDataLoss also if the backup ends before `from`
 [[nodiscard]] absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::string& cluster_id,
                                                             const JournalPosition& from,
-                                                            const JournalPosition* until = nullptr);
+                                                            const JournalPosition* until = nullptr,
+                                                            const std::set<std::string>& ignored = {});
 /// Returns `BackupListing::books` without listing any slice.
 /// Errors: those of the store
 [[nodiscard]] absl::StatusOr<BooksId> ReadBooksId(ObjectStore& store, const std::string& cluster_id);

@@ -12,6 +12,7 @@
 #include "backup/format/backup.pb.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/status/cause.h"
 #include "base/text/hex.h"
 #include "cluster/books_cuts.h"
 #include "cluster/json_document.h"
@@ -57,19 +58,44 @@ void Write(const SliceHead& head, proto::SliceHead* to) {
     Write(part.from, out->mutable_from());
     Write(part.to, out->mutable_to());
   }
+  // Earlier releases reject an unknown field, but ignore a part without entries.
+  if (head.complete_at_us != 0) to->add_parts()->mutable_to()->set_clock_us(head.complete_at_us);
 }
 
 SliceHead Read(const proto::SliceHead& from) {
   SliceHead head = {from.cluster_id(),       from.writer(),     from.number(),
                     ReadHash(from.before()), from.made_at_us(), {}};
-  for (const proto::ShardPart& part : from.parts())
-    head.parts.push_back({ShardId{part.shard()}, Read(part.from()), Read(part.to())});
+  for (const proto::ShardPart& part : from.parts()) {
+    if (part.to().index() == 0) {
+      head.complete_at_us = part.to().clock_us();
+    } else {
+      head.parts.push_back({ShardId{part.shard()}, Read(part.from()), Read(part.to())});
+    }
+  }
   return head;
 }
 
+/// Earlier releases reject an unknown field, so a document's checksum follows it as white space.
+constexpr size_t kChecksumBits = 64;
+
+std::string WithChecksum(std::string json) {
+  const uint64_t checksum = Checksum64(json);
+  for (size_t bit = 0; bit < kChecksumBits; ++bit) json.push_back((checksum >> bit & 1) != 0 ? '\t' : ' ');
+  return json;
+}
+
+bool FailsChecksum(std::string_view json) {
+  if (json.size() <= kChecksumBits) return false;
+  const size_t end = json.size() - kChecksumBits;
+  return json.find_first_not_of(" \t", end) == std::string_view::npos &&
+         WithChecksum(std::string(json.substr(0, end))) != json;
+}
+
 absl::Status NewerFormat(uint32_t format) {
-  return absl::DataLossError(absl::StrCat("the object has backup format ", format,
-                                          ", which a later release wrote: use that release to read it"));
+  return WithCause(
+      absl::DataLossError(absl::StrCat("the object has backup format ", format,
+                                       ", which a later release wrote: use that release to read it")),
+      Cause::kNewerFormat);
 }
 
 // --- objects --------------------------------------------------------------------------------------------------------
@@ -214,7 +240,7 @@ std::string StandingJson(const Standing& standing) {
   document.set_complete_at_us(standing.complete_at_us);
   document.set_checked_number(standing.checked_number);
   for (const Mark& mark : standing.checked) Write(mark, document.add_checked());
-  return FormatJsonDocument(document);
+  return WithChecksum(FormatJsonDocument(document));
 }
 
 absl::StatusOr<Standing> ReadStanding(std::string_view json, std::string_view source) {
@@ -222,6 +248,8 @@ absl::StatusOr<Standing> ReadStanding(std::string_view json, std::string_view so
   if (absl::Status read = ParseJsonDocument(json, source, document); !read.ok())
     return absl::DataLossError(read.message());
   if (document.format() > kFormat) return NewerFormat(document.format());
+  if (FailsChecksum(json))
+    return absl::DataLossError(absl::StrCat(ToAbsl(source), " does not match its checksum"));
   Standing standing;
   for (const proto::Mark& mark : document.shards()) standing.shards.push_back(Read(mark));
   standing.slice = Read(document.slice());

@@ -38,6 +38,7 @@ struct SliceHead {
   Digest before;        // SHA-256 of the writer's slice before this one, as it is stored
   int64_t made_at_us = 0;
   std::vector<ShardPart> parts;
+  int64_t complete_at_us = 0;  // as in Standing, with this slice; 0: not known
   friend bool operator==(const SliceHead&, const SliceHead&) = default;
 };
 

@@ -10,6 +10,7 @@
 #include "audit/export/journal.h"
 #include "audit/export/sandbox_mark.h"
 #include "audit/report/text.h"
+#include "backup/replay/recorded_changes.h"
 #include "base/text/csv.h"
 #include "base/text/decimal.h"
 
@@ -89,6 +90,19 @@ audit::PostedSums SumsOf(const Account& account) {
   return {account.totals.debits_posted, account.totals.credits_posted};
 }
 
+absl::Status WriteChangeRows(const LedgerPart& part, int64_t after_us, WritePiece write) {
+  const absl::StatusOr<std::vector<RecordedChange>> changes = ChangesOf(part.replayed, part.ledger);
+  if (!changes.ok()) return changes.status();
+  for (const RecordedChange& change : *changes) {
+    if (change.at_us <= after_us || (!part.account.empty() && change.subject != part.account)) continue;
+    std::string row;
+    AppendCsvField(&row, change.id());
+    write(absl::StrCat(row, ",", audit::TimeText(change.at_us), ",", ToAbsl(change.kind_name()),
+                       ",,,,,,,,0\n"));
+  }
+  return absl::OkStatus();
+}
+
 void MarkIfSandbox(const LedgerPart& part, std::string* first) {
   if (GenerationOfSandbox(part.replayed, part.ledger) != 0) *first = audit::MarkedAsSandbox(*first);
 }
@@ -149,7 +163,7 @@ absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece writ
   write(
       "transaction_id,committed_at,kind,debit_ledger,debit_account,credit_ledger,credit_account,code,"
       "reference,asset,amount\n");
-  return ForEachTransfer(part.replayed, [&](const Booked& booked) {
+  const absl::Status read = ForEachTransfer(part.replayed, [&](const Booked& booked) {
     const audit::ExportedTransfer transfer = Exported(booked);
     const bool own = booked.transaction.ledger == part.ledger;
     const bool wanted =
@@ -165,11 +179,9 @@ absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece writ
       AppendCsvField(&row, cell);
       row.push_back(',');
     }
-    write(absl::StrCat(row,
-                       FormatDecimal(booked.posted != 0 ? booked.posted : booked.transfer.amount,
-                                     AssetScale(booked.asset).value_or(0)),
-                       "\n"));
+    write(absl::StrCat(row, FormatDecimal(booked.amount(), AssetScale(booked.asset).value_or(0)), "\n"));
   });
+  return read.ok() && after_us != 0 ? WriteChangeRows(part, after_us, write) : read;
 }
 
 }  // namespace paxledger::backup

@@ -28,7 +28,7 @@ using WritePiece = absl::FunctionRef<void(std::string_view)>;
 /// Errors: kInvalidArgument  the format cannot hold the account
 [[nodiscard]] absl::Status ExportCamt053(const LedgerPart& part, WritePiece write);
 /// A row for each transfer, holds too; the first column is its transaction's id. With `after_us` above 0: only of the ledger's own transactions that were
-/// committed later, since ids are a ledger's own.
+/// committed later, since ids are a ledger's own. A row for each later RecordedChange follows those.
 [[nodiscard]] absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write);
 
 }  // namespace paxledger::backup

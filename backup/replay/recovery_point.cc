@@ -13,6 +13,8 @@
 #include "backup/format/journal_feed.h"
 #include "base/bytes.h"
 #include "base/planted.h"
+#include "base/status/cause.h"
+#include "base/text/moment.h"
 #include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/tables/closed_period.h"
@@ -24,7 +26,6 @@ namespace {
 constexpr int64_t kClockSkewMarginUs = 10'000'000;
 // Nearly every transaction is finished sooner. Who takes longer is cut off, which loses no consistency.
 constexpr int64_t kInFlightUs = 10'000'000;
-constexpr size_t kHeadBytes = 1 << 20;
 
 /// A try of a transaction.
 using TryKey = std::string;
@@ -76,6 +77,7 @@ class TailReader {
           const bool all_there =
               std::none_of(at.begin(), at.end(), [&](const Mark& mark) { return mark.clock_us > from_us; });
           if (all_there) return Open(names, at, until_us);
+          if (writer->first_missing != 0 && object->first >= writer->first_missing) continue;
           const std::string name =
               SliceName(listing_.cluster_id, writer->writer, object->first, object->last);
           const absl::StatusOr<SliceHead*> head = HeadOf(name);
@@ -111,10 +113,8 @@ class TailReader {
   absl::StatusOr<SliceHead*> HeadOf(const std::string& name) {
     const auto known = heads_.find(name);
     if (known != heads_.end()) return &known->second;
-    const absl::StatusOr<std::string> start = store_.GetStart(name, kHeadBytes);
-    if (!start.ok()) return start.status();
-    absl::StatusOr<SliceHead> head = ReadSliceHead(*start);
-    if (!head.ok()) return absl::DataLossError(absl::StrCat(name, ": ", head.status().message()));
+    absl::StatusOr<SliceHead> head = FetchSliceHead(store_, name);
+    if (!head.ok()) return head.status();
     return &heads_.emplace(name, *std::move(head)).first->second;
   }
 
@@ -266,15 +266,74 @@ int64_t LastOf(const BackupListing& listing) {
   return last_us;
 }
 
+std::string LastTimeText(const BackupListing& listing) {
+  const int64_t until_us = RestorableUntil(listing);
+  return until_us <= 0 ? ""
+                       : absl::StrCat("The latest time that you can give with --at is ",
+                                      audit::TimeText(until_us), ". ");
+}
+
+absl::Status GapError(const BackupListing& listing) {
+  const uint64_t left_out =
+      JournalPosition{listing.newest, {}}.entries() - JournalPosition{listing.whole, {}}.entries();
+  const std::string gap = listing.end_is_unknown
+                              ? absl::StrCat("its last writer cannot be read (", listing.damaged.back(), ")")
+                              : absl::StrCat(left_out, " entries in and after it cannot be restored");
+  return absl::FailedPreconditionError(
+      absl::StrCat("the backup has a gap, and ", gap, ". ", LastTimeText(listing),
+                   "If a node or a disk survived, fill the gap first with `ledgerctl backup run --once` or "
+                   "`ledgerctl backup salvage`. Otherwise use `--at gap` for everything before the gap"));
+}
+
+struct CutSearch {
+  ObjectStore& store;
+  const std::string& cluster_id;
+  const std::vector<Identity>& identities;
+  RecoveryTarget target;
+  std::set<std::string> ignored;
+};
+
+absl::StatusOr<ListedCut> FindCutWithout(const CutSearch& search, const JournalPosition& verified) {
+  const auto find = [&](const JournalPosition& from) -> absl::StatusOr<ListedCut> {
+    absl::StatusOr<BackupListing> listing =
+        ReadListingFrom(search.store, search.cluster_id, from, nullptr, search.ignored);
+    if (!listing.ok()) return listing.status();
+    if (listing->has_hole() && !search.target.up_to_gap) return GapError(*listing);
+    const std::optional<int64_t>& at_us = search.target.at_us;
+    absl::StatusOr<Cut> cut = at_us.has_value() ? CutAt(search.store, *listing, search.identities, *at_us)
+                                                : NewestCut(search.store, *listing, search.identities);
+    if (!cut.ok()) return cut.status();
+    return ListedCut{*std::move(listing), *std::move(cut)};
+  };
+  absl::StatusOr<ListedCut> found = find(verified);
+  if (!absl::IsDataLoss(found.status()) || verified.shards.empty()) return found;
+  return find(JournalPosition{});
+}
+
 }  // namespace
 
 int64_t RestorableUntil(const BackupListing& listing) {
-  return std::max(CompleteThrough(listing), listing.complete_at_us() - kClockSkewMarginUs);
+  int64_t until_us = listing.whole.empty() ? 0 : INT64_MAX;
+  for (size_t shard = 0; shard < listing.whole.size(); ++shard) {
+    const Mark& whole = listing.whole[shard];
+    int64_t complete_at_us = 0;
+    for (const WriterView& writer : listing.writers) {
+      if (whole.index == listing.newest[shard].index)
+        complete_at_us = std::max(complete_at_us, writer.newest.complete_at_us);
+      // Only the head of a slice is sure to speak of what its own writer has copied.
+      if (writer.covered().shards[shard].index <= whole.index)
+        complete_at_us = std::max(
+            {complete_at_us, writer.before_gap.complete_at_us, writer.covered().slice.complete_at_us});
+    }
+    until_us = std::min(until_us, std::max(whole.clock_us, complete_at_us - kClockSkewMarginUs));
+  }
+  return until_us;
 }
 
 absl::StatusOr<Cut> CutAt(ObjectStore& store, const BackupListing& listing,
                           const std::vector<Identity>& identities, int64_t at_us) {
   const int64_t until_us = RestorableUntil(listing);
+  if (at_us > until_us && listing.has_hole()) return GapError(listing);
   if (at_us > until_us) {
     return absl::FailedPreconditionError(
         until_us <= 0
@@ -297,7 +356,11 @@ absl::StatusOr<Cut> CutAt(ObjectStore& store, const BackupListing& listing,
 absl::StatusOr<Cut> NewestCut(ObjectStore& store, const BackupListing& listing,
                               const std::vector<Identity>& identities) {
   const int64_t until_us = RestorableUntil(listing);
-  if (until_us <= 0)
+  if (listing.has_hole() && LastOf(listing) == 0)
+    return absl::DataLossError(
+        "the beginning of the backup is missing, so nothing can be restored. Copy it again with `ledgerctl "
+        "backup run --once` or `ledgerctl backup salvage`");
+  if (until_us <= 0 && !listing.has_hole())
     return absl::FailedPreconditionError(
         "the first copy of the backup was not finished, so nothing can be restored");
   TailReader reader(store, listing, identities);
@@ -312,17 +375,37 @@ absl::StatusOr<Cut> NewestCut(ObjectStore& store, const BackupListing& listing,
 absl::StatusOr<ListedCut> FindCutFrom(ObjectStore& store, const std::string& cluster_id,
                                       const std::vector<Identity>& identities,
                                       const JournalPosition& verified, std::optional<int64_t> at_us) {
-  const auto find = [&](const JournalPosition& from) -> absl::StatusOr<ListedCut> {
-    absl::StatusOr<BackupListing> listing = ReadListingFrom(store, cluster_id, from);
-    if (!listing.ok()) return listing.status();
-    absl::StatusOr<Cut> cut = at_us.has_value() ? CutAt(store, *listing, identities, *at_us)
-                                                : NewestCut(store, *listing, identities);
-    if (!cut.ok()) return cut.status();
-    return ListedCut{*std::move(listing), *std::move(cut)};
-  };
-  absl::StatusOr<ListedCut> found = find(verified);
-  if (!absl::IsDataLoss(found.status()) || verified.shards.empty()) return found;
-  return find(JournalPosition{});
+  return FindCutWithout({store, cluster_id, identities, {at_us, true}, {}}, verified);
+}
+
+absl::StatusOr<RecoveryTarget> ParseRecoveryTarget(const std::string& text) {
+  if (text.empty() || text == "gap") return RecoveryTarget{std::nullopt, !text.empty()};
+  const absl::StatusOr<int64_t> at_us = ParseMoment(text);
+  if (!at_us.ok()) return at_us.status();
+  return RecoveryTarget{*at_us, true};
+}
+
+absl::StatusOr<ListedCut> ChooseRecoveryPoint(ObjectStore& store, const std::string& cluster_id,
+                                              const std::vector<Identity>& identities,
+                                              const JournalPosition& verified, const RecoveryTarget& target) {
+  for (CutSearch search{store, cluster_id, identities, target, {}};;) {
+    absl::StatusOr<ListedCut> found = FindCutWithout(search, verified);
+    const std::string damaged = DamagedSliceOf(found.status());
+    if (!damaged.empty() && search.ignored.insert(damaged).second) continue;
+    if (found.ok() || search.ignored.empty()) return found;
+    return WithContext(*search.ignored.begin() + " is damaged", found.status());
+  }
+}
+
+absl::Status ExplainDamagedSlice(ObjectStore& store, const std::string& cluster_id,
+                                 const JournalPosition& from, const absl::Status& error) {
+  const std::string damaged = DamagedSliceOf(error);
+  if (damaged.empty()) return error;
+  const absl::StatusOr<BackupListing> listing = ReadListingFrom(store, cluster_id, from, nullptr, {damaged});
+  return {error.code(), absl::StrCat(error.message(), ". ", listing.ok() ? LastTimeText(*listing) : "",
+                                     "Run `ledgerctl backup mark-damaged ", damaged,
+                                     " --from URL`. Then restart the backup writer or, if the cluster is "
+                                     "lost, restore with `--at gap`")};
 }
 
 }  // namespace paxledger::backup

@@ -45,6 +45,27 @@ struct ListedCut {
                                                     const JournalPosition& verified,
                                                     std::optional<int64_t> at_us);
 
+/// What --at asks for.
+struct RecoveryTarget {
+  std::optional<int64_t> at_us;  // none: as much as there is
+  bool up_to_gap = false;        // what comes after a gap may be left out
+};
+
+/// `text`: a time, "gap", or empty.
+/// Errors: kInvalidArgument  it is something else
+[[nodiscard]] absl::StatusOr<RecoveryTarget> ParseRecoveryTarget(const std::string& text);
+
+/// `FindCutFrom` for a restore. A damaged slice that it meets counts as a gap.
+/// Errors: as above; kFailedPrecondition also if the target asks for everything, and the backup has a gap
+[[nodiscard]] absl::StatusOr<ListedCut> ChooseRecoveryPoint(ObjectStore& store, const std::string& cluster_id,
+                                                            const std::vector<Identity>& identities,
+                                                            const JournalPosition& verified,
+                                                            const RecoveryTarget& target);
+
+/// If `error` is about a damaged slice, this adds the last time that can be restored without it, and the next step.
+absl::Status ExplainDamagedSlice(ObjectStore& store, const std::string& cluster_id,
+                                 const JournalPosition& from, const absl::Status& error);
+
 /// Until when any moment can be restored; 0: there is none.
 int64_t RestorableUntil(const BackupListing& listing);
 

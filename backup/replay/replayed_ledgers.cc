@@ -17,11 +17,6 @@ namespace {
 constexpr size_t kAccountsAtOnce = 1000;
 constexpr CommandLookup::Capacity kEntriesKept{64, 256 << 20};
 
-bool IsEmptied(Replayer& replayed, std::string_view stored_ledger) {
-  const uint64_t generation = GenerationOfSandbox(replayed, ClientsName(stored_ledger));
-  return generation != 0 && !IsOfGeneration(stored_ledger, generation);
-}
-
 Transaction AsClientsKnowIt(Transaction body) {
   const auto rename = [](std::string& ledger) { ledger.resize(ClientsName(ledger).size()); };
   rename(body.ledger);
@@ -49,7 +44,7 @@ absl::Status TakeRow(const EntryRow& row, CommandLookup& journal, Replayer& repl
     for (size_t i = 0; i < posted.size(); ++i) {
       const Account* debit = replayed.machine(shard).FindAccount(DebitKey(body, body.transfers[i]));
       if (debit != nullptr)
-        take({known, known.transfers[i], posted[i], debit->spec.asset, place.committed_at.value});
+        take({known, known.transfers[i], posted[i], debit->spec.asset, place.committed_at.value, place.held});
     }
   }
   return absl::OkStatus();
@@ -81,6 +76,11 @@ uint64_t GenerationOfSandbox(Replayer& replayed, std::string_view ledger) {
   const LedgerKey key{std::string(kBookOfLedgers), std::string(ledger)};
   const Account* entry = replayed.FindAccount(key);
   return entry == nullptr ? 0 : GenerationOf(*entry);
+}
+
+bool IsEmptied(Replayer& replayed, std::string_view stored_ledger) {
+  const uint64_t generation = GenerationOfSandbox(replayed, ClientsName(stored_ledger));
+  return generation != 0 && !IsOfGeneration(stored_ledger, generation);
 }
 
 std::vector<AccountLine> AccountsOf(Replayer& replayed, std::string_view ledger) {

@@ -27,6 +27,9 @@ namespace paxledger::backup {
 /// 0: the ledger is not a sandbox.
 uint64_t GenerationOfSandbox(Replayer& replayed, std::string_view ledger);
 
+/// Whether a name in the journal is that of a sandbox before it was last emptied.
+bool IsEmptied(Replayer& replayed, std::string_view stored_ledger);
+
 struct AccountLine {
   std::string id;
   Account account;
@@ -41,6 +44,10 @@ struct Booked {
   Amount posted;  // 0 for a hold, a scheduled transfer or a void
   std::string_view asset;
   int64_t committed_at_us;
+  Amount held;  // by a hold with `up_to`
+
+  /// What it moved or held, even if its request left that open.
+  Amount amount() const { return posted != 0 ? posted : held != 0 ? held : transfer.amount; }
 };
 /// Visits each once: shard by shard, in the order of the log. The replayer must be finished.
 /// Errors: kDataLoss  a row is damaged

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "absl/strings/str_cat.h"
+#include "backup/replay/recovery_point.h"
 #include "base/check.h"
 #include "base/memory_limit.h"
 #include "base/status/cause.h"
@@ -155,7 +156,8 @@ absl::Status Replayer::Replay(const ReplayRange& range, const ReplayHooks& hooks
   Sink sink(*this, hooks);
   const absl::Status fed = FeedJournalFrom(*range.source.store, range.listing, range.source.identities,
                                            range.from, range.until, sink);
-  return fed.ok() ? sink.CheckStates() : fed;
+  return fed.ok() ? sink.CheckStates()
+                  : ExplainDamagedSlice(*range.source.store, range.source.cluster_id, range.from, fed);
 }
 
 absl::Status Replayer::DecideInFlight() {

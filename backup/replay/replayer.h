@@ -96,6 +96,7 @@ class Replayer : private ShardObserver {
   size_t in_doubt() const;
 
   // What was built, of a shard that is hosted.
+  Engine& engine() { return *engine_; }
   ShardMachine& machine(ShardId shard) { return *machines_.at(shard); }
   /// Null if there is none. Valid until the next call.
   const Account* FindAccount(const LedgerKey& key);

@@ -84,18 +84,6 @@ std::string AddTransaction(const Transaction& transaction, const std::vector<std
   return "transactions";
 }
 
-void AddExtras(const AccountExtras& extras, JsonFields& to) {
-  if (const SpendingLimits& limits = extras.spending; limits.any()) {
-    JsonFields spending(to.Value("spending"));
-    for (const auto& [name, limit] : {std::pair("payment", limits.payment), std::pair("day", limits.day),
-                                      std::pair("month", limits.month)}) {
-      if (limit.has_value()) spending.Amount(name, *limit);
-    }
-  }
-  if (extras.low_balance.has_value()) to.Amount("low_balance", *extras.low_balance);
-  to.TextIfAny("subject", extras.personal.subject);
-}
-
 }  // namespace
 
 std::string RefundedAsOne(const Transaction& transaction) {
@@ -115,8 +103,6 @@ ClientRequest RequestOf(const Transaction& transaction, const std::vector<std::s
 }
 
 ClientRequest RequestOf(const LedgerKey& key, const AccountSpec& spec) {
-  constexpr std::array<std::string_view, 3> kLimits = {"none", "debits_must_not_exceed_credits",
-                                                       "credits_must_not_exceed_debits"};
   ClientRequest request{.method = HttpMethod::kPost,
                         .target = absl::StrCat("/v1/ledgers/", UrlEncode(key.ledger), "/accounts")};
   {
@@ -124,10 +110,10 @@ ClientRequest RequestOf(const LedgerKey& key, const AccountSpec& spec) {
     to.Text("id", key.id)
         .Text("asset", spec.asset)
         .Text("normal_side", spec.normal_side == Side::kDebit ? "debit" : "credit");
-    to.Text("limit", kLimits.at(static_cast<size_t>(spec.limit)));
+    to.Text("limit", NameOfLimitRule(spec.limit));
     if (spec.overdraft != 0) to.Amount("overdraft", spec.overdraft);
     if (!spec.metadata.empty()) to.Json("metadata", spec.metadata);
-    AddExtras(*spec.extras, to);
+    AddRequestedExtras(to, *spec.extras);
   }
   return request;
 }

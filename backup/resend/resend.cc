@@ -1,89 +1,91 @@
 #include "backup/resend/resend.h"
 
 #include <algorithm>
-#include <optional>
+#include <functional>
 #include <set>
-#include <utility>
 
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
+#include "backup/resend/change_sender.h"
 #include "backup/resend/recorded_request.h"
+#include "backup/resend/transaction_sender.h"
 #include "base/json/json_document.h"
 #include "base/json/json_member.h"
-#include "base/json/json_objects.h"
-#include "base/text/url_encode.h"
-#include "clients/cpp/src/answer_status.h"
-#include "clients/cpp/src/requests.h"
 #include "ledger/order_terms.h"
 
 namespace paxledger::backup {
 
 namespace {
 
-/// In the order of their commits.
-absl::StatusOr<std::vector<Transaction>> Find(Replayer& replayed, const std::string& ledger,
-                                              std::map<std::string, size_t> ids) {
-  std::multimap<int64_t, Transaction> found;
-  absl::Status read = ForEachTransfer(replayed, [&](const Booked& booked) {
-    if (booked.transaction.ledger != ledger || ids.erase(booked.transaction.id) == 0) return;
-    found.emplace(booked.committed_at_us, booked.transaction);
-  });
-  if (!read.ok()) return read;
-  if (!ids.empty()) {
-    const auto first = std::min_element(ids.begin(), ids.end(),
-                                        [](const auto& a, const auto& b) { return a.second < b.second; });
-    return absl::InvalidArgumentError(
-        absl::StrCat("--ids, line ", first->second, ": the backup has no committed transaction \"",
-                     first->first, "\" in ledger ", ledger, "; nothing was sent"));
+/// What the list of ids names, each in the order of the journals.
+struct Selection {
+  std::vector<RecordedTransaction> transactions;
+  std::vector<RecordedChange> changes;
+  std::map<std::string, AccountSpec> opened_as;  // of all accounts that a request opened
+};
+
+/// Fills in `original` and `legs`.
+absl::Status AddOriginals(Replayer& replayed, const std::string& ledger,
+                          std::vector<RecordedTransaction>* transactions) {
+  std::map<std::string, std::vector<std::string>> originals;
+  std::map<std::string, std::string> holds;  // by the capture that is refunded
+  for (const RecordedTransaction& recorded : *transactions) {
+    originals[RefundedAsOne(recorded.transaction)];
+    if (recorded.transaction.derived->action != TransferKind::kReverse) continue;
+    for (const Transfer& transfer : recorded.transaction.transfers) holds[std::string(FollowedId(transfer))];
   }
-  std::vector<Transaction> transactions;
-  for (auto& [at_us, transaction] : found) transactions.push_back(std::move(transaction));
-  return transactions;
-}
-
-/// The ids of the transfers of each transaction that is refunded as one.
-using Originals = std::map<std::string, std::vector<std::string>>;
-
-absl::StatusOr<Originals> FindOriginals(Replayer& replayed, const std::string& ledger,
-                                        const std::vector<Transaction>& transactions) {
-  Originals originals;
-  for (const Transaction& transaction : transactions) originals[RefundedAsOne(transaction)];
   originals.erase("");
-  if (originals.empty()) return originals;
-  absl::Status read = ForEachTransfer(replayed, [&](const Booked& booked) {
-    const auto original = originals.find(booked.transaction.id);
-    if (booked.transaction.ledger == ledger && original != originals.end())
-      original->second.push_back(booked.transfer.id);
-  });
-  if (!read.ok()) return read;
-  return originals;
-}
-
-/// Money is booked also where the person was forgotten since, or the new cluster keeps no keys.
-bool RefusesSubject(const ClientAnswer& answer) {
-  const std::string code = ProblemCode(answer.body);
-  return code == "subject_forgotten" || code == "no_key_store";
-}
-
-std::string SealedNote(const std::string& what) {
-  return absl::StrCat(
-      what, ": it is in the ledger without its personal data, which is encrypted and cannot be resent");
-}
-
-/// One that is there stays as it is.
-absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec, ResendTally* tally) {
-  const bool sealed = !spec.extras->personal.sealed.empty();
-  ClientAnswer answer = client.Call(RequestOf(key, spec));
-  if (RefusesSubject(answer)) {
-    spec.extras.Edit().personal = {};
-    answer = client.Call(RequestOf(key, spec));
+  absl::Status read = originals.empty() && holds.empty()
+                          ? absl::OkStatus()
+                          : ForEachTransfer(replayed, [&](const Booked& booked) {
+                              if (booked.transaction.ledger != ledger) return;
+                              if (originals.contains(booked.transaction.id))
+                                originals[booked.transaction.id].push_back(booked.transfer.id);
+                              if (holds.contains(booked.transfer.id))
+                                holds[booked.transfer.id] = booked.transfer.of;
+                            });
+  for (RecordedTransaction& recorded : *transactions) {
+    recorded.original = originals[RefundedAsOne(recorded.transaction)];
+    const std::string& order = recorded.transaction.derived->order;
+    if (order.empty()) continue;
+    for (const Transfer& transfer : recorded.transaction.transfers) {
+      const std::string followed(FollowedId(transfer));
+      recorded.legs.push_back(TransactionPart(followed) == order ? followed : holds[followed]);
+    }
   }
-  if (answer.http_status == 404)
-    return absl::FailedPreconditionError(
-        absl::StrCat("the cluster has no ledger ", key.ledger,
-                     ": create it with `ledgerctl ledger create`, then run this command again"));
-  if (answer.http_status == 201 && sealed) tally->notes.push_back(SealedNote("account " + key.id));
-  return answer.http_status == 409 ? absl::OkStatus() : AnswerStatus(answer);
+  return read;
+}
+
+absl::StatusOr<Selection> SelectListed(Replayer& replayed, const std::string& ledger,
+                                       std::map<std::string, size_t> ids) {
+  Selection selection;
+  std::map<std::string, size_t> positions;
+  absl::Status read = ForEachTransfer(replayed, [&](const Booked& booked) {
+    const Transaction& transaction = booked.transaction;
+    if (transaction.ledger != ledger) return;
+    if (ids.erase(transaction.id) != 0) {
+      positions[transaction.id] = selection.transactions.size();
+      selection.transactions.push_back(
+          {transaction, booked.committed_at_us, std::vector<Amount>(transaction.transfers.size())});
+    }
+    if (const auto position = positions.find(transaction.id); position != positions.end())
+      selection.transactions[position->second]
+          .amounts[static_cast<size_t>(&booked.transfer - transaction.transfers.data())] = booked.amount();
+  });
+  if (read.ok()) read = AddOriginals(replayed, ledger, &selection.transactions);
+  if (!read.ok()) return read;
+  if (ids.empty()) return selection;
+
+  absl::StatusOr<std::vector<RecordedChange>> changes = ChangesOf(replayed, ledger);
+  if (!changes.ok()) return changes.status();
+  for (RecordedChange& change : *changes) {
+    if (change.kind == RecordedChange::Kind::kOpening) selection.opened_as[change.subject] = change.spec;
+    if (ids.erase(change.id()) != 0) selection.changes.push_back(std::move(change));
+  }
+  if (ids.empty()) return selection;
+  const auto first = std::ranges::min_element(ids, {}, [](const auto& id) { return id.second; });
+  return absl::InvalidArgumentError(absl::StrCat("--ids, line ", first->second,
+                                                 ": the backup has no committed transaction \"", first->first,
+                                                 "\" in ledger ", ledger, "; nothing was sent"));
 }
 
 /// A source must exist even if it paid nothing, and then only the stored request names it.
@@ -100,120 +102,79 @@ void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* ac
   }
 }
 
-absl::Status OpenAccounts(Client& client, Replayer& replayed, const std::vector<Transaction>& transactions,
-                          ResendTally* tally) {
-  std::map<std::string, std::set<std::string>> needed;  // by ledger
-  for (const Transaction& transaction : transactions) {
-    AddSourceAccounts(transaction, &needed[transaction.ledger]);
+/// By ledger.
+std::map<std::string, std::set<std::string>> AccountsUsedBy(
+    const std::vector<RecordedTransaction>& transactions) {
+  std::map<std::string, std::set<std::string>> used;
+  for (const RecordedTransaction& recorded : transactions) {
+    const Transaction& transaction = recorded.transaction;
+    AddSourceAccounts(transaction, &used[transaction.ledger]);
     for (const Transfer& transfer : transaction.transfers) {
       for (const LedgerKey& key : {DebitKey(transaction, transfer), CreditKey(transaction, transfer)})
-        needed[key.ledger].insert(key.id);
+        used[key.ledger].insert(key.id);
       for (const Condition& condition : transfer.conditions)
-        needed[transaction.ledger].insert(condition.account);
+        used[transaction.ledger].insert(condition.account);
     }
   }
+  return used;
+}
+
+/// By the time of the original. Those of one time keep the order in which they were added.
+using ResendSteps = std::multimap<int64_t, std::function<absl::Status()>>;
+
+/// An account whose opening or changes are listed is opened as it was. Any other that a transaction needs gets its last known settings.
+void AddOpenings(Client& client, Replayer& replayed, const std::string& own_ledger,
+                 const Selection& selection, ResendTally* tally, ResendSteps* steps) {
+  std::set<std::string> listed;
+  for (const RecordedChange& change : selection.changes) {
+    if (change.kind == RecordedChange::Kind::kOpening || change.kind == RecordedChange::Kind::kAccount)
+      listed.insert(change.subject);
+  }
+  std::map<std::string, std::set<std::string>> needed = AccountsUsedBy(selection.transactions);
+  needed[own_ledger].insert(listed.begin(), listed.end());
   for (const auto& [ledger, ids] : needed) {
     for (const auto& [id, account] : AccountsOf(replayed, ledger)) {
-      if (!ids.contains(id)) continue;
-      if (absl::Status opened = OpenAccount(client, {ledger, id}, account.spec, tally); !opened.ok())
-        return opened;
+      const bool is_listed = ledger == own_ledger && listed.contains(id);
+      const bool chart_opens_it = is_listed && !selection.opened_as.contains(id);
+      if (!ids.contains(id) || chart_opens_it) continue;
+      steps->emplace(account.opened_at.value, [&client, tally, key = LedgerKey{ledger, id},
+                                               spec = is_listed ? selection.opened_as.at(id) : account.spec] {
+        return OpenAccount(client, key, spec, tally);
+      });
     }
   }
-  return absl::OkStatus();
 }
 
-ClientAnswer ReadTransfer(Client& client, const std::string& ledger, const std::string& id) {
-  return client.Call(
-      {.target = absl::StrCat("/v1/ledgers/", UrlEncode(ledger), "/transfers/", UrlEncode(id))});
-}
-
-/// Only the cluster pays a plan: sent by a client too, it could be paid twice.
-absl::Status LookAtPlan(Client& client, const Transaction& payment, ResendTally* tally) {
-  const std::string& plan = payment.transfers.front().extras->plan;
-  const absl::StatusOr<boost::json::object> now = ReadObject(ReadTransfer(client, payment.ledger, plan));
-  if (!now.ok() && !absl::IsNotFound(now.status())) return now.status();
-  const std::string status = now.ok() ? JsonText(*now, "status") : "not in the ledger";
-  const std::string head =
-      absl::StrCat(payment.id, ": the payment of scheduled transfer ", plan, " was not resent; ");
-  if (status == "executed") {
-    ++tally->there;
-  } else if (status == "planned") {
-    tally->notes.push_back(head + "the scheduled transfer is still open, so the cluster will attempt it");
-  } else {
-    tally->refused.push_back(absl::StrCat(head, "the scheduled transfer is ", status,
-                                          ": create a transfer if the money is still owed"));
-  }
-  return absl::OkStatus();
-}
-
-/// Whether the books have it with the very text that the backup has.
-bool IsThereSealed(Client& client, const std::string& ledger, const Transfer& transfer) {
-  const absl::StatusOr<boost::json::object> now = ReadObject(ReadTransfer(client, ledger, transfer.id));
-  std::string sealed;
-  return now.ok() && !JsonText(*now, "committed_at").empty() &&
-         absl::WebSafeBase64Unescape(JsonText(*now, "personal_sealed"), &sealed) &&
-         sealed == transfer.extras->personal.sealed;
-}
-
-/// What a dry run says. `transaction` loses its subjects where it passes only without them, or was sent so before.
-ClientAnswer Try(Client& client, const std::vector<std::string>& original, Transaction* transaction) {
-  const auto dry_run = [&] {
-    ClientRequest request = RequestOf(*transaction, original);
-    request.target.append("?dry_run=true");
-    return client.Call(std::move(request));
-  };
-  ClientAnswer answer = dry_run();
-  if (!RefusesSubject(answer) && ProblemCode(answer.body) != "idempotency_conflict") return answer;
-  for (Transfer& transfer : transaction->transfers) transfer.extras.Edit().personal = {};
-  return dry_run();
-}
-
-absl::Status Send(Client& client, Transaction transaction, const std::vector<std::string>& original,
-                  ResendTally* tally) {
-  if (!transaction.transfers.front().extras->plan.empty()) return LookAtPlan(client, transaction, tally);
-  const auto with_text = std::ranges::find_if(transaction.transfers, [](const Transfer& transfer) {
-    return !transfer.extras->personal.sealed.empty();
-  });
-  const bool sealed = with_text != transaction.transfers.end();
-  if (sealed && IsThereSealed(client, transaction.ledger, *with_text)) {
-    ++tally->there;
-    return absl::OkStatus();
-  }
-  ClientAnswer answer = Try(client, original, &transaction);
-  if (AnswerStatus(answer).ok()) answer = client.Call(RequestOf(transaction, original));
-  if (!answer.failure.ok()) {
-    const absl::Status failure = AnswerStatus(answer);
-    return {failure.code(), absl::StrCat(transaction.id, ": ", failure.message())};
-  }
-  if (transaction.transfers.front().kind == TransferKind::kExpire &&
-      ProblemCode(answer.body) == "pending_expired") {
-    ++tally->there;
-    return absl::OkStatus();
-  }
-  if (answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422) {
-    tally->refused.push_back(
-        absl::StrCat(transaction.id, ": ", DescribeProblem(answer.http_status, answer.body)));
-    return absl::OkStatus();
-  }
-  if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
-  ++(answer.replayed ? tally->there : tally->posted);
-  if (sealed) tally->notes.push_back(SealedNote(transaction.id));
-  return absl::OkStatus();
+/// A ledger's entry is on another shard, with another clock. A closed period cannot be opened again, so it waits for all transfers.
+int64_t PlaceOf(const RecordedChange& change) {
+  if (change.kind == RecordedChange::Kind::kLedger) return 0;
+  return change.kind == RecordedChange::Kind::kPeriod ? INT64_MAX : change.at_us;
 }
 
 }  // namespace
 
 absl::Status Resend(Client& client, Replayer& replayed, const ResendOptions& options, ResendTally* tally) {
-  const absl::StatusOr<std::vector<Transaction>> transactions = Find(replayed, options.ledger, options.ids);
-  if (!transactions.ok()) return transactions.status();
-  absl::StatusOr<Originals> originals = FindOriginals(replayed, options.ledger, *transactions);
-  if (!originals.ok()) return originals.status();
-  if (absl::Status opened = OpenAccounts(client, replayed, *transactions, tally); !opened.ok()) return opened;
+  const absl::StatusOr<Selection> selection = SelectListed(replayed, options.ledger, options.ids);
+  if (!selection.ok()) return selection.status();
+  TransactionSender sender(client, options.ledger, selection->transactions, *tally);
+  ResendSteps steps;
+  AddOpenings(client, replayed, options.ledger, *selection, tally, &steps);
+  for (const RecordedTransaction& recorded : selection->transactions)
+    steps.emplace(recorded.at_us, [&] { return sender.Send(recorded); });
+  std::map<std::pair<RecordedChange::Kind, std::string>, const RecordedChange*> last;
+  for (const RecordedChange& change : selection->changes) {
+    if (change.kind == RecordedChange::Kind::kOpening) continue;
+    last[{change.kind, change.subject}] = &change;
+    steps.emplace(PlaceOf(change), [&] {
+      return SendChange(client, options.ledger, change, *last[{change.kind, change.subject}], tally);
+    });
+  }
+
+  if (absl::Status voided = sender.VoidScheduledTransfers(); !voided.ok()) return voided;
   uint64_t done = 0;
-  for (const Transaction& transaction : *transactions) {
-    const std::vector<std::string>& original = (*originals)[RefundedAsOne(transaction)];
-    if (absl::Status sent = Send(client, transaction, original, tally); !sent.ok()) return sent;
-    options.show_progress({"resend", ++done, transactions->size(), tally->refused.size()});
+  for (const auto& [at_us, step] : steps) {
+    if (absl::Status sent = step(); !sent.ok()) return sent;
+    options.show_progress({"resend", ++done, steps.size(), tally->refused.size()});
   }
   return absl::OkStatus();
 }

@@ -21,9 +21,10 @@ struct ResendTally {
   uint64_t there = 0;  // the cluster already had them
   std::vector<std::string> refused;
   std::vector<std::string> notes;
+  uint64_t changes = 0;  // of the ledger, its chart, its periods or its accounts
 };
 
-/// Sends transactions of a replayed backup to a cluster, in their original order. It is safe to repeat. `tally` is valid after an error too.
+/// Sends transactions and changes of a replayed backup to a cluster, in their original order. It is safe to repeat. `tally` is valid after an error too.
 /// Errors: kInvalidArgument  an id is not in the backup, and nothing was sent; those of `AnswerStatus`
 [[nodiscard]] absl::Status Resend(Client& client, Replayer& replayed, const ResendOptions& options,
                                   ResendTally* tally);

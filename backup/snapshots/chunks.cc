@@ -76,13 +76,8 @@ absl::StatusOr<std::string> DecodeChunk(std::string_view object, const SnapshotC
 absl::StatusOr<std::string> FetchChunk(ObjectStore& store, const std::string& cluster_id,
                                        const SnapshotChunk& chunk, std::span<const Identity> identities) {
   const std::string name = ChunkName(cluster_id, chunk.object);
-  absl::StatusOr<std::string> object = GetIntact(store, name, chunk.object);
-  if (absl::IsDataLoss(object.status())) {
-    // After listing a name, a store with versions reads its first version (ADR 0034).
-    const absl::StatusOr<std::vector<StoredObject>> found = store.Find({name});
-    if (!found.ok()) return found.status();
-    if (!found->empty()) object = GetIntact(store, name, chunk.object);
-  }
+  absl::StatusOr<std::string> object =
+      ReadOriginal(store, name, [&] { return GetIntact(store, name, chunk.object); });
   if (!object.ok()) return object;
   absl::StatusOr<std::string> bytes = DecodeChunk(*object, chunk, identities);
   if (!bytes.ok())

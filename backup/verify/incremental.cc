@@ -62,6 +62,7 @@ class IncrementalRun {
     if (!audited.ok() || !result_.passed() || progress_.ranges.empty()) return audited;
     absl::StatusOr<SnapshotContents> contents = replayer_->PrepareSnapshot();
     if (!contents.ok()) return contents.status();
+    counts_.archive_objects = contents->archive_objects;
     if (absl::Status committed = Commit(); !committed.ok()) return committed;
     if (listing_.has_hole()) result_.AddIncomplete(kHoleFinding);
     // A damaged old slice fails the run, but makes a snapshot of the verified data all the more valuable.
@@ -180,7 +181,8 @@ class IncrementalRun {
     const absl::StatusOr<uint64_t> slices =
         RereadSlices(*source_.store, options, earlier_ranges_, &progress_);
     if (absl::IsDataLoss(slices.status())) {
-      result_.AddIncomplete(std::string(slices.status().message()));
+      result_.AddIncomplete(std::string(
+          ExplainDamagedSlice(*source_.store, source_.cluster_id, {}, slices.status()).message()));
     } else if (!slices.ok()) {
       return slices.status();
     }

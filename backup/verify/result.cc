@@ -37,6 +37,9 @@ std::string VerifyResultJson(const VerifyResult& result, const std::string& clus
           .TextOrNull("snapshot", run->snapshot)
           .Number("uploaded_bytes", run->uploaded_bytes)
           .TextList("snapshot_damage", run->snapshot_damage);
+      if (!run->archive_objects.empty())
+        to.Number("archive_objects", run->archive_objects.size())
+            .Flag("archive_checked", run->archive_checked);
     }
   }
   return json;

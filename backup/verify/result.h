@@ -21,6 +21,8 @@ struct IncrementalResult {
   uint64_t uploaded_bytes = 0;  // for the snapshot
   std::string snapshot;         // the name of the current snapshot; empty: this run has none
   std::vector<std::string> snapshot_damage;
+  std::vector<std::string> archive_objects;  // that the snapshot relies on
+  bool archive_checked = false;
 };
 
 /// The result of `ledgerctl backup verify`.

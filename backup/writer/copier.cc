@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/limits.h"
+#include "base/status/cause.h"
 #include "txn/shard/journal/pages.h"
 
 namespace paxledger::backup {
@@ -61,13 +62,15 @@ absl::StatusOr<int64_t> Copier::Turn() {
     return 0;
   }
   if (copy_->gathered_bytes() >= kSliceBytes) {
-    if (absl::Status cut = Cut(complete_at_us_); !cut.ok()) return WaitForStore(cut);
+    if (absl::Status cut = Cut(writer_->standing().complete_at_us); !cut.ok()) return WaitForStore(cut);
   }
   return shard_ < copy_->shards() ? ReadNext() : EndRound();
 }
 
 absl::StatusOr<int64_t> Copier::Begin() {
-  const absl::StatusOr<std::string> bytes = source_.ReadPage(ShardId{0}, LogIndex{1});
+  // Only the head of the page is needed. The first entries may be in an archive that cannot be read.
+  constexpr LogIndex kAfterAllEntries{uint64_t{1} << 62};
+  const absl::StatusOr<std::string> bytes = source_.ReadPage(ShardId{0}, kAfterAllEntries);
   if (!bytes.ok()) return WaitForServer(bytes.status());
   const absl::StatusOr<JournalPage> page = ParseJournalPage(*bytes);
   if (!page.ok()) return page.status();
@@ -91,6 +94,7 @@ absl::StatusOr<int64_t> Copier::Begin() {
   copy_.emplace(cluster_id_, listing->whole, listing->main_ledger);
   writer_.emplace(store_, cluster_id_, writer_name_, options_.recipients, listing->whole);
   writer_->set_books(*books);
+  writer_->set_main_ledger(listing->main_ledger);
   if (absl::Status begun = writer_->Begin(); !begun.ok()) {
     writer_.reset();
     return WaitForStore(begun);
@@ -106,6 +110,7 @@ absl::StatusOr<int64_t> Copier::Begin() {
 absl::StatusOr<int64_t> Copier::ReadNext() {
   const ShardId shard{shard_};
   absl::StatusOr<std::string> page = source_.ReadPage(shard, copy_->next(shard));
+  if (CauseOf(page.status()) == Cause::kArchiveUnavailable && copy_->SkipOverlap(shard)) return 0;
   if (!page.ok()) {
     // The others are copied all the same.
     round_whole_ = false;
@@ -165,7 +170,7 @@ absl::StatusOr<int64_t> Copier::EndRound() {
     complete_at_us_ = round_at_us_;
     trouble_.clear();
   } else if (copy_->gathered_bytes() > 0) {
-    if (absl::Status cut = Cut(complete_at_us_); !cut.ok()) return WaitForStore(cut);
+    if (absl::Status cut = Cut(writer_->standing().complete_at_us); !cut.ok()) return WaitForStore(cut);
   }
   const int64_t next_us = round_began_us_ + options_.every_us;
   if (now_us < next_us) {
@@ -186,7 +191,12 @@ absl::StatusOr<int64_t> Copier::EndRound() {
 }
 
 absl::Status Copier::Cut(int64_t complete_at_us) {
-  writer_->set_main_ledger(copy_->main_ledger());
+  // Announced first, because readers also use a slice whose progress document is lost.
+  if (writer_->standing().main_ledger != copy_->main_ledger()) {
+    writer_->set_main_ledger(copy_->main_ledger());
+    if (absl::Status noted = writer_->NoteComplete(writer_->standing().complete_at_us); !noted.ok())
+      return noted;
+  }
   return writer_->Write(copy_->Cut(), clock_.WallMicros(), complete_at_us);
 }
 

@@ -17,10 +17,9 @@ int LevelOf(const SliceObject& object, size_t at_once) {
   return count < at_once ? 0 : count < at_once * at_once ? 1 : kLevels;
 }
 
-/// Makes readers treat the object as missing, so the next writer copies its entries again. A marker works
-/// where deleting is forbidden. Returns kDataLoss once the marker is stored.
+/// Returns kDataLoss once the marker is stored.
 absl::Status MarkDamaged(ObjectStore& store, const std::string& name) {
-  if (absl::Status put = store.Put(DamageMarkerName(name), "{}\n"); !put.ok()) return put;
+  if (absl::Status put = StoreDamageMarker(store, name); !put.ok()) return put;
   return absl::DataLossError(absl::StrCat(name, " is damaged"));
 }
 

@@ -33,6 +33,13 @@ class JournalCopy {
   LogIndex next(ShardId shard) const;
   /// Time passed, in which the history may have been changed: what comes next must be seen to follow what was copied.
   void Pause() { links_.assign(links_.size(), Link::kOpen); }
+  /// Does without reading the last copied entry again. The checksum at the end of the journal still shows a changed history.
+  /// False: that entry was not asked for.
+  bool SkipOverlap(ShardId shard) {
+    if (links_[shard.value] != Link::kAsked) return false;
+    links_[shard.value] = Link::kKnown;
+    return true;
+  }
   const std::vector<Mark>& marks() const { return marks_; }
   size_t gathered_bytes() const { return bytes_; }
   const std::string& main_ledger() const { return main_ledger_; }

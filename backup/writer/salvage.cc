@@ -10,6 +10,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "backup/format/next_mark.h"
+#include "backup/writer/archived_entries.h"
 #include "base/async/asio_executor.h"
 #include "cluster/node_identity.h"
 #include "replication/driver/log_store.h"
@@ -32,10 +33,15 @@ class LeftLog {
     const absl::StatusOr<LogIndex> chosen = store.ReadChosenThrough(shard_);
     const absl::StatusOr<std::optional<LogGap>> gap = store.ReadGap(shard_);
     if (!chosen.ok() || !gap.ok()) return chosen.ok() ? gap.status() : chosen.status();
+    const absl::StatusOr<JournalFloor> floor = store.ReadFloor(shard_);
+    if (!floor.ok()) return floor.status();
+    // As at the start of a node: the stored index lags, and the entry after a floor is chosen.
+    const LogIndex known = floor->through == LogIndex{} ? *chosen : std::max(*chosen, Next(floor->through));
     const LogIndex begun_at =
         genesis.restored.has_value() ? genesis.restored->shards[shard_.value].index : LogIndex{};
     absl::StatusOr<RecoveredLog> log = store.Recover(
-        shard_, {*chosen, *chosen, *gap, GenesisDigest(genesis), {begun_at, std::move(first_members)}});
+        shard_,
+        {known, known, *gap, GenesisDigest(genesis), {begun_at, std::move(first_members)}, floor->through});
     if (!log.ok()) return log.status();
     disks_.push_back({store, *gap, *std::move(log)});
     return absl::OkStatus();
@@ -68,14 +74,36 @@ class LeftLog {
       return value == nullptr || Sha256(mark.chain_before.view(), Sha256(*value).view()) == mark.chain;
     });
   }
-  bool GoesBeyond(LogIndex index) const {
-    const auto later = [index](const RecoveredLog::Row& row) {
-      return row.index > index && row.value != nullptr;
-    };
-    return std::any_of(disks_.begin(), disks_.end(), [&](const Disk& disk) {
-      return std::max(disk.log.chosen, disk.log.damaged) > index ||
-             std::any_of(disk.log.above.begin(), disk.log.above.end(), later);
-    });
+  bool HasLostAfter(LogIndex index) const {
+    return std::ranges::any_of(
+        disks_, [&](const Disk& disk) { return std::max(disk.log.chosen, disk.log.damaged) > index; });
+  }
+
+  /// The accepted value with the highest ballot, which is the one that a new proposer would complete.
+  SharedBytes Accepted(LogIndex index) const {
+    const RecoveredLog::Row* best = nullptr;
+    for (const Disk& disk : disks_) {
+      if (disk.log.chosen >= index) return nullptr;
+      for (const RecoveredLog::Row& row : disk.log.above) {
+        if (row.index == index && row.value != nullptr &&
+            (best == nullptr || best->record.accepted < row.record.accepted))
+          best = &row;
+      }
+    }
+    return best == nullptr ? nullptr : best->value;
+  }
+
+  bool HasRequestAfter(LogIndex index) const {
+    bool found = false;
+    for (const Disk& disk : disks_) {
+      for (const RecoveredLog::Row& row : disk.log.above) {
+        if (row.index <= index || row.value == nullptr) continue;
+        NextMark({}, *row.value, [&found](const CommandView& command) {
+          found = found || (command.kind != CommandKind::kFinish && command.kind != CommandKind::kClose);
+        });
+      }
+    }
+    return found;
   }
 
  private:
@@ -94,15 +122,17 @@ class LeftLog {
 };
 
 /// What follows `from`, as much as a slice holds; without parts: there is nothing.
-Slice NextSlice(const LeftLog& log, const PageOrigin& origin, const Mark& from) {
+absl::StatusOr<Slice> NextSlice(absl::FunctionRef<absl::StatusOr<SharedBytes>(LogIndex)> read,
+                                const PageOrigin& origin, const Mark& from) {
   Mark to = from;
   std::string entries;
 
   while (entries.size() < kSliceBytes) {
-    const SharedBytes value = log.Chosen(Next(to.index));
-    if (value == nullptr) break;
-    to = NextMark(to, *value);
-    AppendJournalEntry(*value, "", &entries);
+    const absl::StatusOr<SharedBytes> value = read(Next(to.index));
+    if (!value.ok()) return value.status();
+    if (*value == nullptr) break;
+    to = NextMark(to, **value);
+    AppendJournalEntry(**value, "", &entries);
   }
   Slice slice;
   if (to == from) return slice;
@@ -112,6 +142,38 @@ Slice NextSlice(const LeftLog& log, const PageOrigin& origin, const Mark& from) 
                     &slice.pages.emplace_back());
   slice.pages.back().append(entries);
   return slice;
+}
+
+absl::Status SalvageShard(const LeftLog& log, const PageOrigin& origin, const SalvageOptions& options,
+                          SliceWriter& writer, int64_t now_us, Salvaged* salvaged) {
+  ArchivedEntries archived;
+  if (options.archive != nullptr) {
+    if (absl::Status opened = archived.Open(*options.archive, std::string(origin.cluster_id), origin.shard);
+        !opened.ok())
+      return opened;
+  }
+  const auto read = [&](LogIndex index) -> absl::StatusOr<SharedBytes> {
+    if (SharedBytes value = log.Chosen(index); value != nullptr) return value;
+    if (index <= archived.last()) return archived.Read(index);
+    return options.include_undecided ? log.Accepted(index) : nullptr;
+  };
+  const Mark& mark = writer.standing().shards[origin.shard.value];
+  const LogIndex before = mark.index;
+  for (;;) {
+    absl::StatusOr<Slice> slice = NextSlice(read, origin, mark);
+    if (!slice.ok()) return slice.status();
+    if (slice->head.parts.empty()) break;
+    // Nobody knows what the disks that are lost had.
+    if (absl::Status written = writer.Write(*std::move(slice), now_us, /*complete_at_us=*/0); !written.ok())
+      return written;
+  }
+  salvaged->entries += mark.index.value - before.value;
+  if (log.HasLostAfter(mark.index) || archived.last() > mark.index) {
+    ++salvaged->unreadable;
+  } else if (log.HasRequestAfter(mark.index)) {
+    ++salvaged->undecided;
+  }
+  return absl::OkStatus();
 }
 
 absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<std::string>& data_dirs,
@@ -137,7 +199,7 @@ absl::StatusOr<std::vector<std::unique_ptr<Engine>>> OpenAll(const std::vector<s
 }  // namespace
 
 absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::string>& data_dirs,
-                                 SliceWriter& writer, int64_t now_us) {
+                                 SliceWriter& writer, int64_t now_us, const SalvageOptions& options) {
   // A cluster that was restored from this backup has the same entries up to its cut, and others behind it. Each of its disks names it.
   for (const std::string& data_dir : data_dirs) {
     const absl::StatusOr<std::optional<NodeIdentity>> identity = ReadNodeIdentity(data_dir);
@@ -166,17 +228,10 @@ absl::StatusOr<Salvaged> Salvage(const Genesis& genesis, const std::vector<std::
   }
   Salvaged salvaged;
   for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
-    const LogIndex before = marks[shard].index;
-    for (;;) {
-      Slice slice = NextSlice(logs[shard], {genesis.cluster_id, "salvaged", genesis.shards, ShardId{shard}},
-                              marks[shard]);
-      if (slice.head.parts.empty()) break;
-      // Nobody knows what the disks that are lost had.
-      if (absl::Status written = writer.Write(std::move(slice), now_us, /*complete_at_us=*/0); !written.ok())
-        return written;
-    }
-    salvaged.entries += marks[shard].index.value - before.value;
-    salvaged.undecided += logs[shard].GoesBeyond(marks[shard].index) ? 1 : 0;
+    const PageOrigin origin{genesis.cluster_id, "salvaged", genesis.shards, ShardId{shard}};
+    if (absl::Status added = SalvageShard(logs[shard], origin, options, writer, now_us, &salvaged);
+        !added.ok())
+      return added;
   }
   return salvaged;
 }

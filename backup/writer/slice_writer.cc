@@ -44,6 +44,7 @@ absl::Status SliceWriter::Write(Slice slice, int64_t now_us, int64_t complete_at
   head.number = standing_.slice.number + 1;
   head.before = standing_.slice_hash;
   head.made_at_us = now_us;
+  head.complete_at_us = complete_at_us;
   object_ = SealSlice(slice, recipients_);
   for (const ShardPart& part : head.parts) standing_.shards[part.shard.value] = part.to;
   standing_.slice = std::move(head);

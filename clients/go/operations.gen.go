@@ -706,6 +706,14 @@ func (c *Client) ReadAuditAccounts(ctx context.Context, shard int64, params *Rea
 	return callForValue[[]byte](ctx, c, request{route: routeReadAuditAccounts, path: []any{shard}, query: params, options: options})
 }
 
+var routeReadArchiveSegments = &route{method: "GET", path: "/v1/audit/archive/{shard}", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}
+
+// ReadArchiveSegments calls GET /v1/audit/archive/{shard}. List or verify a shard's archived segments. Requires the scope
+// `audit:read`. Lists the objects of the archive that the shard uses, oldest first. `ledgerctl archive verify` calls this.
+func (c *Client) ReadArchiveSegments(ctx context.Context, shard int64, params *ReadArchiveSegmentsParams, options ...Option) (*ArchiveSegments, error) {
+	return callForStruct[ArchiveSegments](ctx, c, request{route: routeReadArchiveSegments, path: []any{shard}, query: params, options: options})
+}
+
 var routeReadAuditClassSums = &route{method: "GET", path: "/v1/audit/class-sums/{shard}", writes: false, identity: identityItself, shape: shapeAny, accepts202: false, priority: 4}
 
 // ReadAuditClassSums calls GET /v1/audit/class-sums/{shard}. Read a shard's raw class sums. Requires the scope `audit:read`.
@@ -791,6 +799,15 @@ var routeAcceptClock = &route{method: "POST", path: "/v1/cluster/nodes/{node_id}
 // whose clocks show the same time then follow too.
 func (c *Client) AcceptClock(ctx context.Context, nodeID string, options ...Option) (*AcceptedClock, error) {
 	return callForStruct[AcceptedClock](ctx, c, request{route: routeAcceptClock, path: []any{nodeID}, body: struct{}{}, options: options})
+}
+
+var routeRepairArchiveSegment = &route{method: "PUT", path: "/v1/cluster/archive/{shard}", writes: true, identity: identityItself, shape: shapeObject, accepts202: false, priority: -1}
+
+// RepairArchiveSegment calls PUT /v1/cluster/archive/{shard}. Replace a damaged object of the archive. Requires the scope
+// `cluster:write`. If the segment's object can be read, nothing changes. Otherwise a node in another data centre checks the new
+// object against the journal's hash chain, and the shard records it. `ledgerctl archive repair` calls this. It is safe to repeat.
+func (c *Client) RepairArchiveSegment(ctx context.Context, shard int64, body SegmentRepair, options ...Option) (*RepairArchiveSegmentResult, error) {
+	return callForStruct[RepairArchiveSegmentResult](ctx, c, request{route: routeRepairArchiveSegment, path: []any{shard}, body: body, options: options})
 }
 
 var routeSetFormatLevel = &route{method: "PUT", path: "/v1/cluster/format-level", writes: true, identity: identityRequest, shape: shapeObject, accepts202: false, priority: -1}

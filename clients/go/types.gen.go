@@ -570,6 +570,31 @@ type ApproveRequest struct {
 	Remark string `json:"remark,omitempty"`
 }
 
+// ArchiveSegment is part of a response.
+type ArchiveSegment struct {
+	FirstEntry int64 `json:"first_entry"`
+
+	LastEntry int64 `json:"last_entry"`
+
+	// Its name in the store.
+	Object string `json:"object"`
+
+	Bytes int64 `json:"bytes"`
+
+	// The segment's record in the journal, in base64.
+	Record string `json:"record"`
+
+	// Why the object cannot be read. Without `verify`, only damage that the node has already found.
+	Error string `json:"error,omitempty"`
+}
+
+// ArchiveSegments is part of a response.
+type ArchiveSegments struct {
+	Segments []ArchiveSegment `json:"segments"`
+
+	HasMore bool `json:"has_more"`
+}
+
 // AuditJobResult is part of a response.
 // Present when the job is done.
 type AuditJobResult struct {
@@ -3109,6 +3134,12 @@ type RelatedTransaction struct {
 	Asset string `json:"asset,omitempty"`
 }
 
+// RepairArchiveSegmentResult is part of a response.
+type RepairArchiveSegmentResult struct {
+	// Its name in the store.
+	Object string `json:"object"`
+}
+
 // ReplayWebhookRequest is part of a request.
 type ReplayWebhookRequest struct {
 	From *time.Time `json:"from,omitempty"`
@@ -3214,6 +3245,15 @@ type SearchRules struct {
 func (v SearchRules) MarshalJSON() ([]byte, error) {
 	type plain SearchRules
 	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// SegmentRepair is part of a request.
+type SegmentRepair struct {
+	// The journal entry at which the segment ends.
+	LastEntry int64 `json:"last_entry"`
+
+	// The record of an uploaded replacement, in base64. Without it, a replica writes one from its own disk.
+	Record string `json:"record,omitempty"`
 }
 
 // Setting is part of a response.
@@ -4924,6 +4964,17 @@ type ReadAuditJournalParams struct {
 type ReadAuditAccountsParams struct {
 	// The ledger key of the last account on the previous page: the ledger, a zero byte, and the id.
 	After string `query:"after"`
+
+	Limit int64 `query:"limit"`
+}
+
+// ReadArchiveSegmentsParams has the query parameters of ReadArchiveSegments.
+type ReadArchiveSegmentsParams struct {
+	// Lists the segments that end after this journal entry.
+	After *int64 `query:"after"`
+
+	// Reads and checks each object. The page ends early if that takes half of the request's timeout.
+	Verify *bool `query:"verify"`
 
 	Limit int64 `query:"limit"`
 }

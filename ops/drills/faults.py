@@ -98,10 +98,12 @@ FAULTS = {
     "slow-disk": Fault("a disk is slow", ("slow_disk", "fast_disk"), hold),
     "full-disk": Fault("a disk is full", ("fill_disk", "free_disk"), hold),
     "lost-disk": Fault("a disk is replaced with an empty one", ("lose_disk", "rejoin"), hold),
+    "bit-rot": Fault("a bit flips in a node's database", ("flip_bit", "await_repair"), hold),
     "clock-jump": Fault("a clock jumps ahead, then back", ("jump_clock", "set_clock"), hold),
     "power-loss": Fault("all machines lose power", ("power_off", "power_on"), hold, of_all=True),
     "upgrade": Fault("the nodes are upgraded one at a time", ("upgrade",), roll, of_all=True),
     "bad-setting": Fault("a setting makes a data centre slow", ("bad_setting",), release),
+    "lost-bucket": Fault("the archive is lost, and rebuilt from the backup", ("lose_bucket", "repair_archive"), hold),
     "restore": Fault("after the load, all disks are lost and the backup is restored", ("restore",), once, of_all=True),
 }
 ACTIONS = {action for fault in FAULTS.values() for action in fault.actions}

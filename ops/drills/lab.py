@@ -15,7 +15,7 @@ import sys
 from pathlib import Path
 
 import receiver
-from target import BIN, ROOT, DrillError, Target, run
+from target import BIN, ROOT, DrillError, Target, run, until
 
 ADDRESSES = {"dc1": "10.77.1.2", "dc2": "10.77.2.2", "dc3": "10.77.3.2"}
 MIB = 1 << 20
@@ -242,6 +242,24 @@ class Lab(Target):
     def do_rejoin(self, node: str) -> None:
         self.do_start(node, "rejoin")
 
+    def do_flip_bit(self, node: str) -> None:
+        """In the accounts. The second start moves the write-ahead log into table files."""
+        self.stop(node)
+        self.do_start(node)
+        self.wait_ready()
+        self.stop(node)
+        (self.data(node) / "REPAIRS").unlink(missing_ok=True)
+        files = [file for file in self.own_disk(node).glob("db/*.sst") if b"namestate" in file.read_bytes()[-4000:]]
+        with open(max(files), "r+b") as newest:
+            os.pwrite(newest.fileno(), bytes([os.pread(newest.fileno(), 1, 10)[0] ^ 1]), 10)
+        self.do_start(node)
+
+    def do_await_repair(self, node: str) -> None:
+        def is_repaired() -> bool:
+            self.do_start(node)  # as the service does
+            return (self.data(node) / "REPAIRS").exists() and bool(self.read(node, "/readyz?all_shards"))
+        until(is_repaired, 300, f"{node} has repaired its database")
+
     def do_restore(self, _: str) -> None:
         """All disks are lost, and a new cluster at the same addresses goes on from the backup."""
         store, key = self.store(), self.folder / "books.key"
@@ -254,6 +272,37 @@ class Lab(Target):
             run(BIN / "ledgerd", "restore", "--config", self.etc(node) / "ledgerd.json", "--from", store, "--identity", key)
             self.do_start(node)
         self.start_writer()
+
+    # --- the archive ---
+
+    def archive_all_history(self) -> None:
+        if self.archive.exists():
+            return
+        self.archive.mkdir()
+        (self.folder / "archive.key").touch(0o600)
+        (self.folder / "archive.key").write_text(secrets.token_hex(32))
+        for node in self.nodes:
+            self.configure(node)
+            self.stop(node)
+            self.do_start(node)
+            self.wait_ready()
+        self.ledgerctl("cluster", "set", "archive.keep_local_s=0", "--at-once")
+
+    def do_lose_bucket(self, _: str) -> None:
+        self.archive_all_history()
+        self.ledgerctl("archive", "wait")
+        # History that is in neither the nodes nor the backup would be lost, which the usual 30 days rule out.
+        self.ledgerctl("cluster", "set", "archive.keep_local_s=3600", "--at-once")
+        self.ledgerctl("backup", "run", "--once", "--to", self.store(), "--recipient", self.recipient)
+        for folder in list(self.archive.iterdir()):
+            folder.rename(self.folder / f"lost-{secrets.token_hex(4)}")
+
+    def do_repair_archive(self, _: str) -> None:
+        (self.folder / "scratch").mkdir(exist_ok=True)
+        cluster = json.loads((self.folder / "genesis.json").read_text())["cluster_id"]
+        self.ledgerctl("archive", "repair", "--from", self.store(), "--identity", self.folder / "books.key", "--cluster", cluster,
+                       "--scratch", self.folder / "scratch", "--archive", f"file:{self.archive}", "--archive-key", self.folder / "archive.key")
+        self.ledgerctl("archive", "verify")
 
     # --- settings ---
 

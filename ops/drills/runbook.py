@@ -168,27 +168,13 @@ def change_one_signing_secret(lab: Lab) -> None:
     lab.do_start(NODE)
 
 
-def archive_all_history(lab: Lab) -> None:
-    if lab.archive.exists():
-        return
-    lab.archive.mkdir()
-    (lab.folder / "archive.key").touch(0o600)
-    (lab.folder / "archive.key").write_text(secrets.token_hex(32))
-    for node in lab.nodes:
-        lab.configure(node)
-        lab.stop(node)
-        lab.do_start(node)
-        lab.wait_ready()
-    lab.ledgerctl("cluster", "set", "archive.keep_local_s=0", "--at-once")
-
-
 def lose_the_archive_volume(lab: Lab) -> None:
-    archive_all_history(lab)
+    lab.archive_all_history()
     run("mount", "-t", "tmpfs", "-o", "ro", "none", lab.archive)
 
 
 def read_from_a_lost_archive(lab: Lab) -> None:
-    archive_all_history(lab)
+    lab.archive_all_history()
     for account in ("saver", "savings"):
         lab.ledgerctl("account", "create", account, "--asset", "USD/2")
     lab.ledgerctl("transfer", "create", "--id", "archived", "--debit", "saver", "--credit", "savings", "--amount", "1.00")
@@ -199,6 +185,15 @@ def read_from_a_lost_archive(lab: Lab) -> None:
     lab.wait_ready()
     with contextlib.suppress(DrillError):
         lab.read(NODE, "/v1/ledgers/main/transfers/archived")
+
+
+def damage_an_archived_object(lab: Lab) -> None:
+    lab.archive_all_history()
+    lab.ledgerctl("archive", "wait")
+    oldest = lab.read(NODE, "/v1/audit/archive/0?limit=1")["segments"][0]
+    (lab.archive / oldest["object"]).write_bytes(b"damaged")
+    with contextlib.suppress(DrillError):
+        lab.ledgerctl("archive", "verify")
 
 
 def mount_all(lab: Lab) -> None:
@@ -244,6 +239,8 @@ CAUSES: dict[str, Callable[[Lab], object]] = {
     "SigningSecretDiffers": change_one_signing_secret,
     "ArchiveBehind": lose_the_archive_volume,
     "ArchiveUnreadable": read_from_a_lost_archive,
+    "ArchiveDamaged": damage_an_archived_object,
+    "TimersPaused": lambda lab: lab.ledgerctl("cluster", "set", "timers.paused=on", "--at-once"),
 }
 
 
@@ -255,7 +252,8 @@ def type_commands(lab: Lab, commands: str, ledger: str) -> None:
         "chronyc makestep": [lambda: lab.do_set_clock(NODE)]}
     names = {"node": NODE, "etc": str(lab.etc(NODE)), "data": str(lab.data(NODE)), "file": str(lab.data(NODE) / "filler"),
              "key": KEY, "webhook": WEBHOOK, "url": receiver.URL, "store": str(lab.folder / "new-backup"), "PAXLEDGER_LEDGER": ledger,
-             "secret": str(lab.etc(NODE) / "signing.secret"), "good": str(lab.folder / "door.key")}
+             "secret": str(lab.etc(NODE) / "signing.secret"), "good": str(lab.folder / "door.key"), "backup": lab.store(),
+             "backup_key": str(lab.folder / "books.key"), "archive": f"file:{lab.archive}", "archive_key": str(lab.folder / "archive.key")}
     ours, theirs = socket.socketpair()
     log = lab.folder / "runbook.log"
     with ours, theirs, open(log, "ab") as output:

@@ -83,7 +83,7 @@ class Target:
 
     def wait_ready(self) -> None:
         for node in self.nodes:
-            until(lambda: self.read(node, "/readyz"), 300, f"{node} is ready")
+            until(lambda: self.read(node, "/readyz?all_shards"), 300, f"{node} is ready")
 
 
 class Staging(Target):

@@ -212,7 +212,9 @@ class Cluster:
                 if code is not None:
                     raise AssertionError(f"{name} ended with {code}:\n{self.log(name)[-3000:]}")
                 try:
-                    status, body = self.call(name, "GET", "/readyz")
+                    status, body = self.call(name, "GET", "/readyz?all_shards")
+                    if status == 400:  # an older release, which always checks all shards
+                        status, body = self.call(name, "GET", "/readyz")
                     return status == 200 or "is drained" in body["detail"]  # that one never will be
                 except OSError:
                     return False

@@ -22,7 +22,7 @@ paxledger_library(ledgerctl_commands
   GROUP COLD
     backup/backup_access_changes.cc backup/backup_command.cc backup/backup_flags.cc backup/backup_read.cc backup/backup_resend.cc
     backup/backup_run.cc backup/backup_salvage.cc backup/backup_verify.cc backup/backup_writer.cc backup/https_journal_source.cc
-    backup/metrics_server.cc
+    backup/metrics_server.cc backup/backup_maintenance.cc backup/archive_maintenance.cc
   GROUP COLD
     audit/period_command.cc access/access_journal_command.cc access/approval_command.cc access/help_access.cc access/keys_command.cc
     accounts/account_command.cc accounts/account_views.cc accounts/help_accounts.cc accounts/ledger_command.cc accounts/postings_command.cc

@@ -44,7 +44,9 @@ std::vector<CliCommand> AllCommands() {
           BackupReadCommand(),
           BackupResendCommand(),
           BackupAccessChangesCommand(),
-          BackupSalvageCommand()};
+          BackupSalvageCommand(),
+          BackupExpireCommand(),
+          BackupMarkDamagedCommand()};
 }
 
 }  // namespace paxledger

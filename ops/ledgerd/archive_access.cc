@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "absl/strings/str_cat.h"
+#include "backup/format/history_archive.h"
 #include "cluster/json_document.h"
 #include "object_store/failing_store.h"
 #include "txn/segments/segment_format.h"
@@ -41,18 +42,11 @@ absl::Status CheckArchiveHas(const ArchiveConfig& config, const std::vector<std:
     return absl::FailedPreconditionError(absl::StrCat("it relies on the archive for old history, but ", why));
   };
   if (config.url.empty()) return unusable("this node's configuration has no `archive`");
-  const absl::StatusOr<ArchiveKeys> keys = ReadArchiveKeys(config);
-  if (!keys.ok()) return unusable(keys.status().message());
-  const absl::StatusOr<std::unique_ptr<ObjectStore>> store = OpenStore(config.url, StoreUse::kWriter);
-  // A fixed number, so that the time of a restore does not grow with the history.
-  constexpr size_t kSteps = 63;
-  const size_t steps = std::min(kSteps, objects.size() - 1);
-  for (size_t step = 0; step <= steps; ++step) {
-    const std::string& name = objects[step * (objects.size() - 1) / std::max<size_t>(steps, 1)];
-    const absl::Status status = store.ok() ? ProbeSegment(**store, name, *keys) : store.status();
-    if (!status.ok()) return unusable(absl::StrCat(name, " cannot be read: ", status.message()));
-  }
-  return absl::OkStatus();
+  const absl::StatusOr<backup::HistoryArchive> archive =
+      backup::OpenHistoryArchive(config.url, config.key_path, StoreUse::kWriter);
+  // All nodes read the same objects, and so make the same choice.
+  const absl::Status checked = archive.ok() ? CheckArchiveObjects(*archive, objects, 0) : archive.status();
+  return checked.ok() ? checked : unusable(checked.message());
 }
 
 struct ArchiveThreads::Shared {

@@ -18,7 +18,7 @@ namespace paxledger {
 /// Errors: kInvalidArgument  the file cannot be read, or has no key; the text names the file
 absl::StatusOr<ArchiveKeys> ReadArchiveKeys(const ArchiveConfig& config);
 
-/// Checks that this node can read objects of the archive: it looks for a sample of them, and for their keys.
+/// Checks that this node can read objects of the archive: see CheckArchiveObjects.
 /// Errors: kFailedPrecondition  it cannot; the text says why
 absl::Status CheckArchiveHas(const ArchiveConfig& config, const std::vector<std::string>& objects);
 

@@ -79,12 +79,14 @@ constexpr char kRejoinHelp[] = R"(
 )";
 
 constexpr char kRestoreHelp[] = R"(
-  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill]
+  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill] [--pause]
                --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port [--out genesis.json]
       Writes the genesis file of a new cluster that starts from a backup (ledgerctl backup run). The new
       cluster has its own id, so that it cannot be mistaken for the old one. Its backup is stored separately.
       --identity  The file with the private key of the backup.
-      --at        Restores the data as it was at TIME. Default: the latest data in the backup.
+      --at        Restores the data as it was at TIME. Default: the latest data in the backup. If the backup
+                  has a gap, `--at gap` restores everything before it.
+      --pause     Pauses scheduled transfers and expiries until you remove the setting timers.paused.
       --cluster   The cluster to restore, if URL holds the backups of several.
       --drill     Creates a read-only test cluster. It rejects all writes, signs nothing and is not backed up.
 
@@ -113,7 +115,8 @@ Exit codes:
       or restored from an old copy. Recover it with `ledgerd rejoin`
   71  an operating system error, such as a missing permission
   73  the disk of the data directory is full. Free some space, then start the node again
-  74  a disk write failed. Acknowledged writes are safe. Check the disk, then start the node again
+  74  a disk write failed, or a file is damaged. Acknowledged writes are safe. Check the disk, then start the
+      node again. It repairs damaged files from the other nodes
   75  another process is using the data directory
   76  the machine went back in time while the node ran, for example because it was resumed from a snapshot.
       Start the node again

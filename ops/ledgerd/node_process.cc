@@ -32,6 +32,7 @@
 #include "ops/ledgerd/archive_access.h"
 #include "ops/ledgerd/certificate_watch.h"
 #include "ops/ledgerd/clock_alarm.h"
+#include "ops/ledgerd/database_repair.h"
 #include "ops/ledgerd/descriptors.h"
 #include "ops/ledgerd/disk_end.h"
 #include "ops/ledgerd/door_aids.h"
@@ -56,11 +57,6 @@ namespace {
 // Together below the 10 s that an operator's tools give a process to end.
 constexpr absl::Duration kDoorDrain = absl::Seconds(4);
 constexpr std::chrono::seconds kNodeDrain{4};
-
-// What an operator can do about data that cannot be run from.
-constexpr char kRejoinHint[] =
-    "; if this node's data was lost, damaged or restored from an old copy, give it an empty data directory "
-    "and run ledgerd rejoin --config FILE";
 
 uint64_t Seed() {
   std::random_device device;
@@ -275,12 +271,15 @@ std::optional<Failure> NodeProcess::Parts::OpenEngine() {
       .With("engine", memory.engine >> 20)
       .With("accounts", memory.accounts >> 20)
       .With("id_filters", memory.id_filters >> 20);
-  RocksEngineOptions options{.path = setup_.config.data_dir,
-                             .memory_budget_bytes = memory.engine,
-                             .min_free_bytes = setup_.config.min_free_bytes,
-                             .stop = EndOnDiskFailure};
+  const RocksEngineOptions options{.path = setup_.config.data_dir,
+                                   .memory_budget_bytes = memory.engine,
+                                   .min_free_bytes = setup_.config.min_free_bytes,
+                                   .stop = EndOnDiskFailure,
+                                   .note_manifest_size = true};
   absl::StatusOr<std::unique_ptr<RocksEngine>> engine =
-      RocksEngine::Open(std::move(options), executor_, metrics_);
+      OpenOrRepairDatabase(options, setup_.genesis, executor_, metrics_);
+  if (absl::IsDataLoss(engine.status()))
+    return Failure{NodeExit::kData, absl::StrCat(engine.status().message(), kRejoinHint)};
   if (!engine.ok()) return FailureOf(engine.status(), NodeExit::kDirectoryLocked);
   engine_ = *std::move(engine);
   const std::string& memory_dir = setup_.config.memory_dir;

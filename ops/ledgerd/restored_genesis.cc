@@ -12,19 +12,14 @@
 #include "backup/format/listing.h"
 #include "backup/replay/recovery_point.h"
 #include "backup/snapshots/catalog.h"
-#include "base/text/moment.h"
 #include "cluster/json_document.h"
 #include "object_store/object_store.h"
 
 namespace paxledger {
 
 absl::StatusOr<BooksFound> FindBooks(const RestoreRequest& request) {
-  std::optional<int64_t> at_us;
-  if (!request.at.empty()) {
-    const absl::StatusOr<int64_t> moment = ParseMoment(request.at);
-    if (!moment.ok()) return moment.status();
-    at_us = *moment;
-  }
+  const absl::StatusOr<backup::RecoveryTarget> target = backup::ParseRecoveryTarget(request.at);
+  if (!target.ok()) return target.status();
   const absl::StatusOr<std::string> keys = ReadTextFile(request.identity);
   if (!keys.ok()) return absl::InvalidArgumentError(keys.status().message());
   const absl::StatusOr<std::vector<backup::Identity>> identities = backup::ReadIdentities(*keys);
@@ -36,10 +31,10 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreRequest& request) {
   if (!cluster.ok()) return cluster.status();
   // A restore from a snapshot needs no earlier slice, so those are not listed.
   const absl::StatusOr<backup::JournalPosition> verified = backup::LastVerifiedPosition(
-      **store, *cluster, *identities, at_us.value_or(std::numeric_limits<int64_t>::max()));
+      **store, *cluster, *identities, target->at_us.value_or(std::numeric_limits<int64_t>::max()));
   if (!verified.ok()) return verified.status();
   const absl::StatusOr<backup::ListedCut> point =
-      backup::FindCutFrom(**store, *cluster, *identities, *verified, at_us);
+      backup::ChooseRecoveryPoint(**store, *cluster, *identities, *verified, *target);
   if (!point.ok()) return point.status();
   const auto& [listing, cut] = *point;
   // Other restores of the same books may have a backup there too.
@@ -52,7 +47,8 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreRequest& request) {
     if (books.ok() && books->id == listing.books.id) generation = std::max(generation, books->generation);
   }
   BooksFound found;
-  found.books = {{listing.books.id, generation + 1, listing.books.cuts, request.drill}, *cluster, {}};
+  found.books = {
+      {listing.books.id, generation + 1, listing.books.cuts, request.drill}, *cluster, {}, request.pause};
   BooksCut& here = found.books.books.cuts.emplace_back(BooksCut{generation + 1, cut.at_us, {}});
   // Random, because two restores from copies of one backup can have the same generation.
   std::random_device device;

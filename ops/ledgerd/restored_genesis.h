@@ -10,9 +10,10 @@ namespace paxledger {
 struct RestoreRequest {
   std::string from;      // URL of the backup
   std::string identity;  // file with the private key
-  std::string at;        // a moment; empty: as much as there is
+  std::string at;        // see ChooseRecoveryPoint
   std::string cluster;   // whose books, where the store has several
   bool drill = false;
+  bool pause = false;
 };
 
 struct BooksFound {

@@ -77,6 +77,7 @@ NodeExit RunNode(Entry entry, const std::vector<std::string>& words) {
   // What this machine cannot read is not a peer's silence, which `FindIdentity` would report alike.
   const absl::Status own = ReadNodeIdentity(setup->config.data_dir).status();
   if (absl::IsUnavailable(own)) return Fail({NodeExit::kMachine, std::string(own.message())});
+  if (absl::IsDataLoss(own)) return Fail({NodeExit::kData, std::string(own.message()) + kRejoinHint});
   if (entry == Entry::kRejoin && line->Given("keep-data")) entry = Entry::kRejoinWithData;
   const absl::Status restored = entry == Entry::kRun ? CheckRestored(*setup) : absl::OkStatus();
   if (!restored.ok()) return Fail({CodeOfEntry(restored), std::string(restored.message())});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -93,7 +94,8 @@ void GuardedClock::Hear(ReplicaId peer, const ClockReading& said) {
   if (!machine_us.has_value()) return;
   if (said.standing == ClockStanding::kStarting) {
     if (confirmed_) return;
-    first_peer_at_us_ = first_peer_at_us_.value_or(now_us);
+    if (DataCentreOfPeer(data_centres_, peer) != ReplicaId{} || CountDataCentres() == 1)
+      first_peer_at_us_ = first_peer_at_us_.value_or(now_us);
     starting_peers_[peer] = said.wall_us + said.withheld_us - now_us;
     return CompareWithStartingPeers(*machine_us, now_us);
   }
@@ -115,19 +117,27 @@ int64_t GuardedClock::WithoutSteps(ReplicaId peer, const ClockReading& said) {
   return std::min(now.epoch_us, first.epoch_us) + said.monotonic_us;
 }
 
+size_t GuardedClock::CountDataCentres() const {
+  std::set<ReplicaId> all{ReplicaId{}};
+  for (const auto& [peer, data_centre] : data_centres_) all.insert(data_centre);
+  return data_centres_.empty() ? nodes_ : all.size();
+}
+
 // No running node was heard, so the machines' clocks are all there is: the lower median counts.
 void GuardedClock::CompareWithStartingPeers(int64_t machine_us, int64_t now_us) {
   const bool heard_all = nodes_ != 0 && starting_peers_.size() + 1 >= nodes_;
   if (!heard_all && now_us - first_peer_at_us_.value_or(now_us) < kStartWaitUs) return;
-  std::vector<int64_t> epochs{machine_us};
-  for (const auto& [peer, epoch_us] : starting_peers_) epochs.push_back(epoch_us);
-  std::ranges::sort(epochs);
-  const int64_t median_us = epochs[(epochs.size() - 1) / 2];
+  DataCentreClocks clocks(machine_us);
+  for (const auto& [peer, epoch_us] : starting_peers_)
+    clocks.Add(DataCentreOfPeer(data_centres_, peer), epoch_us);
+  const DataCentreClocks::Times epochs = clocks.Votes();
+  const int64_t median_us = DataCentreClocks::LowerMedian(epochs);
   const int64_t epoch_us = std::min(machine_us, median_us);
   const auto agreeing = static_cast<size_t>(std::ranges::count_if(
       epochs, [&](int64_t other_us) { return std::abs(other_us - median_us) <= kSkewUs; }));
-  // Two nodes that disagree use the earlier time, but leave it to a third node to say which of them is right.
-  const bool decided = heard_all || 2 * agreeing > epochs.size();
+  // Two data centres that disagree use the earlier time, but leave it to a third to say which of them is right.
+  const bool decided = heard_all || epochs.size() == CountDataCentres() ||
+                       2 * agreeing > std::max(CountDataCentres(), epochs.size());
   if (decided || epoch_us < trusted_epoch_us_ - kSkewUs) Trust(epoch_us);
   confirmed_ = decided;
   usable_ = true;

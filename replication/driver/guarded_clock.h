@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "replication/core/limits.h"
+#include "replication/driver/data_centre_clocks.h"
 #include "replication/rollback_guard/lineage.h"
 
 namespace paxledger {
@@ -35,6 +36,7 @@ class GuardedClock : public Clock {
 
   /// Call many times a second. `nodes` is the size of the cluster, including this node.
   void Tick(size_t nodes);
+  void set_data_centres(PeerDataCentres data_centres) { data_centres_ = std::move(data_centres); }
   /// Takes the clocks of a frame that has just arrived.
   void Hear(ReplicaId peer, const ClockReading& said);
   /// Follows the machine's clock as it is now. Returns how far that moved the node's time.
@@ -51,6 +53,7 @@ class GuardedClock : public Clock {
 
   /// nullopt: the thread was interrupted between the two readings.
   std::optional<int64_t> MachineEpoch() const;
+  size_t CountDataCentres() const;
   void Trust(int64_t epoch_us);
   void TrackSmallChanges(int64_t machine_us, int64_t now_us);
   void CompareWithStartingPeers(int64_t machine_us, int64_t now_us);
@@ -66,6 +69,7 @@ class GuardedClock : public Clock {
   bool usable_ = false;
   bool withholding_ = false;  // as last logged
   size_t nodes_ = 0;          // 0: not known yet
+  PeerDataCentres data_centres_;
   int64_t tick_at_us_ = 0;
   int64_t not_behind_at_us_ = 0;
   std::optional<int64_t> first_peer_at_us_;

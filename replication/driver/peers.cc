@@ -150,15 +150,12 @@ void Peers::AddHeard(EngineBatch& batch) {
 void Peers::UpdateClockOffset() {
   const int64_t wall_us = ports_.clock->WallMicros();
   const int64_t now_us = ports_.clock->MonotonicMicros();
-  std::vector<int64_t> offsets{0};
+  DataCentreClocks offsets(0);
   for (const auto& [id, peer] : peers_) {
     std::optional<int64_t> offset_us = peer.clock.offset_us(wall_us, now_us);
-    if (offset_us.has_value()) offsets.push_back(*offset_us);
+    if (offset_us.has_value()) offsets.Add(DataCentreOfPeer(data_centres_, id), *offset_us);
   }
-  // The lower median: with two clocks the slower one counts, so that a fast clock alone never pulls the log ahead.
-  auto middle = offsets.begin() + static_cast<std::ptrdiff_t>((offsets.size() - 1) / 2);
-  std::nth_element(offsets.begin(), middle, offsets.end());
-  clock_offset_us_ = *middle;
+  clock_offset_us_ = DataCentreClocks::LowerMedian(offsets.Votes());
 }
 
 void Peers::Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<void(Admission)> admitted) {

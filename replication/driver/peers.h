@@ -47,6 +47,7 @@ class Peers {
   absl::Status Recover();
   /// All nodes that there are, and those of the own data centre. Says who is gone.
   std::vector<ReplicaId> SetNodes(const std::vector<ReplicaId>& nodes, std::vector<ReplicaId> near);
+  void set_data_centres(PeerDataCentres data_centres) { data_centres_ = std::move(data_centres); }
   const std::map<ReplicaId, Peer>& all() const { return peers_; }
   /// Null: there is no such node.
   const Peer* Find(ReplicaId peer) const;
@@ -70,7 +71,7 @@ class Peers {
   bool HeardLately(ReplicaId replica) const;
   /// See Replica::LevelOf.
   std::optional<uint32_t> LevelOf(ReplicaId replica) const;
-  /// The median of all clocks minus the own one.
+  /// The median of the data centres' clocks minus the own one.
   int64_t clock_offset_us() const { return clock_offset_us_; }
 
  private:
@@ -86,6 +87,7 @@ class Peers {
   std::map<ReplicaId, uint64_t> admitted_;
   std::map<ReplicaId, std::vector<Incarnation>> replaced_;  // admitted before it, the newest first
   std::vector<ReplicaId> near_;                             // sorted; without this node
+  PeerDataCentres data_centres_;
   int64_t clock_offset_us_ = 0;
   int64_t heard_written_at_us_ = 0;
 };

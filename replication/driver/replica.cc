@@ -61,6 +61,14 @@ void Replica::Drop(ShardId shard, absl::AnyInvocable<void()> done) { state_->Dro
 absl::Status Replica::ChangeMembers(ShardId shard, const MembershipChange& change) {
   return state_->ChangeMembers(shard, change);
 }
+void Replica::SetDataCentres(const PeerDataCentres& data_centres) {
+  state_->peers.set_data_centres(data_centres);
+  if (state_->ports.guard != nullptr) state_->ports.guard->set_data_centres(data_centres);
+}
+bool Replica::HearsMajority(ShardId shard) const {
+  const Configuration& members = state_->shards[shard].members();
+  return state_->HearsVoters(members, members.majority());
+}
 void Replica::SetNodes(std::vector<ReplicaId> nodes, std::vector<ReplicaId> near) {
   state_->SetNodes(std::move(nodes), std::move(near));
 }

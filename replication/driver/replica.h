@@ -23,6 +23,7 @@
 #include "replication/core/message.h"
 #include "replication/core/state_machine.h"
 #include "replication/driver/archived_journal.h"
+#include "replication/driver/data_centre_clocks.h"
 #include "replication/driver/routing.h"
 #include "replication/driver/state_health.h"
 #include "replication/net/transport.h"
@@ -196,6 +197,9 @@ class Replica : public TransportListener {
   [[nodiscard]] absl::Status ChangeMembers(ShardId shard, const MembershipChange& change);
   /// All nodes that there are, and those of the own data centre.
   void SetNodes(std::vector<ReplicaId> nodes, std::vector<ReplicaId> near);
+  void SetDataCentres(const PeerDataCentres& data_centres);
+  /// Whether a majority of the shard can vote and was heard lately, wherever the shard is hosted.
+  bool HearsMajority(ShardId shard) const;
   /// The level that is in force in the cluster: what is proposed here is of it from now on.
   void SetLevel(uint32_t level);
   uint32_t level() const;

@@ -444,12 +444,15 @@ void Replica::State::LoseTouch() {
 bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
 
 bool Replica::State::HasQuorum(const ShardReplica& shard) const {
-  const Configuration& members = shard.members();
+  return HearsVoters(shard.members(), shard.hosted() ? shard.members().majority() : 1);
+}
+
+bool Replica::State::HearsVoters(const Configuration& members, size_t count) const {
   size_t heard = 0;
   for (ReplicaId member : members.members) {
     if (peers.HeardLately(member) && !disk.IsInDoubt(member)) ++heard;
   }
-  return ready_ && ClockIsUsable() && heard >= (shard.hosted() ? members.majority() : 1);
+  return ready_ && ClockIsUsable() && heard >= count;
 }
 
 bool Replica::State::HasQuorum() const {

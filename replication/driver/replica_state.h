@@ -46,6 +46,7 @@ class Replica::State : public ReplicaTurn {
   bool MayDrop(ShardId shard) const;
   void Drop(ShardId shard, absl::AnyInvocable<void()> done);
   absl::Status ChangeMembers(ShardId shard, const MembershipChange& change);
+  bool HearsVoters(const Configuration& members, size_t count) const;
   void SetNodes(std::vector<ReplicaId> nodes, std::vector<ReplicaId> near);
   ShardStatus Status(ShardId shard) const;
   bool Idle() const;

@@ -43,6 +43,8 @@ class CatchUp {
   /// The shard has left: `done` when nothing of it is on its way any more.
   void Drop(ShardId shard, std::function<void()> done);
   static void AddForgotten(ShardId shard, EngineBatch& batch);
+  /// The next start copies the state of the shard from a peer.
+  static void AddStateLost(ShardId shard, EngineBatch& batch);
 
   // Entries.
   void Fetch(ShardReplica& shard, FetchWanted wanted);

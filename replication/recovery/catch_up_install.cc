@@ -81,6 +81,10 @@ void CatchUp::Drop(ShardId id, std::function<void()> done) {
   install->End([this, ended = std::move(ended)] { ports_.executor->Post(ended); });
 }
 
+void CatchUp::AddStateLost(ShardId shard, EngineBatch& batch) {
+  AddRecord(shard, StateHealth::Record::kInstalling, batch);
+}
+
 void CatchUp::AddForgotten(ShardId shard, EngineBatch& batch) {
   AddRecord(shard, StateHealth::Record::kOwn, batch);
 }

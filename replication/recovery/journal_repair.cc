@@ -45,6 +45,9 @@ absl::StatusOr<SharedBytes> JournalRepair::Read(ShardId id, LogIndex index) cons
     if (archive_ != nullptr) value = archive_->ReadEntry(id, index);
   } else if (!waits) {
     value = store_.ReadValue(id, index);
+    // The entry is applied, so its row was lost. No caller may take that for "there is no such transfer".
+    if (absl::IsNotFound(value.status()))
+      value = absl::UnavailableError("the journal entry is missing on this disk");
   }
   if (value.ok()) return value;
   for (const FetchedEntry& entry : fetched_) {

@@ -124,13 +124,13 @@ void Scrub::OnLogPage(absl::StatusOr<EnginePage> page) {
   LogIndex before = at_;
   while (rows.Next()) {
     // Whatever stands between the row that is due and the one that is there is missing.
-    if (rows.key() != LogKey(shard_, Next(at_))) return Bad(absl::DataLossError("the row is missing"));
+    if (rows.key() != LogKey(shard_, Next(at_))) return MissingBefore(IndexOfLogKey(rows.key()));
     absl::StatusOr<LogRow> row = DecodeLogRow(rows.key(), rows.value());
     if (!row.ok()) return Bad(row.status());
     if (row->value.empty()) return Bad(absl::DataLossError("the row has no value"));
     Good(row->value);
   }
-  if (at_ == before) return Bad(absl::DataLossError("the row is missing"));
+  if (at_ == before) return MissingBefore(Next(std::min(target_->last, target_->durable)));
   if (at_ >= target_->last) EndLog();
   After(Pace(page->rows.size()));
 }
@@ -155,6 +155,15 @@ void Scrub::Bad(const absl::Status& why) {
   chained_ = false;
   at_ = Next(at_);
   After(kBetweenShardsUs);
+}
+
+// A lost file takes many neighbouring rows with it, so they are requested together.
+void Scrub::MissingBefore(LogIndex end) {
+  constexpr uint64_t kRequestedMax = 256;
+  const absl::Status why = absl::DataLossError("the row is missing");
+  for (uint64_t n = 2; waited_ == 0 && n <= kRequestedMax && at_.value + n < end.value; ++n)
+    host_.repair(shard_, LogIndex{at_.value + n}, why);
+  Bad(why);
 }
 
 // A page that cannot be read has damage somewhere, or in several places.

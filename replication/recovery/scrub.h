@@ -60,6 +60,7 @@ class Scrub {
   void LookOneByOne();
   void Good(std::string_view value);
   void Bad(const absl::Status& why);
+  void MissingBefore(LogIndex end);
   int64_t Pace(size_t bytes);
 
   const ReplicaPorts& ports_;

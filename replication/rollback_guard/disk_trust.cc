@@ -64,6 +64,10 @@ void DiskTrust::AddFloor(ShardId shard, const Forgotten& forgotten, EngineBatch&
   LogStore::AddSealed(FloorName(shard), std::move(row), batch);
 }
 
+void DiskTrust::AddVotesLost(EngineBatch& batch) {
+  LogStore::AddNumber(kDoubtName, static_cast<uint64_t>(DiskStanding::kSetBack), batch);
+}
+
 DiskTrust::DiskTrust(const ReplicaPorts& ports, const Peers& peers, int64_t stop_note_us, Host host)
     : ports_(ports),
       peers_(peers),

@@ -48,6 +48,8 @@ class DiskTrust {
   absl::StatusOr<Forgotten> ForgottenOf(ShardId shard) const;
   /// The same from the next start on.
   static void AddFloor(ShardId shard, const Forgotten& forgotten, EngineBatch& batch);
+  /// The next start treats the disk as an older copy.
+  static void AddVotesLost(EngineBatch& batch);
   /// The rows of the start of `process`. Once they are durable: `Start`.
   void AddStart(Incarnation process, EngineBatch& batch);
   void Start();

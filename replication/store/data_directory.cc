@@ -48,7 +48,8 @@ absl::StatusOr<uint32_t> CheckFormat(const std::string& path) {
     if (fs::exists(path + "/db", error)) {
       return absl::FailedPreconditionError(absl::StrCat(
           "data directory ", path,
-          " contains a database but no FORMAT file: it is damaged, or is not a PaxLedger data directory"));
+          " contains a database but no FORMAT file: it is damaged, or is not a PaxLedger data directory. "
+          "Check data_dir. If it is right, move its contents away and run ledgerd rejoin --config FILE"));
     }
     // Durable under its name before there is anything to describe.
     if (absl::Status named = WriteFormat(path, DataDirectory::kFormat); !named.ok()) return named;

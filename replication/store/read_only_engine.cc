@@ -52,6 +52,7 @@ class ReadOnlyEngine : public Engine {
 absl::StatusOr<std::unique_ptr<Engine>> OpenReadOnlyEngine(const std::string& data_dir, Executor& executor) {
   RocksSetup setup = MakeRocksSetup(size_t{512} << 20);
   setup.database.create_if_missing = false;
+  setup.database.paranoid_checks = false;  // a lost file fails only the reads that need it
   setup.database.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
   rocksdb::DB* db = nullptr;
   std::vector<rocksdb::ColumnFamilyHandle*> families;

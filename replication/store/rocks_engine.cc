@@ -28,9 +28,11 @@
 #include "replication/store/batch_file.h"
 #include "replication/store/blob_sweep.h"
 #include "replication/store/compaction_room.h"
+#include "replication/store/damage.h"
 #include "replication/store/data_directory.h"
 #include "replication/store/gathering_queue.h"
 #include "replication/store/history_files.h"
+#include "replication/store/manifest_check.h"
 #include "replication/store/merges_under_way.h"
 #include "replication/store/packed_rows.h"
 #include "replication/store/range_deletions.h"
@@ -113,13 +115,14 @@ class StopOnError : public rocksdb::EventListener {
  public:
   explicit StopOnError(std::function<void(DiskFailure)> stop) : stop_(std::move(stop)) {}
   [[noreturn]] void Stop(std::string_view what, const rocksdb::Status& status) const {
+    const absl::Status error = ReportDamage(DiskDamage::kFile, ToStatus(ToAbsl(what), status));
     {
       Log(LogLevel::kError, "engine",
           "a write to the disk failed: this node is stopping; confirmed payments are safe")
           .With("doing", what)
           .With("error", status.ToString());
     }
-    bool no_room = absl::IsResourceExhausted(ToStatus(ToAbsl(what), status));
+    bool no_room = absl::IsResourceExhausted(error);
     stop_(no_room ? DiskFailure::kNoRoom : DiskFailure::kDevice);
     std::abort();
   }
@@ -163,6 +166,7 @@ class RocksEngine::State {
     setup_.database.listeners.insert(setup_.database.listeners.end(), {on_error_, deletions_, merges_});
     setup_.database.sst_file_manager->SetCompactionBufferSize(kLeftByMerges);
     CompactionRoom::Prepare(setup_);
+    if (options.note_manifest_size) manifest_note_.emplace();
   }
 
   ~State() {
@@ -176,6 +180,7 @@ class RocksEngine::State {
     reader_.reset();
     compactions_.reset();
     if (db_ == nullptr) return;
+    if (manifest_note_.has_value()) manifest_note_->Update(*db_);
     for (rocksdb::ColumnFamilyHandle* handle : handles_) db_->DestroyColumnFamilyHandle(handle);
     rocksdb::Status closed = db_->Close();
     if (!closed.ok()) Log(LogLevel::kError, "engine", "close failed").With("error", closed.ToString());
@@ -185,7 +190,8 @@ class RocksEngine::State {
     absl::StatusOr<std::unique_ptr<DiskRoom>> room = DiskRoom::Open(room_options_, metrics_);
     if (!room.ok()) return room.status();
     room_ = *std::move(room);
-    absl::Status readable = CutWriteAheadLogs(directory_->database(), directory_->cut());
+    absl::Status readable = CheckManifest(directory_->database());
+    if (readable.ok()) readable = CutWriteAheadLogs(directory_->database(), directory_->cut());
     if (!readable.ok()) return readable;
     std::error_code error;
     was_cut_ = std::filesystem::exists(directory_->cut(), error);
@@ -440,6 +446,7 @@ class RocksEngine::State {
   }
 
   void SampleDisk() {
+    if (manifest_note_.has_value()) manifest_note_->Update(*db_);
     for (int i = 0; i < kTableCount; ++i) {
       auto bytes = [&](const rocksdb::Slice& property) {
         uint64_t value = 0;
@@ -682,6 +689,7 @@ class RocksEngine::State {
   std::unique_ptr<RocksReader> reader_;
   std::unique_ptr<CompactionRoom> compactions_;
   std::unique_ptr<RangeReclaimer> reclaimer_;
+  std::optional<ManifestNote> manifest_note_;
   std::atomic<uint64_t> logs_removed_{0};
 
   GatheringQueue<PendingWrite> writes_;

@@ -35,6 +35,7 @@ struct RocksEngineOptions {
   std::function<absl::StatusOr<DiskSpace>(const std::string&)> measure = MeasureDiskSpace;
   /// Ends the process, at once and without writing anything more. Called by a thread of the engine after the log line.
   std::function<void(DiskFailure)> stop = [](DiskFailure) { std::abort(); };
+  bool note_manifest_size = false;  // see manifest_check.h
 };
 
 /// The engine on disk. One writer thread gathers the batches of all shards that came while the last write ran

@@ -5,6 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "replication/store/checked_rows.h"
+#include "replication/store/damage.h"
 #include "replication/store/packed_rows.h"
 
 namespace paxledger {
@@ -23,7 +24,8 @@ class RocksStream {
   std::string_view key() const { return rows_->key().ToStringView(); }
   std::string_view value() const { return rows_->value().ToStringView(); }
   absl::Status status() const {
-    return rows_->status().ok() ? absl::OkStatus() : ToStatus("scan", rows_->status());
+    return rows_->status().ok() ? absl::OkStatus()
+                                : ReportDamage(DiskDamage::kFile, ToStatus("scan", rows_->status()));
   }
 
  private:
@@ -94,7 +96,7 @@ using RocksCursor = CheckedRows<RocksRows>;
 
 absl::Status ToStatus(absl::string_view what, const rocksdb::Status& status) {
   std::string text = absl::StrCat(what, ": ", status.ToString());
-  if (status.IsCorruption()) return absl::DataLossError(text);
+  if (status.IsCorruption() || status.IsPathNotFound()) return absl::DataLossError(text);
   bool no_room = status.IsNoSpace() || status.subcode() == rocksdb::Status::kSpaceLimit;
   return no_room ? absl::ResourceExhaustedError(text) : absl::InternalError(text);
 }
@@ -146,7 +148,7 @@ absl::StatusOr<std::optional<std::string>> RocksReader::Get(const rocksdb::Snaps
   rocksdb::Status status = db_.Get(options, family(table), ToSlice(key), &value);
   if (status.ok()) return std::optional<std::string>(std::move(value));
   if (status.IsNotFound()) return std::optional<std::string>();
-  return ToStatus("read", status);
+  return ReportDamage(DiskDamage::kFile, ToStatus("read", status));
 }
 
 std::unique_ptr<EngineCursor> RocksReader::Scan(const rocksdb::Snapshot* as_of, Table table,

@@ -183,3 +183,13 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "Reads of archived history fail"}
+      - alert: ArchiveDamaged
+        expr: paxledger_archive_damaged_segments > 0
+        for: 2m
+        labels: {severity: page}
+        annotations: {summary: "An object of the archive is missing or damaged"}
+      - alert: TimersPaused
+        expr: paxledger_timers_paused > 0
+        for: 1h
+        labels: {severity: page}
+        annotations: {summary: "Scheduled transfers and expiries are paused"}

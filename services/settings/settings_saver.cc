@@ -23,8 +23,10 @@ namespace {
 constexpr char kSettingRows[] = "setting:";
 constexpr int64_t kSavesApartUs = 250'000;
 
-/// A cordon and the state of an upgrade describe machines, which a restore replaces.
-bool SurvivesRestore(const SettingKey& key) { return key.name != kRestOfNode && key.name != kProgramOfNode; }
+/// A cordon and the state of an upgrade describe machines, which a restore replaces. Each restore chooses its own pause.
+bool SurvivesRestore(const SettingKey& key) {
+  return key.name != kRestOfNode && key.name != kProgramOfNode && key.name != kTimersPausedName;
+}
 
 std::string EncodeSavedSetting(const SavedSetting& saved) {
   std::string json;

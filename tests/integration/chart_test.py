@@ -162,10 +162,11 @@ class WithHelm(unittest.TestCase):
 
     def test_optional_values_reach_the_pod(self):
         done = self.helm("template", "--set", "image.pullSecrets={pull},serviceAccountName=own,priorityClassName=high,podAnnotations.x=y",
-                         "--set", "nodeSelector.pool=db,tolerations[0].key=db,storage.data.className=fast,hostMemory=true",
+                         "--set", "nodeSelector.pool=db,tolerations[0].key=db,storage.data.className=fast,hostMemory=true,envSecret=archive",
                          "--set", "zones.a.volumes[0].name=mirror,zones.a.volumeMounts[0].name=mirror,restore.from=s3://b,restore.envSecret=store")
         spec = objects(done.stdout)["StatefulSet", "paxledger-zone-a"]["spec"]
         pod = spec["template"]["spec"]
+        self.assertEqual(pod["containers"][0]["envFrom"], [{"secretRef": {"name": "archive"}}])
         self.assertEqual([pod[key] for key in ("imagePullSecrets", "serviceAccountName", "priorityClassName", "nodeSelector", "tolerations")],
                          [[{"name": "pull"}], "own", "high", {"pool": "db"}, [{"key": "db"}]])
         self.assertEqual(spec["template"]["metadata"]["annotations"], {"x": "y"})

@@ -131,7 +131,7 @@ class PowerCut(unittest.TestCase):
     """What was synced is there after a power cut only if its name was synced too, which stands in the folder."""
 
     # Made anew by a start, or of use to nobody afterwards.
-    OF_NO_ACCOUNT = re.compile(r"LOCK|BALLAST|ingest(/.*)?|audits/scratch(/.*)?|db/(LOCK|IDENTITY|LOG.*|OPTIONS-.*|.*\.(dbtmp|trash))")
+    OF_NO_ACCOUNT = re.compile(r"LOCK|BALLAST|ingest(/.*)?|audits/scratch(/.*)?|db/(LOCK|IDENTITY|MANIFEST_SIZE|LOG.*|OPTIONS-.*|.*\.(dbtmp|trash))")
 
     def at_risk(self, disk):
         return sorted(name for name in disk.names_at_risk() if not self.OF_NO_ACCOUNT.fullmatch(name))

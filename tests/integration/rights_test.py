@@ -443,7 +443,7 @@ class Rights(unittest.TestCase):
                            "readAuditJournal": "audit/journal/0", "readAuditAccounts": "audit/accounts/0", "readTreeHeads": "audit/tree-heads",
                            "readTreeConsistency": "audit/tree-heads/consistency?shard=0&from=1", "listInDoubt": "audit/in-doubt",
                            "listReconciliations": "audit/reconciliations", "readReconciliation": "audit/reconciliations/matched",
-                           "listAccessJournal": "access/journal", "readAuditClassSums": "audit/class-sums/0?ledger=wide"},
+                           "readArchiveSegments": "audit/archive/0", "listAccessJournal": "access/journal", "readAuditClassSums": "audit/class-sums/0?ledger=wide"},
             "cluster:read": {"readCluster": "cluster", "listNodes": "cluster/nodes", "listSettings": "cluster/settings",
                              "listChanges": "cluster/changes", "listDrills": "drills", "listBackups": "backups", "readNodeStatus": "cluster/status"},
             "metrics:read": {"listAlerts": "alerts", "listFigures": "figures"},
@@ -477,6 +477,7 @@ class Rights(unittest.TestCase):
                 ("putNode", write, lambda: ("cluster/nodes/dc1", {"state": "active"}), 200),
                 ("trustDisk", write, lambda: ("cluster/nodes/dc1/trust-disk", {}), 200),
                 ("acceptClock", write, lambda: ("cluster/nodes/dc1/accept-clock", {}), 200),
+                ("repairArchiveSegment", write, lambda: ("cluster/archive/0", {"last_entry": 1}), 409),  # it has no archive
                 ("replaceNode", write, lambda: ("cluster/nodes/dc1/replace", {"if_version": 999999}), 412)):  # it is the only node
             yield Row(operation, needs, "*", lambda request=request: ("/v1/" + (made := request())[0], made[1]), status)
 

@@ -31,7 +31,7 @@ class Responder(http.server.BaseHTTPRequestHandler):
 
     def respond(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode(errors="replace")
-        if self.path in ("/readyz", "/livez"):
+        if self.path in ("/readyz", "/readyz?all_shards", "/livez"):
             response = 200, {}
         else:
             with self.server.lock:

@@ -45,6 +45,12 @@ class StubLedgerService : public LedgerService {
   void ListUncleared(UnclearedRequest, Deadline, DoneOr<UnclearedPage> done) override {
     done(Unimplemented());
   }
+  void ListSegments(SegmentListQuestion, Deadline, DoneOr<SegmentListAnswer> done) override {
+    done(Unimplemented());
+  }
+  void RepairSegment(SegmentRepairQuestion, Deadline, DoneOr<SegmentRepairAnswer> done) override {
+    done(Unimplemented());
+  }
   void AcceptClock(std::string, DoneOr<int64_t> done) override { done(Unimplemented()); }
   void AskNeighbours(std::string, std::optional<ReplicaId>, Deadline,
                      Done<std::vector<NeighbourAnswer>> done) override {

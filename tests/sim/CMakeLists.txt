@@ -29,7 +29,7 @@ paxledger_library(sim_world
     settings_fold.cc sim_cluster.cc sim_network.cc spending_fold.cc summary.cc workload.cc workload_days.cc workload_days_reads.cc
     workload_follow_ups.cc workload_observers.cc world.cc
   GROUP
-    archive_checker.cc sim_archive.cc
+    archive_checker.cc damaged_block.cc sim_archive.cc
   GROUP
     sim_api.cc
   GROUP COLD
@@ -86,6 +86,7 @@ paxledger_seeds(TwoNodesInEach 10 50 --nodes-per-dc 2)
 # Disks are copied and put back.
 paxledger_seeds(OldCopies 15 60 --profile copies)
 paxledger_seeds(AbsentWitnesses 15 60 --profile absent --seconds 20)
+paxledger_seeds(DamagedBlocks 20 80 --archive --profile blocks --seconds 8 --transfers 100)
 paxledger_seeds(Batches 15 40 --profile batches --seconds 15 --transfers 150)
 paxledger_seeds(ShortDays 30 80 --profile days --seconds 8 --transfers 100)
 paxledger_seeds(SkewedClocks 15 40 --profile skew --seconds 8 --transfers 300)
@@ -128,3 +129,5 @@ paxledger_simulation(Simulator.AnEmptiedFounderKnowsNobody --level 12 --seed 273
 paxledger_simulation(Simulator.ANewNodeIsRolledBack --level 12 --seed 273292708002255 --seconds 15 --transfers 150 --archive)
 # A transfer is scheduled on a shard whose clock is ahead, and then a trial balance is read.
 paxledger_simulation(Simulator.ASnapshotIncludesAScheduledTransferAhead --level 12 --seed 1786302105000098 --profile days)
+# A transfer is read on a node that has lost the row of its journal entry.
+paxledger_simulation(Simulator.ALostEntryIsNotAnUnknownTransfer --level 13 --seed 734649573000036 --seconds 8 --transfers 100 --profile blocks)

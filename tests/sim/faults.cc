@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "tests/sim/damaged_block.h"
+
 namespace paxledger::sim {
 
 void Faults::Start() {
@@ -22,6 +24,7 @@ void Faults::Start() {
   Every(plan_.planned_restart_every_us, "planned restart", &Faults::PlannedRestart);
   FailingReads();
   Every(plan_.set_back_every_us, "disk copied", &Faults::CopyDisk);
+  Every(plan_.damaged_block_every_us, "stop for a repair", &Faults::DamageBlock);
   if (plan_.clock_skew_us_max > 0) {
     for (uint32_t m = 1; m <= cluster_.size(); ++m) {
       cluster_.clock(m).set_offset_us(random_.Between(-plan_.clock_skew_us_max, plan_.clock_skew_us_max));
@@ -330,6 +333,15 @@ void Faults::PutBack(uint32_t machine, std::shared_ptr<std::array<Rows, kTableCo
   if (!remembers) cluster_.memory(machine).Forget();
   ++struck_[remembers ? "disk set back" : "disk set back in a new machine"];
   BootLater(machine, copies_.Between(100, 500'000));
+}
+
+// A node ends before it uses a damaged block, so finding one is a crash.
+void Faults::DamageBlock() {
+  const uint32_t machine = victim_ != 0 ? victim_ : OldCopy();
+  if (!cluster_.running(machine) || (plan_.loss != Plan::Loss::kNone && victim_ == 0)) return;
+  CrashMachine(machine);
+  if (const std::string damaged = DamageBlockAndRepair(cluster_, machine, random_); !damaged.empty())
+    Count(damaged);
 }
 
 void Faults::Rot() { cluster_.disk(victim_).FlipBit(random_); }

@@ -74,6 +74,7 @@ class Faults {
   void TakeImage();
   void SwapDisk();
   void Rot();
+  void DamageBlock();
   void CopyDisk();
   void PutBack(uint32_t machine, std::shared_ptr<std::array<Rows, kTableCount>> copy);
   uint32_t AnyMachine() { return 1 + static_cast<uint32_t>(random_.Below(cluster_.size())); }

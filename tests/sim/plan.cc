@@ -9,7 +9,7 @@ namespace {
 constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,    Profile::kNetwork,
                                  Profile::kDuel,   Profile::kRot,   Profile::kReads,   Profile::kCopies,
                                  Profile::kAbsent, Profile::kHolds, Profile::kBatches, Profile::kDays,
-                                 Profile::kSkew};
+                                 Profile::kSkew,   Profile::kBlocks};
 
 /// On in `per_hundred` of 100 seeds, then every `low`..`high` seconds.
 int64_t DrawInterval(Random& random, uint64_t per_hundred, int64_t low_s, int64_t high_s) {
@@ -310,6 +310,16 @@ CatchUpOptions CatchUpOf(uint64_t seed) {
   return catch_up;
 }
 
+void DrawBlocks(Plan& plan, Random& random) {
+  DrawProcessTrouble(plan, random);
+  DrawLinkTrouble(plan, random);
+  plan.upgrade = plan.alters_state = plan.busy_account = false;
+  plan.checkpoint_commands = 8U << random.Below(3);
+  plan.down_us_max = random.Between(100'000, 1'500'000);
+  plan.damaged_block_every_us = random.Between(800'000, 3'000'000);
+  if (random.Chance(1, 3)) plan.loss = Plan::Loss::kRot;
+}
+
 void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
   switch (options.profile) {
     case Profile::kChaos:
@@ -365,6 +375,9 @@ void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
     case Profile::kSkew:
       DrawSkew(plan, random);
       break;
+    case Profile::kBlocks:
+      DrawBlocks(plan, random);
+      break;
   }
 }
 
@@ -398,6 +411,8 @@ std::string_view ProfileName(Profile profile) {
       return "days";
     case Profile::kSkew:
       return "skew";
+    case Profile::kBlocks:
+      return "blocks";
   }
   return "?";
 }
@@ -516,6 +531,7 @@ std::string Plan::Describe() const {
   every(node_state_every_us, "node drained");
   every(planned_restart_every_us, "planned restart");
   every(rot_every_us, "rot");
+  every(damaged_block_every_us, "damaged block");
   every(set_back_every_us, "disk set back");
   if (witnesses_absent) absl::StrAppend(&text, ", old copies where witnesses are absent");
   if (resumed_after_us > 0)

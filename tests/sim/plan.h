@@ -28,6 +28,7 @@ enum class Profile : uint8_t {
   kBatches,  // clients send many transactions at once, new and known ones, under crashes and cuts
   kDays,     // business days of seconds: refunds in parts, dates, plans, closings, limits and search
   kSkew,     // four accounts that many read, clocks that differ, and one shard whose commands are slow
+  kBlocks,   // one machine finds unreadable blocks again and again, and repairs its database
 };
 std::string_view ProfileName(Profile profile);
 std::optional<Profile> ProfileFromName(std::string_view name);
@@ -104,6 +105,7 @@ struct Plan {
   int64_t loss_at_us = 0;
   uint32_t losses = 1;  // one after the other: the next when the last machine was replaced and all is well
   int64_t rot_every_us = 0;
+  int64_t damaged_block_every_us = 0;
 
   // Who is in the cluster changes, by operators (tests/sim/operators).
   int64_t add_node_every_us = 0;

@@ -117,7 +117,8 @@ ArchiveOptions SimCluster::ArchiveOf(Process& process) {
           .delay_us_min = profile.delay_us,
           .delay_us_max = profile.delay_us,
           .takeover_us = 2 * profile.delay_us,
-          .keep_local_us = profile.keep_local_us};
+          .keep_local_us = profile.keep_local_us,
+          .scrub_every_us = plan_.damaged_block_every_us};
 }
 
 void SimCluster::BeginWith(const std::vector<std::vector<std::string>>& journals,

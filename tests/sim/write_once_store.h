@@ -15,6 +15,10 @@ class WriteOnceStore : public ObjectStore {
   absl::StatusOr<std::string> Get(const std::string& /*name*/) final { Forbidden(); }
   absl::StatusOr<std::string> GetStart(const std::string& /*name*/, size_t /*bytes*/) final { Forbidden(); }
   absl::StatusOr<std::vector<StoredObject>> List(const std::string& /*prefix*/) final { Forbidden(); }
+  /// There are no earlier versions to find.
+  absl::StatusOr<std::vector<StoredObject>> Find(const std::vector<std::string>& /*names*/) override {
+    return std::vector<StoredObject>();
+  }
   absl::Status Remove(const std::string& /*name*/) final { Forbidden(); }
 
  private:

@@ -19,16 +19,32 @@ constexpr uint32_t kRecordTries = 5;
 
 absl::Status NotUsable() { return absl::UnavailableError("the shard is not served by this node now"); }
 
-/// The name of an object whose history this node has deleted: of `preferred`, or else of another shard. Empty: there is none.
-std::string PrunedObject(NodeContext& node, ShardId preferred) {
+/// The names of a few objects whose history this node has deleted, beginning with the newest of `preferred`.
+std::vector<std::string> PrunedObjects(NodeContext& node, ShardId preferred) {
+  constexpr size_t kObjectsMax = 8;
   std::vector<ShardId> shards = node.HostedShards();
+  std::erase(shards, preferred);
   shards.insert(shards.begin(), preferred);
+  std::vector<std::string> names;
   for (const ShardId shard : shards) {
     const ArchiveCatalog& catalog = node.machine(shard).archive();
-    if (catalog.pruned_through() != LogIndex{})
-      return SegmentObjectName(shard, catalog.EndingAt(catalog.pruned_through()));
+    if (catalog.pruned_through() == LogIndex{} || names.size() >= kObjectsMax) continue;
+    names.push_back(SegmentObjectName(shard, catalog.EndingAt(catalog.pruned_through())));
+    names.push_back(SegmentObjectName(shard, catalog.segments().front()));
   }
-  return "";
+  return names;
+}
+
+/// An empty mount point, or a wrong URL, must not split the history between two stores. One lost object does not stop archiving.
+absl::Status CheckSameStore(ObjectStore& store, const std::vector<std::string>& pruned) {
+  const absl::Status read = pruned.empty() ? absl::OkStatus() : store.GetRange(pruned.front(), 0, 1).status();
+  const auto exists = [&store](const std::string& name) {
+    return !store.Find({name}).value_or(std::vector<StoredObject>()).empty();
+  };
+  if (read.ok() || (absl::IsNotFound(read) && std::ranges::any_of(pruned, exists))) return absl::OkStatus();
+  return absl::UnavailableError(absl::StrCat(
+      "cannot write to the archive, because its earlier history cannot be read: ", read.message(),
+      ". If it is lost, run `ledgerctl archive repair`"));
 }
 
 }  // namespace
@@ -66,6 +82,12 @@ Task<absl::Status> SegmentWriter::Write(ShardId shard, SegmentWork work) {
   co_return recorded;
 }
 
+Task<absl::Status> SegmentWriter::Adopt(ShardId shard, SegmentRecord segment) {
+  absl::Status status = co_await ReadBack(shard, segment);
+  if (status.ok()) status = co_await Record(shard, segment);
+  co_return status;
+}
+
 Task<absl::StatusOr<LogIndex>> SegmentWriter::Prepare(ShardId shard, LogIndex needed) {
   if (!node_.machine(shard).converted()) {
     // A shard changes to the layout of level 11 only after an entry of that level, which an idle one never gets.
@@ -98,16 +120,11 @@ Task<absl::StatusOr<SegmentRecord>> SegmentWriter::Store(ShardId shard, SegmentW
   history->segment.cluster_id = node_.options().cluster_id;
   history->segment.writer = node_.options().self;
   if (replaced.has_value()) history->segment.replaces = replaced->name;
-  const std::string witness = PrunedObject(node_, shard);
-  auto job = [local = *std::move(history), keys = options.keys, block_bytes = options.block_bytes, witness,
+
+  auto job = [local = *std::move(history), keys = options.keys, block_bytes = options.block_bytes,
+              pruned = PrunedObjects(node_, shard),
               attempt](ObjectStore& store) mutable -> absl::StatusOr<SegmentRecord> {
-    // An empty mount point, or a wrong URL, must not split the history between two stores.
-    if (!witness.empty()) {
-      const absl::Status found = store.GetRange(witness, 0, 1).status();
-      if (!found.ok())
-        return absl::UnavailableError(absl::StrCat(
-            "cannot write to the archive, because its earlier history cannot be read: ", found.message()));
-    }
+    if (absl::Status same = CheckSameStore(store, pruned); !same.ok()) return same;
     const absl::StatusOr<SegmentRows> rows = AssembleRows(&local);
     if (!rows.ok()) return rows.status();
     const std::string object = EncodeSegment(*rows, {keys->front(), block_bytes, attempt}, &local.segment);

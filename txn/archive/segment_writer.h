@@ -28,6 +28,8 @@ class SegmentWriter {
   /// Archives the next entries of a hosted shard, or those of the replaced segment.
   /// It succeeds if anybody's segment for them was recorded. After a failure, the next call continues with the same object if it can.
   Task<absl::Status> Write(ShardId shard, SegmentWork work);
+  /// The same for a replacement that `ledgerctl archive repair` has uploaded.
+  Task<absl::Status> Adopt(ShardId shard, SegmentRecord segment);
 
  private:
   struct Upload {

@@ -21,6 +21,34 @@ struct AuditPageRequest {
   size_t limit = 1;   // entries or accounts
 };
 
+/// A page of a shard's archived segments.
+struct SegmentListQuestion {
+  ShardId shard;
+  LogIndex after;
+  uint32_t limit = 0;
+  bool verify = false;  // reads each object; the page ends early when half of the time has passed
+};
+struct ListedSegment {
+  std::string record;  // an encoded SegmentRecord
+  std::string object;
+  std::string error;  // why the last check of the object failed; empty: it did not
+};
+struct SegmentListAnswer {
+  std::vector<ListedSegment> segments;
+  bool has_more = false;
+};
+
+/// Gives the segment that ends at `through` a new object.
+struct SegmentRepairQuestion {
+  ShardId shard;
+  LogIndex through;
+  std::string record;  // of an uploaded object; empty: the replica writes one from its own rows
+};
+struct SegmentRepairAnswer {
+  std::string object;     // that the segment has now
+  std::string rejection;  // why nothing was changed; empty: the object is good
+};
+
 /// What is asked of the Merkle tree of a shard's transfers (TransferTree): its head, and at most one proof.
 struct TreeRequest {
   ShardId shard;

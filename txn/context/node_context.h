@@ -100,6 +100,9 @@ class NodeContext {
   /// The format level that is in force in the cluster, as far as this node has heard.
   uint32_t level() const { return replica_.level(); }
   bool strict() const { return IsActive(Feature::kStrictOrder, level()); }
+  /// The setting timers.paused. Only the senders of commands may look at it.
+  bool timers_paused() const { return timers_paused_; }
+  void set_timers_paused(bool paused) { timers_paused_ = paused; }
   std::vector<ShardId> HostedShards() const;
   void set_answerer(ShardAnswerer* answerer) { answerer_ = answerer; }
   /// Asks a shard, wherever it is hosted: see AskShard.
@@ -175,6 +178,7 @@ class NodeContext {
   std::vector<std::unique_ptr<ShardMachine>> machines_;  // null: never hosted since the start
   std::function<void(ShardId)> hosted_handler_;
   ShardAnswerer* answerer_ = nullptr;
+  bool timers_paused_ = false;
   Replica replica_;
   NodeMail mail_;
   TaskGroup tasks_;

@@ -168,6 +168,7 @@ struct FollowUpRequest {
   Author author{};
   std::optional<MovedAmounts> ceiling{};  // it has no effect while it would move more than this
   uint32_t level = kLevelMax;             // the cluster's format level; the node sets it
+  bool timers_paused = false;             // likewise
 
   /// It needs an id of its own: done again it would be another one.
   bool refunds_in_part() const {

@@ -38,6 +38,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
   for (FollowUpRequest& item : request.items) {
     item.ledger = request.ledger;
     item.level = node_.level();
+    item.timers_paused = node_.timers_paused();
     keys.push_back({request.ledger, std::string(TransactionPart(item.of))});
   }
   const BulkReader::Reads holds = co_await reader_.Read(keys, deadline);

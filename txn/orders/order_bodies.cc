@@ -65,7 +65,8 @@ class OrderExpander {
     of_leg_.expected.reset();
     body_.transaction = {request.ledger, request.id, {}};
     if (IsActive(Feature::kOrderTerms, request.level))
-      body_.transaction.submission = Boxed(Submission{request.author});
+      body_.transaction.submission =
+          Boxed(Submission{.author = request.author, .ignores_expiry = request.timers_paused});
     derived_.action = request.kind;
     derived_.order = order_.transaction.id;
     derived_.request = RequestText(request);

@@ -19,7 +19,6 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kHoldsLookedAt = 64;  // of one shard in one sweep, as FollowUps does
 constexpr int64_t kOrderExpiryUs = 5'000'000;
 constexpr absl::Duration kDryRunPause = absl::Milliseconds(20);
 
@@ -95,6 +94,7 @@ absl::Status BeforeSending(const absl::Status& status) {
 Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, Effect effect, LogTime after,
                                                       Deadline deadline) {
   request.level = node_.level();
+  request.timers_paused = node_.timers_paused();
   bool derives = request.needs_derivation();
   if (!derives && request.of_transaction && IsActive(Feature::kOrders, node_.level())) {
     const absl::StatusOr<TransferRead> order =
@@ -344,8 +344,9 @@ Task<FollowUpResult> OrderWriter::AsRecorded(FollowUpResult sent, Deadline deadl
 }
 
 void OrderWriter::Expire(ShardId shard, int64_t delay_us) {
+  if (node_.timers_paused()) return;
   for (const auto& [hold, row] :
-       node_.machine(shard).ExpiredHolds(LogTime{node_.wall_us() - delay_us}, kHoldsLookedAt)) {
+       expiry_scans_[shard].Next(node_.machine(shard), LogTime{node_.wall_us() - delay_us})) {
     LedgerKey order{hold.ledger, std::string(TransactionPart(hold.id))};
     if (row.as_one && expiring_.insert(order).second) node_.tasks().Spawn(ExpireOrder(std::move(order)));
   }

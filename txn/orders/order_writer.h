@@ -9,6 +9,7 @@
 #include "txn/read/reader.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
+#include "txn/write/expiry_scan.h"
 #include "txn/write/follow_ups.h"
 
 namespace paxledger {
@@ -62,6 +63,7 @@ class OrderWriter {
 
   NodeContext& node_;
   Parts parts_;
+  std::map<ShardId, ExpiryScan> expiry_scans_;
   absl::flat_hash_set<LedgerKey> expiring_;  // being ended by this node
   Counter& expired_;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <queue>
 #include <utility>
 
 #include "base/async/join.h"
@@ -13,8 +14,17 @@ namespace {
 
 // Of the strand.
 constexpr size_t kAccountsPerTurn = 1000;
-constexpr size_t kScansPerTurn = 64;
+constexpr size_t kStepsPerTurn = 2048;
+constexpr size_t kStepsPerRow = 16;  // what it costs to decode the row of an entry
 constexpr size_t kLinesPerTurn = 256;
+
+constexpr size_t kScansTogether = 32'768;
+
+Totals TotalsAfter(const StatementScan& done) {
+  if (done.lines().empty()) return {};
+  return {.debits_posted = done.lines().front().debits_after,
+          .credits_posted = done.lines().front().credits_after};
+}
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
@@ -87,6 +97,7 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
   std::map<std::string, AssetBalances> sums;
   std::string after;
   LogTime last_change;
+  std::vector<MovedSince> moved;
   for (bool more = true; more;) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     if (deadline.Passed(node_.now_us()))
@@ -102,8 +113,10 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
           last_change = *closed;
       }
     } else {
-      absl::Status added =
-          co_await AddMoved(shard, AddUnmoved(shard, rows, question.at, &sums), deadline, &sums);
+      std::ranges::move(AddUnmoved(shard, rows, question.at, &sums), std::back_inserter(moved));
+    }
+    if (!more || moved.size() >= kScansTogether) {
+      absl::Status added = co_await AddMoved(shard, std::exchange(moved, {}), deadline, &sums);
       if (!added.ok()) co_return added;
     }
     if (more) co_await LetOthersRun(*node_.ports().executor);
@@ -128,15 +141,32 @@ std::vector<TrialBalancer::MovedSince> TrialBalancer::AddUnmoved(ShardId shard,
   return moved;
 }
 
+// All scans walk back through the journal together, so that the row of each entry is decoded once.
 Task<absl::Status> TrialBalancer::AddMoved(ShardId shard, std::vector<MovedSince> moved, Deadline deadline,
                                            Sums* sums) {
-  for (size_t i = 0; i < moved.size(); ++i) {
-    if (i % kScansPerTurn == kScansPerTurn - 1) {
+  std::priority_queue<std::pair<LogIndex, size_t>> next;
+  for (size_t i = 0; i < moved.size(); ++i) next.emplace(moved[i].scan.next_entry(), i);
+  LogIndex last_entry;
+  for (size_t steps = 0; !next.empty();) {
+    const auto [entry, i] = next.top();
+    next.pop();
+    steps += std::exchange(last_entry, entry) == entry ? 1 : kStepsPerRow;
+    if (steps >= kStepsPerTurn) {
+      steps = 0;
+      if (deadline.Passed(node_.now_us()))
+        co_return absl::DeadlineExceededError("not all accounts were read in time");
       co_await LetOthersRun(*node_.ports().executor);
     }
-    absl::StatusOr<Totals> totals = co_await LastTotals(shard, moved[i].scan, deadline);
-    if (!totals.ok()) co_return totals.status();
-    AddBalances(BalancesOf(moved[i].asset, *totals), sums);
+    if (!node_.Hosts(shard)) co_return MovedAway();
+    StatementScan& scan = moved[i].scan;
+    const absl::StatusOr<StatementScan::Progress> progress =
+        co_await node_.history().StepStatement(shard, &scan, 1, deadline);
+    if (!progress.ok()) co_return progress.status();
+    if (*progress == StatementScan::Progress::kDone) {
+      AddBalances(BalancesOf(moved[i].asset, TotalsAfter(scan)), sums);
+    } else {
+      next.emplace(std::min(scan.next_entry(), entry), i);
+    }
   }
   co_return absl::OkStatus();
 }
@@ -163,11 +193,7 @@ Task<absl::StatusOr<Totals>> TrialBalancer::LastTotals(ShardId shard, StatementS
       co_return absl::DeadlineExceededError("an account was not read in time");
     co_await LetOthersRun(*node_.ports().executor);
   }
-  Totals totals;
-  if (scan.lines().empty()) co_return totals;
-  totals.debits_posted = scan.lines().front().debits_after;
-  totals.credits_posted = scan.lines().front().credits_after;
-  co_return totals;
+  co_return TotalsAfter(scan);
 }
 
 }  // namespace paxledger

@@ -28,6 +28,8 @@ struct ArchiveOptions {
   /// How long a replica leaves a segment that is due to the one before it.
   int64_t takeover_us = 15'000'000;
   std::optional<int64_t> keep_local_us = std::nullopt;  // instead of the cluster's setting
+  /// How often the scrubber looks for segments that are due. 0: never.
+  int64_t scrub_every_us = 30'000'000;
 };
 
 }  // namespace paxledger

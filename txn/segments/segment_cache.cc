@@ -159,7 +159,10 @@ void SegmentCache::Begin(const Wanted& wanted, std::optional<Waiter> waiter) {
   options_.workers->Run(
       ArchiveWorkers::Lane::kRead,
       [result, wanted, index = item == nullptr ? nullptr : item->index,
-       keys = options_.keys](ObjectStore& store) { *result = FetchItem(store, wanted, index.get(), *keys); },
+       keys = options_.keys](ObjectStore& store) {
+        *result = ReadOriginal(store, SegmentObjectName(wanted.shard, wanted.segment),
+                               [&] { return FetchItem(store, wanted, index.get(), *keys); });
+      },
       [this, result, wanted] { OnFetched(wanted, std::move(*result)); });
 }
 
@@ -206,6 +209,7 @@ void SegmentCache::OnFetched(const Wanted& wanted, absl::StatusOr<Item> item) {
     metrics_.gauge("paxledger_archive_cache_bytes").Set(static_cast<int64_t>(bytes_));
   } else {
     Mark("archive.fetch_failed");
+    if (failed_segments_.size() < kFetchesMax) failed_segments_.emplace(wanted.shard, wanted.segment.through);
     status = ArchiveUnavailable(
         absl::StrCat(item.status().message(), " (entries ", wanted.segment.after.value + 1, " to ",
                      wanted.segment.through.value, " of shard ", wanted.shard.value, ")"));

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,8 @@ class SegmentCache : public SegmentSource {
   void set_capacity(size_t bytes) { options_.cache_bytes = bytes; }
   /// Why `Load` failed last, if that was at most `age_us` ago. Otherwise OK.
   absl::Status RecentFailure(int64_t age_us) const;
+  /// The segments that could not be fetched since the last call, by shard and last entry.
+  std::set<std::pair<ShardId, LogIndex>> TakeFailedSegments() { return std::exchange(failed_segments_, {}); }
 
  private:
   static constexpr size_t kIndex = SIZE_MAX;
@@ -81,6 +84,7 @@ class SegmentCache : public SegmentSource {
   size_t bytes_ = 0;
   std::map<Key, std::vector<Waiter>> fetching_;
   std::optional<int64_t> unanswered_since_us_;  // when the first fetch after the store's last response began
+  std::set<std::pair<ShardId, LogIndex>> failed_segments_;
   absl::Status failure_;
   int64_t failed_at_us_ = 0;
 };

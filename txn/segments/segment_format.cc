@@ -39,6 +39,23 @@ absl::Status UnknownKey() {
       "same keys");
 }
 
+SegmentIndex::Block ReadBlockPlace(ByteReader& in, uint64_t offset) {
+  return {static_cast<Series>(in.U8()),
+          in.Varint(),
+          offset,
+          in.Varint(),
+          in.Varint(),
+          std::string(in.Raw(SegmentCipher::kTagBytes))};
+}
+
+/// The index ends where the blocks that it has listed fill the rest of the object.
+size_t IndexBytesOf(std::string_view object) {
+  ByteReader in(object);
+  in.Raw(kSegmentMagic.size() + kKeyIdBytes + sizeof(Digest));
+  for (uint64_t listed = 0; in.ok() && listed < in.remaining();) listed += ReadBlockPlace(in, 0).stored_bytes;
+  return object.size() - in.remaining();
+}
+
 struct PackedBlock {
   SegmentIndex::Block place;
   std::string bytes;
@@ -83,8 +100,12 @@ Digest SaltOf(const std::vector<PackedBlock>& blocks, const SegmentEncoding& enc
 
 }  // namespace
 
+std::string SegmentFolder(const std::string& cluster_id, ShardId shard) {
+  return absl::StrFormat("%s/history/%04d/", cluster_id, shard.value);
+}
+
 std::string SegmentObjectName(ShardId shard, const SegmentRecord& segment) {
-  return absl::StrFormat("%s/history/%04d/%020d-%020d.%s", segment.cluster_id, shard.value,
+  return absl::StrFormat("%s%020d-%020d.%s", SegmentFolder(segment.cluster_id, shard),
                          segment.after.value + 1, segment.through.value, segment.name.hex());
 }
 
@@ -131,17 +152,11 @@ absl::StatusOr<SegmentIndex> DecodeSegmentIndex(std::string_view bytes, const Se
   SegmentIndex index;
   uint64_t offset = bytes.size();
   while (in.ok() && in.remaining() > 0) {
-    const uint8_t series = in.U8();
-    SegmentIndex::Block block{static_cast<Series>(series),
-                              in.Varint(),
-                              offset,
-                              in.Varint(),
-                              in.Varint(),
-                              std::string(in.Raw(SegmentCipher::kTagBytes))};
+    SegmentIndex::Block block = ReadBlockPlace(in, offset);
     const bool ascends =
         index.blocks.empty() ||
         std::pair(index.blocks.back().series, index.blocks.back().last) < std::pair(block.series, block.last);
-    if (series >= kSeriesCount || !ascends || block.stored_bytes > segment.bytes ||
+    if (static_cast<size_t>(block.series) >= kSeriesCount || !ascends || block.stored_bytes > segment.bytes ||
         block.plain_bytes > kPlainBlockBytesMax)
       return DamagedObject();
     offset += block.stored_bytes;
@@ -171,30 +186,43 @@ absl::StatusOr<std::shared_ptr<const HistoryBlock>> DecodeSegmentBlock(const Seg
 
 absl::StatusOr<SegmentRows> FetchSegment(ObjectStore& store, ShardId shard, const SegmentRecord& segment,
                                          const ArchiveKeys& keys) {
-  const absl::StatusOr<std::string> object =
-      store.GetRange(SegmentObjectName(shard, segment), 0, segment.bytes);
-  if (!object.ok()) return object.status();
-  if (object->size() != segment.bytes) return DamagedObject();
+  const std::string name = SegmentObjectName(shard, segment);
+  return ReadOriginal(store, name, [&]() -> absl::StatusOr<SegmentRows> {
+    const absl::StatusOr<std::string> object = store.GetRange(name, 0, segment.bytes);
+    if (!object.ok()) return object.status();
+    return DecodeSegment(*object, segment, keys);
+  });
+}
+
+absl::StatusOr<SegmentRows> FetchNamedSegment(ObjectStore& store, const std::string& name,
+                                              const ArchiveKeys& keys) {
+  return ReadOriginal(store, name, [&]() -> absl::StatusOr<SegmentRows> {
+    const absl::StatusOr<std::string> object = store.Get(name);
+    if (!object.ok()) return object.status();
+    SegmentRecord segment;
+    segment.bytes = object->size();
+    segment.index_bytes = IndexBytesOf(*object);
+    segment.name = Sha256(std::string_view(*object).substr(0, segment.index_bytes));
+    if (!name.ends_with(segment.name.hex())) return DamagedObject();
+    return DecodeSegment(*object, segment, keys);
+  });
+}
+
+absl::StatusOr<SegmentRows> DecodeSegment(const std::string& object, const SegmentRecord& segment,
+                                          const ArchiveKeys& keys) {
+  if (object.size() != segment.bytes) return DamagedObject();
   const absl::StatusOr<SegmentIndex> index =
-      DecodeSegmentIndex(std::string_view(*object).substr(0, segment.index_bytes), segment, keys);
+      DecodeSegmentIndex(std::string_view(object).substr(0, segment.index_bytes), segment, keys);
   if (!index.ok()) return index.status();
   SegmentRows rows;
   for (size_t i = 0; i < index->blocks.size(); ++i) {
     const SegmentIndex::Block& place = index->blocks[i];
     const absl::StatusOr<std::shared_ptr<const HistoryBlock>> block =
-        DecodeSegmentBlock(*index, i, object->substr(place.offset, place.stored_bytes));
+        DecodeSegmentBlock(*index, i, object.substr(place.offset, place.stored_bytes));
     if (!block.ok()) return block.status();
     RowsOf(rows, place.series).append((*block)->bytes);
   }
   return rows;
-}
-
-absl::Status ProbeSegment(ObjectStore& store, const std::string& name, const ArchiveKeys& keys) {
-  const absl::StatusOr<std::string> start = store.GetRange(name, 0, kSegmentMagic.size() + kKeyIdBytes);
-  if (!start.ok()) return start.status();
-  if (!start->starts_with(kSegmentMagic)) return DamagedObject();
-  return std::ranges::count(keys, start->substr(kSegmentMagic.size()), KeyId) > 0 ? absl::OkStatus()
-                                                                                  : UnknownKey();
 }
 
 absl::StatusOr<ArchiveKeys> ParseArchiveKeys(std::string_view text) {

@@ -29,6 +29,7 @@ inline const std::string& RowsOf(const SegmentRows& rows, Series series) {
   return rows[static_cast<size_t>(series)];
 }
 
+std::string SegmentFolder(const std::string& cluster_id, ShardId shard);
 std::string SegmentObjectName(ShardId shard, const SegmentRecord& segment);
 
 struct SegmentEncoding {
@@ -64,13 +65,18 @@ absl::StatusOr<SegmentIndex> DecodeSegmentIndex(std::string_view bytes, const Se
 /// Errors: kDataLoss  the bytes are not that block
 absl::StatusOr<std::shared_ptr<const HistoryBlock>> DecodeSegmentBlock(const SegmentIndex& index,
                                                                        size_t block, std::string stored);
+/// Errors: as above
+absl::StatusOr<SegmentRows> DecodeSegment(const std::string& object, const SegmentRecord& segment,
+                                          const ArchiveKeys& keys);
+
 /// Fetches a whole object and checks every byte.
 /// Errors: as above, and those of the store
 absl::StatusOr<SegmentRows> FetchSegment(ObjectStore& store, ShardId shard, const SegmentRecord& segment,
                                          const ArchiveKeys& keys);
 
-/// Checks only that the object exists, and that one of `keys` encrypted it.
-absl::Status ProbeSegment(ObjectStore& store, const std::string& name, const ArchiveKeys& keys);
+/// The same without a record. The name has the hash that covers the object.
+absl::StatusOr<SegmentRows> FetchNamedSegment(ObjectStore& store, const std::string& name,
+                                              const ArchiveKeys& keys);
 
 /// Reads the text of a key file: 64 hexadecimal digits on each line. Empty lines and lines that begin with # are ignored.
 /// Errors: kInvalidArgument  it has no key, or another line

@@ -143,7 +143,9 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
   const std::string debit = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
   const bool known = hold != nullptr && hold->debit_account == debit;
   const Outcome refusal =
-      known ? RefusalOf(transfer, *hold, arbiter ? at_ : LogTime{}) : Outcome::kNotPending;
+      known
+          ? RefusalOf(transfer, *hold, arbiter && !command.body.submission->ignores_expiry ? at_ : LogTime{})
+          : Outcome::kNotPending;
   if (refusal != Outcome::kCommitted) {
     Refuse(command, i, refusal, verdict);
     return std::nullopt;

@@ -471,8 +471,9 @@ std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) c
   return doubts;
 }
 
-std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::ExpiredHolds(LogTime now, size_t limit) {
-  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.ExpiredHolds(now, limit));
+std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::ExpiredHolds(
+    LogTime now, size_t limit, const std::pair<LogTime, std::string>& after) {
+  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.ExpiredHolds(now, limit, after));
 }
 
 std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::DuePlans(LogTime now, size_t limit) {

@@ -221,7 +221,8 @@ class ShardMachine : public StateMachine {
   /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here.
   std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
   /// Open holds of accounts of this shard that expire at `now` or before.
-  std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit);
+  std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit,
+                                                           const std::pair<LogTime, std::string>& after = {});
   /// Open plans of accounts of this shard whose next try is due at `now` or before, the earliest first.
   std::vector<std::pair<LedgerKey, FollowUp>> DuePlans(LogTime now, size_t limit);
   /// An entry of this time or later tells that a hold will expire; 0: none would.

@@ -217,7 +217,7 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
         DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
   }
   if (!IsActive(Feature::kOrderTerms, request.level)) return body;
-  Submission submission{request.author};
+  Submission submission{.author = request.author, .ignores_expiry = request.timers_paused};
   if (request.ceiling.has_value()) {
     // From this level, such a body has one transfer, which moves the same in each of its ledgers.
     submission.max_amount = request.ceiling->empty() ? 0 : request.ceiling->begin()->second.max;

@@ -20,7 +20,6 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kSweepEveryUs = 250'000;
-constexpr size_t kExpiredPerSweep = 64;  // of one shard
 constexpr int64_t kExpiryTimeUs = 5'000'000;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
@@ -418,8 +417,9 @@ Task<void> FollowUps::Sweep(std::function<void(ShardId)> besides) {
 void FollowUps::Stop() { stop_.Set(); }
 
 void FollowUps::Expire(ShardId shard) {
+  if (node_.timers_paused()) return;
   const LogTime until{node_.wall_us() - settler_.StaggerMicros(shard)};
-  for (const auto& [hold, follow_up] : node_.machine(shard).ExpiredHolds(until, kExpiredPerSweep)) {
+  for (const auto& [hold, follow_up] : expiry_scans_[shard].Next(node_.machine(shard), until)) {
     if (follow_up.as_one || !expiring_.insert(hold).second) continue;  // OrderWriter ends those held as one
     Mark("txn.hold_expired");
     std::vector<Transaction> expiry;

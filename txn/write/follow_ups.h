@@ -14,6 +14,7 @@
 #include "txn/context/write_requests.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
+#include "txn/write/expiry_scan.h"
 #include "txn/write/follow_up_bodies.h"
 #include "txn/write/settler.h"
 #include "txn/write/transaction_reader.h"
@@ -78,6 +79,7 @@ class FollowUps {
   Coordinator& coordinator_;
   TransactionReader& reader_;
   DryRun& dry_run_;
+  std::map<ShardId, ExpiryScan> expiry_scans_;
   absl::flat_hash_set<LedgerKey> expiring_;  // being sent by this node
   Wakeup stop_;
   Counter& expired_;

@@ -43,6 +43,7 @@ Transaction PaymentOf(Transaction plan, uint32_t number, ShardId arbiter) {
 }
 
 void Planner::Look(ShardId shard) {
+  if (node_.timers_paused()) return;
   ShardMachine& machine = node_.machine(shard);
   const int64_t stagger_us = settler_.StaggerMicros(shard);
   const LogTime notice_at = machine.NextNotice();
@@ -64,7 +65,7 @@ void Planner::Look(ShardId shard) {
 
 Task<void> Planner::Fire(ShardId shard) {
   Work& work = work_[shard];
-  for (bool more = true; more && !stopped_ && node_.Hosts(shard);) {
+  for (bool more = true; more && !stopped_ && !node_.timers_paused() && node_.Hosts(shard);) {
     const std::vector<Transaction> payments = co_await Payments(shard);
     const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
     coordinator_.Execute(payments, LogTime{}, Deadline{node_.now_us() + kPayUs},

@@ -8,24 +8,10 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/json/json_fields.h"
+#include "ledger/request_fields.h"
 
 namespace paxledger {
 namespace {
-
-void AppendAccountClass(const AccountClass& one, std::string* out) {
-  constexpr std::string_view kLimitNames[] = {"none", "debits_must_not_exceed_credits",
-                                              "credits_must_not_exceed_debits"};
-  JsonFields to(out);
-  to.Text("match", one.match).Text("type", AccountTypeName(one.type)).TextIfAny("name", one.name);
-  if (const std::optional<AccountSpec>& spec = one.open_on_first_credit) {
-    JsonFields(to.Value("open_on_first_credit"))
-        .Text("asset", spec->asset)
-        .Text("normal_side", spec->normal_side == Side::kDebit ? "debit" : "credit")
-        .Text("limit", kLimitNames[static_cast<size_t>(spec->limit)])
-        .Amount("overdraft", spec->overdraft);
-  }
-  if (one.clears_within_hours.has_value()) to.Number("clears_within_hours", *one.clears_within_hours);
-}
 
 void AppendGroup(const BalancesRequest& request, const Chart& chart, const GroupRow& row, std::string* out) {
   JsonFields to(out);

@@ -93,16 +93,7 @@ void AddRefunds(JsonFields& to, const FollowUp& payment) {
 
 void AddRules(JsonFields& to, const LedgerRules& rules) {
   if (rules.version == 0) return;
-  const Calendar& calendar = rules.calendar;
-  to.Text("time_zone", calendar.zone.empty() ? "UTC" : calendar.zone);
-  to.Text("day_ends", absl::StrCat(absl::Dec(calendar.ends_minute / 60, absl::kZeroPad2), ":",
-                                   absl::Dec(calendar.ends_minute % 60, absl::kZeroPad2)));
-  const SearchRules& search = rules.search;
-  JsonFields(to.Value("search"))
-      .TextList("metadata", search.metadata)
-      .Flag("reference", search.reference)
-      .Flag("amount", search.amount)
-      .Flag("refused", search.refused);
+  AddLedgerSettings(to, rules);
   to.TextOrNull("closed_through", rules.closed_through.has_value() ? DateText(*rules.closed_through) : "");
 }
 

@@ -3,6 +3,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/query.h"
 #include "api/v1/site/console.h"
 #include "cluster/settings.h"
 
@@ -50,6 +51,11 @@ Task<HttpResponse> GetLive(ApiContext&, Call) {
 }
 
 Task<HttpResponse> GetReady(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  const std::string* given = call.Parameter("all_shards");
+  const bool all_shards =
+      given != nullptr && (given->empty() || ReadFlagParameter(call, "all_shards", &errors) == true);
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (context.draining.load(std::memory_order_relaxed)) {
     co_return ProblemAt(ApiCode::kUnavailable, call.path, "this node is shutting down. Use another endpoint");
   }
@@ -60,7 +66,11 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "this node is cordoned (setting node.cordon). Use another endpoint");
   Answer<absl::Status> answer(context.queue);
-  context.service.Ready(answer.Callback());
+  if (all_shards) {
+    context.service.Ready(answer.Callback());
+  } else {
+    context.service.ReadyForSomeShard(answer.Callback());
+  }
   std::optional<absl::Status> status = co_await answer;
   if (!status.has_value()) co_return AbandonedProblem(call.path);
   if (!status->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(status->message()));

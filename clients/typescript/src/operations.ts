@@ -163,6 +163,15 @@ export abstract class ClientOperations {
   }
 
   /**
+   * List or verify a shard's archived segments. Requires the scope `audit:read`. Lists the objects of the archive that the shard
+   * uses, oldest first. `ledgerctl archive verify` calls this.
+   * `GET /v1/audit/archive/{shard}`
+   */
+  async readArchiveSegments(shard: number, query: Query<"readArchiveSegments"> = {}, options?: CallOptions): Promise<Result<"readArchiveSegments">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/audit/archive/${segment(shard)}`, identity: "itself", shape: "object", query }, options);
+  }
+
+  /**
    * Read a shard's raw class sums. Requires the scope `audit:read`. Returns a binary page
    * (`docs/internals/formats.md#audit-pages`). It contains this data centre's sums for each class of a ledger's chart, as of the
    * journal index given in the page. The auditor compares them with its own.
@@ -253,6 +262,16 @@ export abstract class ClientOperations {
    */
   async acceptClock(nodeId: string, options?: CallOptions): Promise<Written<Result<"acceptClock">>> {
     return await perform(this.calls, { method: "POST", path: `/v1/cluster/nodes/${segment(nodeId)}/accept-clock`, identity: "none", shape: "object", body: {} }, options);
+  }
+
+  /**
+   * Replace a damaged object of the archive. Requires the scope `cluster:write`. If the segment's object can be read, nothing
+   * changes. Otherwise a node in another data centre checks the new object against the journal's hash chain, and the shard
+   * records it. `ledgerctl archive repair` calls this. It is safe to repeat.
+   * `PUT /v1/cluster/archive/{shard}`
+   */
+  async repairArchiveSegment(shard: number, body: Body<"repairArchiveSegment">, options?: CallOptions): Promise<Written<Result<"repairArchiveSegment">>> {
+    return await perform(this.calls, { method: "PUT", path: `/v1/cluster/archive/${segment(shard)}`, identity: "itself", shape: "object", body }, options);
   }
 
   /**

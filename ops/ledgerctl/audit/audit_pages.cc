@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/terminal.h"
 
@@ -42,15 +43,18 @@ std::vector<absl::StatusOr<std::string>> HttpsPages::Read(const std::vector<audi
     for (size_t i = 0; i < wishes.size(); ++i) {
       if (pages[i].ok() || !MayCome(pages[i].status())) continue;
       ++missing;
-      client_.Send({.target = TargetOf(wishes[i]),
-                    .timeout = absl::Seconds(30),
-                    .server_deadline = absl::Seconds(20),
-                    .only = endpoint_},
-                   [&, i](ClientAnswer answer) {
-                     const absl::Status status = AnswerStatus(answer);
-                     pages[i] = status.ok() ? absl::StatusOr<std::string>(std::move(answer.body)) : status;
-                     if (--missing == 0) client_.Stop();
-                   });
+      client_.Send(
+          {.target = TargetOf(wishes[i]),
+           .timeout = absl::Seconds(30),
+           .server_deadline = absl::Seconds(20),
+           .only = endpoint_},
+          [&, i](ClientAnswer answer) {
+            absl::Status status = AnswerStatus(answer);
+            if (!status.ok() && !waits_for_archive_ && ProblemCode(answer.body) == "archive_unavailable")
+              status = absl::DataLossError(status.message());
+            pages[i] = status.ok() ? absl::StatusOr<std::string>(std::move(answer.body)) : status;
+            if (--missing == 0) client_.Stop();
+          });
     }
     if (missing == 0) return pages;
     while (missing > 0) client_.Run();

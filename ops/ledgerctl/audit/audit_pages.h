@@ -19,9 +19,13 @@ class HttpsPages : public audit::PageSource {
   std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& wishes) override;
   void Pause() override;
 
+  /// A page that needs an unavailable archive is then kDataLoss at once.
+  void DoNotWaitForArchive() { waits_for_archive_ = false; }
+
  private:
   Client& client_;
   size_t endpoint_;
+  bool waits_for_archive_ = true;
 };
 
 }  // namespace paxledger

@@ -16,6 +16,7 @@
 #include "audit/report/documents.h"
 #include "audit/report/report.h"
 #include "audit/report/text.h"
+#include "backup/archive/segment_list.h"
 #include "ops/ledgerctl/audit/audit_pages.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/node_status.h"
@@ -37,6 +38,7 @@ The audit runs on this machine, with code that is independent of the server's. F
   - the accounts match the journal, and no transfer exceeded a limit
   - each id has one outcome, and nothing is captured, voided or refunded twice
   - all shards agree on each transaction and have finished it, unless it is still in progress
+  - the objects of the archive can be read; with --state, the next 64 in each run
 With --json, the report follows docs/audit-report.schema.json. It has no `replicas`, because only one data centre is read.
 
 The files in --state are signed, so nobody without the key can make the next audit accept other balances or skip entries.
@@ -153,6 +155,23 @@ void PrintTables(const audit::AuditReport& report) {
   Say("verdict: %s\n", VerdictName(report.verdict));
 }
 
+/// The journal is only a part of an archived object, and an audit with --state does not read old entries at all.
+/// Returns what is wrong, or nothing.
+std::string CheckArchive(Client& client, const std::string& state) {
+  const absl::StatusOr<std::vector<backup::ClusterSegment>> segments =
+      state.empty() ? backup::ListClusterSegments(client, {.verify = true})
+                    : backup::VerifyNextSegments(client, state + "/archive-position");
+  if (absl::IsUnimplemented(segments.status())) return "";
+  std::string problem(segments.status().message());
+  for (size_t i = 0; segments.ok() && i < segments->size() && problem.empty(); ++i) {
+    const backup::ClusterSegment& segment = (*segments)[i];
+    if (!segment.error.empty()) problem = absl::StrCat(segment.object, ": ", segment.error);
+  }
+  return problem.empty() ? ""
+                         : absl::StrCat("the archive cannot be read in full (", problem,
+                                        "). Run `ledgerctl archive verify`");
+}
+
 ExitCode CodeOf(audit::Verdict verdict) {
   switch (verdict) {
     case audit::Verdict::kPass:
@@ -175,7 +194,9 @@ ExitCode RunAudit(const Arguments& arguments) {
   const ScratchFolder folder(arguments.Get("state"));
   absl::StatusOr<std::unique_ptr<audit::Scratch>> scratch = OpenScratch(arguments, folder.path());
   if (!scratch.ok()) return ReportFailure(kName, scratch.status());
+  const std::string archive_problem = CheckArchive(**client, arguments.Get("state"));
   HttpsPages pages(**client, *endpoint);
+  if (!archive_problem.empty()) pages.DoNotWaitForArchive();
   const int64_t made_at_us = absl::ToUnixMicros(absl::Now());
   absl::StatusOr<audit::AuditReport> report = absl::UnknownError("");
   {
@@ -185,6 +206,10 @@ ExitCode RunAudit(const Arguments& arguments) {
       progress.Show({now.entries, now.findings, 0});
     });
     report = auditor.Run((*scratch)->saved());
+    if (absl::IsDataLoss(report.status()) && !archive_problem.empty()) {
+      Complain("%s: %s\n", kName, archive_problem);
+      return ExitCode::kUnfinished;
+    }
     if (!report.ok()) return ReportFailure(kName, report.status());
     report->seconds = progress.seconds();
     // Of books that are wrong nothing is kept, so that the next audit says so again.
@@ -192,6 +217,10 @@ ExitCode RunAudit(const Arguments& arguments) {
     const absl::Status kept =
         passed && arguments.Given("state") ? (*scratch)->Save(auditor.Save()) : (*scratch)->status();
     if (!kept.ok()) return ReportFailure(kName, kept);
+  }
+  if (!archive_problem.empty()) {
+    report->not_checked.push_back(archive_problem);
+    if (report->verdict == audit::Verdict::kPass) report->verdict = audit::Verdict::kIncomplete;
   }
   report->made_at_us = made_at_us;
   report->trusted_disks = std::move(trusted_disks);

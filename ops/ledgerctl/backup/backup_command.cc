@@ -166,7 +166,7 @@ void Print(const BackupSummary& summary) {
   Say("cluster %s: %s entries in %d shards, %s MiB\n", listing.cluster_id, Grouped(EntriesOf(listing.whole)),
       listing.whole.size(), Grouped(listing.bytes >> 20));
   for (const std::string& writer : listing.damaged)
-    Say("  cannot tell what this backup writer stored: %s\n", writer);
+    Say("  a document of this backup writer is missing or damaged: %s\n", writer);
   if (summary.drill_at.empty()) {
     Say("  never verified: run `ledgerctl backup verify` to test a restore\n");
   } else {
@@ -193,6 +193,8 @@ void Print(const BackupSummary& summary) {
       Say("  MISSING: shard %d has a gap after entry %s\n", shard, Grouped(whole));
   }
   Say("  run `ledgerctl backup run` to copy the missing entries again\n");
+  Say("  if the cluster is lost, run `ledgerctl backup salvage` on any surviving disks, or restore with "
+      "`--at gap`\n");
 }
 
 ExitCode ShowStatus(const Arguments& arguments) {

@@ -12,7 +12,6 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/text/moment.h"
 #include "ops/ledgerctl/cli/progress.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -116,12 +115,28 @@ absl::StatusOr<OpenedBackup> OpenBackupWithScratch(const Arguments& arguments) {
                       *scratch};
 }
 
-absl::StatusOr<backup::Cut> FindCut(const OpenedBackup& opened, const std::string& at) {
+absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at) {
   const backup::BackupSource& source = opened.source;
-  if (at.empty()) return backup::NewestCut(*source.store, opened.listing, source.identities);
-  const absl::StatusOr<int64_t> at_us = ParseMoment(at);
-  if (!at_us.ok()) return at_us.status();
-  return backup::CutAt(*source.store, opened.listing, source.identities, *at_us);
+  const absl::StatusOr<backup::RecoveryTarget> target = backup::ParseRecoveryTarget(at);
+  if (!target.ok()) return target.status();
+  absl::StatusOr<backup::ListedCut> found =
+      backup::ChooseRecoveryPoint(*source.store, source.cluster_id, source.identities, {}, *target);
+  if (!found.ok()) return found.status();
+  opened.listing = std::move(found->listing);
+  return std::move(found->cut);
+}
+
+std::vector<Flag> WithArchiveFlags(std::vector<Flag> own) {
+  own.insert(own.begin(),
+             {{"archive", "URL", "", "the location of the history archive", Flag::Content::kTextOrPath},
+              {"archive-key", "FILE", "", "the key file of the history archive"}});
+  return own;
+}
+
+absl::StatusOr<backup::HistoryArchive> OpenArchiveOfFlags(const Arguments& arguments) {
+  if (!arguments.Given("archive") || !arguments.Given("archive-key"))
+    return absl::InvalidArgumentError("give both --archive and --archive-key");
+  return backup::OpenHistoryArchive(arguments.Get("archive"), arguments.Get("archive-key"));
 }
 
 backup::ShowProgress ProgressDisplay(Progress::Words words) {

@@ -6,6 +6,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "backup/format/history_archive.h"
 #include "backup/format/listing.h"
 #include "backup/replay/recovery_point.h"
 #include "backup/replay/source.h"
@@ -33,9 +34,14 @@ struct OpenedBackup {
 /// The same with its listing, and a folder in --scratch.
 [[nodiscard]] absl::StatusOr<OpenedBackup> OpenBackupWithScratch(const Arguments& arguments);
 
-/// `at`: a time; empty: as much as there is.
-/// Errors: kInvalidArgument  it is not a time; those of `CutAt`
-[[nodiscard]] absl::StatusOr<backup::Cut> FindCut(const OpenedBackup& opened, const std::string& at);
+/// It also brings the listing up to date.
+/// Errors: those of `ParseRecoveryTarget` and `ChooseRecoveryPoint`
+[[nodiscard]] absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at);
+
+/// Adds --archive and --archive-key.
+std::vector<Flag> WithArchiveFlags(std::vector<Flag> own);
+/// Errors: kInvalidArgument  one of those is missing or wrong
+[[nodiscard]] absl::StatusOr<backup::HistoryArchive> OpenArchiveOfFlags(const Arguments& arguments);
 
 /// Shows each phase on standard error. A phase without a name ends the display.
 backup::ShowProgress ProgressDisplay(Progress::Words words);

@@ -45,10 +45,10 @@ Exit codes:
 std::vector<Flag> ReadFlags() {
   return WithBackupFlags(
       {{"ledger", "NAME", "main", "the ledger to show"},
-       {"at", "TIME", "", "the point in time, in RFC 3339 format (default: the end of the backup)"},
+       {"at", "TIME", "", "the point in time, in RFC 3339 format, or `gap` (default: the end of the backup)"},
        {"format", "FORMAT", "table", "the output format"},
        {"account", "ID", "", "only this account"},
-       {"after", "TIME", "", "with csv: only later transfers, which a restore to this time leaves out"}});
+       {"after", "TIME", "", "with csv: the transfers and changes that a restore to this time leaves out"}});
 }
 
 using Line = backup::AccountLine;
@@ -144,7 +144,7 @@ ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<int64_t> after_us =
       arguments.Given("after") ? ParseMoment(arguments.Get("after")) : absl::StatusOr<int64_t>(0);
   if (!after_us.ok()) return ReportUsage(kName, after_us.status());
-  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
   if (!opened.ok()) return ReportBackupError(kName, opened.status());
   const absl::StatusOr<backup::Cut> cut = FindCut(*opened, arguments.Get("at"));
   if (!cut.ok()) return ReportBackupError(kName, cut.status());

@@ -22,14 +22,14 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl backup resend";
-constexpr char kHelp[] = R"(Book transactions again that a restore left out.
+constexpr char kHelp[] = R"(Repeat the transactions and changes that a restore left out.
 
 Usage: ledgerctl backup resend --from URL --identity FILE --scratch DIR --ids FILE [flags]
 
-They are sent to the restored cluster with their original ids and in their original order. Missing accounts are created.
+They are sent to the restored cluster in their original order, with their original ids and amounts. Missing accounts are created.
 For --ids, use the output of `ledgerctl backup read --format csv --after TIME` without the rows to skip, or one id on each line.
 Each transaction is validated again. One that would be declined is reported and not sent, so its id stays unused.
-Encrypted personal data cannot be resent, and the cluster executes scheduled transfers itself. The command reports both cases.
+Encrypted personal data cannot be resent, and the cluster executes open scheduled transfers itself. The command reports both cases.
 You can safely run it again. See docs/operating/restore.md.
 
 Examples:
@@ -55,12 +55,12 @@ absl::Status Resend(const Arguments& arguments, backup::ResendTally* tally) {
     return absl::InvalidArgumentError(absl::StrCat(arguments.Get("ids"), ": ", ids.status().message()));
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return client.status();
-  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
   if (!opened.ok()) return opened.status();
-  const absl::StatusOr<backup::Cut> cut = FindCut(*opened, "");
+  const absl::StatusOr<backup::Cut> cut = FindCut(*opened, "gap");
   if (!cut.ok()) return cut.status();
   const backup::ResendOptions options{arguments.Get("ledger"), *std::move(ids),
-                                      ProgressDisplay({"transactions", "declined"})};
+                                      ProgressDisplay({"requests", "declined"})};
   return backup::ReadReplayed(
       opened->source, opened->listing, *cut, opened->workspace,
       [&](backup::Replayer& replayed) { return backup::Resend(**client, replayed, options, tally); });
@@ -70,7 +70,8 @@ ExitCode Run(const Arguments& arguments) {
   backup::ResendTally tally;
   const absl::Status resent = Resend(arguments, &tally);
   // After a transaction was posted, no failure may be reported as if nothing had happened.
-  const bool unfinished = absl::IsUnknown(resent) || absl::IsDeadlineExceeded(resent) || tally.posted > 0;
+  const bool unfinished =
+      absl::IsUnknown(resent) || absl::IsDeadlineExceeded(resent) || tally.posted > 0 || tally.changes > 0;
   if (!resent.ok() && !unfinished) return ReportBackupError(kName, resent);
   if (arguments.Given("json")) {
     std::string out;
@@ -79,12 +80,15 @@ ExitCode Run(const Arguments& arguments) {
       to.Number("posted", tally.posted)
           .Number("there_before", tally.there)
           .TextList("refused", tally.refused);
+      if (tally.changes > 0) to.Number("changes", tally.changes);
       if (!tally.notes.empty()) to.TextList("notes", tally.notes);
     }
     WriteJson(out);
   } else {
     for (const std::string& note : tally.notes) Say("note: %s\n", note);
     for (const std::string& refusal : tally.refused) Say("declined: %s\n", refusal);
+    if (tally.changes > 0)
+      Say("%s changes of the ledger and its accounts were repeated\n", Grouped(tally.changes));
     Say("%s booked, %s already in the ledger, %s declined\n", Grouped(tally.posted), Grouped(tally.there),
         Grouped(tally.refused.size()));
   }

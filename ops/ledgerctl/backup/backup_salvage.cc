@@ -23,7 +23,7 @@ Usage: ledgerctl backup salvage DATA_DIR... --to URL --recipient KEY,... --genes
 
 Run this before a restore. DATA_DIR is the data directory of a stopped node, or a copy of it. It is only read.
 Give all directories in one run, because the last entry of a shard counts only if a majority of data centres have it.
-See docs/operating/restore.md.
+If the cluster had an archive, give --archive and --archive-key too. See docs/operating/restore.md.
 
 Examples:
   ledgerctl backup salvage dc1-data dc2-data --to file:/mnt/backup --recipient recipients.txt --genesis genesis.json
@@ -33,6 +33,7 @@ Exit codes:
   0  success
   1  the store rejected a request, or a disk is damaged or belongs to another cluster
   2  the command line is wrong
+  3  the disks or the archive have more than was added
   4  the store does not respond
 )";
 
@@ -53,28 +54,45 @@ absl::StatusOr<backup::Salvaged> Add(const Arguments& arguments) {
   if (listing->whole.size() != genesis->shards)
     return absl::FailedPreconditionError(
         absl::StrCat("the store has no backup of cluster ", genesis->cluster_id));
+  const absl::StatusOr<backup::HistoryArchive> archive = OpenArchiveOfFlags(arguments);
+  if (!archive.ok() && (arguments.Given("archive") || arguments.Given("archive-key")))
+    return archive.status();
   backup::SliceWriter writer(**store, genesis->cluster_id, NameWriter(), *std::move(recipients),
                              listing->whole);
   writer.set_main_ledger(genesis->main_together ? "together" : "spread");
   if (absl::Status begun = writer.Begin(); !begun.ok()) return begun;
-  return backup::Salvage(*genesis, arguments.positional(), writer, SystemClock().WallMicros());
+  return backup::Salvage(*genesis, arguments.positional(), writer, SystemClock().WallMicros(),
+                         {archive.ok() ? &*archive : nullptr, arguments.Given("include-undecided")});
 }
 
 ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<backup::Salvaged> salvaged = Add(arguments);
   if (!salvaged.ok()) return ReportBackupError(kName, salvaged.status());
+  const uint64_t incomplete = salvaged->unreadable + salvaged->undecided;
   if (arguments.Given("json")) {
     std::string out;
-    JsonFields(&out).Number("entries", salvaged->entries).Number("shards_undecided", salvaged->undecided);
+    JsonFields(&out)
+        .Number("entries", salvaged->entries)
+        .Number("shards_undecided", incomplete)
+        .Number("shards_unreadable", salvaged->unreadable);
     WriteJson(out);
-    return ExitCode::kOk;
+  } else {
+    Say("%s entries were added%s\n", Grouped(salvaged->entries),
+        incomplete == 0 ? ". Next, run `ledgerd init --restore` without --at" : "");
   }
-  Say("%s entries were added. Next, run `ledgerd init --restore` without --at\n", Grouped(salvaged->entries));
+  if (salvaged->unreadable > 0)
+    Complain(
+        "%s: %d shards have later committed entries that could not be read, so a restore would lose "
+        "confirmed payments. Run this again with %sall surviving disks\n",
+        kName, salvaged->unreadable,
+        arguments.Given("archive") ? "" : "--archive and --archive-key, and with ");
   if (salvaged->undecided > 0)
-    Say("%d shards have later entries that were not added, because these disks cannot read them or cannot "
-        "prove that they were committed. Clients must resend their last payments with the same ids\n",
-        salvaged->undecided);
-  return ExitCode::kOk;
+    Complain(
+        "%s: %d shards have a last entry that may have been confirmed, but these disks cannot prove it. Add "
+        "another data centre's disk, or run this again with --include-undecided. Clients must still resend "
+        "their last payments with the same ids\n",
+        kName, salvaged->undecided);
+  return incomplete == 0 ? ExitCode::kOk : ExitCode::kUnfinished;
 }
 
 }  // namespace
@@ -82,13 +100,16 @@ ExitCode Run(const Arguments& arguments) {
 CliCommand BackupSalvageCommand() {
   return {kName,
           absl::StrCat(kHelp, kBackupUrlHelp),
-          {{"to", "URL", "", "the location of the backup (required)", Flag::Content::kTextOrPath},
-           {"recipient", "KEY,...", "",
-            "public keys from `backup key`, or a file with one on each line (required)",
-            Flag::Content::kTextOrPath},
-           {"genesis", "FILE", "", "the genesis.json of the lost cluster (required)"},
-           {"json", "", "", "print JSON instead of text"},
-           {"help", "", "", "show the help of a command"}},
+          WithArchiveFlags(
+              {{"to", "URL", "", "the location of the backup (required)", Flag::Content::kTextOrPath},
+               {"recipient", "KEY,...", "",
+                "public keys from `backup key`, or a file with one on each line (required)",
+                Flag::Content::kTextOrPath},
+               {"genesis", "FILE", "", "the genesis.json of the lost cluster (required)"},
+               {"include-undecided", "", "",
+                "also add last entries that these disks cannot prove to be committed"},
+               {"json", "", "", "print JSON instead of text"},
+               {"help", "", "", "show the help of a command"}}),
           kExitCodes,
           {{"DATA_DIR...", kEveryFlag, Run}}};
 }

@@ -54,12 +54,12 @@ Exit codes:
 constexpr uint64_t kRereadMibMax = uint64_t{1} << 40;
 
 std::vector<Flag> VerifyFlags() {
-  std::vector<Flag> flags = WithBackupFlags(
+  std::vector<Flag> flags = WithBackupFlags(WithArchiveFlags(
       {{"state", "DIR", "", "a folder that keeps the restored data between runs; created if missing"},
        {"reread-mib", "N", "1024", "with --state: how much older data each run reads again"},
        {"save-every", "DURATION", "10m", "with --state: how often a long run saves its progress"},
        {"no-snapshot", "", "", "with --state: do not store a snapshot"},
-       {"signing-key", "FILE", "", "the Ed25519 key (PEM) that signs the record; created if missing"}});
+       {"signing-key", "FILE", "", "the Ed25519 key (PEM) that signs the record; created if missing"}}));
   std::ranges::find(flags, std::string_view("scratch"), &Flag::name)->help =
       "instead of --state: an empty folder with about as much space as a node needs";
   return flags;
@@ -73,6 +73,9 @@ void PrintIncremental(const backup::IncrementalResult& run) {
       MibRoundedUp(run.stored_bytes));
   for (const std::string& damage : run.snapshot_damage)
     Say("warning: the last snapshot was damaged: %s\n", damage);
+  if (!run.archive_objects.empty() && !run.archive_checked)
+    Say("not checked: the snapshot relies on %s objects of the archive. Add --archive and --archive-key\n",
+        Grouped(run.archive_objects.size()));
   if (!run.snapshot.empty())
     Say("snapshot: %s, %s MiB uploaded\n", run.snapshot, MibRoundedUp(run.uploaded_bytes));
 }
@@ -100,7 +103,8 @@ ExitCode VerifyAndRecord(const Arguments& arguments, const backup::BackupSource&
   const absl::Status verified = verify(&result);
   workspace.show_progress({});
   if (absl::IsDataLoss(verified)) {
-    result.AddIncomplete(std::string(verified.message()));
+    result.AddIncomplete(
+        std::string(backup::ExplainDamagedSlice(*source.store, source.cluster_id, {}, verified).message()));
   } else if (!verified.ok()) {
     const ExitCode code = ReportFailure(kName, verified);
     return absl::IsInternal(verified) || absl::IsResourceExhausted(verified) ? ExitCode::kUsage : code;
@@ -121,7 +125,7 @@ ExitCode VerifyAndRecord(const Arguments& arguments, const backup::BackupSource&
 }
 
 ExitCode VerifyWithScratch(const Arguments& arguments) {
-  for (const char* flag : {"reread-mib", "save-every", "no-snapshot"}) {
+  for (const char* flag : {"reread-mib", "save-every", "no-snapshot", "archive", "archive-key"}) {
     if (arguments.Given(flag))
       return ReportUsage(kName, absl::InvalidArgumentError(absl::StrCat("--", flag, " needs --state")));
   }
@@ -150,8 +154,19 @@ ExitCode VerifyWithState(const Arguments& arguments) {
       !arguments.Given("no-snapshot")};
   const absl::StatusOr<backup::BackupSource> source = OpenBackupSource(arguments);
   if (!source.ok()) return ReportBackupError(kName, source.status());
+  const absl::StatusOr<backup::HistoryArchive> archive = OpenArchiveOfFlags(arguments);
+  if (!archive.ok() && (arguments.Given("archive") || arguments.Given("archive-key")))
+    return ReportBackupError(kName, archive.status());
   return VerifyAndRecord(arguments, *source, options.workspace, [&](backup::VerifyResult* result) {
-    return VerifyIncrementally(*source, options, result);
+    absl::Status verified = VerifyIncrementally(*source, options, result);
+    if (!verified.ok() || !archive.ok() || !result->incremental.has_value()) return verified;
+    result->incremental->archive_checked = true;
+    const absl::Status checked = CheckArchiveObjects(*archive, result->incremental->archive_objects,
+                                                     static_cast<uint64_t>(result->at_us));
+    if (!checked.ok())
+      result->AddIncomplete(absl::StrCat("the snapshot relies on the archive, but ", checked.message(),
+                                         ". Run `ledgerctl archive repair`"));
+    return verified;
   });
 }
 

@@ -4,6 +4,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/time/time.h"
+#include "base/status/cause.h"
+#include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/node_status.h"
 
@@ -40,7 +42,9 @@ absl::StatusOr<std::string> HttpsJournalSource::Get(const std::string& target) {
                                              .timeout = absl::Seconds(30),
                                              .server_deadline = absl::Seconds(20),
                                              .only = endpoints_[next_ % endpoints_.size()]});
-  if (absl::Status status = AnswerStatus(answer); !status.ok()) return status;
+  if (absl::Status status = AnswerStatus(answer); !status.ok())
+    return ProblemCode(answer.body) == "archive_unavailable" ? WithCause(status, Cause::kArchiveUnavailable)
+                                                             : status;
   return answer.body;
 }
 

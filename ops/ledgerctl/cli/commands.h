@@ -52,5 +52,7 @@ CliCommand BackupReadCommand();
 CliCommand BackupResendCommand();
 CliCommand BackupAccessChangesCommand();
 CliCommand BackupSalvageCommand();
+CliCommand BackupExpireCommand();
+CliCommand BackupMarkDamagedCommand();
 
 }  // namespace paxledger

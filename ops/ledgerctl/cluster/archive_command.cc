@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/time/clock.h"
+#include "ops/ledgerctl/backup/archive_maintenance.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/cluster/archive_progress.h"
@@ -17,20 +18,20 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl archive";
-constexpr char kHelp[] = R"(Show the progress of the history archive, or wait for it.
+constexpr char kHelp[] = R"(Watch, verify, repair or copy the history archive.
 
 Usage: ledgerctl archive COMMAND [flags]
 
 Nodes that have an archive move history there when it is older than the setting archive.keep_local_s.
-These commands ask every node of the cluster. They need the scope cluster:read.
+`status` and `wait` need the scope cluster:read. The others need audit:read, and `repair` also cluster:write.
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
-  0  the status was shown, or nothing is due
+  0  success
   1  the request was rejected, or there is no archive to wait for
   2  the command line is wrong
-  3  the work did not finish within --timeout
-  4  a node did not respond
+  3  the work did not finish within --timeout, or an object cannot be read
+  4  a node or a store did not respond
 )";
 
 constexpr absl::Duration kPollInterval = absl::Milliseconds(250);
@@ -138,11 +139,19 @@ ExitCode WaitForArchive(const Arguments& arguments) {
 }  // namespace
 
 CliCommand ArchiveCliCommand() {
-  return {kName,
-          kHelp,
-          WithConnectionFlags({{"timeout", "DURATION", "600s", "how long to wait"}}),
-          kExitCodes,
-          {{"status", "", ShowArchiveStatus}, {"wait", "timeout", WaitForArchive}}};
+  return {
+      kName,
+      kHelp,
+      WithArchiveMaintenanceFlags(WithConnectionFlags({{"timeout", "DURATION", "600s", "how long to wait"}})),
+      kExitCodes,
+      {{"status", "", ShowArchiveStatus},
+       {"wait", "timeout", WaitForArchive},
+       {"verify", "", VerifyArchive},
+       {"repair",
+        "from identity scratch cluster archive archive-key",
+        RepairArchive,
+        {Needs("identity scratch cluster archive archive-key", "from")}},
+       {"copy", "archive archive-key to", CopyArchive}}};
 }
 
 }  // namespace paxledger

@@ -265,6 +265,33 @@ So the command ends even while payments continue. It fails if no node has an arc
 Examples:
   ledgerctl archive wait --timeout 30m
 )"},
+    {"ledgerctl archive verify", R"(Have the nodes read and check every object of the archive.
+
+Usage: ledgerctl archive verify [flags]
+
+Examples:
+  ledgerctl archive verify
+)"},
+    {"ledgerctl archive repair", R"(Rebuild the missing and damaged objects of the archive.
+
+Usage: ledgerctl archive repair [flags]
+
+A replica that still has the history uploads it again. For older history, give the backup and the archive.
+Payments continue, and you can safely run it again. See docs/operating/archive.md.
+
+Examples:
+  ledgerctl archive repair
+  ledgerctl archive repair --from file:/mnt/backup --identity backup.key --scratch scratch --archive file:/mnt/archive --archive-key archive.key
+)"},
+    {"ledgerctl archive copy", R"(Copy the archive to another store, and check that the copy is complete.
+
+Usage: ledgerctl archive copy --archive URL --archive-key FILE --to URL [flags]
+
+It copies only what the new store lacks. See docs/operating/archive.md.
+
+Examples:
+  ledgerctl archive copy --archive file:/mnt/archive --archive-key archive.key --to file:/mnt/new-archive
+)"},
 };
 
 }  // namespace

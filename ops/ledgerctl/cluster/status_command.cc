@@ -38,15 +38,23 @@ Exit codes:
 
 /// Whether `/readyz` says 200, per endpoint.
 std::vector<bool> ReadReady(Client& client) {
+  constexpr int kUnknownParameter = 400;  // of an older release, which always checks all shards
+  std::vector<int> statuses(client.endpoints(), kUnknownParameter);
   std::vector<bool> ready(client.endpoints());
-  size_t missing = client.endpoints();
-  for (size_t i = 0; i < client.endpoints(); ++i) {
-    client.Send({.target = "/readyz", .timeout = absl::Seconds(8), .only = i}, [&, i](ClientAnswer answer) {
-      ready[i] = answer.failure.ok() && answer.http_status == 200;
-      if (--missing == 0) client.Stop();
-    });
+  for (const char* target : {"/readyz?all_shards", "/readyz"}) {
+    size_t missing = 0;
+    for (size_t i = 0; i < client.endpoints(); ++i) {
+      if (statuses[i] != kUnknownParameter) continue;
+      ++missing;
+      client.Send({.target = target, .timeout = absl::Seconds(8), .only = i},
+                  [&, i](const ClientAnswer& answer) {
+                    statuses[i] = answer.http_status;
+                    ready[i] = answer.failure.ok() && answer.http_status == 200;
+                    if (--missing == 0) client.Stop();
+                  });
+    }
+    while (missing > 0) client.Run();
   }
-  while (missing > 0) client.Run();
   return ready;
 }
 

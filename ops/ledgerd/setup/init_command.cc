@@ -62,6 +62,7 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                                                      {"at", "TIME", "", ""},
                                                      {"cluster", "ID", "", ""},
                                                      {"drill", "", "", ""},
+                                                     {"pause", "", "", ""},
                                                      {"out", "FILE", "genesis.json", ""}},
                                                     words);
   if (!line.ok()) return line.status();
@@ -84,10 +85,10 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
   if (main_ledger != "together" && main_ledger != "spread")
     return absl::InvalidArgumentError("--main-ledger must be together or spread");
   const bool restores = line->Given("restore");
-  if (restores != line->Given("identity") ||
-      (!restores && (line->Given("at") || line->Given("cluster") || line->Given("drill"))))
+  if (restores != line->Given("identity") || (!restores && (line->Given("at") || line->Given("cluster") ||
+                                                            line->Given("drill") || line->Given("pause"))))
     return absl::InvalidArgumentError(
-        "--restore and --identity must be given together; --at, --cluster and --drill require both");
+        "--restore and --identity must be given together; --pause, --at, --cluster and --drill require both");
   if (restores && (line->Given("shards") || line->Given("main-ledger")))
     return absl::InvalidArgumentError(
         "--shards and --main-ledger cannot be used with --restore: the backup determines them");
@@ -96,7 +97,7 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                       *mode,
                       main_ledger == "together",
                       {line->Get("restore"), line->Get("identity"), line->Get("at"), line->Get("cluster"),
-                       line->Given("drill")}},
+                       line->Given("drill"), line->Given("pause")}},
                      line->Get("out")};
 }
 

@@ -47,6 +47,10 @@ void PrintCluster(const std::string& path, const NewCluster& cluster) {
   std::printf("guaranteed complete up to: %s\nsource: the data of cluster %s, generation %u\n",
               audit::TimeText(found.at_us).c_str(), found.books.books.id.c_str(),
               found.books.books.generation);
+  if (found.books.paused)
+    std::printf(
+        "scheduled transfers and expiries are paused until you run: ledgerctl cluster set timers.paused= "
+        "--at-once\n");
   if (found.entries_left > 0)
     std::printf("%llu later entries of the backup are left out\n",
                 static_cast<unsigned long long>(found.entries_left));

@@ -153,7 +153,7 @@ restore_step() {
   printf %s "$backup_key" >"$secrets/backup.key"
   chown -R paxledger: "$secrets"
   say "restoring"
-  as_service ledgerd restore --config $etc/ledgerd.json --from "$backup_url" --identity "$secrets/backup.key"
+  as_service ledgerd restore --config $etc/ledgerd.json --from "$backup_url" --identity "$secrets/backup.key" ${full_replay:+--full-replay}
   say "restored"
 }
 

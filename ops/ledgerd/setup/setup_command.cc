@@ -40,7 +40,7 @@ constexpr char kSetupHelp[] = R"(
       --days         The lifetime of the certificates, up to 3650. Default: 365.
 
   ledgerd setup deploy [--only NODE,...] [--ssh-user root] [--overwrite] [--no-start] [--wait 60] [--ca FILE]
-                       [--from URL --identity KEY [--replace]]
+                       [--from URL --identity KEY [--replace] [--full-replay]]
       Installs each node's files in /etc/paxledger on its server through SSH, starts the service, and waits
       until the nodes are ready. It checks all servers before it changes any, and never restarts a node.
       --ssh-user     A user other than root needs sudo without a password.
@@ -48,6 +48,7 @@ constexpr char kSetupHelp[] = R"(
       --wait         Seconds to wait for the nodes, or 0. --ca verifies them. Default: the folder's ca.pem.
       --from         Loads this backup on each server first, for a folder from `ledgerd setup restore`.
       --replace      Reuses servers of the old cluster: stops their nodes, and moves their data aside.
+      --full-replay  Ignores the backup's snapshots, and replays the journal from the first entry.
 
   ledgerd setup add-node NAME --dc DC --host HOST [NODE FLAGS]
       Creates the files of another node, with the configuration of an existing one. A new data centre gets a
@@ -57,7 +58,7 @@ constexpr char kSetupHelp[] = R"(
       Issues new certificates for the existing keys. Install them with `ledgerd setup deploy`.
 
   ledgerd setup restore --old DIR --folder DIR --from URL --identity KEY [--at TIME] [--cluster ID] [--drill]
-                        [--nodes dc1=HOST,...] [NODE FLAGS]
+                        [--pause] [--nodes dc1=HOST,...] [NODE FLAGS]
       Creates the folder of a cluster that starts from a backup. It keeps the CA, the signing keys, the signing
       secret and the configuration of the folder --old, and issues certificates for the new cluster id. Without
       --nodes, it uses the old hosts. The other flags are the same as for `ledgerd init --restore`.
@@ -280,8 +281,8 @@ absl::Status RestoreCommand(const Arguments& line) {
   if (absl::Status complete = CheckSecrets(*old); !complete.ok()) return complete;
   const auto specs = line.Given("nodes") ? ReadNodeList(line, *old) : ReuseNodeList(line, *old);
   if (!specs.ok()) return specs.status();
-  const RestoreRequest source{line.Get("from"), line.Get("identity"), line.Get("at"), line.Get("cluster"),
-                              line.Given("drill")};
+  const RestoreRequest source{line.Get("from"),    line.Get("identity"), line.Get("at"),
+                              line.Get("cluster"), line.Given("drill"),  line.Given("pause")};
   const absl::StatusOr<NewCluster> planned =
       PlanCluster({MembersOf(*specs), 0, old->genesis.mode, true, source});
   if (!planned.ok()) return planned.status();
@@ -353,6 +354,7 @@ absl::Status DeployCommand(const Arguments& line) {
   if (restores != line.Given("identity") || (line.Given("replace") && !restores))
     return absl::InvalidArgumentError(
         "--from and --identity must be given together, and --replace needs both");
+  if (line.Given("full-replay") && !restores) return absl::InvalidArgumentError("--full-replay needs --from");
   const absl::StatusOr<SetupFolder> folder = OpenExistingFolder(line.Get("folder"));
   if (!folder.ok()) return folder.status();
   if (absl::Status complete = CheckSecrets(*folder); !complete.ok()) return complete;
@@ -368,6 +370,7 @@ absl::Status DeployCommand(const Arguments& line) {
                       .backup_url = line.Get("from"),
                       .backup_key = *key,
                       .replace = line.Given("replace"),
+                      .full_replay = line.Given("full-replay"),
                       .overwrite = line.Given("overwrite"),
                       .start = !line.Given("no-start"),
                       .wait = absl::Seconds(*wait),
@@ -405,14 +408,15 @@ std::map<std::string, Subcommand> Subcommands() {
                    {"nodes"}};
   all["restore"] = {RestoreCommand,
                     with_node_flags({value("old"), value("from"), value("identity"), value("at"),
-                                     value("cluster"), toggle("drill"), value("nodes")}),
+                                     value("cluster"), toggle("drill"), toggle("pause"), value("nodes")}),
                     {"old", "folder", "from", "identity"}};
   all["add-node"] = {AddNodeCommand, with_node_flags({value("dc"), value("host")}), {"dc", "host"}, 1};
   all["renew"] = {RenewCommand, {value("only"), value("https-names"), value("days", "365")}, {}};
-  all["deploy"] = {DeployCommand,
-                   {value("only"), value("ssh-user", "root"), toggle("overwrite"), toggle("no-start"),
-                    value("wait", "60"), value("ca"), value("from"), value("identity"), toggle("replace")},
-                   {}};
+  all["deploy"] = {
+      DeployCommand,
+      {value("only"), value("ssh-user", "root"), toggle("overwrite"), toggle("no-start"), value("wait", "60"),
+       value("ca"), value("from"), value("identity"), toggle("replace"), toggle("full-replay")},
+      {}};
   all["stop"] = {StopCommand, {value("only"), value("ssh-user", "root")}, {}};
   for (auto& [name, command] : all) command.flags.push_back(value("folder", "paxledger-setup"));
   return all;

@@ -90,6 +90,7 @@ std::string ScriptFor(const std::string& step, const SetupFolder& folder, const 
       {"backup_key", step == "restore" ? options.backup_key : ""},
       {"drill", flag(genesis.books().drill)},
       {"replace", flag(options.replace)},
+      {"full_replay", flag(options.full_replay)},
       {"overwrite", flag(options.overwrite)},
       {"start", flag(options.start)}};
   std::string script = ServerSteps();
@@ -181,7 +182,7 @@ absl::Status RunInTurn(const std::string& step, const SetupFolder& folder, std::
 absl::Status AwaitReady(const NodeSpec& spec, const std::string& ca_file, absl::Time deadline) {
   const absl::Status ready = RepeatUntilSuccess({.endpoint = EndpointOf(spec),
                                                  .ca_file = ca_file,
-                                                 .path = "/readyz",
+                                                 .path = "/readyz?all_shards",
                                                  .timeout = absl::Seconds(3),
                                                  .pause = absl::Milliseconds(200)},
                                                 [&] { return absl::Now() >= deadline; });

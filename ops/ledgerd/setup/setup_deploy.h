@@ -14,11 +14,12 @@
 namespace paxledger {
 
 struct DeployOptions {
-  std::string ssh_user;    // anyone but root needs sudo
-  std::string backup_url;  // empty: nothing is restored
-  std::string backup_key;  // the key itself
-  bool replace = false;    // move the data of the restored cluster's predecessor aside
-  bool overwrite = false;  // replace files that differ on a server
+  std::string ssh_user;      // anyone but root needs sudo
+  std::string backup_url;    // empty: nothing is restored
+  std::string backup_key;    // the key itself
+  bool replace = false;      // move the data of the restored cluster's predecessor aside
+  bool full_replay = false;  // ignore the backup's snapshots
+  bool overwrite = false;    // replace files that differ on a server
   bool start = true;
   absl::Duration wait;  // for the nodes to be ready
   std::string ca_file;  // verifies their HTTPS certificates

@@ -31,6 +31,7 @@ resources:
 hostMemory: false
 
 extraArgs: []  # for `ledgerd run` and `ledgerd rejoin`, for example --default-settings
+envSecret: ""  # a Secret with environment variables for the nodes, such as the AWS_ACCESS_KEY_ID of an archive
 serviceAccountName: ""
 priorityClassName: ""
 podAnnotations: {}

@@ -63,7 +63,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
   for (RouteId route : {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement})
     rows.push_back({route, {Scope::kAccountsRead}, ""});
-  for (RouteId route : {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums})
+  for (RouteId route :
+       {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums, kArchiveSegments})
     rows.push_back({route, {Scope::kAccountsRead, Scope::kTransfersRead}, "{}", "0"});
   for (RouteId route : {kCaptureTransaction, kVoidTransaction}) rows.push_back({route, {}, "{}", "hold-1"});
   for (RouteId route : {kAdjustHold, kAdjustTransaction})
@@ -114,6 +115,7 @@ const std::vector<Row>& Table() {
       {RouteId::kReplaceClusterNode, kNothing, "{}"},
       {RouteId::kTrustDisk, kNothing, "{}"},
       {RouteId::kAcceptClock, kNothing, "{}"},
+      {RouteId::kRepairArchiveSegment, kNothing, "{}", "0"},
       {RouteId::kPutClusterLevel, kNothing, "{}"},
       {RouteId::kPutClusterShard, kNothing, "{}", "0"},
       // What they are for.
@@ -315,12 +317,31 @@ std::vector<Doorway> Doorways() {
        About::kAllLedgers,
        {kAuditStatus, kAuditClassSums, kAuditJournal, kAuditAccounts, kPostAuditReport, kListAuditReports,
         kReadAuditReport, kTreeHeads, kTreeConsistency, kPostReconciliation, kListReconciliations,
-        kReadReconciliation, kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal}},
-      {"operator", About::kAllLedgers, {kCluster,    kClusterNodes, kPutClusterNode,  kReplaceClusterNode,
-                                        kTrustDisk,  kAcceptClock,  kPutClusterLevel, kPutClusterShard,
-                                        kMetrics,    kSettings,     kPutSetting,      kChanges,
-                                        kUndoChange, kAlerts,       kFigures,         kDrills,
-                                        kPostDrill,  kBackups,      kPostMapping,     kNodeStatus}},
+        kReadReconciliation, kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal,
+        kArchiveSegments}},
+      {"operator",
+       About::kAllLedgers,
+       {kCluster,
+        kClusterNodes,
+        kPutClusterNode,
+        kReplaceClusterNode,
+        kTrustDisk,
+        kAcceptClock,
+        kPutClusterLevel,
+        kPutClusterShard,
+        kMetrics,
+        kSettings,
+        kPutSetting,
+        kChanges,
+        kUndoChange,
+        kAlerts,
+        kFigures,
+        kDrills,
+        kPostDrill,
+        kBackups,
+        kPostMapping,
+        kNodeStatus,
+        kRepairArchiveSegment}},
   };
   for (Doorway& doorway : DoorwaysOfLedgers()) all.push_back(std::move(doorway));
   return all;

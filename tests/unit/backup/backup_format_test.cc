@@ -90,8 +90,9 @@ TEST_F(BackupFormat, ALostSliceIsAHoleUntilAnotherWriterHasIt) {
   Write(first, 5);
   store_.objects.erase(SliceName(kCluster, "a", 4, 4));
   EXPECT_TRUE(Read().has_hole());
-  EXPECT_EQ(Read().whole, std::vector<Mark>{Mark{}});
-  SliceWriter second = Begin("b", 0);
+  EXPECT_EQ(Read().whole, std::vector<Mark>{At(3)});
+  EXPECT_EQ(Read().writers[0].before_gap.complete_at_us, 7);
+  SliceWriter second = Begin("b", 3);
   Write(second, 6);
   EXPECT_EQ(Read().whole, std::vector<Mark>{At(6)});
 }
@@ -103,7 +104,27 @@ TEST_F(BackupFormat, WhatWasCheckedIsNotCopiedAgain) {
   Write(writer, 5);
   store_.objects.erase(SliceName(kCluster, "a", 5, 5));
   EXPECT_FALSE(*writer.CheckStored());
+  EXPECT_EQ(Read().whole, std::vector<Mark>{At(4)});
+}
+
+TEST_F(BackupFormat, ADamagedHeadMovesTheGapBack) {
+  SliceWriter writer = Begin("a", 0);
+  Write(writer, 5);
+  store_.objects.erase(SliceName(kCluster, "a", 4, 4));
+  store_.objects[SliceName(kCluster, "a", 3, 3)].resize(30);
+  EXPECT_EQ(Read().whole, std::vector<Mark>{At(2)});
+}
+
+TEST_F(BackupFormat, TheSlicesStandInForLostDocuments) {
+  SliceWriter writer = Begin("a", 0);
+  writer.set_main_ledger("spread");
+  Write(writer, 3);
+  for (const std::string& name :
+       {StartName(kCluster, "a"), NewestName(kCluster, "a"), ProgressName(kCluster, "a", 4)})
+    store_.objects.erase(name);
+  EXPECT_THAT(*ListBackups(store_), testing::ElementsAre(kCluster));
   EXPECT_EQ(Read().whole, std::vector<Mark>{At(3)});
+  EXPECT_FALSE(Read().has_hole());
 }
 
 TEST_F(BackupFormat, TwoHistoriesAreNoticed) {

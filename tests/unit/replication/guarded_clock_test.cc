@@ -58,6 +58,23 @@ class GuardedClockTest : public testing::Test {
   std::optional<GuardedClock> clock_;
 };
 
+TEST_F(GuardedClockTest, ADataCentreHasOneVoteHoweverManyNodesItHas) {
+  Start(10 * kDayUs, 5);
+  clock_->set_data_centres(
+      {{ReplicaId{2}, {}}, {ReplicaId{3}, {}}, {ReplicaId{4}, ReplicaId{4}}, {ReplicaId{5}, ReplicaId{5}}});
+  Hear(2, 10 * kDayUs, ClockStanding::kStarting);
+  Hear(3, 10 * kDayUs, ClockStanding::kStarting);
+  Pass(5 * kSecondUs);
+  EXPECT_FALSE(clock_->usable());
+  Hear(4, 0, ClockStanding::kStarting);
+  Pass(5 * kSecondUs);
+  EXPECT_TRUE(clock_->usable());
+  EXPECT_EQ(Error(), 0);
+  Hear(5, 0, ClockStanding::kStarting);
+  EXPECT_EQ(clock_->Read().standing, ClockStanding::kConfirmed);
+  EXPECT_EQ(Error(), 0);
+}
+
 TEST_F(GuardedClockTest, FollowsAStepUpToTheAllowedSkew) {
   StartConfirmed();
   machine_.error_us = kSkewUs;

@@ -84,8 +84,6 @@ TEST(SegmentFormat, NoticesEveryChangedByteAndAWrongKey) {
   store.bytes = object;
   EXPECT_TRUE(
       absl::IsPermissionDenied(FetchSegment(store, ShardId{}, segment, {std::string(32, 'x')}).status()));
-  EXPECT_TRUE(absl::IsPermissionDenied(ProbeSegment(store, "", {std::string(32, 'x')})));
-  EXPECT_TRUE(ProbeSegment(store, "", keys).ok());
 }
 
 TEST(SegmentFormat, TheNameFollowsFromContentClusterAndAttempt) {

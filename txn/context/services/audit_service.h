@@ -24,6 +24,11 @@ class AuditService {
   /// Errors: kOutOfRange  the tree has fewer transfers than that
   ///         kUnavailable, kDeadlineExceeded
   virtual void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) = 0;
+  /// Errors: kUnavailable, kDeadlineExceeded
+  virtual void ListSegments(SegmentListQuestion question, Deadline deadline,
+                            DoneOr<SegmentListAnswer> done) = 0;
+  virtual void RepairSegment(SegmentRepairQuestion question, Deadline deadline,
+                             DoneOr<SegmentRepairAnswer> done) = 0;
   /// `indexes`: per shard, an index whose digests are wanted; may be empty.
   virtual void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) = 0;
   /// By shard, how the states of all its members compare now, wherever they are; who does not answer was compared at index 0.

@@ -47,6 +47,8 @@ class ClusterService {
   virtual void ListDoubtful(Done<std::vector<DoubtfulTransaction>> done) = 0;
   /// A quorum answers and every shard has caught up with what it knew when it started.
   virtual void Ready(Done<absl::Status> done) = 0;
+  /// The same, but it ignores shards without a majority, as long as one has a majority.
+  virtual void ReadyForSomeShard(Done<absl::Status> done) { Ready(std::move(done)); }
   /// As of now, without a wait. Null: there is no cluster behind this service.
   virtual std::shared_ptr<const FleetView> fleet() const = 0;
   virtual uint32_t shards() const = 0;

@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "replication/store/damage.h"
 
 namespace paxledger {
 
@@ -46,6 +47,7 @@ std::string PrefixEnd(std::string_view prefix) {
 }
 
 void StopOnDamage(const absl::Status& status) {
+  ReportDamage(DiskDamage::kRow, status).IgnoreError();
   CheckFailed(ToStd(status.message()), std::source_location::current());
 }
 

@@ -329,9 +329,11 @@ void FollowUpTable::AddRow(std::string_view key, std::string_view value, Multise
   digest->Add(digest->Element(ElementBytes(key, value)));
 }
 
-std::vector<std::string> FollowUpTable::ExpiredHolds(LogTime now, size_t limit) const {
+std::vector<std::string> FollowUpTable::ExpiredHolds(LogTime now, size_t limit,
+                                                     const std::pair<LogTime, std::string>& after) const {
   std::vector<std::string> expired;
-  for (const auto& [at, key] : expirations_) {
+  for (auto hold = expirations_.upper_bound(after); hold != expirations_.end(); ++hold) {
+    const auto& [at, key] = *hold;
     if (at > now || expired.size() == limit) break;
     expired.push_back(key);
   }

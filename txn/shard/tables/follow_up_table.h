@@ -104,7 +104,8 @@ class FollowUpTable {
   std::vector<const FollowUp*> OpenLegs(std::string_view transaction) const;
 
   /// Open holds that expire at `now` or before, the earliest first.
-  std::vector<std::string> ExpiredHolds(LogTime now, size_t limit) const;
+  std::vector<std::string> ExpiredHolds(LogTime now, size_t limit,
+                                        const std::pair<LogTime, std::string>& after = {}) const;
   /// Ids of open holds of `ledger` that are wanted, above `after`, in order.
   std::vector<std::string> OpenHolds(std::string_view ledger, std::string_view after, size_t limit,
                                      const std::function<bool(const FollowUp&)>& wanted) const;

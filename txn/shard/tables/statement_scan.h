@@ -41,6 +41,9 @@ class StatementScan {
   /// Errors: kDataLoss  a row is damaged or missing
   absl::StatusOr<Progress> Step(StatementTable& table, size_t lines_max);
 
+  /// The entry whose row the next step reads, or the largest index if it reads none.
+  LogIndex next_entry() const { return walking_ ? place_.index : LogIndex{UINT64_MAX}; }
+
   // Once done.
   const std::vector<LedgerLine>& lines() const { return lines_; }
   std::vector<LedgerLine> TakeLines() { return std::move(lines_); }

@@ -483,6 +483,38 @@ class AsyncClientOperations(AsyncCaller):
         )
         return result
 
+    async def read_archive_segments(
+        self,
+        shard: int,
+        *,
+        after: int | None = None,
+        verify: bool | None = None,
+        limit: int | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.ArchiveSegments:
+        """List or verify a shard's archived segments. Requires the scope `audit:read`. Lists the objects of the archive that the
+        shard uses, oldest first. `ledgerctl archive verify` calls this.
+
+        GET /v1/audit/archive/{shard}
+
+        Args:
+            after: Lists the segments that end after this journal entry.
+            verify: Reads and checks each object. The page ends early if that takes half of the request's timeout.
+        """
+        result: models.ArchiveSegments = await self._call(
+            _routes.READ_ARCHIVE_SEGMENTS,
+            options,
+            path={
+                "shard": shard,
+            },
+            query={
+                "after": given(after),
+                "verify": given(verify),
+                "limit": given(limit),
+            },
+        )
+        return result
+
     async def read_audit_class_sums(
         self,
         shard: int,
@@ -737,6 +769,37 @@ class AsyncClientOperations(AsyncCaller):
                 "node_id": node_id,
             },
             body={},
+        )
+        return result
+
+    async def repair_archive_segment(
+        self,
+        shard: int,
+        *,
+        last_entry: int,
+        record: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.RepairArchiveSegmentResult:
+        """Replace a damaged object of the archive. Requires the scope `cluster:write`. If the segment's object can be read, nothing
+        changes. Otherwise a node in another data centre checks the new object against the journal's hash chain, and the shard
+        records it. `ledgerctl archive repair` calls this. It is safe to repeat.
+
+        PUT /v1/cluster/archive/{shard}
+
+        Args:
+            last_entry: The journal entry at which the segment ends.
+            record: The record of an uploaded replacement, in base64. Without it, a replica writes one from its own disk.
+        """
+        result: models.RepairArchiveSegmentResult = await self._call(
+            _routes.REPAIR_ARCHIVE_SEGMENT,
+            options,
+            path={
+                "shard": shard,
+            },
+            body={
+                "last_entry": last_entry,
+                "record": given(record),
+            },
         )
         return result
 

@@ -216,6 +216,9 @@ READ_AUDIT_JOURNAL = Route(
 READ_AUDIT_ACCOUNTS = Route(
     "GET", "/v1/audit/accounts/{shard}", bytes, None,
     writes=False, identity="itself", shape="any", accepts_202=False, priority=4)
+READ_ARCHIVE_SEGMENTS = Route(
+    "GET", "/v1/audit/archive/{shard}", models.ArchiveSegments, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=4)
 READ_AUDIT_CLASS_SUMS = Route(
     "GET", "/v1/audit/class-sums/{shard}", bytes, None,
     writes=False, identity="itself", shape="any", accepts_202=False, priority=4)
@@ -246,6 +249,9 @@ TRUST_DISK = Route(
 ACCEPT_CLOCK = Route(
     "POST", "/v1/cluster/nodes/{node_id}/accept-clock", models.AcceptedClock, None,
     writes=True, identity="none", shape="object", accepts_202=False, priority=-1)
+REPAIR_ARCHIVE_SEGMENT = Route(
+    "PUT", "/v1/cluster/archive/{shard}", models.RepairArchiveSegmentResult, params.SegmentRepair,
+    writes=True, identity="itself", shape="object", accepts_202=False, priority=-1)
 SET_FORMAT_LEVEL = Route(
     "PUT", "/v1/cluster/format-level", models.ClusterChange, params.FormatLevelRequest,
     writes=True, identity="request", shape="object", accepts_202=False, priority=-1)

@@ -315,6 +315,25 @@ class ApprovalRules(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ArchiveSegment(Model):
+    first_entry: int
+    last_entry: int
+    object: str
+    """Its name in the store."""
+    bytes: int
+    record: str
+    """The segment's record in the journal, in base64."""
+    error: str | None = None
+    """Why the object cannot be read. Without `verify`, only damage that the node has already found."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ArchiveSegments(Model):
+    segments: list[ArchiveSegment]
+    has_more: bool
+
+
+@dataclass(frozen=True, kw_only=True)
 class JobProgress(Model):
     done: int
     total: int
@@ -2138,6 +2157,12 @@ class RecordPage(Model):
     data: list[RecordPageItem]
     has_more: bool
     next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RepairArchiveSegmentResult(Model):
+    object: str
+    """Its name in the store."""
 
 
 @dataclass(frozen=True, kw_only=True)

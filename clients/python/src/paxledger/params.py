@@ -656,6 +656,13 @@ class RotateWebhookSecretRequest(TypedDict, total=False):
     """How long the previous credential stays valid. Defaults to 86400."""
 
 
+class SegmentRepair(TypedDict, total=False):
+    last_entry: Required[int]
+    """The journal entry at which the segment ends."""
+    record: Text
+    """The record of an uploaded replacement, in base64. Without it, a replica writes one from its own disk."""
+
+
 class SettingRequest(TypedDict, total=False):
     value: Required[Text]
     """The new value. An empty string removes the value."""

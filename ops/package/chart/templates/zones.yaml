@@ -73,7 +73,7 @@ spec:
           {{- include "paxledger.container" $ | nindent 10 }}
           command: [python3, /opt/paxledger/recover.py]
           args: [--config, /etc/paxledger/ledgerd.json, restore, --from, {{ quote $restore.from }}, --identity, /etc/paxledger-restore/backup.key]
-          {{- with $restore.envSecret }}
+          {{- with $restore.envSecret | default $.Values.envSecret }}
           envFrom: [{secretRef: {name: {{ quote . }}}}]
           {{- end }}
           resources: {{ toJson $.Values.resources }}
@@ -101,6 +101,9 @@ spec:
           args: {{ concat $arguments $.Values.extraArgs | toJson }}
           startupProbe: {httpGet: {path: /livez, port: https, scheme: HTTPS}, periodSeconds: 5, failureThreshold: 720}
           livenessProbe: {httpGet: {path: /livez, port: https, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
+          {{- end }}
+          {{- with $.Values.envSecret }}
+          envFrom: [{secretRef: {name: {{ quote . }}}}]
           {{- end }}
           readinessProbe: {httpGet: {path: /readyz, port: https, scheme: HTTPS}, periodSeconds: 2, failureThreshold: 2}
           ports: [{name: https, containerPort: 7101}, {name: peers, containerPort: 7201}]

@@ -5,6 +5,7 @@ import io.paxledger.model.AcceptedClock;
 import io.paxledger.model.AccessNote;
 import io.paxledger.model.AccessNotePage;
 import io.paxledger.model.AlertList;
+import io.paxledger.model.ArchiveSegments;
 import io.paxledger.model.AuditReport;
 import io.paxledger.model.AuditStatus;
 import io.paxledger.model.BackupList;
@@ -46,6 +47,7 @@ import io.paxledger.model.NewKey;
 import io.paxledger.model.NodeReplacement;
 import io.paxledger.model.NodeRequest;
 import io.paxledger.model.NodeStatus;
+import io.paxledger.model.ReadArchiveSegmentsQuery;
 import io.paxledger.model.ReadAuditAccountsQuery;
 import io.paxledger.model.ReadAuditClassSumsQuery;
 import io.paxledger.model.ReadAuditJournalQuery;
@@ -57,7 +59,9 @@ import io.paxledger.model.Reconciliation;
 import io.paxledger.model.ReconciliationInput;
 import io.paxledger.model.RecordPage;
 import io.paxledger.model.RecordPageItem;
+import io.paxledger.model.RepairArchiveSegmentResult;
 import io.paxledger.model.RollbackRequest;
+import io.paxledger.model.SegmentRepair;
 import io.paxledger.model.SettingChangeList;
 import io.paxledger.model.SettingList;
 import io.paxledger.model.SettingRequest;
@@ -441,6 +445,33 @@ public abstract class ClientOperations {
   }
 
   /**
+   * List or verify a shard's archived segments. Requires the scope <code>audit:read</code>. Lists the objects of the archive that
+   * the shard uses, oldest first. <code>ledgerctl archive verify</code> calls this. Calls <code>GET
+   * /v1/audit/archive/{shard}</code>.
+   */
+  public ArchiveSegments readArchiveSegments(long shard) {
+    return readArchiveSegments(shard, new ReadArchiveSegmentsQuery(), new RequestOptions());
+  }
+
+  /**
+   * List or verify a shard's archived segments. Requires the scope <code>audit:read</code>. Lists the objects of the archive that
+   * the shard uses, oldest first. <code>ledgerctl archive verify</code> calls this. Calls <code>GET
+   * /v1/audit/archive/{shard}</code>.
+   */
+  public ArchiveSegments readArchiveSegments(long shard, ReadArchiveSegmentsQuery query) {
+    return readArchiveSegments(shard, query, new RequestOptions());
+  }
+
+  /**
+   * List or verify a shard's archived segments. Requires the scope <code>audit:read</code>. Lists the objects of the archive that
+   * the shard uses, oldest first. <code>ledgerctl archive verify</code> calls this. Calls <code>GET
+   * /v1/audit/archive/{shard}</code>.
+   */
+  public ArchiveSegments readArchiveSegments(long shard, ReadArchiveSegmentsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_ARCHIVE_SEGMENTS, options, shard).query(query.toJson()), Json.type(ArchiveSegments.class));
+  }
+
+  /**
    * Read a shard's raw class sums. Requires the scope <code>audit:read</code>. Returns a binary page
    * (<code>docs/internals/formats.md#audit-pages</code>). It contains this data centre's sums for each class of a ledger's chart,
    * as of the journal index given in the page. The auditor compares them with its own. Calls <code>GET
@@ -637,6 +668,26 @@ public abstract class ClientOperations {
    */
   public AcceptedClock acceptClock(String nodeId, RequestOptions options) {
     return Call.run(transport, new Request(Routes.ACCEPT_CLOCK, options, nodeId).body(Map.of()), Json.type(AcceptedClock.class));
+  }
+
+  /**
+   * Replace a damaged object of the archive. Requires the scope <code>cluster:write</code>. If the segment's object can be read,
+   * nothing changes. Otherwise a node in another data centre checks the new object against the journal's hash chain, and the
+   * shard records it. <code>ledgerctl archive repair</code> calls this. It is safe to repeat. Calls <code>PUT
+   * /v1/cluster/archive/{shard}</code>.
+   */
+  public RepairArchiveSegmentResult repairArchiveSegment(long shard, SegmentRepair body) {
+    return repairArchiveSegment(shard, body, new RequestOptions());
+  }
+
+  /**
+   * Replace a damaged object of the archive. Requires the scope <code>cluster:write</code>. If the segment's object can be read,
+   * nothing changes. Otherwise a node in another data centre checks the new object against the journal's hash chain, and the
+   * shard records it. <code>ledgerctl archive repair</code> calls this. It is safe to repeat. Calls <code>PUT
+   * /v1/cluster/archive/{shard}</code>.
+   */
+  public RepairArchiveSegmentResult repairArchiveSegment(long shard, SegmentRepair body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.REPAIR_ARCHIVE_SEGMENT, options, shard).body(body.toJson()), Json.type(RepairArchiveSegmentResult.class));
   }
 
   /**

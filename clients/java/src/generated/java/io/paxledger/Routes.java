@@ -144,6 +144,8 @@ final class Routes {
       false, Route.Identity.ITSELF, Route.Shape.ANY, false, -1);
   static final Route READ_AUDIT_ACCOUNTS = new Route("GET", "/v1/audit/accounts/{shard}",
       false, Route.Identity.ITSELF, Route.Shape.ANY, false, 4);
+  static final Route READ_ARCHIVE_SEGMENTS = new Route("GET", "/v1/audit/archive/{shard}",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
   static final Route READ_AUDIT_CLASS_SUMS = new Route("GET", "/v1/audit/class-sums/{shard}",
       false, Route.Identity.ITSELF, Route.Shape.ANY, false, 4);
   static final Route READ_TREE_HEADS = new Route("GET", "/v1/audit/tree-heads",
@@ -164,6 +166,8 @@ final class Routes {
       true, Route.Identity.NONE, Route.Shape.OBJECT, false, -1);
   static final Route ACCEPT_CLOCK = new Route("POST", "/v1/cluster/nodes/{node_id}/accept-clock",
       true, Route.Identity.NONE, Route.Shape.OBJECT, false, -1);
+  static final Route REPAIR_ARCHIVE_SEGMENT = new Route("PUT", "/v1/cluster/archive/{shard}",
+      true, Route.Identity.ITSELF, Route.Shape.OBJECT, false, -1);
   static final Route SET_FORMAT_LEVEL = new Route("PUT", "/v1/cluster/format-level",
       true, Route.Identity.REQUEST, Route.Shape.OBJECT, false, -1);
   static final Route PUT_SHARD = new Route("PUT", "/v1/cluster/shards/{shard}",

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/json/json_objects.h"
+#include "ledger/transfer.h"
+
+namespace paxledger::backup {
+
+/// A committed transaction of a backup.
+struct RecordedTransaction {
+  Transaction transaction;
+  int64_t at_us = 0;
+  std::vector<Amount> amounts{};        // that each transfer moved or held
+  std::vector<std::string> original{};  // see RequestOf
+  std::vector<std::string>
+      legs{};  // of a request on an order: the leg of the order that each transfer acts on
+};
+
+/// Whether the request's amounts depend on the state, as with `up_to`, `rest` or sources, and its dry run shows other amounts than the recorded ones.
+bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::json::object& dry_run);
+
+/// The same transaction with a request that states the recorded amounts.
+Transaction WithRecordedAmounts(const RecordedTransaction& recorded);
+
+}  // namespace paxledger::backup
