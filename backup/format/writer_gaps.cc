@@ -34,10 +34,11 @@ absl::Status AddUnannounced(ObjectStore& store, const std::string& cluster_id, W
   return absl::OkStatus();
 }
 
-/// Goes back from the gap until it has seen each shard. At a damaged head, it moves the gap there and returns that error.
-absl::Status ReadBackFromGap(ObjectStore& store, const std::string& cluster_id, WriterView* writer) {
+/// Goes back from the slice `gap` until it has seen each shard. At a damaged head, it moves `gap` there and returns that error.
+absl::Status ReadBackFromGap(ObjectStore& store, const std::string& cluster_id, uint64_t* gap,
+                             WriterView* writer) {
   const Standing& newest = writer->newest;
-  const bool is_after_check = writer->first_missing > newest.checked_number && !newest.checked.empty();
+  const bool is_after_check = *gap > newest.checked_number && !newest.checked.empty();
   Standing& reach = writer->before_gap = {};
   reach.shards = is_after_check ? newest.checked : writer->start.shards;
   std::set<uint32_t> unseen;
@@ -46,9 +47,9 @@ absl::Status ReadBackFromGap(ObjectStore& store, const std::string& cluster_id, 
   }
   const std::vector<SliceObject> objects = WithoutJoinedParts(writer->slices);
   for (auto object = objects.rbegin(); object != objects.rend() && !unseen.empty(); ++object) {
-    if (object->last >= writer->first_missing) continue;
+    if (object->last >= *gap) continue;
     const absl::StatusOr<SliceHead> head = HeadOfObject(store, cluster_id, *writer, *object);
-    if (IsMissingOrDamaged(head.status())) writer->first_missing = object->first;
+    if (IsMissingOrDamaged(head.status())) *gap = object->first;
     if (!head.ok()) return head.status();
     reach.complete_at_us = std::max(reach.complete_at_us, head->complete_at_us);
     for (const ShardPart& part : head->parts) {
@@ -63,8 +64,8 @@ absl::Status ReadBackFromGap(ObjectStore& store, const std::string& cluster_id, 
 
 absl::Status FindReach(ObjectStore& store, const std::string& cluster_id, WriterView* writer) {
   if (writer->first_missing == 0) return AddUnannounced(store, cluster_id, writer);
-  for (;;) {
-    absl::Status read = ReadBackFromGap(store, cluster_id, writer);
+  for (uint64_t gap = writer->first_missing;;) {
+    absl::Status read = ReadBackFromGap(store, cluster_id, &gap, writer);
     if (!IsMissingOrDamaged(read)) return read;
   }
 }

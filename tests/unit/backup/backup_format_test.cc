@@ -201,11 +201,11 @@ TEST_F(BackupFormat, ADamagedDocumentIsNamedAndTheOthersAreRead) {
   EXPECT_EQ(Read().damaged.size(), 1U);
 }
 
-TEST_F(BackupFormat, DamagedProgressIsReportedAndTheOneBeforeIsUsed) {
+TEST_F(BackupFormat, DamagedProgressIsReportedAndLosesNoSlice) {
   SliceWriter writer = Begin("a", 0);
   Write(writer, 3);
   store_.objects[ProgressName(kCluster, "a", 4)] = "{";
-  EXPECT_EQ(Read().whole, std::vector<Mark>{At(2)});
+  EXPECT_EQ(Read().whole, std::vector<Mark>{At(3)});
   EXPECT_EQ(Read().damaged.size(), 1U);
   std::erase_if(store_.objects,
                 [](const auto& object) { return absl::StrContains(object.first, "progress"); });
