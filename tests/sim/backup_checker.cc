@@ -129,12 +129,11 @@ std::string CheckBackup(SimCluster& cluster, uint64_t seed) {
       door.seen.push_back(
           static_cast<uint64_t>(std::upper_bound(of.begin(), of.end(), until_us) - of.begin()));
     }
-    if (copy < kCopies && random.Chance(1, 4)) {
-      store.loses_next = true;
-      Mark("backup.object_lost");
-    }
+    const bool lossy = copy < kCopies && random.Chance(1, 4);
+    if (lossy) Mark("backup.object_lost");
     for (backup::Copier& copier : copiers) {
       if (copy < kCopies && random.Chance(1, 3)) continue;
+      store.loses_next = lossy;  // for each copier, or the other one would cover the gap
       for (const int64_t end_us = clock.now_us + kCopyUs; clock.now_us < end_us;) {
         const absl::StatusOr<int64_t> wait_us = copier.Turn();
         if (!wait_us.ok()) return absl::StrCat("the backup stopped: ", wait_us.status().message());

@@ -18,7 +18,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-FOLDERS = ("base", "ledger", "replication", "cluster", "txn", "audit", "api", "ops")
+FOLDERS = ("base", "ledger", "replication", "cluster", "txn", "audit", "api", "backup", "object_store", "services", "warehouse", "ops")
 # What a run says that only waited in vain. Good enough for a bug of liveness, and for no other.
 IN_VAIN = ("not everything was decided", "nothing is on its way", "in time", "stays in doubt", "do not converge")
 SEED_ARGUMENTS = ("--seconds", "20", "--transfers", "300")
