@@ -52,7 +52,7 @@ absl::Status ListSegmentsOfShard(Client& client, ShardId shard, const SegmentQue
 absl::StatusOr<std::vector<ClusterSegment>> ListClusterSegments(Client& client, const SegmentQuery& query) {
   std::vector<ClusterSegment> segments;
   for (ShardId shard; shard.value < limits::kShardsMax; ++shard.value) {
-    const absl::Status listed = ListSegmentsOfShard(client, shard, query, &segments);
+    absl::Status listed = ListSegmentsOfShard(client, shard, query, &segments);
     if (absl::IsNotFound(listed)) break;
     if (!listed.ok()) return listed;
   }

@@ -67,8 +67,7 @@ absl::StatusOr<std::vector<LostChange>> FindLostAccessChanges(const BackupSource
     if (entry.shard == kAccessShard && !restored.has_value() && entry.mark.clock_us > after_us)
       restored = ReadAccessList(**replayer);
   };
-  const absl::Status replayed =
-      (*replayer)->Replay({source, listing, {}, cut->shards}, {.before_entry = note});
+  absl::Status replayed = (*replayer)->Replay({source, listing, {}, cut->shards}, {.before_entry = note});
   if (!replayed.ok()) return replayed;
   (*replayer)->Finish();
   const AccessList latest = ReadAccessList(**replayer);

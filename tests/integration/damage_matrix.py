@@ -40,9 +40,10 @@ ELSEWHERE = {
     "segment": ("an object of the archive",
                 ("reads of it get 503, and audits are incomplete", "run [`ledgerctl archive repair`](archive.md#repair-the-archive)")),
     "archive_key": ("the archive's key file",
-                    ("the node does not start, or reads get 503; both name `archive.key_file`", "use another copy, or a new key and `archive repair`")),
+                    ("the node does not start, or reads get 503; both name `archive.key_file`",
+                     "use another copy, or a new key and `archive repair`")),
     "master_key": ("a node's master key",
-                    ("the node does not start, and names the file", "move it and the folder `keys` away; the node copies the keys from the others")),
+                   ("the node does not start, and names the file", "move it and the folder `keys` away; the node copies the keys from the others")),
 }
 
 

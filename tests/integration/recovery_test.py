@@ -220,7 +220,8 @@ class Resend(DamagedCluster):
         self.ctl("period", "close", "2019-12-31", "--ledger", "new")
 
         def state():
-            fields = {"": "metadata time_zone search closed_through", "/chart": "version classes", "/accounts/promo": "version overdraft frozen metadata"}
+            fields = {"": "metadata time_zone search closed_through", "/chart": "version classes",
+                      "/accounts/promo": "version overdraft frozen metadata"}
             return ([self.ask("GET", new + path)[name] for path, names in fields.items() for name in names.split()],
                     [[leg["amount"] for leg in self.ask("GET", f"{new}/transactions/{name}")["transfers"]] for name in ("sourced", "sweep", "rest")])
         expected, resend = state(), self.listed_after(point, "new", without="mistake")

@@ -122,7 +122,8 @@ class Trial:
         broken.sort(key=lambda rule: (rule.leg, ORDER.index(rule.code)))
         if transfers[0].fields.get("amount_mode") == "up_to" and broken[0].code == "insufficient_funds" and seen.get("code") == "period_closed":
             return [rule for rule in broken if rule.code == "period_closed"] or broken  # A shard looks for room last.
-        # A shard that is blocked by a transaction in doubt does not decline, so another broken rule may be named (docs/internals/transactions.md, rule 2).
+        # A shard that is blocked by a transaction in doubt does not decline, so another broken rule may be named
+        # (docs/internals/transactions.md, rule 2).
         if self._may_be_in_doubt and (broken[0].leg > 0 or broken[0].code not in _NEVER_BLOCKED):
             if named := [dataclasses.replace(rule, certain=False) for rule in broken if _was_seen(rule, transfers[rule.leg], seen)]:
                 return named
