@@ -71,7 +71,7 @@ int Run(const std::string& directory, uint64_t bytes, size_t value_bytes) {
   std::unique_ptr<rocksdb::DB> db(opened);
   const std::vector<std::string> values = SomeValues(value_bytes);
   auto begun = std::chrono::steady_clock::now();
-  if (status.ok()) status = WriteAll(*db, handles[1 + static_cast<size_t>(TextTable::kLog)], bytes, values);
+  if (status.ok()) status = WriteAll(*db, handles[1 + static_cast<size_t>(Table::kLog)], bytes, values);
   std::chrono::duration<double> took = std::chrono::steady_clock::now() - begun;
   for (rocksdb::ColumnFamilyHandle* handle : handles)
     db->DestroyColumnFamilyHandle(handle).PermitUncheckedError();
