@@ -134,7 +134,7 @@ class ContractRoutes(unittest.TestCase):
     def test_every_body_rejects_an_unknown_field(self):
         writes = self.writes_to_a_ledger()
         changed = self.must("PUT", "/v1/cluster/settings/request.timeout_ms", {"value": "6000", "at_once": True})
-        ids = {"putShard": "0", "rollBackChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
+        ids = {"putShard": "0", "repairArchiveSegment": "0", "rollBackChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
         for method, path, operation in operations():
             content = operation.get("requestBody", {"content": {"application/json": {}}})["content"]
             if "application/json" not in content or resolved(content["application/json"].get("schema", {})).get("additionalProperties") is True:
