@@ -74,7 +74,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   (void)paxledger::DecodeIndexHead(input);
   (void)paxledger::PeriodIn(input);
   (void)paxledger::WordsOfText(input);
-  (void)paxledger::WordsOfText(input, paxledger::LevelOf(Feature::kAccess));
+  (void)paxledger::WordsOfText(input, paxledger::LevelOf(paxledger::Feature::kAccess));
   (void)paxledger::ParseLineKey(input);
   if (size >= 2) paxledger::Read(input);
   return 0;

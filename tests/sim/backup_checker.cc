@@ -9,6 +9,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "audit/fold/journal_format.h"
 #include "backup/format/journal_feed.h"
 #include "backup/format/listing.h"
 #include "backup/replay/recovery_point.h"
