@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -116,7 +117,10 @@ absl::StatusOr<size_t> FindEndpoint(Client& client, const std::string& data_cent
     }
   }
   if (data_centre.empty()) return failure;
-  return absl::UnavailableError(absl::StrCat("no node in data centre ", data_centre, " responds"));
+  const bool all_responded = std::ranges::all_of(nodes, &absl::Status::ok, &NodeStatus::failure);
+  return absl::UnavailableError(
+      absl::StrCat("no node in data centre ", data_centre,
+                   " responds: ", all_responded ? "none of the endpoints is there" : failure.message()));
 }
 
 // --- what came out --------------------------------------------------------------------------------------------------
