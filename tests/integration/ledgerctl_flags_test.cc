@@ -182,10 +182,9 @@ TEST(LedgerctlFlags, OnlyPathsMayBeOtherThanUtf8) {
     for (const Subcommand& subcommand : command.subcommands) {
       for (const Flag& flag : command.flags) {
         if (flag.value.empty() || !TakesFlag(subcommand, flag.name)) continue;
-        const bool is_store =
-            (command.name.starts_with("ledgerctl backup") || command.name == "ledgerctl export" ||
-             command.name == "ledgerctl archive") &&
-            (flag.value == "URL" || flag.name == "recipient");
+        const bool is_store = (command.name.starts_with("ledgerctl backup") ||
+                               command.name == "ledgerctl export" || command.name == "ledgerctl archive") &&
+                              (flag.value == "URL" || flag.name == "recipient");
         const bool is_path = placeholders.contains(flag.value) || is_store || flag.name.ends_with("mapping");
         const std::string error = ErrorOf(command, With(Typed(subcommand), flag, kLatin1));
         EXPECT_NE(absl::StrContains(error, absl::StrCat("--", ToAbsl(flag.name), " is not valid UTF-8")),
