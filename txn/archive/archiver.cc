@@ -25,11 +25,7 @@ constexpr int64_t kLineSumsUs = 30'000'000;
 }  // namespace
 
 Archiver::Archiver(NodeContext& node, const Registrar& registrar, std::function<int64_t()> keep_local_s)
-    : node_(node),
-      registrar_(registrar),
-      keep_local_s_(std::move(keep_local_s)),
-      writer_(node, registrar),
-      pruner_(node) {}
+    : node_(node), keep_local_s_(std::move(keep_local_s)), writer_(node, registrar), pruner_(node) {}
 
 void Archiver::Start() {
   if (node_.options().archive.workers == nullptr) return;

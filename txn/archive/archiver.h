@@ -74,7 +74,6 @@ class Archiver {
   Task<void> SupplyLineSums(ShardId shard);
 
   NodeContext& node_;
-  const Registrar& registrar_;
   std::function<int64_t()> keep_local_s_;
   SegmentWriter writer_;
   Pruner pruner_;
