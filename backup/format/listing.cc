@@ -205,6 +205,16 @@ absl::Status ReadWriter(ObjectStore& store, const std::string& name, const Liste
   return absl::OkStatus();
 }
 
+/// Whether other writers hold everything that a damaged writer last reported.
+bool IsCovered(ObjectStore& store, const std::string& writer, const BackupListing& listing) {
+  BackupListing own;
+  own.cluster_id = listing.cluster_id;
+  const absl::StatusOr<std::optional<Standing>> newest = ReadNewest(store, writer, &own);
+  return newest.ok() && newest->has_value() && own.damaged.empty() &&
+         std::ranges::equal((*newest)->shards, listing.whole,
+                            [](const Mark& a, const Mark& b) { return a.index <= b.index; });
+}
+
 absl::StatusOr<bool> HasWriter(ObjectStore& store, const std::string& cluster_id) {
   const absl::StatusOr<FolderListing> listed = store.ListFolder(cluster_id + "/", kAllObjects);
   if (!listed.ok()) return listed.status();
@@ -355,6 +365,7 @@ absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::str
   listing.cluster_id = cluster_id;
   const absl::StatusOr<FolderListing> listed = store.ListFolder(cluster_id + "/", kAllObjects);
   if (!listed.ok()) return listed.status();
+  std::vector<std::string> unreadable;
   for (const std::string& name : listed->folders) {
     if (!IsWriterFolder(name)) continue;
     absl::Status read = ReadWriter(store, name, {from, until, ignored}, &listing);
@@ -363,6 +374,7 @@ absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::str
     if (read.ok()) continue;
     if (!IsMissingOrDamaged(read)) return read;
     listing.damaged.push_back(absl::StrCat(name, ": ", read.message()));
+    unreadable.push_back(name);
   }
   for (const WriterView& writer : listing.writers) {
     for (size_t shard = 0; shard < listing.newest.size(); ++shard) {
@@ -382,6 +394,8 @@ absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::str
     if (absl::Status extended = Extend(listing, shard, &listing.whole[shard]); !extended.ok())
       return extended;
   }
+  const auto covered = [&](const std::string& name) { return IsCovered(store, name, listing); };
+  if (listing.end_is_unknown && std::ranges::all_of(unreadable, covered)) listing.end_is_unknown = false;
   return listing;
 }
 
