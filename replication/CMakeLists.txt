@@ -23,7 +23,7 @@ target_link_libraries(replication_models PUBLIC base_core)
 paxledger_library(replication_store
   store/blob_sweep.cc store/compaction_room.cc store/data_directory.cc store/disk_room.cc store/merges_under_way.cc
   store/read_only_engine.cc store/rocks_engine.cc store/rocks_options.cc store/rocks_reader.cc store/tmpfs_memory.cc
-  store/write_ahead_check.cc store/history_files.cc store/batch_file.cc store/range_reclaimer.cc store/manifest_check.cc)
+  store/write_ahead_check.cc store/history_files.cc store/batch_file.cc store/range_reclaimer.cc store/obsolete_files.cc store/manifest_check.cc)
 target_link_libraries(replication_store PUBLIC base_core base_log PRIVATE RocksDB::rocksdb-shared)
 
 # Frames between nodes, and the transport over mutual TLS that carries them.

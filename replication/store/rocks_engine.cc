@@ -34,6 +34,7 @@
 #include "replication/store/history_files.h"
 #include "replication/store/manifest_check.h"
 #include "replication/store/merges_under_way.h"
+#include "replication/store/obsolete_files.h"
 #include "replication/store/packed_rows.h"
 #include "replication/store/range_deletions.h"
 #include "replication/store/range_reclaimer.h"
@@ -334,6 +335,7 @@ class RocksEngine::State {
     while (!watch_.ClosedSoon()) {
       Look();
       if (clock_.MonotonicMicros() - sampled_us < kDiskSampleMicros) continue;
+      PurgeObsoleteFiles(*db_, handles_);
       SampleDisk();
       sweep.Look(logs_removed_.load(std::memory_order_relaxed));
       sampled_us = clock_.MonotonicMicros();
