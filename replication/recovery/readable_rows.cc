@@ -99,9 +99,9 @@ class ReadableRows {
       if (const std::optional<std::string> row = engine_.Get(Table::kLog, key).value_or(std::nullopt)) {
         if (absl::Status taken = sink_(Table::kLog, key, *row); !taken.ok()) return taken;
       } else if (next > chosen) {
-        // Nobody knows how many records followed. This one stays unreadable until its index is decided.
+        // Nobody knows how many records followed. Without them, the log is that of an older copy of the disk.
         lost_.votes = true;
-        return sink_(Table::kLog, key, "lost");
+        return absl::OkStatus();
       } else if (++lost_.entries > kLostEntriesMax) {
         return absl::DataLossError(
             absl::StrCat("more than ", kLostEntriesMax, " journal entries cannot be read"));

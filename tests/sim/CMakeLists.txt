@@ -87,6 +87,7 @@ paxledger_seeds(TwoNodesInEach 10 50 --nodes-per-dc 2)
 paxledger_seeds(OldCopies 15 60 --profile copies)
 paxledger_seeds(AbsentWitnesses 15 60 --profile absent --seconds 20)
 paxledger_seeds(DamagedBlocks 20 80 --archive --profile blocks --seconds 8 --transfers 100)
+paxledger_seeds(PausedTimers 15 60 --profile timers --seconds 15 --transfers 200)
 paxledger_seeds(Batches 15 40 --profile batches --seconds 15 --transfers 150)
 paxledger_seeds(ShortDays 30 80 --profile days --seconds 8 --transfers 100)
 paxledger_seeds(SkewedClocks 15 40 --profile skew --seconds 8 --transfers 300)
@@ -131,3 +132,5 @@ paxledger_simulation(Simulator.ANewNodeIsRolledBack --level 12 --seed 2732927080
 paxledger_simulation(Simulator.ASnapshotIncludesAScheduledTransferAhead --level 12 --seed 1786302105000098 --profile days)
 # A transfer is read on a node that has lost the row of its journal entry.
 paxledger_simulation(Simulator.ALostEntryIsNotAnUnknownTransfer --level 13 --seed 734649573000036 --seconds 8 --transfers 100 --profile blocks)
+# One node loses its last votes while another is held back at the same index.
+paxledger_simulation(Simulator.ARepairedNodeHelpsToDecideWhatItLost --level 13 --seed 1424541574000114 --seconds 8 --transfers 100 --profile blocks)

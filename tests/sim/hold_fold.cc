@@ -31,7 +31,7 @@ Moved HoldFold::Resolve(const Place& place, const std::string& by, const Transfe
     return {};
   }
   const bool over = hold.expires_at != LogTime{} && place.voted_at >= hold.expires_at;
-  if (place.arbiter && over != (transfer.kind == TransferKind::kExpire)) {
+  if (place.arbiter && (transfer.kind == TransferKind::kExpire ? !over : over && !place.timers_paused)) {
     fail_(absl::StrCat("transaction ", by, over ? " resolves" : " lets expire", " hold ", transfer.of, " at ",
                        place.voted_at.value, ", whose time is over at ", hold.expires_at.value));
   }

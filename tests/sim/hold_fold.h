@@ -41,6 +41,7 @@ class HoldFold {
     ShardId shard;
     bool arbiter = false;
     LogTime voted_at;
+    bool timers_paused = false;  // as the request says
   };
 
   void Open(const Place& place, const std::string& id, const Transfer& hold);

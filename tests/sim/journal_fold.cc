@@ -334,7 +334,8 @@ void JournalFold::Post(ShardId shard, LogIndex index, const Try& of, const Momen
 Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Moment& voted, Amount decided) {
   const Transaction& body = bodies_.at(number);
   const Transfer& transfer = body.transfers[i];
-  const HoldFold::Place place{shard, ShardOf(transfer.debit_account) == shard, voted.at};
+  const HoldFold::Place place{shard, ShardOf(transfer.debit_account) == shard, voted.at,
+                              body.submission->ignores_expiry};
   Moved moved;
   switch (transfer.kind) {
     case TransferKind::kMove:

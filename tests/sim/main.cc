@@ -30,7 +30,7 @@ constexpr char kUsage[] =
     "  --nodes-per-dc 1..4  machines in each (1), of which one hosts each shard\n"
     "  --shards N           1..64; drawn where it is left out\n"
     "  --profile NAME       chaos (default), calm, disk, network, duel, rot, reads, copies, absent, holds, "
-    "batches, days, skew, blocks\n"
+    "batches, days, skew, blocks, timers\n"
     "  --seconds S          of virtual time under faults, at least (60)\n"
     "  --transfers T        begun in that time, at least (500)\n"
     "  --jobs N             seeds that run beside each other (1)\n"

@@ -105,6 +105,7 @@ void Operators::Start() {
   Every(plan_.add_node_every_us, &Operators::AddNode);
   Every(plan_.remove_node_every_us, &Operators::RemoveNode);
   Every(plan_.add_data_centre_every_us, &Operators::AddDataCentre);
+  Every(plan_.pause_timers_every_us, &Operators::PauseTimers);
   if (plan_.upgrade) Every(kFinishEveryUs, &Operators::FinishUpgrade);
   if (plan_.converts) Every(kFinishEveryUs / 3, &Operators::FinishUpgrade);
   Every(kNonsenseEveryUs, &Operators::SayAbsurdThings);
@@ -252,6 +253,16 @@ Task<void> Operators::FinishUpgrade() {
   };
   absl::StatusOr<absl::StatusOr<DirectoryResult>> answer = co_await door_.Call(AnyMachine(), std::move(send));
   if (answer.ok()) ++done_[answer->ok() ? "upgrade finished" : "upgrade not finished yet"];
+}
+
+Task<void> Operators::PauseTimers() {
+  SettingChange change{.key = {.name = std::string(kTimersPausedName)}, .value = "1"};
+  const DirectoryResult paused = co_await Change(change);
+  if (paused.outcome == DirectoryOutcome::kDone) ++done_["timers paused"];
+  co_await SleepFor(strand_, absl::Microseconds(random_.Between(0, plan_.pause_timers_every_us)));
+  change.value.clear();
+  const DirectoryResult resumed = co_await Change(change);
+  if (resumed.outcome == DirectoryOutcome::kDone) ++done_["timers resumed"];
 }
 
 Task<void> Operators::SayAbsurdThings() {

@@ -42,6 +42,7 @@ class Operators {
   Task<void> AddDataCentre();
   Task<void> RemoveNode();
   Task<void> FinishUpgrade();
+  Task<void> PauseTimers();
   Task<void> ReplaceNode(uint32_t machine);
   /// A peer says what no node would.
   Task<void> SayAbsurdThings();

@@ -6,10 +6,10 @@
 namespace paxledger::sim {
 namespace {
 
-constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,  Profile::kDisk,    Profile::kNetwork,
-                                 Profile::kDuel,   Profile::kRot,   Profile::kReads,   Profile::kCopies,
-                                 Profile::kAbsent, Profile::kHolds, Profile::kBatches, Profile::kDays,
-                                 Profile::kSkew,   Profile::kBlocks};
+constexpr Profile kProfiles[] = {Profile::kChaos,  Profile::kCalm,   Profile::kDisk,    Profile::kNetwork,
+                                 Profile::kDuel,   Profile::kRot,    Profile::kReads,   Profile::kCopies,
+                                 Profile::kAbsent, Profile::kHolds,  Profile::kBatches, Profile::kDays,
+                                 Profile::kSkew,   Profile::kBlocks, Profile::kTimers};
 
 /// On in `per_hundred` of 100 seeds, then every `low`..`high` seconds.
 int64_t DrawInterval(Random& random, uint64_t per_hundred, int64_t low_s, int64_t high_s) {
@@ -245,7 +245,7 @@ void DrawMore(Plan& plan, uint64_t seed) {
 /// From numbers of its own as well. Half of these operations are followed by one or two more.
 uint32_t DrawRicher(const SimOptions& options) {
   Random random(~options.seed + 1);
-  if (options.profile == Profile::kHolds) return 700;
+  if (options.profile == Profile::kHolds || options.profile == Profile::kTimers) return 700;
   if (options.profile == Profile::kDays) return 300;
   return options.profile == Profile::kReads ? 0 : DrawRate(random, 75, 250);
 }
@@ -378,6 +378,10 @@ void DrawTrouble(Plan& plan, const SimOptions& options, Random& random) {
     case Profile::kBlocks:
       DrawBlocks(plan, random);
       break;
+    case Profile::kTimers:
+      DrawHolds(plan, random);
+      plan.pause_timers_every_us = random.Between(1'000'000, 6'000'000);
+      break;
   }
 }
 
@@ -413,6 +417,8 @@ std::string_view ProfileName(Profile profile) {
       return "skew";
     case Profile::kBlocks:
       return "blocks";
+    case Profile::kTimers:
+      return "timers";
   }
   return "?";
 }

@@ -29,6 +29,7 @@ enum class Profile : uint8_t {
   kDays,     // business days of seconds: refunds in parts, dates, plans, closings, limits and search
   kSkew,     // four accounts that many read, clocks that differ, and one shard whose commands are slow
   kBlocks,   // one machine finds unreadable blocks again and again, and repairs its database
+  kTimers,   // as kHolds, while an operator pauses and resumes the timers
 };
 std::string_view ProfileName(Profile profile);
 std::optional<Profile> ProfileFromName(std::string_view name);
@@ -108,6 +109,7 @@ struct Plan {
   int64_t damaged_block_every_us = 0;
 
   // Who is in the cluster changes, by operators (tests/sim/operators).
+  int64_t pause_timers_every_us = 0;
   int64_t add_node_every_us = 0;
   int64_t remove_node_every_us = 0;
   int64_t add_data_centre_every_us = 0;  // until there are five
