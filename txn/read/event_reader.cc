@@ -400,7 +400,8 @@ bool EventReader::MovesSpanEnd(ShardId shard, const EventsRequest& request, cons
 
 // A period that is closed later has a gate after `until`, and raises the shard of periods to that gate before its entry is written.
 Task<absl::StatusOr<bool>> EventReader::MaySkipPeriods(const EventsRequest* request, LogTime until) {
-  if (!node_.IsAhead(until)) co_return false;
+  // An approval gets the time of that shard, so a span must not end after it.
+  if (!node_.IsAhead(until) || request->filter.HasApprovals()) co_return false;
   if (!request->filter.Has(EventType::kPeriodClosed)) co_return true;
   const ShardId shard = ShardOfRules(request->ledger, node_.shards());
   const absl::StatusOr<KeptRules> kept =

@@ -17,6 +17,7 @@ namespace {
 
 constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
 constexpr uint32_t kAllTypes = (2U << static_cast<int>(kLastEventType)) - 1;
+constexpr uint32_t kAllButApprovals = (1U << static_cast<int>(EventType::kApprovalRequested)) - 1;
 
 std::string LedgerOn(ShardId shard) {
   for (int n = 0;; ++n) {
@@ -59,8 +60,8 @@ class ShardAhead : public testing::TestWithParam<uint32_t> {
   absl::StatusOr<TrialBalance> BalanceOf(std::string ledger, std::optional<LogTime> at = std::nullopt) {
     return Ask<TrialBalance>(&Node::ReadTrialBalance, std::move(ledger), at, Soon());
   }
-  absl::StatusOr<EventsPage> SpanOf(std::string ledger, LogTime after) {
-    const EventsRequest request{std::move(ledger), {}, {}, 100, Soon(), {kAllTypes, ""}, EventSpan{after}};
+  absl::StatusOr<EventsPage> SpanOf(std::string ledger, LogTime after, uint32_t types = kAllButApprovals) {
+    const EventsRequest request{std::move(ledger), {}, {}, 100, Soon(), {types, ""}, EventSpan{after}};
     return Ask<EventsPage>(&Node::ReadEvents, request);
   }
   void SetClocks(int64_t offset_us) {
@@ -220,6 +221,14 @@ TEST_P(ShardAhead, AClosedPeriodIsAnEventAfterThoseThatWereRead) {
   ASSERT_TRUE(after.ok()) << after.status();
   ASSERT_EQ(after->events.size(), 1u);
   EXPECT_EQ(after->events.front().notice->type, EventType::kPeriodClosed);
+}
+
+TEST_P(ShardAhead, NoApprovalCanFallIntoASpanThatWasRead) {
+  const absl::StatusOr<EventsPage> span = SpanOf(shop_, LogTime{}, kAllTypes);
+  ASSERT_TRUE(span.ok()) << span.status();
+  EXPECT_EQ(span->events.size(), 1U);
+  cluster_.RunFor(absl::Milliseconds(100));
+  EXPECT_GE(cluster_.MachineOf(ShardId{0}).clock(), span->until);
 }
 
 TEST_P(ShardAhead, TheReportOfAnotherLedgerWaitsForIt) {
