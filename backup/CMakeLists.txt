@@ -16,7 +16,7 @@ target_link_libraries(backup_snapshots PUBLIC backup_core PRIVATE base_log OpenS
 # What opens a node's database.
 paxledger_library(backup_replay COLD
   replay/access_changes.cc replay/ledger_export.cc replay/reclaim_space.cc replay/replayed_ledgers.cc replay/replayer.cc writer/salvage.cc
-  format/history_archive.cc replay/recorded_changes.cc writer/archived_entries.cc)
+  format/history_archive.cc replay/gap_bridge.cc replay/recorded_changes.cc writer/archived_entries.cc)
 target_link_libraries(backup_replay
   PUBLIC audit_exports audit_text backup_snapshots base_io object_store_io replication_store replication_driver txn_segments
   PRIVATE services_auth services_state RocksDB::rocksdb-shared)

@@ -388,6 +388,7 @@ absl::StatusOr<BackupListing> ReadListingFrom(ObjectStore& store, const std::str
                                           [](const Mark& a, const Mark& b) { return a.index <= b.index; });
   if (!from.shards.empty() && !reaches)
     return absl::DataLossError("the backup no longer has entries that it had when it was verified");
+  listing.from = from;
   listing.whole = from.shards;
   listing.whole.resize(listing.newest.size());
   for (size_t shard = 0; shard < listing.whole.size(); ++shard) {

@@ -93,6 +93,8 @@ struct BackupListing {
   uint64_t bytes = 0;
   bool end_is_unknown = false;  // the last writer is among `damaged`, so the backup may go on after `newest`
 
+  JournalPosition from{};  // where the listing starts
+
   bool has_hole() const;
   /// All that there was then can be read; 0: not known.
   int64_t complete_at_us() const;

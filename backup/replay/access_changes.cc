@@ -58,7 +58,7 @@ absl::StatusOr<std::vector<LostChange>> FindLostAccessChanges(const BackupSource
                                                               const Workspace& workspace) {
   const absl::StatusOr<Cut> cut = NewestCut(*source.store, listing, source.identities);
   if (!cut.ok()) return cut.status();
-  ReplayerOptions options = ToolOptions(listing, workspace.folder + "/books", workspace);
+  ReplayerOptions options = ToolOptions(listing, workspace.data_dir(), workspace);
   options.hosted = {kAccessShard};
   const absl::StatusOr<std::unique_ptr<Replayer>> replayer = Replayer::Open(std::move(options));
   if (!replayer.ok()) return replayer.status();
@@ -67,7 +67,8 @@ absl::StatusOr<std::vector<LostChange>> FindLostAccessChanges(const BackupSource
     if (entry.shard == kAccessShard && !restored.has_value() && entry.mark.clock_us > after_us)
       restored = ReadAccessList(**replayer);
   };
-  absl::Status replayed = (*replayer)->Replay({source, listing, {}, cut->shards}, {.before_entry = note});
+  absl::Status replayed =
+      (*replayer)->Replay({source, listing, listing.from, cut->shards}, {.before_entry = note});
   if (!replayed.ok()) return replayed;
   (*replayer)->Finish();
   const AccessList latest = ReadAccessList(**replayer);

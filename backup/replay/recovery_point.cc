@@ -358,7 +358,8 @@ absl::StatusOr<Cut> NewestCut(ObjectStore& store, const BackupListing& listing,
   const int64_t until_us = RestorableUntil(listing);
   if (listing.has_hole() && LastOf(listing) == 0)
     return absl::DataLossError(
-        "the beginning of the backup is missing, so nothing can be restored. Copy it again with `ledgerctl "
+        "the beginning of the backup is missing, so its journal cannot be replayed. Copy it again with "
+        "`ledgerctl "
         "backup run --once` or `ledgerctl backup salvage`");
   if (until_us <= 0 && !listing.has_hole())
     return absl::FailedPreconditionError(

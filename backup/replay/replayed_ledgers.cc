@@ -55,15 +55,15 @@ absl::Status TakeRow(const EntryRow& row, CommandLookup& journal, Replayer& repl
 absl::Status ReadReplayed(const BackupSource& source, const BackupListing& listing, const Cut& cut,
                           const Workspace& workspace, absl::FunctionRef<absl::Status(Replayer&)> read) {
   const absl::StatusOr<std::unique_ptr<Replayer>> opened =
-      Replayer::Open(ToolOptions(listing, workspace.folder + "/books", workspace));
+      Replayer::Open(ToolOptions(listing, workspace.data_dir(), workspace));
   if (!opened.ok()) return opened.status();
   Replayer& replayer = **opened;
-  RunProgress progress{"replay", 0, JournalPosition{cut.shards, {}}.entries()};
+  RunProgress progress{"replay", listing.from.entries(), JournalPosition{cut.shards, {}}.entries()};
   const auto count = [&](const CopiedEntry&) {
     ++progress.done;
     workspace.show_progress(progress);
   };
-  absl::Status status = replayer.Replay({source, listing, {}, cut.shards}, {.after_entry = count});
+  absl::Status status = replayer.Replay({source, listing, listing.from, cut.shards}, {.after_entry = count});
   workspace.show_progress({});
   if (status.ok()) status = replayer.DecideInFlight();
   if (!status.ok()) return status;

@@ -34,6 +34,8 @@ struct Workspace {
   std::string folder;
   std::function<void()> on_disk_failure;  // must end the process; called on any thread
   ShowProgress show_progress;
+
+  std::string data_dir() const { return folder + "/books"; }
 };
 
 }  // namespace paxledger::backup

@@ -3,6 +3,7 @@
 import datetime
 import json
 import os
+import time
 import unittest
 
 from books import MAIN
@@ -116,6 +117,29 @@ class Operations(DamagedCluster):
         self.assertEqual((expired["snapshots"], len(self.backup.names())), (2, objects - 2 - expired["chunks"]))
         self.assertGreater(expired["chunks"], 0)
         self.assertNotIn("damaged", self.verify())
+
+    def test_tools_report_a_gap_unless_a_snapshot_covers_it(self):
+        self.begin()
+        self.back_up()
+        self.pay("dc1", "in-the-gap")
+        lost = next(name for name in self.back_up() if name.rpartition("/")[2].isdigit())
+        # Finding the end of a backup takes the entries of its last 20 seconds.
+        self.pay_many()
+        time.sleep(21)
+        self.pay_many()
+        self.back_up()
+        self.verify()
+        point = datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+        self.ctl("keys", "create", "later", "--scopes", "reader", "--key-file", self.folder / "later.key")
+        self.back_up()
+        self.backup.replace(lost, None)
+        changes = ["backup", "access-changes", *self.source, *self.scratch, "--after", point]
+        self.assertIn("later", self.offline(*changes).stdout)
+        self.assertIn("in-the-gap", self.offline("backup", "read", *self.source, *self.scratch, "--format", "csv").stdout)
+        for name in self.backup.names():
+            if "/snapshots/" in name:
+                self.backup.replace(name, None)
+        self.assertIn("has a gap", self.offline(*changes, code=3).stderr)
 
     def test_two_nodes_serve_after_a_planned_stop_of_all(self):
         self.begin()

@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "backup/replay/access_changes.h"
+#include "backup/replay/gap_bridge.h"
 #include "base/json/json_fields.h"
 #include "base/text/moment.h"
 #include "ops/ledgerctl/backup/backup_flags.h"
@@ -35,6 +36,7 @@ Exit codes:
   0  the changes were listed, or there are none
   1  the store rejected a request, or is damaged
   2  the command line is wrong
+  3  the backup has a gap, so the list may be incomplete
   4  the store does not respond
 )";
 
@@ -63,13 +65,21 @@ ExitCode ListAccessChanges(const Arguments& arguments) {
                        absl::InvalidArgumentError("--after is required: give the time that you restored to"));
   const absl::StatusOr<int64_t> after_us = ParseMoment(arguments.Get("after"));
   if (!after_us.ok()) return ReportUsage(kName, after_us.status());
-  const absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
+  absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
   if (!opened.ok()) return ReportBackupError(kName, opened.status());
+  const absl::Status bridged =
+      backup::BridgeGap(opened->source, *after_us, opened->workspace, &opened->listing);
+  if (!bridged.ok()) return ReportBackupError(kName, bridged);
   const absl::StatusOr<std::vector<LostChange>> lost =
       backup::FindLostAccessChanges(opened->source, opened->listing, *after_us, opened->workspace);
   if (!lost.ok()) return ReportBackupError(kName, lost.status());
   PrintLostChanges(arguments, *lost);
-  return ExitCode::kOk;
+  if (!opened->listing.has_hole()) return ExitCode::kOk;
+  Complain(
+      "%s: the backup has a gap, so later changes may be missing. Review all API keys of the restored "
+      "cluster\n",
+      kName);
+  return ExitCode::kUnfinished;
 }
 
 }  // namespace

@@ -192,6 +192,9 @@ void Print(const BackupSummary& summary) {
     if (listing.newest[shard].index.value > whole)
       Say("  MISSING: shard %d has a gap after entry %s\n", shard, Grouped(whole));
   }
+  if (!summary.snapshot_at.empty())
+    Say("  these figures ignore snapshots: a restore from the last snapshot needs only the entries after "
+        "it\n");
   Say("  run `ledgerctl backup run` to copy the missing entries again\n");
   Say("  if the cluster is lost, run `ledgerctl backup salvage` on any surviving disks, or restore with "
       "`--at gap`\n");

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "backup/replay/gap_bridge.h"
 #include "ops/ledgerctl/cli/progress.h"
 #include "ops/ledgerctl/cli/read_file.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -119,9 +120,16 @@ absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at)
   const backup::BackupSource& source = opened.source;
   const absl::StatusOr<backup::RecoveryTarget> target = backup::ParseRecoveryTarget(at);
   if (!target.ok()) return target.status();
-  absl::StatusOr<backup::ListedCut> found =
-      backup::ChooseRecoveryPoint(*source.store, source.cluster_id, source.identities, {}, *target);
+  const absl::Status bridged =
+      backup::BridgeGap(source, target->at_us.value_or(INT64_MAX), opened.workspace, &opened.listing);
+  if (!bridged.ok()) return bridged;
+  absl::StatusOr<backup::ListedCut> found = backup::ChooseRecoveryPoint(
+      *source.store, source.cluster_id, source.identities, opened.listing.from, *target);
   if (!found.ok()) return found.status();
+  if (found->listing.from != opened.listing.from) {  // the replay cannot start at the snapshot after all
+    std::error_code ignored;
+    fs::remove_all(opened.workspace.data_dir(), ignored);
+  }
   opened.listing = std::move(found->listing);
   return std::move(found->cut);
 }
