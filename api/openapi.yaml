@@ -3409,7 +3409,7 @@ paths:
               required: [digest]
               additionalProperties: false
               properties:
-                digest: {x-read: ReadId, x-if-missing: "read the approval, review its request, and send its digest", description: The `digest` of the approval that you reviewed, $ref: "#/components/schemas/Hash"}
+                digest: {x-read: ReadIdField, x-if-missing: "read the approval, review its request, and send its digest", description: The `digest` of the approval that you reviewed, $ref: "#/components/schemas/Hash"}
                 remark: {description: Free text of up to 255 bytes, type: [string, "null"], maxLength: 255}
             example: {digest: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}
       responses:
@@ -3438,7 +3438,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                digest: {x-read: ReadId, $ref: "#/components/schemas/Hash"}
+                digest: {x-read: ReadIdField, $ref: "#/components/schemas/Hash"}
                 remark: {description: "Free text of up to 255 bytes, which the requester sees", type: [string, "null"], maxLength: 255}
             example: {remark: the customer was refunded by cheque}
       responses:
@@ -4519,7 +4519,7 @@ components:
              request: {body: {id: refund-1}}}
   schemas:
     Id:
-      x-read: ReadId
+      x-read: ReadIdField
       type: string
       pattern: "^[A-Za-z0-9._:@-]{1,64}$"
     LongId:

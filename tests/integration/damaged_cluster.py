@@ -1,4 +1,4 @@
-"""A cluster with an archive, a backup, search indexes and a second tenant, whose files and objects a test damages."""
+"""A cluster with an archive, a backup, search indexes and a second tenant with an open approval, whose files and objects a test damages."""
 import http.client
 import json
 import os
@@ -13,7 +13,8 @@ from archive_setup import archive_config, keep_local
 from minio_server import ADMIN, PASSWORD, Minio
 from s3_store import isolated_environment
 
-OLD_READS = [MAIN + "/transfers/pay-1", MAIN + "/accounts/alice/postings?limit=30", "/v1/ledgers/other/accounts/x"]
+OLD_READS = [MAIN + "/transfers/pay-1", MAIN + "/accounts/alice/postings?limit=30", "/v1/ledgers/other/accounts/x",
+             "/v1/ledgers/other/approval-rules", "/v1/ledgers/other/approvals"]
 
 
 def replace_file(path, data):
@@ -90,6 +91,9 @@ class DamagedCluster(Books, unittest.TestCase):
         self.ask("POST", "/v1/ledgers/other/accounts", {"id": "x", "asset": "EUR/2"})
         if len(self.cluster.names) == 3:
             self.book()
+            self.ask("PUT", "/v1/ledgers/other/approval-rules", {"periods": True})
+            _, closing = self.cluster.call("dc1", "POST", "/v1/ledgers/other/periods", {"through": "2020-01-31"})
+            self.assertEqual(closing.get("code"), "approval_needed", closing)
             self.before = [self.ask("GET", path) for path in OLD_READS]
 
     def ask(self, method, path, body=None, name=None):

@@ -29,6 +29,11 @@ class Histories(unittest.TestCase):
         self.assertEqual(summary.audit_findings, [])
         self.assertGreater(summary.archive_reads, 0)
 
+    def test_it_agrees_while_timers_are_paused(self):
+        summary = runner.run_seeds(Options(timers_paused=True), range(1, 37), JOBS, keep_going=False)
+        self.assertEqual([f"seed {failure.seed}: {failure.difference}" for failure in summary.failures.values()], [])
+        self.assertEqual(summary.audit_findings, [])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -29,6 +29,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--contract", action="store_true", help="also check responses against api/openapi.yaml")
     parser.add_argument("--old-release", action="store_true", help="tolerate the absence of the fields and routes of format level 7")
     parser.add_argument("--archive", action="store_true", help="move history to an archive while the histories run")
+    parser.add_argument("--paused", action="store_true", help="run with the setting timers.paused")
     parser.add_argument("--patience", type=float, default=Options.patience_seconds, metavar="SECONDS",
                         help="the deadline for events, webhooks, expiries and scheduled payments (default: %(default)s)")
     return parser.parse_args()
@@ -47,7 +48,7 @@ def _replay(options: Options, path: str) -> int:
 
 def _print_failures(arguments: argparse.Namespace, options: Options, summary: runner.Summary) -> None:
     command = f"tests/model/run.py --bin {arguments.bin}" + " --old-release" * arguments.old_release + " --contract" * arguments.contract
-    command += " --archive" * arguments.archive
+    command += " --archive" * arguments.archive + " --paused" * arguments.paused
     failures = sorted(summary.failures.values(), key=lambda failure: failure.difference.kind)
     for failure in failures:
         print(f"{len(failure.seeds):5} x {failure.difference.kind}\n        seed {failure.seed}: {failure.difference.detail[:500]}", flush=True)
@@ -60,7 +61,7 @@ def _print_failures(arguments: argparse.Namespace, options: Options, summary: ru
 def main() -> int:
     arguments = _parse_arguments()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # So that the cluster is stopped and removed.
-    options = Options(arguments.bin, arguments.old_release, arguments.contract, arguments.patience, arguments.archive)
+    options = Options(arguments.bin, arguments.old_release, arguments.contract, arguments.patience, arguments.archive, arguments.paused)
     if arguments.replay:
         return _replay(options, arguments.replay)
     began = time.monotonic()

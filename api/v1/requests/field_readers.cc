@@ -48,7 +48,8 @@ void ReadLongId(BodyFields& fields, std::string_view name, JsonValue value, std:
   fields.LongId(name, value, &out->emplace());
 }
 
-void ReadId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out) {
+void ReadIdField(BodyFields& fields, std::string_view name, JsonValue value,
+                 std::optional<std::string>* out) {
   fields.Id(name, value, &out->emplace());
 }
 

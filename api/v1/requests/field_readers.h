@@ -16,7 +16,7 @@ namespace paxledger {
 /// The functions that api/openapi.yaml names in `x-read`, for fields whose rules a schema cannot express. `most` is the schema's `maxItems`.
 /// After an error, `out` is of no use.
 
-void ReadId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out);
+void ReadIdField(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out);
 void ReadLongId(BodyFields& fields, std::string_view name, JsonValue value, std::optional<std::string>* out);
 /// Empty for null or `{}`.
 void ReadMetadata(BodyFields& fields, std::string_view name, JsonValue value,

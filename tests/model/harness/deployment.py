@@ -29,6 +29,7 @@ class Options:
     check_contract: bool = False
     patience_seconds: float = 60  # The deadline for what the cluster does asynchronously.
     archive: bool = False  # History leaves the nodes all the time, and each seed waits for that at moments of its own.
+    timers_paused: bool = False  # No hold expires, and no scheduled transfer is paid.
 
 
 class Deployment:
@@ -88,4 +89,7 @@ def deploy(options: Options) -> Iterator[Deployment]:
             nodes.wait_ready()
             if options.archive:
                 keep_local(nodes, 0)
+            if options.timers_paused:
+                nodes.ledgerctl("cluster", "set", "timers.paused=on", "--at-once")
+                cluster.until(lambda: all(nodes.metric(name, "paxledger_timers_paused") for name in nodes.names), 60, "all nodes pause")
             yield Deployment(nodes, receiver, Warehouse(nodes, cleanup), options)

@@ -52,7 +52,8 @@ def run_history(deployment: Deployment, seed: int, script: Script, views: Iterab
 
 def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str], effort: int) -> Result:
     with contextlib.closing(deployment.new_client(seed)) as client:
-        session = Session(deployment, client, World(wall_clock(), has_orders=not deployment.options.old_release), seed, effort)
+        world = World(wall_clock(), has_orders=not deployment.options.old_release, timers_paused=deployment.options.timers_paused)
+        session = Session(deployment, client, world, seed, effort)
         result = Result(seed, [], session.differences, session.world, client.run)
         try:
             with contextlib.suppress(Stop, Diverged):

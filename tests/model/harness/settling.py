@@ -1,6 +1,8 @@
 """Waits for what the cluster does by itself, and brings the model to the same point."""
+import time
+
 from harness.session import Diverged, Session
-from protocol import Json, parse_time
+from protocol import SECOND, Json, parse_time, wall_clock
 from reference import background, booking
 from reference.state import Transfer
 
@@ -22,8 +24,17 @@ def _await(session: Session, transfer: Transfer, what: str, status: str, or_decl
     return document
 
 
+def _outlast_timeout(hold: Transfer) -> None:
+    """What follows then shows whether the hold is still open."""
+    started = (hold.timed_by or hold).transaction.committed_at or 0
+    time.sleep(max(0, hold.timeout_seconds + 1 - (wall_clock() - started) / SECOND))
+
+
 def await_expiries(session: Session) -> None:
     for hold in [transfer for transfer in session.world.transfers() if background.expires_soon(transfer)]:
+        if session.world.timers_paused:
+            _outlast_timeout(hold)
+            continue
         if hold.status != "pending":
             continue  # It expired together with another leg.
         _await(session, hold, "hold past its timeout", "posted" if hold.captured else "expired")
@@ -32,6 +43,8 @@ def await_expiries(session: Session) -> None:
 
 def await_scheduled_transfers(session: Session) -> None:
     world = session.world
+    if world.timers_paused:
+        return
     for plan in background.open_plans(world, "over"):
         code = _await(session, plan, "scheduled transfer past its last day", "lapsed")["last_refusal"]
         # A new calendar ended its last day. Its next try comes too late, and the other account's shard may find a reason of its own.

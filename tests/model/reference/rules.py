@@ -234,7 +234,7 @@ class Trial:
                 yield Decline("pending_expired", certain=False)
             yield Decline("already_resolved")
         elif target.kind == "hold":
-            if timeout := target.timeout_seconds * SECOND:
+            if (timeout := target.timeout_seconds * SECOND) and not self.world.timers_paused:
                 timed = (target.timed_by or target).transaction
                 if self._received_at + CLOCK_SKEW >= timed.sent_at + timeout:
                     late = self._sent_at - CLOCK_SKEW > (timed.committed_at or 0) + timeout

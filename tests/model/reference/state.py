@@ -297,6 +297,7 @@ class Ledger:
 class World:
     now: int  # When the history began. No business day begins or ends while it runs.
     has_orders: bool = True  # False for a release before format level 8.
+    timers_paused: bool = False
     step: int = 0
     ledgers: dict[str, Ledger] = dataclasses.field(default_factory=dict)
     journal: list[Transaction] = dataclasses.field(default_factory=list)

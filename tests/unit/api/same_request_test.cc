@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "api/v1/requests/bodies.gen.h"  // before ledger/encoding.h, which has another ReadId
+#include "api/v1/requests/bodies.gen.h"
 #include "api/v1/requests/merge_patch.h"
 #include "base/json/canonical_json.h"
 #include "base/json/json_document.h"
