@@ -112,6 +112,8 @@ class CamtReader {
     Statement& statement = table_.statements.back();
     if (statement.currency.empty()) statement.currency = balance.Get("Amt@");
     (type == "CLBD" ? statement.closing : statement.opening) = amount;
+    if (type == "CLBD" && !statement.last_day.has_value())
+      statement.last_day = ParseIsoDay(balance.Date("Dt"));
     return absl::OkStatus();
   }
 
@@ -185,6 +187,7 @@ class CamtReader {
       row.date = entry.Date("BookgDt");
       row.value_date = entry.Date("ValDt");
       row.reversal = reversal;
+      if (rows.size() > 1) row.batch_total = amount->Text();
       row.state = state == "BOOK"              ? "booked"
                   : state == "INFO"            ? "information"
                   : Listed(state, "PDNG FUTR") ? "pending"

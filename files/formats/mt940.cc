@@ -23,8 +23,11 @@ constexpr std::string_view kCapitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
 std::optional<Number> TakeAmount(std::string_view* text) {
   const std::string_view whole = TakeAll(text, kDigits);
-  const std::optional<Number> amount = Number::Of(whole, Take(text, ",") ? TakeAll(text, kDigits) : "");
-  return text->find_first_of(".,") == 0 ? std::nullopt : amount;
+  const bool has_point = Take(text, ".");
+  const std::string_view fraction = has_point || Take(text, ",") ? TakeAll(text, kDigits) : "";
+  // Some banks write a decimal point. Before three digits, it may separate thousands instead.
+  if (text->find_first_of(".,") == 0 || (has_point && fraction.size() > 2)) return std::nullopt;
+  return Number::Of(whole, fraction);
 }
 
 /// For interest, some banks give February 30 days.
@@ -169,8 +172,11 @@ class Mt940Reader {
     const std::optional<Number> amount = TakeAmount(&text);
     TakeAll(&text, " ");
     std::string_view references = TakeUntil(&text, "\n");
-    const std::string_view type = TakeBytes(&references, 4);
-    if (!booked.has_value() || !amount.has_value() || type.find_first_of(kCapitals) != 0 || !IsUtf8(type))
+    // Without a type, only the balances show that the amount is complete.
+    const bool omits_type = (references.empty() || references.starts_with("//")) && !table_.intraday;
+    const std::string_view type = TakeBytes(&references, omits_type ? 0 : 4);
+    if (!booked.has_value() || !amount.has_value() || (!omits_type && type.find_first_of(kCapitals) != 0) ||
+        !IsUtf8(type))
       return false;
     Entry& entry = entry_.emplace();
     entry.line = line;

@@ -123,9 +123,16 @@ class OfxReader {
     if (tag == "CURDEF") statement.currency = value;
     if (tag == "ACCTID") statement.account = value;
     if (tag == "DTSTART") statement.first_day = ParseIsoDay(TimeOf(value));
-    if (tag == "DTEND")
+    if (tag == "DTEND") {
+      const std::string end = TimeOf(value);
+      end_day_ = ParseIsoDay(end).value_or(0);
       statement.last_day = std::max(statement.first_day.value_or(0),
-                                    ParseIsoDay(TimeOf(value)).value_or(0) - 1);  // the last whole day
+                                    end_day_ - (Holds(end, "T23:59") ? 0 : 1));  // the last whole day
+    }
+    // Many banks state the balance at the time of the download, which says nothing about the end of the list.
+    if (tag == "DTASOF" && aggregate_ == "LEDGERBAL" && statement.last_day.has_value() &&
+        ParseIsoDay(TimeOf(value)) > end_day_)
+      statement.closing.reset();
     if (tag != "BALAMT" || aggregate_ != "LEDGERBAL") return;
     const std::optional<AmountCell> cell = ParseAmountCell(value);
     if (cell.has_value() && !cell->open()) statement.closing = cell->minus ? -cell->any() : cell->any();
@@ -135,6 +142,7 @@ class OfxReader {
   std::optional<Entry> entry_;
   std::string aggregate_;
   std::string message_;
+  Day end_day_ = 0;
   bool whole_ = false;
 };
 

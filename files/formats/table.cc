@@ -28,6 +28,7 @@ absl::Status Table::Add(const Record& record) {
   out.U8(record.unended);
   out.Bytes(record.kinds);
   out.Bytes(record.element);
+  out.Bytes(record.batch_total);
   out.Varint(record.cells.size());
   for (const std::string& cell : record.cells) {
     if (cell.size() > kFieldBytesMax) return beyond(kFieldBytesMax, " bytes in a field");
@@ -55,7 +56,9 @@ absl::Status Table::Add(Entry entry) {
                     std::string(1, entry.amount_kind),
                     entry.element,
                     statements.size() - 1,
-                    entry.reversal});
+                    entry.reversal,
+                    false,
+                    entry.batch_total});
 }
 
 absl::Status Table::Begin(Statement statement) {
@@ -73,6 +76,7 @@ void Table::Load(std::string_view item, Record* record) const {
   record->unended = in.U8() != 0;
   record->kinds = in.Bytes();
   record->element = in.Bytes();
+  record->batch_total = in.Bytes();
   record->cells.resize(in.Varint());
   for (std::string& cell : record->cells) cell = in.Bytes();
   if (record->reversal && statements[record->statement].reversals_turned)

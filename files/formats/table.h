@@ -33,7 +33,8 @@ struct Record {
   std::string element{};  // "Ntry[3]"
   uint64_t statement = 0;
   bool reversal = false;
-  bool unended = false;  // the file ends within its line
+  bool unended = false;       // the file ends within its line
+  std::string batch_total{};  // of the bank's entry, if this record is one of its several details
 
   Kind KindOf(size_t column) const {
     return column < kinds.size() ? static_cast<Kind>(kinds[column]) : kTextCell;
@@ -58,7 +59,7 @@ struct Entry {
       text, code;
   std::string state = "booked";
   uint64_t line = 0;
-  std::string element;
+  std::string element, batch_total;
   bool reversal = false;
   Record::Kind amount_kind = Record::kNumberCell;
 

@@ -26,7 +26,7 @@ void ForFields(Self& p, Each each) {
   [&](auto&... fields) { (each(fields), ...); }(
       p.standing, p.cause, p.why, p.position, p.number, p.line, p.id, p.debit, p.credit, p.amount, p.fee_id,
       p.fee_account, p.fee, p.at_us, p.reference, p.code, p.metadata, p.subject, p.personal, p.counted,
-      p.distinct, p.whole_day, p.day, p.kin, p.says, p.bank, p.balance);
+      p.distinct, p.whole_day, p.day, p.kin, p.says, p.bank, p.batch, p.balance);
 }
 
 bool IsId(std::string_view text) {
@@ -104,9 +104,18 @@ void Identify(const File& file, const Row& row, Payment* payment) {
   std::string said;
   ByteWriter out(&said);
   const auto add = [&](const auto&... texts) { (out.Bytes(texts), ...); };
-  add("1", file.mapping.Get("source"), payment->debit, payment->credit, DayText(payment->day),
-      row.amount.Text(0), file.Code());
+  const auto begin_with = [&](const Number& amount) {
+    said.clear();
+    add("1", file.mapping.Get("source"), payment->debit, payment->credit, DayText(payment->day),
+        amount.Text(0), file.Code());
+  };
   payment->counted = payment->id.empty();
+  const std::optional<Number> total = Number::Parse(row.record.batch_total);
+  if (payment->counted && total.has_value() && total->Abs() != row.amount.Abs()) {
+    begin_with(file.turned ? -*total : *total);
+    payment->batch = ReadBigEndian64(Sha256(said).view());
+  }
+  begin_with(row.amount);
   payment->kin = ReadBigEndian64(Sha256(payment->counted ? said : payment->id).view());
   add(Cat(payment->at_us), row.fee.Text(0), payment->reference, payment->code, payment->metadata);
   const Digest digest = Sha256(said);

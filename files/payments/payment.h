@@ -30,7 +30,8 @@ struct Payment {
   uint64_t kin = 0;   // a hash of day, amount and accounts; where it is not counted, of its id
   uint64_t says = 0;  // of all that its transfer carries
 
-  uint64_t bank = 0;     // of the bank's id, where it is counted and that is no mere number of a row; else 0
+  uint64_t bank = 0;   // of the bank's id, where it is counted and that is no mere number of a row; else 0
+  uint64_t batch = 0;  // the `kin` that its batch has in a file that lists only the sum; 0: it is in no batch
   uint32_t balance = 0;  // of the balance behind it; 0: not known
 
   std::string Encode() const;

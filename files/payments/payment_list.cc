@@ -22,7 +22,7 @@ struct RowMark {
   uint32_t day = 0;
   uint32_t number = 0;  // which of the equal ones it is; of a row of this file, its line
   uint32_t balance = 0;
-  bool by_bank = false;  // its kin is the bank's id
+  bool by_bank = false;  // its kin is not its own day and amount, but the bank's id or its batch
 
   std::string Encode() const {
     std::string bytes;
@@ -44,14 +44,27 @@ struct RowMark {
 std::vector<RowMark> MarksOf(const Payment& payment, uint64_t number) {
   std::vector<RowMark> marks = {{payment.kin, payment.says, static_cast<uint32_t>(payment.day),
                                  static_cast<uint32_t>(number), payment.balance}};
-  if (payment.bank != 0)
-    marks.push_back({payment.bank, payment.says, marks[0].day, marks[0].number, 0, true});
+  for (const uint64_t kin : {payment.bank, payment.batch}) {
+    if (kin != 0) marks.push_back({kin, payment.says, marks[0].day, marks[0].number, 0, true});
+  }
   return marks;
 }
 
 template <class Each>
 void ForMarks(SpoolReader reader, Each each) {
   while (const std::optional<std::string_view> item = reader.NextItem()) each(RowMark::Decode(*item));
+}
+
+/// A balance is stored as a mark whose kin stands for the bank account. nullopt: the file is no statement with both balances.
+std::optional<RowMark> BalanceMark(const File& file, const std::optional<Number>& balance) {
+  if (file.table.statements.empty() || !file.table.statements.front().opening.has_value() ||
+      !balance.has_value())
+    return std::nullopt;
+  const std::string& account =
+      file.statement.empty() ? file.table.statements.front().account : file.statement;
+  return RowMark{.kin = ReadBigEndian64(Sha256("balance of " + account).view()),
+                 .says = ReadBigEndian64(Sha256(balance->Text(0)).view()),
+                 .by_bank = true};
 }
 
 bool IsJudged(const Payment& payment) {
@@ -197,7 +210,8 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
   } else if (count > verdict.earlier && verdict.kin_gone > 0) {
     SetAside(payment, Standing::kDoubtful, "in_doubt",
              "an earlier import had a row with the same date, amount and accounts, or the same bank id, that "
-             "is not in this file: this row may be a changed version of it");
+             "is not in this file: this row may be a changed version of it, or list the same batch in "
+             "another way");
   } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 &&
              (file_.table.statements.empty() || file_.table.format == "OFX")) {
     // Elsewhere the payments of a batch share their entry's.
@@ -210,7 +224,26 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
   }
 }
 
+void PaymentList::FindMissingStatement() {
+  const std::optional<RowMark> opening = BalanceMark(file_, balances_.opening);
+  if (!opening.has_value() || !balances_.opening.has_value() || !days_.has_value()) return;
+  std::optional<Day> before;
+  bool connects = false;
+  ForMarks(recalled_.Reader(recalled_.Of(opening->kin)),
+           [&, days = *days_, opens = *opening](const RowMark& closing) {
+             if (closing.kin != opens.kin) return;
+             connects = connects || closing.says == opens.says ||
+                        (closing.day >= days.first && closing.number <= days.second);
+             if (closing.day < days.first) before = std::max<Day>(before.value_or(0), closing.day);
+           });
+  if (before.has_value() && !connects)
+    missing_statement_ =
+        Cat("the statement opens with ", balances_.opening->Text(), ", but the one that was imported up to ",
+            DayText(*before), " closed with another balance: import the statement between them");
+}
+
 void PaymentList::Settle(Doubts doubts) {
+  FindMissingStatement();
   Buckets verdicts(payments_, file_.table.size());
   std::vector<SpoolReader> readers;
   for (size_t bucket = 0; bucket < rows_.size(); ++bucket) {
@@ -226,7 +259,8 @@ void PaymentList::Settle(Doubts doubts) {
   ForEach(Order::kOfFile, [&](Payment payment) {
     if (IsJudged(payment)) {
       Verdict verdict = next_verdict(payment.kin);
-      if (payment.bank != 0) verdict.kin_gone += next_verdict(payment.bank).kin_gone;
+      for (const uint64_t kin : {payment.bank, payment.batch})
+        verdict.kin_gone += kin == 0 ? 0 : next_verdict(kin).kin_gone;
       if (payment.counted) {
         Count(verdict, doubts, &payment);
       } else if (verdict.rival_line != 0) {
@@ -250,6 +284,12 @@ void PaymentList::Settle(Doubts doubts) {
     settled.AppendItem(payment.Encode());
     return true;
   });
+  std::optional<RowMark> closing = BalanceMark(file_, balances_.closing);
+  if (closing.has_value() && days_.has_value() && new_marks_.size() > 0) {
+    closing->number = static_cast<uint32_t>(days_->first);
+    closing->day = static_cast<uint32_t>(days_->second);
+    new_marks_.Append(closing->Encode());
+  }
   payments_ = std::move(settled);
   rows_ = Buckets(payments_, 0);
   Forget();

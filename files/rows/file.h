@@ -34,6 +34,12 @@ struct RowRule {
   Patterns moves{}, skips{};
 };
 
+/// A row whose amount is a total or a balance of other rows.
+struct SummaryRow {
+  Summary kind = Summary::kNone;
+  bool is_proven = false;  // if not, it may be a payment of that amount
+};
+
 /// A file with all that decides how it is read. `Inspect` (reader.h) makes it.
 struct File {
   std::string name;
@@ -62,8 +68,9 @@ struct File {
       other_side{};  // a column beside the amount's that has amounts just where that has none
   std::optional<size_t> fee_currency{};  // a column
   absl::TimeZone zone{};
-  uint64_t last_amount_at = 0;       // the position of the last record that has one
-  std::vector<std::string> notes{};  // for people: what was found, and from what
+  std::map<uint64_t, SummaryRow> summary_rows{};  // by position
+  uint64_t last_amount_at = 0;                    // the position of the last record that has one
+  std::vector<std::string> notes{};               // for people: what was found, and from what
 
   bool Has(Role role) const { return !roles[role].empty(); }
   bool Proposed(Role role) const { return !given.Has(kRoles[role]); }

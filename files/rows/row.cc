@@ -179,6 +179,13 @@ bool RowReader::IsRow(Row* row) {
   return Skip(row, "note", file_.Place(record), ": ", Quoted(cell), " is a note");
 }
 
+bool RowReader::MovesBalance(const Row& row, const Number& amount) const {
+  if (!row.balance.has_value() || !balance_above_.has_value() || amount.sign() == 0) return false;
+  // The second form is that of a file with its newest row first.
+  return (*row.balance - *balance_above_).Abs() == amount.Abs() ||
+         *row.balance == *balance_above_ - change_above_;
+}
+
 // The word alone proves nothing: TOTAL sells petrol.
 bool RowReader::IsNoTotal(Row* row) const {
   const Record& record = row->record;
@@ -198,6 +205,10 @@ bool RowReader::IsNoTotal(Row* row) const {
   const bool gaps = std::ranges::any_of(keys_, [&](size_t column) { return record.cells[column].empty(); });
   if (std::ranges::any_of(file_.roles[kDebit].columns(), own) ||
       std::ranges::any_of(file_.roles[kCredit].columns(), own))
+    return true;
+  const bool has_reference = std::ranges::any_of(file_.roles[kReference].columns(), own);
+  if (has_day && !IsJustSummary(*word) &&
+      (MovesBalance(*row, amount) || (has_reference && summary == Summary::kTotal && amount.sign() != 0)))
     return true;
   const bool bare = !has_id && !has_day && (gaps || !id.empty() || !file_.roles[kDate].columns().empty());
   const bool in_its_place =
@@ -347,6 +358,7 @@ void RowReader::DoubtSummary(Row* row) const {
            Quoted(not_done_title_), ": its money may not have moved");
     return;
   }
+  if (MovesBalance(*row, row->amount) && std::ranges::none_of(row->record.cells, IsJustSummary)) return;
   const Cells& cells = row->record.cells;
   const bool last = all_.rows > 0 && row->position >= file_.last_amount_at,
              sums = last && row->amount == all_.credits + all_.debits;
@@ -364,6 +376,40 @@ void RowReader::DoubtSummary(Row* row) const {
       (sums && cells.size() > 1 && std::ranges::count_if(cells, IsFilled) == 1))
     Settle(row, Standing::kDoubtful, "in_doubt", file_.Cite(row->record, kAmount),
            " may be a total or a balance rather than a payment");
+}
+
+bool RowReader::IsNoListedSummary(Row* row) const {
+  const auto found = file_.summary_rows.find(row->position);
+  if (found == file_.summary_rows.end()) return true;
+  const auto [kind, is_proven] = found->second;
+  const std::string_view code = kind == Summary::kTotal ? "total" : "balance";
+  const std::string why = Cat(file_.Cite(row->record, kAmount), " is the ", code, " of other rows");
+  if (!is_proven) {
+    if (file_.purpose == Purpose::kImport)
+      Settle(row, Standing::kDoubtful, "in_doubt", why, ", so it may not be a payment");
+    return true;
+  }
+  row->balance.reset();
+  if (kind != Summary::kTotal) {
+    row->summary = kind;
+    row->balance = row->BalanceChange(file_);
+    row->day = DayIn(row->record, kDate);
+  }
+  return Skip(row, code, why);
+}
+
+bool RowReader::IsNoTotalInOtherColumn(Row* row) const {
+  const Record& record = row->record;
+  if (file_.roles[kDate].columns().empty() || !file_.TextOf(record, kAmount).empty() ||
+      !file_.TextOf(record, kAmountOut).empty() || HasDigit(file_.TextOf(record, kDate)))
+    return true;
+  for (size_t i = 0; i < file_.header.size(); ++i) {
+    const Number amount = Decided(AmountIn(record, i)).value_or(Number());
+    if (!file_.Reads(i) && (part_.Make(amount) || all_.Make(amount)))
+      return Skip(row, "total", file_.Place(record, i), ": ", Quoted(record.cells[i]),
+                  " is the total of the rows above");
+  }
+  return true;
 }
 
 void RowReader::SettleZero(Row* row) const {
@@ -385,7 +431,7 @@ void RowReader::Read(size_t fields, Row* row) {
   }
   row->balance = Decided(file_.AmountOf(row->record, kBalance));
   const bool by_people = file_.table.statements.empty() && !file_.rejects;
-  if (by_people && (!IsNoFooter(row) || !IsRow(row) || !IsNoTotal(row))) {
+  if (by_people && (!IsNoFooter(row) || !IsRow(row) || !IsNoTotal(row) || !IsNoTotalInOtherColumn(row))) {
     if (row->code == "total") part_ = of_day_ = {};
     return;
   }
@@ -394,12 +440,15 @@ void RowReader::Read(size_t fields, Row* row) {
     return;
   }
   ++records_;
-  if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row)) return;
+  if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row) || !IsNoListedSummary(row))
+    return;
   if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
     SettleZero(row);
   } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
     DoubtSummary(row);
   }
+  balance_above_ = row->balance;
+  change_above_ = row->BalanceChange(file_);
   if (std::exchange(day_, row->day) != row->day) of_day_ = {};
   for (Sums* sums : {&all_, &part_, &of_day_}) sums->Add(row->amount);
 }

@@ -78,6 +78,7 @@ class RowReader {
   Number MovedBy(const Record& record) const;
   /// Whether two rows or more make `amount`: those above, or those below a first row.
   bool IsSum(const Number& amount, const Row& row) const;
+  bool MovesBalance(const Row& row, const Number& amount) const;
   std::optional<Day> DayIn(const Record& record, Role role) const;
   std::optional<absl::TimeZone> ZoneOf(const Record& record) const;
   /// With a minus for a charge. nullopt: neither `fee-direction` nor `charges` says which it is.
@@ -89,6 +90,8 @@ class RowReader {
   bool SkipTableOfTotals(Row* row) const;
   bool IsRow(Row* row);
   bool IsNoTotal(Row* row) const;
+  bool IsNoTotalInOtherColumn(Row* row) const;
+  bool IsNoListedSummary(Row* row) const;
   bool SkipBalance(Summary summary, const std::string& word, Row* row) const;
   bool IsWhole(size_t fields, Row* row) const;
   bool IsTaken(Row* row) const;
@@ -113,6 +116,8 @@ class RowReader {
   uint32_t shift_ = 0;
   std::vector<size_t> keys_;  // the columns of day, id and accounts
   Sums all_, part_, of_day_;
+  std::optional<Number> balance_above_;  // of the last payment
+  Number change_above_;
   std::optional<Day> day_;  // of the last payment
   int64_t records_ = 0;     // so far, without notes and totals
   mutable std::pair<std::string, std::optional<absl::TimeZone>> last_zone_;

@@ -101,7 +101,10 @@ bool RowReader::ReadFee(Row* row) const {
       return Refuse(row, "other_currency", file_.Place(row->record, file_.fee_currency), ": the fee is in ",
                     Quoted(written), ", not ", code_);
   }
-  const std::optional<Number> signed_fee = SignedFee(row->record, fee);
+  const bool is_marked =
+      fee_cell.has_value() && fee_cell->direction != 0 && charges_.empty() && !net_cell.has_value();
+  const std::optional<Number> signed_fee =
+      is_marked ? (file_.turned ? -fee : fee) : SignedFee(row->record, fee);
   if (!signed_fee.has_value() && !file_.fee_direction.empty() && fee.sign() != 0)
     return Refuse(row, "no_direction", file_.Cite(row->record, kFee),
                   " is a fee, but --fee-direction does not say whether it is charged or returned");

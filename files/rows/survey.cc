@@ -122,6 +122,8 @@ class SignSurvey {
     if (direction < 0) NoteFirst(&debits_[cell.minus], cite);
     if (direction > 0) NoteFirst(&credits_[cell.minus], cite);
     if (direction == 0) NoteFirst(&unmarked_[cell.minus], cite);
+    if (file.table.format == "OFX" && Listed(Key(file.TextOf(record, kCode)), "debit directdebit fee srvchg"))
+      NoteFirst(&typed_debit_, cite);
   }
 
   /// Last, since it may read the rows.
@@ -132,6 +134,11 @@ class SignSurvey {
                     "): add --charges positive or --charges negative for the sign of a fee that is "
                     "charged, or add --net");
     const bool debits = !debits_[0].empty() || !debits_[1].empty();
+    if (!typed_debit_.empty() && !debits && unmarked_[1].empty() && !file->mapping.Has("direction") &&
+        !file->turned)
+      return AskFor("direction", typed_debit_,
+                    " is a debit according to its TRNTYPE, but no amount in the file has a sign: add "
+                    "--direction '{code}' to follow the types, or --direction '' if all entries are credits");
     if (file->purpose == Purpose::kImport && file->Has(kDirection) && file->Proposed(kDirection) &&
         !file->Proposed(kAmount) && !file->rejects && !debits_[0].empty())
       return AskFor("direction", debits_[0], " is marked as a debit in another column: add --direction '",
@@ -170,6 +177,7 @@ class SignSurvey {
   }
 
   std::array<std::string, 2> debits_, credits_, unmarked_, fees_;  // the first without a minus, and with one
+  std::string typed_debit_;
 };
 
 /// A column of currencies under a name that is not known may be of the amounts, or of what they were changed from.
@@ -269,7 +277,7 @@ class StateSurvey {
           file->roles, [&](const Template& role) { return std::ranges::count(role.columns(), i) > 0; });
       // A "state" may be Ohio; and whatever a column is called, "declined" is not passed over in it.
       const bool by_name = NamesState(key) && (states.size() > 1 || !file->table.statements.empty() ||
-                                               (Holds(key, "statu") && values_[i].size() > 1));
+                                               (values_[i].size() > 1 && !MayBeRegion(*file, i)));
       const bool by_values = states.contains(State::kNotDone) && !in_use && !RoleOfName(key).has_value() &&
                              values_[i].size() <= kValuesMax;
       if (unknown && (by_name || by_values)) {
@@ -297,6 +305,21 @@ class StateSurvey {
   }
 
  private:
+  /// In several languages, the word for a status is also that for a part of an address.
+  bool MayBeRegion(const File& file, size_t column) const {
+    const auto is_code = [](const auto& value) {
+      return value.first.size() == 2 && !Listed(Key(value.first), "ok ko");
+    };
+    const auto is_of_address = [](const std::string& name) {
+      return Listed(Key(name),
+                    "address street city zip zipcode postcode postalcode ciudad direccion municipio cidade "
+                    "cep citta indirizzo ville");
+    };
+    return Listed(Key(file.header[column]), "state etat estado stato stan") &&
+           (values_[column].size() > kValuesMax || std::ranges::all_of(values_[column], is_code) ||
+            std::ranges::any_of(file.header, is_of_address));
+  }
+
   /// A value that `moves` or `skip` lists needs no decision, as if it were a known one.
   static State ListedState(const File& file, size_t column, const std::string& value) {
     for (const RowRule& rule : file.rules) {
@@ -326,7 +349,8 @@ class Surveyor {
     if (status.ok() && file_.purpose != Purpose::kAccounts) status = states_.Decide(&file_);
     if (status.ok() && file_.purpose != Purpose::kAccounts) status = currencies_.Decide(file_);
     if (status.ok()) status = signs_.Decide(&file_);
-    return status.ok() ? CheckMoney() : status;
+    if (status.ok()) status = CheckMoney();
+    return status.ok() ? FindSummaryRows(&file_) : status;
   }
 
  private:

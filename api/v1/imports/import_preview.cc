@@ -222,7 +222,9 @@ absl::Status AddPreview(JsonFields& to, const PreviewRequest& request, const fil
   list.Settle(request.doubts);
   const absl::StatusOr<std::string> rows = RenderRows(request, file, list);
   AddStatus(to, rows.status());
-  to.TextList("findings", list.balances().findings);
+  std::vector<std::string> findings = list.balances().findings;
+  if (!list.missing_statement().empty()) findings.push_back(list.missing_statement());
+  to.TextList("findings", findings);
   if (!rows.ok()) return absl::OkStatus();
   std::vector<std::string> records;
   list.ForNewMarks([&](std::string_view marks) {

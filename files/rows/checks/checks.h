@@ -24,4 +24,8 @@ enum class Signs : uint8_t { kUnproven, kProven };
 /// With `by-balance`, it records instead which kinds of rows change the balance.
 [[nodiscard]] absl::Status CheckSkippedRows(const ColumnCensus& census, File* file);
 
+/// Fills in `file->summary_rows`.
+/// Errors: kFailedPrecondition  the file lists balances, and is too long to find them all
+[[nodiscard]] absl::Status FindSummaryRows(File* file);
+
 }  // namespace paxledger::files

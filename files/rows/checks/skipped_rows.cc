@@ -38,9 +38,19 @@ Number MagnitudeOf(const File& file, const Record& record, Role role) {
   return cell.has_value() ? cell->any() : Number();
 }
 
+bool BooksNetAmount(const File& file) {
+  return std::ranges::any_of(file.roles[kAmount].columns(),
+                             [&](size_t column) { return SuggestsNet(file.header[column]); });
+}
+
 /// Some reports repeat the amount of a declined payment as its net amount. That alone says nothing.
 bool HasMoney(const File& file, const Record& record, size_t status_column) {
-  const Number net = MagnitudeOf(file, record, kNet);
+  const bool books_net = BooksNetAmount(file);
+  for (size_t i = 0; i < file.header.size() && books_net; ++i) {
+    const std::optional<AmountCell> fee = SuggestsFee(file.header[i]) ? AmountIn(record, i) : std::nullopt;
+    if (fee.has_value() && fee->any().sign() != 0) return true;
+  }
+  const Number net = MagnitudeOf(file, record, books_net ? kAmount : kNet);
   return MagnitudeOf(file, record, kFee).sign() != 0 ||
          (net.sign() != 0 &&
           (net != MagnitudeOf(file, record, kAmount) || SuggestsUnsettled(record.cells[status_column])));
@@ -118,7 +128,8 @@ absl::Status AskAboutRow(const File& file, uint64_t position, std::string_view w
 }  // namespace
 
 absl::Status CheckSkippedRows(const ColumnCensus& census, File* file) {
-  if (!census.may_skip || !(file->Has(kFee) || file->Has(kNet) || file->Has(kBalance)))
+  if (!census.may_skip ||
+      !(file->Has(kFee) || file->Has(kNet) || file->Has(kBalance) || BooksNetAmount(*file)))
     return absl::OkStatus();
   SkippedRows rows(*file);
   const Balances balances = Read(*file, [&](const Row& row) {

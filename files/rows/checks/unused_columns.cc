@@ -331,7 +331,16 @@ class UnusedColumns {
     return first;
   }
 
+  /// Filled only in rows whose amount is zero.
+  bool IsOtherSide(const NumberColumn& column) const {
+    const auto [filled, alone] =
+        CountWhereFilled(column, [&](size_t i) { return rows_[i].change.sign() == 0; });
+    return filled > 0 && alone == filled && file_.IsOfOneAccount() && !file_.Has(kAmountOut) &&
+           !SuggestsFee(file_.header[column.index]) && !SuggestsInformation(file_.header[column.index]);
+  }
+
   bool IsLikelyMoney(const NumberColumn& column) const {
+    if (IsOtherSide(column)) return true;
     const std::string& name = file_.header[column.index];
     const auto is_net = [&](size_t amount) { return SuggestsNet(file_.header[amount]); };
     if (!file_.Has(kFee) && std::ranges::any_of(file_.roles[kAmount].columns(), is_net)) return false;
@@ -355,13 +364,14 @@ class UnusedColumns {
     const Record record = file_.RecordAt(rows_[row].position);
     const std::string own = Template::Of(column.index, file_.header);
     const std::string_view ignored = file_.mapping.Get("ignore");
-    return AskFor("ignore net fee", file_.Place(record, column.index), ": ",
-                  Quoted(record.cells[column.index]),
-                  " looks like money, but it is not booked: add --ignore '", ignored,
-                  ignored.empty() ? "" : ",", own, "' if the amount already accounts for it, or ",
-                  IsLikelyNet(column) ? Cat("--net '", own, "' if it is the amount after fees")
-                                      : Cat("--fee '", file_.mapping.Get("fee"), file_.Has(kFee) ? " + " : "",
-                                            own, "' if it is charged in addition to the amount"));
+    return AskFor(
+        IsOtherSide(column) ? "ignore amount-out" : "ignore net fee", file_.Place(record, column.index), ": ",
+        Quoted(record.cells[column.index]), " looks like money, but it is not booked: add --ignore '",
+        ignored, ignored.empty() ? "" : ",", own, "' if the amount already accounts for it, or ",
+        IsOtherSide(column)   ? Cat("--amount-out '", own, "' if it has the debits")
+        : IsLikelyNet(column) ? Cat("--net '", own, "' if it is the amount after fees")
+                              : Cat("--fee '", file_.mapping.Get("fee"), file_.Has(kFee) ? " + " : "", own,
+                                    "' if it is charged in addition to the amount"));
   }
 
   const ColumnCensus& census_;

@@ -229,7 +229,9 @@ std::string WithoutQuotes(const std::string& report) {
 ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {
   using enum RowOutcome::Kind;
   const bool dry = arguments.Given("dry-run");
-  const std::vector<std::string>& findings = run.list.balances().findings;
+  std::vector<std::string> findings = run.list.balances().findings;
+  if (!run.list.missing_statement().empty())
+    Complain("%s: %s\n", kName, findings.emplace_back(run.list.missing_statement()));
   std::string json;
   {
     JsonFields to(&json);

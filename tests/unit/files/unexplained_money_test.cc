@@ -54,6 +54,54 @@ TEST(UnusedColumns, ThatMayBeMoneyStopTheImport) {
   });
 }
 
+std::string Ofx(const std::vector<std::string_view>& entries, std::string_view closing) {
+  std::string text = "OFXHEADER:100\n\n<OFX><STMTRS><CURDEF>EUR<BANKTRANLIST>";
+  for (std::string_view entry : entries) {
+    text += Cat("<STMTTRN><DTPOSTED>20260511<FITID>x", text.size(), "<TRNTYPE>", TakeUntil(&entry, " "));
+    text += Cat("<TRNAMT>", TakeUntil(&entry, " "));
+    text += Cat("<MEMO>", entry, "</STMTTRN>");
+  }
+  return Cat(text, "</BANKTRANLIST><LEDGERBAL><BALAMT>", closing, "</LEDGERBAL></STMTRS></OFX>");
+}
+
+TEST(Structure, ShowsTotalsAndBalancesInAnyLanguage) {
+  const std::string rows = "a,-7.10\nb,-3.00\nc,50.00\nd,21.45\n", totals = "Käive,-10.10\nKäive,71.45\n";
+  ExpectResults({
+      {"text,sum\nOpening balance,80.00\n" + rows + totals + "Closing balance,141.35\n", "",
+       "4 rows, balance 61.35"},
+      {"text,sum\nAlgus,80.00\n" + rows + totals + "Lõpp,141.35\n", "", "4 rows, balance 61.35"},
+      {"text,sum\n" + rows + totals, "", "is the total of other rows, so it may not be a payment"},
+      {"text,sum\nAlgus,80.00\n" + rows + "Lõpp,141.35\n", "", "is the balance of other rows"},
+      {"text,sum\n" + rows + "Sweep,-61.35\n", "", "5 rows, balance 0.00"},
+      {"text,sum\na,10.00\nb,20.00\nc,30.00\n", "", "3 rows, balance 60.00"},
+      {"date,sum,x\n2026-05-11,8.00,\n2026-05-12,9.00,\nMakse,,17.00\n", "", "2 rows, balance 17.00"},
+      {"date,sum,x\n2026-05-11,8.00,\n2026-05-12,9.00,\nMakse,,18.00\n", "", "the amount is empty"},
+      {Ofx({"CREDIT 70.00 Saldo anterior", "DEBIT -4.00 a", "CREDIT 66.00 Saldo do dia"}, "66.00"),
+       "amount={amount}", "1 rows, balance -4.00"},
+      {Ofx({"DEBIT -1.00 b", "CREDIT 70.00 Seis", "DEBIT -4.00 a", "CREDIT 66.00 Seis"}, "66.00"),
+       "amount={amount}", "is the balance of other rows"},
+      {Ofx({"CREDIT 70.00 First deposit", "DEBIT -4.00 a"}, "66.00"), "amount={amount}",
+       "2 rows, balance 66.00"},
+  });
+}
+
+TEST(Structure, ShowsDebitsAndUnfinishedPayments) {
+  const std::string without_signs = Ofx({"CREDIT 70.00 a", "DEBIT 4.00 b"}, "166.00");
+  ExpectResults({
+      {"sum,Välja\n12.50,0\n0,7\n", "", "--amount-out '{Välja}'"},
+      {"sum,Välja\n12.50,0\n0,7\n", "amount-out={Välja}", "2 rows, balance 5.50"},
+      {without_signs, "amount={amount}", "no amount in the file has a sign"},
+      {without_signs, "amount={amount}|direction={code}", "2 rows, balance 66.00"},
+      {"sum,Fee\n9.00 CR,0.50 DR\n9.00 DR,0.40 CR\n", "fee={Fee}|fee-account=f", "balance -0.10, fees 0.10"},
+      {"sum,Estado\n1.00,Hecha\n2.00,Anulada\n", "", "\"Anulada\" is not a known status"},
+      {"sum,Estado\n1.00,SP\n2.00,RJ\n", "", "2 rows, balance 3.00"},
+      {"Status,Gross,Fee,Net\npaid,9.00,1.00,8.00\npending,5.00,1.00,4.00\n", "amount={Net}",
+       "would be skipped"},
+      {":20:1\n:25:7\n:60F:C260510EUR1.00\n:61:260511C2.50//a\n:61:260511D0,25\n:62F:C260511EUR3.25\n",
+       "amount={amount}", "2 rows, balance 2.25"},
+  });
+}
+
 TEST(UnusedColumns, ThatAreExplainedNeedNoOption) {
   ExpectResults({
       {"sum,Customer,VAT,Unit price\n11.90,4711,1.90,5.95\n", "", "1 rows, balance 11.90"},
