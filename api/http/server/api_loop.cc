@@ -97,7 +97,7 @@ void ApiLoop::Stop() {
     FinishIfStopped();
   });
   if (thread_.joinable()) thread_.join();
-  shared_.api.jobs.Stop();
+  shared_.api.errands.Stop();
   queue_->Close();
 }
 

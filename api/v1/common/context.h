@@ -85,7 +85,7 @@ struct ApiContext : ApiDependencies {
   ApprovalStore approvals{node, system_rows};
   ApprovalPolicy approval_policy{node, approvals, access, ledgers};
   WebhookStore webhooks{system_rows};
-  audit::JobTable jobs{clock};  // see errands.h
+  audit::JobTable errands{clock};  // see errands.h
 };
 
 }  // namespace paxledger

@@ -16,7 +16,7 @@ enum class Effect : uint8_t { kReads, kWrites };
 
 Task<HttpResponse> Run(ApiContext& context, std::string path, Errand work, Effect effect) {
   Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
-  const absl::StatusOr<audit::BegunJob> begun = context.jobs.StartOrFind(
+  const absl::StatusOr<audit::BegunJob> begun = context.errands.StartOrFind(
       audit::JobKind::kReconciliation, context.ids.Uuid7(context.clock.WallMicros()), Digest(),
       [&service = context.service, &clock = context.clock, work = std::move(work),
        done = answer.Callback()](audit::JobRun& run) mutable {
