@@ -1916,7 +1916,7 @@ paths:
       - name: id
         in: path
         required: true
-        schema: {$ref: "#/components/schemas/Id"}
+        schema: {type: string}
     get:
       operationId: readReconciliation
       x-route: {handler: GetReconciliation, scope: "audit:read", priority: background}
@@ -1926,7 +1926,7 @@ paths:
         that format, or 503 if there is none yet. You also get 503 if no reachable node has the job but an unreachable node might.
         After its `expires_at`, you get 410 `reconciliation_expired`.
       tags: [operations]
-      responses:
+      responses: &reconciliation
         "200":
           description: The job
           headers: *common-headers
@@ -1941,7 +1941,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/reconciliations/{id}/decisions:
     parameters:
-      - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+      - {name: id, in: path, required: true, schema: {type: string}}
     post:
       operationId: decide
       x-route: {handler: PostDecisions, id: kPostDecisions, scope: "audit:run", priority: background}
@@ -1950,12 +1950,12 @@ paths:
         Requires the scope `audit:run`. The decisions are stored atomically. If one does not apply, for example because it was already made, you get 400 and
         none is stored. Decisions apply to every reconciliation of the account that contains these lines.
       tags: [operations]
-      requestBody:
+      requestBody: &decisions
         required: true
         content:
           application/json:
             schema: {$ref: "#/components/schemas/Decisions"}
-      responses:
+      responses: &decided
         "200":
           description: The decisions were stored
           headers: *common-headers
@@ -1971,25 +1971,29 @@ paths:
       summary: Reconcile a bank statement file
       description: |
         Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054,
-        MT940, OFX or BAI2. It can be up to 64 MiB, with any `Content-Type`. Lines that the previous statement left open are carried over.
+        MT940, OFX or BAI2. It can be up to 64 MiB, with any `Content-Type`. The file joins the account's register, and the result has all open items.
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
-        - {name: account, in: query, required: true, schema: {$ref: "#/components/schemas/LongId"}}
+        - &statement-account {name: account, in: query, required: true, schema: {$ref: "#/components/schemas/LongId"}}
         - {name: ledger, in: query, description: Defaults to `main`, schema: {$ref: "#/components/schemas/Id"}}
-        - {name: from, in: query, schema: {type: string, format: date-time}}
-        - {name: until, in: query, schema: {type: string, format: date-time}}
-        - {name: days_apart_max, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 3}}
-        - {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
-        - {name: alone, in: query, description: "If true, open lines are not carried over from earlier statements or to later ones", schema: {type: boolean, default: false}}
-        - {name: mapping, in: query, description: "Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file", schema: {type: string, maxLength: 8192}}
-        - {name: retention_seconds, in: query, schema: {$ref: "#/components/schemas/RetentionSeconds"}}
-      requestBody:
+        - &statement-from {name: from, in: query, schema: {type: string, format: date-time}}
+        - &statement-until {name: until, in: query, schema: {type: string, format: date-time}}
+        - &statement-days_apart_max {name: days_apart_max, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 3}}
+        - &statement-perspective {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
+        - &statement-alone {name: alone, in: query, description: "If true, open lines are not carried over from earlier statements or to later ones", schema: {type: boolean, default: false}}
+        - &statement-mapping {name: mapping, in: query, description: "Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file", schema: {type: string, maxLength: 8192}}
+        - &statement-retention_seconds {name: retention_seconds, in: query, schema: {$ref: "#/components/schemas/RetentionSeconds"}}
+        - &statement-tolerance {name: tolerance, in: query, description: "By how much the amounts of a match may differ, in major units such as `0.05`", schema: {type: string}}
+        - &statement-group_by {name: group_by, in: query, description: "A metadata field. Transfers with the same value are matched together, such as those of a payout", schema: {type: string, maxLength: 64}}
+        - &statement-transit_days {name: transit_days, in: query, description: "An open transfer is in transit, and not missing, until it is this many days old", schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 0}}
+        - &statement-dry_run {name: dry_run, in: query, description: "If true, nothing is stored. You can read the job's result for five minutes", schema: {type: boolean, default: false}}
+      requestBody: &statement-file
         required: true
         content:
           application/octet-stream:
             schema: {type: string, format: binary}
-      responses:
+      responses: &statement-accepted
         "202":
           description: The job was accepted
           headers:
@@ -1999,6 +2003,98 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Job"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/audit/statements:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    post:
+      operationId: reconcileLedgerFile
+      x-route: {handler: PostStatement, scope: "audit:run", priority: background}
+      summary: Reconcile a statement file in one ledger
+      description: Requires the scope `audit:run`. Works like `POST /v1/audit/statements`. A key that is limited to this ledger can use it.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - *statement-account
+        - *statement-from
+        - *statement-until
+        - *statement-days_apart_max
+        - *statement-perspective
+        - *statement-alone
+        - *statement-mapping
+        - *statement-retention_seconds
+        - *statement-tolerance
+        - *statement-group_by
+        - *statement-transit_days
+        - *statement-dry_run
+      requestBody: *statement-file
+      responses: *statement-accepted
+  /v1/ledgers/{ledger}/audit/reconciliations:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+    get:
+      operationId: listAccountReconciliations
+      x-route: {handler: GetAccountReconciliations, scope: "audit:read", priority: background}
+      summary: List an account's reconciliations
+      description: Requires the scope `audit:read`. Returns the statements of the account's register. The first is the newest upload, whose result has all open items.
+      tags: [operations]
+      parameters:
+        - *statement-account
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: One page
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReconciliationPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/audit/reconciliations/{id}:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: readLedgerReconciliation
+      x-route: {handler: GetReconciliation, scope: "audit:read", priority: background}
+      summary: Get a ledger's reconciliation
+      description: Requires the scope `audit:read`. Works like `GET /v1/audit/reconciliations/{id}`.
+      tags: [operations]
+      responses: *reconciliation
+  /v1/ledgers/{ledger}/audit/reconciliations/{id}/decisions:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: decideInLedger
+      x-route: {handler: PostDecisions, scope: "audit:run", priority: background}
+      summary: Resolve open lines of a ledger's reconciliation
+      description: Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations/{id}/decisions`.
+      tags: [operations]
+      requestBody: *decisions
+      responses: *decided
+  /v1/ledgers/{ledger}/transfers/{id}/reconciliation:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: readTransferReconciliation
+      x-route: {handler: GetTransferReconciliation, scope: "audit:read", priority: background}
+      summary: Check whether a transfer is reconciled
+      description: Requires the scope `audit:read`. Returns the transfer's state in the register of `account`, with all decisions so far.
+      tags: [operations]
+      parameters:
+        - *statement-account
+        - {name: date, in: query, description: "The transfer's date. Needed only for a transfer that another ledger has posted to this account", schema: {type: string, format: date}}
+      responses:
+        "200":
+          description: Its state
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TransferReconciliation"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/trials/batch:
@@ -2260,7 +2356,8 @@ paths:
       x-route: {handler: PostAuditReport, id: kPostAuditReport, scope: "audit:run", priority: background}
       summary: Start an audit
       description: |
-        Requires the scope `audit:run`. Starts a job that reads all journals and writes a report. Poll the `Location` for progress. Returns 503 if the node
+        Requires the scope `audit:run`. Starts a job that audits what was added since the node's last report, and writes a new one.
+        Poll the `Location` for progress. Returns 503 if the node
         has too little disk space. The `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as the
         job's node is reachable and still has it.
       tags: [operations]
@@ -2436,10 +2533,79 @@ paths:
       parameters:
         - {name: ledger, in: query, required: true, description: "The ledger's name, as the journal has it", schema: {type: string}, example: main}
         - {name: by_day, in: query, description: Returns checksums of the sums by business day instead, schema: {type: boolean}}
+        - &audited-data-centre {name: data_centre, in: query, description: The data centre whose replica must respond, schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/AuditPage"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/indexes/{id}:
+    parameters:
+      - $ref: "#/components/parameters/Shard"
+    get:
+      operationId: readAuditIndexes
+      x-route: {handler: GetAuditPage, scope: "audit:read", priority: background, level: 13}
+      summary: List a replica's indexes
+      description: |
+        Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#index-probes`). The replica first posts all transfers that were
+        acknowledged before the request.
+      tags: [operations]
+      parameters:
+        - {name: after, in: query, description: The last ledger of the previous page, schema: {type: string}}
+        - *audited-data-centre
+      responses: &index-page
+        "200": {$ref: "#/components/responses/AuditPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: probeAuditIndex
+      x-route: {handler: GetAuditPage, scope: "audit:read", priority: background, level: 13}
+      summary: Read checksums of a replica's index
+      description: |
+        Requires the scope `audit:read`. The body names up to 1,000 ranges of an index (`docs/internals/formats.md#index-probes`). The auditor compares the
+        checksums with its own. Nothing is changed.
+      tags: [operations]
+      parameters:
+        - *audited-data-centre
+      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+      responses: *index-page
+  /v1/cluster/shards/{id}/reindex:
+    parameters:
+      - $ref: "#/components/parameters/Shard"
+    post:
+      operationId: rebuildIndex
+      x-route: {handler: PostReindex, scope: "cluster:write", priority: vital, level: 13}
+      summary: Rebuild a replica's index
+      description: |
+        Requires the scope `cluster:write`. The replica discards the index, and builds it again in the background. It copies the index `transfers` from
+        another replica, together with the shard's state. Returns 404 if the replica has no such index.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/IndexRebuild"}
+            example: {index: days, data_centre: dc1, ledger: main}
+      responses:
+        "200":
+          description: The rebuild has started
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {type: object, required: [started], properties: {started: {type: boolean}}}
+              example: {started: true}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/audit/full-reports:
+    post:
+      operationId: runFullAudit
+      x-route: {handler: PostAuditReport, scope: "audit:run", priority: background}
+      summary: Start an audit from the first entry
+      description: Requires the scope `audit:run`. Works like `POST /v1/audit/reports`, but builds on no earlier report, and checks all of every index.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody: {content: {application/json: {schema: {description: An empty object, type: object, additionalProperties: false}}}}
+      responses: *audit-started
   /v1/audit/tree-heads:
     get:
       operationId: readTreeHeads
@@ -4945,8 +5111,8 @@ components:
             missing_there: {type: integer, format: int64}
             proposed: {type: integer, format: int64}
             decided: {type: integer, format: int64}
-        id: {$ref: "#/components/schemas/Id"}
-        follows: {$ref: "#/components/schemas/Id", description: The reconciliation from which open lines were carried over}
+        id: {type: string}
+        follows: {type: string, description: The reconciliation from which open lines were carried over}
         explained: {type: boolean, description: "True if there are no findings, and no differing, missing or merely proposed lines"}
         opening_balance: {type: string, description: "The statement's opening balance in major units, such as dollars"}
         closing_balance: {type: string}
@@ -4961,6 +5127,52 @@ components:
         missing_here: {type: array, items: {$ref: "#/components/schemas/TheirLine"}}
         missing_there: {type: array, items: {$ref: "#/components/schemas/OurLine"}}
         matched: {type: array, items: {$ref: "#/components/schemas/ReconciledPair"}}
+        in_transit: {type: array, items: {$ref: "#/components/schemas/OurLine"}, description: "With `transit_days`, the open transfers that are not overdue"}
+        balance_items: {type: array, items: {$ref: "#/components/schemas/TheirLine"}, description: "Missing statements and an unexplained difference, as lines for a decision"}
+        as_of: {type: string, format: date, description: "The end of the account's latest statement, from which ages are counted"}
+        proof: {$ref: "#/components/schemas/BalanceProof"}
+        dry_run: {type: boolean}
+    BalanceProof:
+      description: Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the statement's signs
+      type: object
+      required: [date, bank_balance, before_ledger, open_in_ledger, open_at_bank, missing_statements, explained, tolerated, timing, unexplained, ledger_balance]
+      properties:
+        date: {type: string, format: date, description: The day of the account's latest bank balance}
+        bank_balance: {type: string}
+        before_ledger: {type: string, description: "Takes off the first opening balance, if the account has no earlier transfer"}
+        open_in_ledger: {type: string}
+        open_at_bank: {type: string}
+        missing_statements: {type: string}
+        explained: {type: string}
+        tolerated: {type: string}
+        timing: {type: string, description: Matches whose other side is dated after this day}
+        unexplained: {type: string}
+        ledger_balance: {type: string}
+    ReconciliationPage:
+      type: object
+      required: [data, has_more, next_cursor]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/ReconciliationSummary"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    ReconciliationSummary:
+      type: object
+      required: [id, created_at, first_day, last_day]
+      properties:
+        id: {type: string}
+        created_at: {type: string, format: date-time}
+        first_day: {type: string, format: date}
+        last_day: {type: string, format: date}
+        open_items: {type: integer, format: int64, description: "Open items and findings when it finished, before later decisions. Absent for older releases"}
+    TransferReconciliation:
+      type: object
+      required: [transfer_id, status, reconciled, there]
+      properties:
+        transfer_id: {type: string}
+        status: {type: string, enum: [matched, explained, open, in_transit, not_compared]}
+        reconciled: {type: boolean, description: True if it is matched or explained}
+        rule: {type: string}
+        there: {type: array, items: {$ref: "#/components/schemas/TheirLine"}}
     ReconciledGroup:
       type: object
       required: [rule, there, here]
@@ -4971,6 +5183,7 @@ components:
         who: {type: string, description: The name of the API key that made the decision}
         why: {type: string}
         decided_at: {type: string, format: date-time}
+        difference: {type: string, description: "The bank's amount less the ledger's in major units, if they differ"}
     Decisions:
       type: object
       required: [decisions]
@@ -4985,9 +5198,9 @@ components:
             additionalProperties: false
             properties:
               action:
-                description: "`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision"
+                description: "`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes any match or explanation. `withdraw` takes the whole file out of the register"
                 type: string
-                enum: [match, explain, reject, reopen]
+                enum: [match, explain, reject, reopen, withdraw]
               there: {type: array, items: {type: string}, description: "Statement lines, identified by `name`, or by `line` if they have no name"}
               here: {type: array, items: {type: string}, description: Transfer ids}
               why: {type: string, maxLength: 255}
@@ -5096,6 +5309,7 @@ components:
         rule: {type: string}
         there: {$ref: "#/components/schemas/TheirLine"}
         here: {$ref: "#/components/schemas/OurLine"}
+        difference: {type: string, description: "The bank's amount less the ledger's in major units, if they differ"}
     TheirLine:
       type: object
       required: [line, reference, date, side, amount]
@@ -6106,6 +6320,15 @@ components:
         bytes: {type: integer, format: int64}
         record: {description: "The segment's record in the journal, in base64", type: string}
         error: {description: "Why the object cannot be read. Without `verify`, only damage that the node has already found", type: string}
+    IndexRebuild:
+      x-struct: IndexRebuildBody
+      type: object
+      additionalProperties: false
+      required: [index, data_centre]
+      properties:
+        index: {type: string, enum: [days, search, sums, transfers]}
+        data_centre: {$ref: "#/components/schemas/Id"}
+        ledger: {description: Defaults to `main`. The index `transfers` covers all ledgers, $ref: "#/components/schemas/Id"}
     SegmentRepair:
       x-struct: SegmentRepairBody
       type: object

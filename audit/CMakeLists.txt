@@ -6,8 +6,9 @@ target_link_libraries(audit_report PUBLIC base_core)
 paxledger_library(audit_core
   fold/auditor.cc fold/books.cc fold/calendar.cc fold/classes.cc fold/clearing.cc fold/decisions.cc fold/facts.cc fold/findings.cc fold/fold.cc
   fold/holds.cc fold/in_flight.cc fold/journal_format.cc fold/orders.cc fold/periods.cc fold/plans.cc fold/post.cc fold/reversals.cc fold/rules.cc
-  fold/saved.cc fold/spending.cc)
-target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time)
+  fold/saved.cc fold/spending.cc fold/state/row_store.cc
+  fold/indexes/auditor_indexes.cc fold/indexes/index_check.cc fold/indexes/index_pages.cc fold/indexes/index_sums.cc fold/indexes/search_words.cc)
+target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time PRIVATE absl::str_format base_json icuuc)
 
 # Where the auditor keeps the ids that it has seen, and its position.
 paxledger_library(audit_scratch fold/scratch.cc)
@@ -47,7 +48,8 @@ target_link_libraries(audit_exports PUBLIC base_core PRIVATE audit_text)
 # Reconciliation of another party's statement with ours. Pure.
 paxledger_library(audit_reconcile
   reconcile/external_statement.cc reconcile/matching.cc reconcile/proposals.cc reconcile/reconcile.cc reconcile/retention.cc
-  reconcile/statement_lines.cc reconcile/worksheet.cc reconcile/worksheet_codec.cc)
+  reconcile/statement_lines.cc reconcile/worksheet.cc reconcile/worksheet_codec.cc
+  reconcile/balance_proof.cc reconcile/bank_lines.cc reconcile/ledger_lines.cc reconcile/register.cc reconcile/register_update.cc reconcile/statement_gaps.cc)
 target_link_libraries(audit_reconcile PUBLIC base_core files_core)
 
 # Jobs that take longer than a request, such as reports.

@@ -64,7 +64,7 @@ paxledger_library(txn_shell
     orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
-    index/posted_lines.cc
+    index/index_audit.cc index/index_probes.cc index/posted_lines.cc
   GROUP PLANTED
     archive/archiver.cc archive/collected_history.cc archive/pruner.cc archive/segment_check.cc archive/segment_writer.cc
     archive/archive_scrubber.cc context/history_reader.cc)

@@ -71,6 +71,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       rules_(node_),
       planner_(node_, settler_, coordinator_),
       indexer_(node_),
+      index_audit_(node_, cluster_.registrar(), reader_, indexer_),
       lookup_backfill_(node_),
       conversion_watch_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
@@ -80,7 +81,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       order_writer_(node_,
                     {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
       hold_batch_(node_, bulk_reader_, coordinator_, order_writer_),
-      days_(node_, {reader_, statement_reader_, rules_, indexer_}),
+      days_(node_, {reader_, statement_reader_, rules_, indexer_, cluster_.registrar()}),
       closer_(node_, rules_, days_, opener_),
       class_totals_(node_),
       shard_balances_(node_, {reader_, trial_balancer_, indexer_, class_totals_}),
@@ -90,10 +91,10 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       scrubber_(node_, cluster_.registrar(),
                 [this] { return fleet()->settings.Of(Setting::kArchiveScrubPeriodS); }),
       neighbours_(node_, cluster_.registrar()),
-      host_({node_,         opener_,      changer_, reader_, transaction_reader_, statement_reader_,
-             event_reader_, follow_ups_,  dry_run_, lister_, trial_balancer_,     journal_reader_,
-             digest_watch_, tree_reader_, rules_,   days_,   searcher_,           shard_balances_,
-             last_change_,  scrubber_}) {
+      host_({node_,         opener_,      changer_,    reader_, transaction_reader_, statement_reader_,
+             event_reader_, follow_ups_,  dry_run_,    lister_, trial_balancer_,     journal_reader_,
+             digest_watch_, tree_reader_, rules_,      days_,   searcher_,           shard_balances_,
+             last_change_,  scrubber_,    index_audit_}) {
   node_.board().set_relay(&host_);
   node_.set_answerer(&host_);
   node_.replica().set_app_handler(

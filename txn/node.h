@@ -22,6 +22,7 @@
 #include "txn/days/day_books.h"
 #include "txn/days/period_closer.h"
 #include "txn/index/conversion_watch.h"
+#include "txn/index/index_audit.h"
 #include "txn/index/indexer.h"
 #include "txn/index/lookup_backfill.h"
 #include "txn/index/searcher.h"
@@ -208,6 +209,7 @@ class Node : public LedgerService {
   RulesKeeper rules_;
   Planner planner_;
   Indexer indexer_;
+  IndexAudit index_audit_;
   LookupBackfill lookup_backfill_;
   ConversionWatch conversion_watch_;
   Searcher searcher_;

@@ -264,6 +264,7 @@ auto Handle(NodeParts& to, TrialBalanceQuestion q, Deadline until) {
   return to.trial_balancer.SumHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, AuditPageRequest q, Deadline until) {
+  if (q.part >= AuditPageRequest::Part::kIndexList) return to.index_audit.Serve(std::move(q), until);
   if (q.part >= AuditPageRequest::Part::kClassTotals) return to.balances.AuditPageHere(std::move(q), until);
   return to.journal_reader.ReadHere(std::move(q), until);
 }

@@ -16,6 +16,7 @@
 #include "txn/context/node_messages.h"
 #include "txn/context/vote_board.h"
 #include "txn/days/day_books.h"
+#include "txn/index/index_audit.h"
 #include "txn/index/searcher.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
@@ -56,6 +57,7 @@ struct NodeParts {
   ShardBalances& balances;
   LastChangeReader& last_change;
   ArchiveScrubber& scrubber;
+  IndexAudit& index_audit;
 };
 
 /// Answers the gateways of other nodes for the shards that are hosted here (ADR 0008): the other end of `RemoteShards`.

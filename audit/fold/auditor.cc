@@ -48,18 +48,27 @@ absl::StatusOr<AuditReport> Auditor::Run(std::string_view saved) {
   // What was in flight when the first shards were read has most likely been finished since.
   CatchUp();
   if (!level_check_.ok()) return level_check_;
+  CompareIndexes();
   fold_->Report(&report_);
   if (report_.verdict == Verdict::kPass && !report_.not_checked.empty())
     report_.verdict = Verdict::kIncomplete;
+  if (fold_->skipped_periods() > 0)
+    left_out_.insert(absl::StrCat("the reports of ", fold_->skipped_periods(),
+                                  " closed periods: they need an audit from the first entry"));
+  report_.not_checked.insert(report_.not_checked.end(), left_out_.begin(), left_out_.end());
   return std::move(report_);
 }
 
 absl::Status Auditor::Begin(std::string_view saved) {
-  std::vector<absl::StatusOr<std::string>> first = source_.Read({PageWish{}});
-  if (!first.front().ok()) return first.front().status();
-  absl::StatusOr<JournalPage> page = ReadJournalPage(*first.front());
-  if (!page.ok()) return page.status();
-  const PageHead& head = page->head;
+  resumed_ = !saved.empty();
+  // Only the head is needed. The first entries may be in the archive.
+  PageWish any;
+  if (resumed_) any.part = PagePart::kAccounts;
+  const absl::StatusOr<std::string> first = source_.Read({any}).front();
+  if (!first.ok()) return first.status();
+  ByteReader page(*first);
+  const PageHead head = ReadPageHead(page, any.part);
+  if (!page.ok()) return absl::DataLossError("a page of the journal cannot be read");
   if (head.shards == 0 || head.shards > limits::kShardsMax)
     return absl::DataLossError(absl::StrCat("the node reports an invalid shard count: ", head.shards));
   cluster_id_ = head.cluster_id;
@@ -77,8 +86,12 @@ absl::Status Auditor::Begin(std::string_view saved) {
   }
   lanes_.resize(head.shards);
   for (uint32_t shard = 0; shard < head.shards; ++shard) lanes_[shard].shard = ShardId{shard};
+  if (!PrepareIndexes() && resumed_ && ids_.Clear()) {
+    report_.not_checked.clear();
+    return Begin({});
+  }
   Aim();
-  if (!saved.empty() || lanes_.front().lost) return absl::OkStatus();
+  if (resumed_ || lanes_.front().lost) return absl::OkStatus();
   if (const absl::Status foreseen = Foresee(); !foreseen.ok())
     report_.not_checked.push_back(absl::StrCat("the reports of closed periods: ", foreseen.message()));
   return absl::OkStatus();
@@ -246,14 +259,21 @@ void Auditor::ShowProgress() {
 }
 
 void Auditor::CompareClasses(Lane& lane) {
+  std::set<std::string> data_centres = lane.data_centres;
+  data_centres.erase(report_.data_centre);
+  data_centres.insert("");
   for (const std::string& ledger : fold_->LedgersWithChart(lane.shard)) {
-    for (const PagePart part : {PagePart::kClassTotals, PagePart::kClassDays}) {
-      const absl::Status compared = CompareClasses(lane, {part, lane.shard, LogIndex{}, ledger});
+    for (const std::string& data_centre : data_centres) {
+      if (unreachable_.contains(data_centre)) continue;
+      absl::Status compared =
+          CompareClasses(lane, {PagePart::kClassTotals, lane.shard, LogIndex{}, ledger, data_centre});
+      if (compared.ok())
+        compared = CompareClasses(lane, {PagePart::kClassDays, lane.shard, LogIndex{}, ledger, data_centre});
       if (absl::IsCancelled(compared)) return Lose(lane, compared);
       if (compared.ok() || absl::IsUnimplemented(compared)) continue;
       report_.not_checked.push_back(absl::StrCat("the sums by class of ledger ", ToAbsl(ClientsName(ledger)),
                                                  " in shard ", lane.shard.value, ": ", compared.message()));
-      break;
+      if (!data_centre.empty()) LeaveOut(data_centre);
     }
   }
 }
@@ -269,7 +289,7 @@ absl::Status Auditor::CompareClasses(Lane& lane, const PageWish& wish) {
       source_.Pause();
       continue;
     }
-    NoteSource(page->head);
+    if (wish.data_centre.empty()) NoteSource(page->head);
     // The other shards come along, so that what they have in common with this one is not in flight for long.
     if (page->head.clock_us - fold_->clock_us(lane.shard) > kAheadMaxUs) Aim();
     lane.until = page->index;

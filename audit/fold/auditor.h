@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,30 +12,13 @@
 #include "absl/status/statusor.h"
 #include "audit/fold/fold.h"
 #include "audit/fold/ids.h"
+#include "audit/fold/indexes/index_check.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/page_source.h"
 #include "audit/report/report.h"
 #include "base/strong_id.h"
 
 namespace paxledger::audit {
-
-/// A page that is wanted of a data centre.
-struct PageWish {
-  PagePart part = PagePart::kJournal;
-  ShardId shard;
-  LogIndex from;      // kJournal
-  std::string after;  // kAccounts: the ledger key that the page follows; sums of classes: their ledger
-};
-
-/// Where the pages of docs/formats.md#audit-pages come from: the HTTPS door of a data centre, or a node itself.
-class PageSource {
- public:
-  virtual ~PageSource() = default;
-  /// One page for each wish, in their order. May wait; tries again what may be tried again.
-  /// Errors of a page: kUnimplemented  the source keeps no sums of classes
-  virtual std::vector<absl::StatusOr<std::string>> Read(const std::vector<PageWish>& wishes) = 0;
-  /// Lets a moment pass, since what was answered is not what was asked for yet.
-  virtual void Pause() = 0;
-};
 
 /// Reads the journals of all shards side by side, in the order of time, folds them, and compares the result with the accounts. Believes
 /// a page only what the fold can check.
@@ -63,6 +47,12 @@ class Auditor {
   absl::StatusOr<AuditReport> Run(std::string_view saved = {});
   /// Before `Run`. See Fold::ReportOnly.
   void ReportOnly(std::string ledger) { report_.ledger = std::move(ledger); }
+  /// Before `Run`: checks the indexes only in the source's own data centre.
+  void SkipOtherDataCentres() { checks_others_ = false; }
+  /// Before `Run`: how many older index rows an audit that builds on another one checks at least.
+  void set_rotation_rows(uint64_t rows) { rotation_rows_ = rows; }
+  /// After `Run`: whether it built on `saved`. It starts again if a ledger's history has other days or search words since then.
+  bool resumed() const { return resumed_; }
   /// After a run that passed: for the next one.
   std::string Save() const;
 
@@ -79,6 +69,7 @@ class Auditor {
     bool readable = false;
     JournalValue value;
     int64_t at_us = 0;
+    std::set<std::string> data_centres;  // whose indexes are checked
   };
 
   absl::Status Begin(std::string_view saved);
@@ -103,6 +94,12 @@ class Auditor {
   absl::Status Foresee();
   void NoteSource(const PageHead& head);
   void ShowProgress();
+  // In indexes/auditor_indexes.cc.
+  /// Has each shard finish what is in flight, and learns the rules that its indexes are made by. False: the saved sums are of other rules.
+  bool PrepareIndexes();
+  std::vector<IndexList> ListReplicas(const Lane& lane);
+  void CompareIndexes();
+  void LeaveOut(const std::string& data_centre);
 
   PageSource& source_;
   IdBook& ids_;
@@ -114,6 +111,11 @@ class Auditor {
   AuditReport report_;
   absl::Status level_check_;
   uint64_t entries_ = 0;
+  uint64_t rotation_rows_ = 50'000;
+  std::set<std::string> unreachable_;  // data centres
+  std::set<std::string> left_out_;     // for `not_checked`, without making the audit incomplete
+  bool checks_others_ = true;
+  bool resumed_ = false;
 };
 
 }  // namespace paxledger::audit

@@ -72,14 +72,11 @@ std::string ClearingKey(ShardId counterpart, std::string_view asset) {
   return KeyOf("", absl::StrCat("clearing:", counterpart.value, ":", ToAbsl(asset)));
 }
 
-FoldedAccount* ShardBooks::Find(std::string_view key) {
-  auto found = accounts_.find(key);
-  return found == accounts_.end() ? nullptr : &found->second;
-}
+FoldedAccount* ShardBooks::Find(std::string_view key) { return accounts_.Find(key); }
 
 FoldedAccount* ShardBooks::Open(const Place& place, std::string_view key, const Command& command) {
-  if (accounts_.contains(key)) return nullptr;
-  FoldedAccount& account = accounts_[std::string(key)];
+  if (Find(key) != nullptr) return nullptr;
+  FoldedAccount& account = accounts_[key];
   account.asset = assets_.NumberOf(command.asset);
   account.normal_side = command.normal_side;
   account.settings = command.settings;
@@ -88,7 +85,7 @@ FoldedAccount* ShardBooks::Open(const Place& place, std::string_view key, const 
 }
 
 void ShardBooks::OpenByCredit(int64_t at_us, std::string_view key, const FirstCredit& opens) {
-  FoldedAccount& account = accounts_[std::string(key)];
+  FoldedAccount& account = accounts_[key];
   account.asset = assets_.NumberOf(opens.asset);
   account.normal_side = opens.normal_side;
   account.settings = opens.settings;
@@ -96,12 +93,9 @@ void ShardBooks::OpenByCredit(int64_t at_us, std::string_view key, const FirstCr
 }
 
 void ShardBooks::ForgetDays(std::string_view ledger) {
-  const std::string prefix = KeyOf(ledger, "");
-  for (auto at = accounts_.lower_bound(prefix); at != accounts_.end() && at->first.starts_with(prefix);
-       ++at) {
-    const Totals& totals = at->second.totals;
-    at->second.days_known = totals.debits_posted == 0 && totals.credits_posted == 0;
-  }
+  accounts_.Update(KeyOf(ledger, ""), [](FoldedAccount& account) {
+    account.days_known = account.totals.debits_posted == 0 && account.totals.credits_posted == 0;
+  });
 }
 
 FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint64_t version,
@@ -194,12 +188,11 @@ void ShardBooks::PostNet(const Place& place, std::string_view key, std::string_v
 
 void ShardBooks::PostClearing(const Place& place, ShardId counterpart, uint32_t asset, Side side,
                               const Moved& moved) {
-  FoldedAccount*& account = clearing_[{counterpart, asset}];
-  if (account == nullptr) {
-    account = &accounts_[ClearingKey(counterpart, assets_.Name(asset))];
-    account->asset = asset;
-    if (account->opened_at_us == 0) account->opened_at_us = place.at_us;
-  }
+  std::string& key = clearing_[{counterpart, asset}];
+  if (key.empty()) key = ClearingKey(counterpart, assets_.Name(asset));
+  FoldedAccount* account = &accounts_[key];
+  account->asset = asset;
+  if (account->opened_at_us == 0) account->opened_at_us = place.at_us;
   Posted(account->totals, side) += moved.posted;
   Pending(account->totals, side) += moved.held - moved.released;
   Count(asset, side, moved);
@@ -218,17 +211,18 @@ void ShardBooks::EndEntry(const Place& place) {
   changed_.clear();
 }
 
-void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAccount& account) {
+void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAccount account) {
   const bool clearing = IsClearingKey(row.key);
   if (row.totals != account.totals && !account.reported) {
-    account.reported = true;
+    accounts_[row.key].reported = true;
     findings_.Add(clearing ? Check::kClearingPairs : Check::kTotalsEqualFold, place, row.key,
                   absl::StrCat("the totals of ", clearing ? "clearing " : "", "account ", NameOfKey(row.key),
                                " do not match the journal"),
                   TotalsText(account.totals), TotalsText(row.totals));
   }
   if (clearing) return;
-  if (!account.normal_side.has_value()) account.normal_side = row.normal_side;
+  if (!account.normal_side.has_value())
+    accounts_[row.key].normal_side = account.normal_side = row.normal_side;
   if (row.settings == account.settings && account.normal_side == row.normal_side &&
       row.version == account.version && row.opened_at_us == account.opened_at_us &&
       row.asset == assets_.Name(account.asset))
@@ -240,23 +234,23 @@ void ShardBooks::CompareOne(const Place& place, const AccountRow& row, FoldedAcc
 
 void ShardBooks::Compare(const AccountsPage& page, std::string_view after) {
   const Place place{shard_, page.head.applied, page.head.clock_us};
-  auto next = after.empty() ? accounts_.begin() : accounts_.upper_bound(after);
+  auto next = accounts_.Scan("", std::string(after) + '\0');
   for (const AccountRow& row : page.accounts) {
-    for (; next != accounts_.end() && next->first < row.key; ++next) {
-      findings_.Add(Check::kTotalsEqualFold, place, next->first,
+    for (; next.valid() && next.key() < row.key; next.Next()) {
+      findings_.Add(Check::kTotalsEqualFold, place, next.key(),
                     "the replica is missing an account that its journal created");
     }
-    if (next == accounts_.end() || next->first != row.key) {
+    if (!next.valid() || next.key() != row.key) {
       findings_.Add(Check::kTotalsEqualFold, place, row.key,
                     "the replica has an account that its journal never created");
       continue;
     }
-    CompareOne(place, row, next->second);
-    ++next;
+    CompareOne(place, row, next.value());
+    next.Next();
   }
   if (page.more) return;
-  for (; next != accounts_.end(); ++next) {
-    findings_.Add(Check::kTotalsEqualFold, place, next->first,
+  for (; next.valid(); next.Next()) {
+    findings_.Add(Check::kTotalsEqualFold, place, next.key(),
                   "the replica is missing an account that its journal created");
   }
 }

@@ -10,6 +10,7 @@
 
 #include "audit/fold/findings.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/state/stored_table.h"
 #include "base/strong_id.h"
 
 namespace paxledger::audit {
@@ -51,16 +52,22 @@ struct FoldedAccount {
   uint64_t weighted_debits = 0;
   uint64_t weighted_credits = 0;
   bool days_known = true;
+
+  void Write(ByteWriter& out) const;
+  void Read(ByteReader& in);
 };
 
 /// The accounts of one shard, as its journal adds them up. Checks with every posting that the account is there, may be posted to
 /// and keeps its limit; with every entry that debits are credits; and against pages of the replica's own accounts.
 class ShardBooks {
  public:
-  ShardBooks(ShardId shard, AssetNames& assets, Findings& findings)
-      : shard_(shard), assets_(assets), findings_(findings) {}
+  ShardBooks(ShardId shard, AssetNames& assets, Findings& findings, TableCache& cache)
+      : shard_(shard),
+        assets_(assets),
+        findings_(findings),
+        accounts_(cache, TablePrefix(StateTable::kAccounts, shard.value)) {}
 
-  /// nullptr: nobody opened it. Good for as long as this.
+  /// nullptr: nobody opened it. Valid until the end of the command.
   FoldedAccount* Find(std::string_view key);
   /// nullptr: it was there already.
   FoldedAccount* Open(const Place& place, std::string_view key, const Command& command);
@@ -98,9 +105,9 @@ class ShardBooks {
   /// `page` follows the account `after`, and is of the index that this stands at.
   void Compare(const AccountsPage& page, std::string_view after);
 
-  const std::map<std::string, FoldedAccount, std::less<>>& accounts() const { return accounts_; }
-  /// By the other shard and the asset.
-  const std::map<std::pair<ShardId, uint32_t>, FoldedAccount*>& clearing() const { return clearing_; }
+  StoredTable<FoldedAccount>& accounts() { return accounts_; }
+  /// Their keys, by the other shard and the asset.
+  const std::map<std::pair<ShardId, uint32_t>, std::string>& clearing() const { return clearing_; }
   void Write(ByteWriter& out) const;
   /// `clock_us`: of the shard when it was written.
   void Read(ByteReader& in, uint8_t version, int64_t clock_us);
@@ -109,13 +116,13 @@ class ShardBooks {
   void CheckLimit(const Place& place, std::string_view key, std::string_view by,
                   const FoldedAccount& account);
   void Count(uint32_t asset, Side side, const Moved& moved);
-  void CompareOne(const Place& place, const AccountRow& row, FoldedAccount& account);
+  void CompareOne(const Place& place, const AccountRow& row, FoldedAccount account);
 
   ShardId shard_;
   AssetNames& assets_;
   Findings& findings_;
-  std::map<std::string, FoldedAccount, std::less<>> accounts_;
-  std::map<std::pair<ShardId, uint32_t>, FoldedAccount*> clearing_;
+  StoredTable<FoldedAccount> accounts_;
+  std::map<std::pair<ShardId, uint32_t>, std::string> clearing_;
   std::vector<Totals> sums_;       // by asset, over all accounts, modulo 2^128
   std::vector<uint32_t> changed_;  // assets, by the entry under way
 };

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "audit/fold/indexes/index_pages.h"
 
 namespace paxledger::audit {
 namespace {
@@ -33,12 +34,8 @@ bool FitsPattern(std::string_view pattern, std::string_view id) {
 /// Calls `visit(id, account, class)`.
 template <class Visit>
 void ForEachAccount(const LedgerOnShard& of, Visit visit) {
-  const std::string prefix = KeyOf(of.ledger, "");
-  const auto& accounts = of.books.accounts();
-  for (auto at = accounts.lower_bound(prefix); at != accounts.end() && at->first.starts_with(prefix); ++at) {
-    const std::string_view id = std::string_view(at->first).substr(prefix.size());
-    visit(id, at->second, FindClass(of.chart, id));
-  }
+  for (auto at = of.books.accounts().Scan(KeyOf(of.ledger, "")); at.valid(); at.Next())
+    visit(at.key(), at.value(), FindClass(of.chart, at.key()));
 }
 
 void AddAccount(const FoldedAccount& account, ClassSum* sum) {
@@ -96,11 +93,19 @@ void CompareClassSums(const LedgerOnShard& of, const ClassSumsPage& page, const 
       std::tie(sum.weighted_debits, sum.weighted_credits) =
           std::tie(stored.weighted_debits, stored.weighted_credits);
     if (sum == stored) continue;
-    findings.Add(Check::kTotalsEqualFold, place, KeyOf(of.ledger, key.first),
-                 absl::StrCat("the replica's ", by_day ? "daily " : "", "sums of ",
-                              key.first.empty() ? "the accounts without a class" : "the class " + key.first,
-                              " in ", key.second, " do not match the journal"),
-                 SumText(sum), SumText(stored));
+    const std::string text =
+        absl::StrCat("the replica's ", by_day ? "daily " : "", "sums of ",
+                     key.first.empty() ? "the accounts without a class" : "the class " + key.first, " in ",
+                     key.second, " do not match the journal",
+                     by_day ? RebuildAdvice("sums", of.ledger, page.head) : ". Restart that node");
+    findings.Add({Check::kTotalsEqualFold,
+                  place.shard,
+                  place.index,
+                  {NameOfKey(KeyOf(of.ledger, key.first))},
+                  SumText(sum),
+                  SumText(stored),
+                  page.head.data_centre,
+                  text});
   }
 }
 

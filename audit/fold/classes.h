@@ -17,7 +17,7 @@ const ChartClass* FindClass(const ChartOfAccounts& chart, std::string_view id);
 struct LedgerOnShard {
   std::string_view ledger;
   const ChartOfAccounts& chart;
-  const ShardBooks& books;
+  ShardBooks& books;
   const AssetNames& assets;
 };
 

@@ -54,4 +54,13 @@ class FlowBook {
   uint64_t forced_total_ = 0;
 };
 
+/// The figures that the report of one ledger needs from all of its history.
+struct LedgerFacts {
+  FlowBook flows;
+  std::map<ShardId, uint64_t> transfers;
+
+  void Write(ByteWriter& out) const;
+  void Read(ByteReader& in);
+};
+
 }  // namespace paxledger::audit

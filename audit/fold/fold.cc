@@ -25,9 +25,11 @@ Fold::Fold(uint32_t shards, IdBook& ids)
     : decisions_(assets_, ids, findings_),
       reversals_(ids, findings_),
       plans_(ids, findings_),
-      periods_(assets_, findings_) {
+      periods_(assets_, findings_),
+      cache_(ids.rows()),
+      ledger_facts_(cache_, TablePrefix(StateTable::kLedgers, 0)) {
   for (uint32_t shard = 0; shard < shards; ++shard)
-    shards_.push_back(std::make_unique<Shard>(ShardId{shard}, shards, assets_, findings_));
+    shards_.push_back(std::make_unique<Shard>(ShardId{shard}, shards, assets_, findings_, cache_));
 }
 
 int64_t Fold::Shard::OldestVote() const {
@@ -41,8 +43,13 @@ int64_t Fold::Shard::OldestVote() const {
 std::vector<Periods::Standing> Fold::Standings() const {
   std::vector<Periods::Standing> standings;
   for (const std::unique_ptr<Shard>& shard : shards_)
-    standings.push_back({&shard->rules, shard->clock_us, shard->OldestVote()});
+    standings.push_back({&shard->rules, shard->clock_us, shard->OldestVote(), &shard->books, &shard->sums});
   return standings;
+}
+
+ReplayedShard Fold::Replayed(ShardId id) {
+  Shard& shard = *shards_[id.value];
+  return {id, shard.at, shard.OldestVote() - 1, shard.books, shard.sums, findings_};
 }
 
 int64_t Fold::TimeOf(ShardId shard, const JournalValue& value) const {
@@ -72,6 +79,7 @@ void Fold::End(Shard& shard) {
                                ToAbsl(row_.transactions[i].id), ", but nothing in its journal commits it"));
   }
   shard.books.EndEntry(place_);
+  cache_.FlushIfFull();
   if (periods_.waiting() && shard.at.value % kEntriesBetweenPeriods == 0) periods_.Settle(Standings());
   const auto expected = shard.expected.begin();
   if (expected == shard.expected.end() || expected->first != shard.at) return;
@@ -83,6 +91,10 @@ void Fold::Add(ShardId id, const JournalEntry& entry, const JournalValue& value)
   Shard& shard = *shards_[id.value];
   Begin(shard, entry, TimeOf(id, value));
   level_ = value.level;
+  const bool is_cheap =
+      shard.tries.size() <= value.commands.size() || shard.at.value % kEntriesBetweenPeriods == 0;
+  shard.sums.BeginEntry(shard.at, shard.clock_us, level_,
+                        is_cheap ? std::min(shard.OldestVote(), shard.clock_us) : 0);
   for (const Command& command : value.commands) Apply(shard, command);
   End(shard);
 }
@@ -138,7 +150,7 @@ std::vector<std::string> Fold::LedgersWithChart(ShardId shard) const {
 }
 
 bool Fold::CompareClasses(std::string_view ledger, const ClassSumsPage& page) {
-  const Shard& shard = *shards_[page.head.shard.value];
+  Shard& shard = *shards_[page.head.shard.value];
   const Rules& rules = shard.rules.Of(ledger);
   if (rules.version != page.rules_version) return false;
   CompareClassSums({ledger, rules.chart, shard.books, assets_}, page, {shard.shard, shard.at, shard.clock_us},
@@ -175,6 +187,7 @@ void Fold::OpenAccount(Shard& shard, const Command& command) {
   if (std::ranges::count(row_.changes, command.number) != 0)
     return;  // put off, since a transaction may open it
   const FoldedAccount* opened = shard.books.Open(place_, key, command);
+  if (shard.books.Find(key)->opened_at_us == place_.at_us) shard.sums.AddAccount(command, 1);
   if (opened == nullptr) return;
   shard.spending.Settle(place_, key, *opened, shard.rules.DaysOf(command.ledger), std::nullopt);
   if (command.ledger != kPeriodsLedger) return;
@@ -185,15 +198,18 @@ void Fold::OpenAccount(Shard& shard, const Command& command) {
 void Fold::ChangeAccount(Shard& shard, const Command& command) {
   if (std::find(row_.changes.begin(), row_.changes.end(), command.number) == row_.changes.end()) return;
   const std::string key = KeyOf(command.ledger, command.id);
+  shard.sums.AddAccount(command, command.version + 1);
   if (const FoldedAccount* changed = shard.books.Change(place_, key, command.version, command.settings))
     shard.spending.Settle(place_, key, *changed, shard.rules.DaysOf(command.ledger), command.posted_before);
 }
 
 void Fold::SetRules(Shard& shard, const Command& command) {
+  const uint64_t version = shard.rules.Of(command.ledger).version;
   const std::optional<BusinessDays> before = shard.rules.Set(place_, command.ledger, command.rules);
+  const bool is_new = shard.rules.Of(command.ledger).version != version;
+  if (is_new && shard.sums.UseRules(command.ledger, command.rules)) shard.books.ForgetDays(command.ledger);
   if (!before.has_value()) return;
   shard.spending.ChangeCalendar(place_, command.ledger, *before, command.rules.days);
-  shard.books.ForgetDays(command.ledger);
 }
 
 const RowTransaction* Fold::Claimed(LogIndex body_at, uint32_t command) {
@@ -370,8 +386,8 @@ void Fold::ReportInFlight(const std::vector<int64_t>& clocks, AuditReport* repor
   ClearingPairs pairs;
   decisions_.AddMissing(&pairs);
   for (const std::unique_ptr<Shard>& shard : shards_) {
-    for (const auto& [of, account] : shard->books.clearing())
-      pairs.Add(shard->shard, of.first, of.second, account->totals);
+    for (const auto& [of, key] : shard->books.clearing())
+      pairs.Add(shard->shard, of.first, of.second, shard->books.accounts().Get(key).totals);
     if (decisions_.lost().contains(shard->shard)) continue;
     for (const auto& [digest, open] : shard->tries)
       in_flight.Add(digest, {open.key, shard->shard, InFlightBook::Standing::kInDoubt, open.voted_at_us});
@@ -381,9 +397,10 @@ void Fold::ReportInFlight(const std::vector<int64_t>& clocks, AuditReport* repor
 }
 
 void Fold::Report(AuditReport* report) {
+  LedgerFacts of_ledger = ledger_facts_.Get(only_ledger_);
   std::vector<int64_t> clocks;
-  std::map<std::pair<std::string_view, std::string_view>, AssetFacts> sums;  // by ledger and asset
-  std::map<std::string_view, int64_t> moments;                               // by ledger
+  std::map<std::pair<std::string, std::string_view>, AssetFacts> sums;  // by ledger and asset
+  std::map<std::string_view, int64_t> moments;                          // by ledger
   for (const std::unique_ptr<Shard>& shard : shards_) clocks.push_back(shard->clock_us);
   const int64_t now_us = clocks.empty() ? 0 : *std::max_element(clocks.begin(), clocks.end());
   for (const std::unique_ptr<Shard>& shard : shards_) {
@@ -397,22 +414,25 @@ void Fold::Report(AuditReport* report) {
     if (notes != nullptr && only_ledger_.empty())
       report->access_notes = static_cast<uint64_t>(notes->totals.credits_posted);
     uint64_t accounts = 0;
-    for (const auto& [key, account] : shard->books.accounts()) {
+    for (auto at = shard->books.accounts().Scan(only_ledger_); at.valid(); at.Next()) {
+      const std::string key = only_ledger_ + std::string(at.key());
+      const FoldedAccount& account = at.value();
       // Clearing accounts, and the book of ledgers, are nobody's.
       if (IsClearingKey(key) || key.front() == '!') continue;
       const std::string_view ledger = std::string_view(key).substr(0, key.find('\0'));
       if (!IsReported(ledger)) continue;
       ++accounts;
       if (IsOfSandbox(ledger)) continue;
-      AssetFacts& sum = sums[{ledger, assets_.Name(account.asset)}];
+      AssetFacts& sum = sums[{std::string(ledger), assets_.Name(account.asset)}];
       sum.as_of_us = std::max(sum.as_of_us, shard->clock_us);
       ++sum.accounts;
       sum.debits_posted.Add(account.totals.debits_posted);
       sum.credits_posted.Add(account.totals.credits_posted);
       sum.held.Add(account.totals.debits_pending);
     }
-    report->shards.push_back(
-        {shard->shard, shard->from, shard->at, shard->clock_us, shard->chain, shard->transfers, accounts});
+    report->shards.push_back({shard->shard, shard->from, shard->at, shard->clock_us, shard->chain,
+                              only_ledger_.empty() ? shard->transfers : of_ledger.transfers[shard->shard],
+                              accounts});
   }
   for (const auto& [name, sum] : sums) moments[name.first] = std::max(moments[name.first], sum.as_of_us);
   for (auto& [name, sum] : sums) {
@@ -422,7 +442,7 @@ void Fold::Report(AuditReport* report) {
     report->assets.push_back(std::move(sum));
   }
   FinishClasses(report);
-  flows_.Report(assets_, report);
+  (only_ledger_.empty() ? flows_ : of_ledger.flows).Report(assets_, report);
   reversals_.FindUnposted(clocks);
   periods_.Settle(Standings());
   periods_.FindUngated(Standings());

@@ -15,6 +15,7 @@
 #include "audit/fold/findings.h"
 #include "audit/fold/holds.h"
 #include "audit/fold/ids.h"
+#include "audit/fold/indexes/index_check.h"
 #include "audit/fold/journal_format.h"
 #include "audit/fold/orders.h"
 #include "audit/fold/periods.h"
@@ -32,7 +33,7 @@ namespace paxledger::audit {
 /// hold (report.h, `Check`). Of what the replica says an entry did it believes only which Executes and changes of accounts came into
 /// force; what they did it reckons itself, and compares.
 ///
-/// Memory:  accounts, closed periods, open holds and what is in flight; the length of the journals does not matter. For that, and for findings
+/// Memory:  ledgers, closed periods, open holds and what is in flight; accounts and ids are stored. For that, and for findings
 ///          that name both sides, entries should come in the order of `TimeOf` over all shards.
 /// Owns:    all but the book of ids, which it borrows, and which must be empty or of the fold that is loaded.
 /// Threads: one.
@@ -66,8 +67,12 @@ class Fold {
   std::vector<std::string> LedgersWithChart(ShardId shard) const;
   /// `page` is of the index that the shard stands at. False: it is of other rules than the ledger had there.
   bool CompareClasses(std::string_view ledger, const ClassSumsPage& page);
-  /// Before the first entry: the report's figures are only those of the ledger that clients call so. The checks still cover everything.
+  /// The report's figures are only those of the ledger that clients call so. The checks still cover everything.
   void ReportOnly(std::string ledger) { only_ledger_ = std::move(ledger); }
+  /// For the check of its indexes.
+  ReplayedShard Replayed(ShardId shard);
+  uint64_t skipped_periods() const { return periods_.skipped(); }
+
   uint64_t transfers() const { return transfers_; }
   uint64_t findings() const { return findings_.total(); }
   /// About how much memory is taken by transactions that are not finished in all of their shards.
@@ -75,7 +80,7 @@ class Fold {
 
   /// So that another fold goes on from here, with the same ids. Findings are left out.
   /// Format:  docs/formats.md#audit-checkpoint
-  std::string Save() const;
+  std::string Save();
   /// Into a fold that is new. False: it is not of as many shards, or damaged; the fold is of no use then.
   [[nodiscard]] bool Load(std::string_view saved);
 
@@ -84,13 +89,14 @@ class Fold {
 
  private:
   struct Shard {
-    Shard(ShardId id, uint32_t shards, AssetNames& assets, Findings& findings)
+    Shard(ShardId id, uint32_t shards, AssetNames& assets, Findings& findings, TableCache& cache)
         : shard(id),
-          books(id, assets, findings),
+          books(id, assets, findings, cache),
           holds(findings),
           orders(findings),
           rules(shards),
-          spending(findings) {}
+          spending(id, findings, cache),
+          sums(id, shards, cache) {}
     /// No vote that is in doubt, or yet to come, is earlier.
     int64_t OldestVote() const;
     ShardId shard;
@@ -104,6 +110,7 @@ class Fold {
     OpenOrders orders;
     ShardRules rules;
     Spending spending;
+    IndexSums sums;
     std::map<Digest, OpenTry> tries;
     std::map<LogIndex, PageHead> expected;  // the nearest, and the newest
     bool chain_broken = false;
@@ -118,6 +125,8 @@ class Fold {
     Amount decided = 0;
     const RowTransaction* claim = nullptr;
     ByRules by_rules;
+
+    IndexSums::Committed ForIndexes() const;
   };
 
   void Begin(Shard& shard, const JournalEntry& entry, int64_t at_us);
@@ -166,8 +175,9 @@ class Fold {
     }
   };
   void CountSpending(Shard& shard, const Effect& effect, const Leg& leg);
-  void CountForClasses(Shard& shard, const Effect& effect, const Leg& leg, FoldedAccount& account);
-  void CountInPeriod(const Effect& effect, const Leg& leg);
+  void CountByDay(Shard& shard, const Effect& effect, const Leg& leg, uint32_t number,
+                  FoldedAccount& account);
+  void CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook::Movement& flow, Amount posted);
   /// In the shard of the account that is credited, which the payment debited. `moved` is what the transfer itself did.
   void FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved);
   /// Follows what a transfer does to the refundable amount of payments, on the side `here` of it.
@@ -185,6 +195,8 @@ class Fold {
   Plans plans_;
   Periods periods_;
   FlowBook flows_;
+  TableCache cache_;
+  StoredTable<LedgerFacts> ledger_facts_;  // by the name that clients use
   std::vector<std::unique_ptr<Shard>> shards_;
   uint64_t transfers_ = 0;
   size_t tries_bytes_ = 0;

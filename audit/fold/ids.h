@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "audit/fold/state/row_store.h"
 #include "base/bytes.h"
 #include "base/digest.h"
 
@@ -64,6 +65,13 @@ class IdBook {
   virtual ~IdBook() = default;
   virtual std::optional<IdFate> Find(std::string_view key) = 0;
   virtual void Put(std::string_view key, const IdFate& fate) = 0;
+  /// The rest of what is too much for memory.
+  virtual RowStore& rows() { return memory_rows_; }
+  /// Forgets everything, also what was saved. False: it cannot.
+  virtual bool Clear() { return false; }
+
+ private:
+  MemoryRows memory_rows_;
 };
 
 }  // namespace paxledger::audit

@@ -44,12 +44,13 @@ LimitRule ReadLimit(ByteReader& in, unsigned bits) {
   return in.ok() ? static_cast<LimitRule>(bits) : LimitRule::kNone;
 }
 
-void SkipPersonal(ByteReader& in) {
-  in.Bytes();  // the subject
+std::string_view ReadSubject(ByteReader& in) {
+  const std::string_view subject = in.Bytes();
   in.Bytes();  // the sealed text
+  return subject;
 }
 
-Boxed<Thresholds> ReadAccountExtras(ByteReader& in) {
+Boxed<Thresholds> ReadAccountExtras(ByteReader& in, std::string_view* subject) {
   const uint64_t has = in.Varint();
   if (has == 0 || has > 31) in.Fail();
   Thresholds thresholds;
@@ -57,7 +58,7 @@ Boxed<Thresholds> ReadAccountExtras(ByteReader& in) {
   if (has & 2) thresholds.day = ReadAmount(in);
   if (has & 4) thresholds.month = ReadAmount(in);
   if (has & 8) thresholds.low_balance = ReadAmount(in);
-  if (has & 16) SkipPersonal(in);
+  if (has & 16) *subject = ReadSubject(in);
   return Boxed(thresholds);
 }
 
@@ -99,7 +100,7 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     if (t->plan_try == 0 || t->plan_try > kPlanTriesMax) in.Fail();
   }
   if (has & 64) in.Varint();  // the notice of a hold
-  if (has & 128) SkipPersonal(in);
+  if (has & 128) t->subject = ReadSubject(in);
   t->force = (has & 1 << 8) != 0;
   t->over_capture = (has & 1 << 9) != 0;
   t->as_one = (has & 1 << 10) != 0;
@@ -149,9 +150,9 @@ void ReadTransfer(ByteReader& in, Body* body) {
   if (flags & 1) in.Bytes();  // an id of its own
   if (flags & 2) t.asset = in.Bytes();
   if (flags & 4) t.effective_at_us = in.I64();
-  if (flags & 8) in.Bytes();  // code
+  if (flags & 8) t.code = in.Bytes();
   if (flags & 16) t.reference = in.Bytes();
-  if (flags & 32) in.Bytes();  // metadata
+  if (flags & 32) t.metadata = in.Bytes();
   if (flags & 64) ReadSpecial(in, &t);
   if (flags & 128) ReadTransferExtras(in, &t);
 }
@@ -224,7 +225,7 @@ void ReadOpenAccount(ByteReader& in, Command* to) {
   to->asset = in.Bytes();
   to->settings.overdraft = ReadAmount(in);
   to->metadata = in.Bytes();
-  if (flags & 8) to->settings.thresholds = ReadAccountExtras(in);
+  if (flags & 8) to->settings.thresholds = ReadAccountExtras(in, &to->subject);
 }
 
 void ReadChangeAccount(ByteReader& in, Command* to) {
@@ -235,8 +236,8 @@ void ReadChangeAccount(ByteReader& in, Command* to) {
   to->settings.frozen = static_cast<uint8_t>(flags >> 2 & 3);
   to->settings.closed = (flags & 16) != 0;
   to->settings.overdraft = ReadAmount(in);
-  in.Bytes();  // metadata
-  if (flags & 32) to->settings.thresholds = ReadAccountExtras(in);
+  to->metadata = in.Bytes();
+  if (flags & 32) to->settings.thresholds = ReadAccountExtras(in, &to->subject);
   ReadTime(in);
   if (!to->settings.thresholds->LimitSpending() || in.remaining() == 0) return;
   in.I64();  // when the day and the month began: the calendar says that
@@ -267,23 +268,6 @@ BusinessDays ReadCalendar(ByteReader& in) {
     days.offsets_us.emplace_back(from, offset_us);
   }
   return days;
-}
-
-void ReadSetRules(ByteReader& in, std::string_view bytes, Command* to) {
-  to->ledger = in.Bytes();
-  to->rules.version = in.Varint();
-  const unsigned flags = in.U8();
-  if (flags & 1) to->rules.closed_through = ReadDay(in);
-  const uint64_t searched = in.Varint();
-  if (flags > 31 || searched > 8) in.Fail();
-  for (uint64_t i = 0; i < searched && in.ok(); ++i) {
-    const size_t name_bytes = in.Bytes().size();
-    if (name_bytes == 0 || name_bytes > 64) in.Fail();
-  }
-  to->rules.days = ReadCalendar(in);
-  if ((flags & 16) == 0) return;
-  if (in.Varint() == 0) in.Fail();  // the chart's version
-  to->rules.chart = ReadChartOfAccounts(in, bytes);
 }
 
 FirstCredit ReadFirstCredit(ByteReader& in) {
@@ -357,7 +341,8 @@ bool ReadCommand(std::string_view bytes, Command* to) {
       ReadChangeAccount(in, to);
       break;
     case CommandKind::kSetRules:
-      ReadSetRules(in, bytes, to);
+      to->ledger = in.Bytes();
+      to->rules = ReadRules(in, bytes);
       break;
     case CommandKind::kFence:
       ReadKey(in, to);
@@ -370,29 +355,14 @@ bool ReadCommand(std::string_view bytes, Command* to) {
 
 // --- pages ----------------------------------------------------------------------------------------------------------
 
-PageHead ReadHead(ByteReader& in, PagePart part) {
-  PageHead head;
-  if (in.U8() != kPageVersion) in.Fail();
-  if (in.U8() != static_cast<uint8_t>(part)) in.Fail();
-  head.part = part;
-  head.cluster_id = in.Bytes();
-  head.data_centre = in.Bytes();
-  head.shards = static_cast<uint32_t>(in.Varint());
-  head.shard = ShardId{static_cast<uint32_t>(in.Varint())};
-  head.applied = LogIndex{in.Varint()};
-  head.clock_us = ReadTime(in);
-  head.journal = Digest::FromRaw(in.Raw(32));
-  head.state = Digest::FromRaw(in.Raw(32));
-  return head;
-}
-
 void ReadAccountRest(ByteReader& in, AccountRow* row) {
   const unsigned rest = in.U8();
   if (rest > 31) in.Fail();
   for (int i = 0; (rest & 1) != 0 && i < 6; ++i) ReadAmount(in);  // holds in doubt
   if (rest & 2) in.I64();                                         // the gate
   if (rest & 4) in.U64();                                         // opened as
-  if (rest & 8) row->settings.thresholds = ReadAccountExtras(in);
+  std::string_view subject;
+  if (rest & 8) row->settings.thresholds = ReadAccountExtras(in, &subject);
   // The windows of spending, which depend on votes that no journal shows.
   for (int window = 0; (rest & 16) != 0 && window < 2; ++window) {
     in.I64();
@@ -461,10 +431,45 @@ ShardId HashedShard(char kind, std::string_view key, uint32_t shards) {
 
 }  // namespace
 
+PageHead ReadPageHead(ByteReader& in, PagePart part) {
+  PageHead head;
+  if (in.U8() != kPageVersion) in.Fail();
+  if (in.U8() != static_cast<uint8_t>(part)) in.Fail();
+  head.part = part;
+  head.cluster_id = in.Bytes();
+  head.data_centre = in.Bytes();
+  head.shards = static_cast<uint32_t>(in.Varint());
+  head.shard = ShardId{static_cast<uint32_t>(in.Varint())};
+  head.applied = LogIndex{in.Varint()};
+  head.clock_us = ReadTime(in);
+  head.journal = Digest::FromRaw(in.Raw(32));
+  head.state = Digest::FromRaw(in.Raw(32));
+  return head;
+}
+
+Rules ReadRules(ByteReader& in, std::string_view whole) {
+  Rules rules;
+  rules.version = in.Varint();
+  const unsigned flags = in.U8();
+  if (flags & 1) rules.closed_through = ReadDay(in);
+  rules.search = {(flags & 2) != 0, (flags & 4) != 0, (flags & 8) != 0, {}};
+  const uint64_t searched = in.Varint();
+  if (flags > 31 || searched > 8) in.Fail();
+  for (uint64_t i = 0; i < searched && in.ok(); ++i) {
+    const size_t name_bytes = rules.search.metadata.emplace_back(in.Bytes()).size();
+    if (name_bytes == 0 || name_bytes > 64) in.Fail();
+  }
+  rules.days = ReadCalendar(in);
+  if ((flags & 16) == 0) return rules;
+  if (in.Varint() == 0) in.Fail();  // the chart's version
+  rules.chart = ReadChartOfAccounts(in, whole);
+  return rules;
+}
+
 absl::StatusOr<JournalPage> ReadJournalPage(std::string_view bytes) {
   ByteReader in(bytes);
   JournalPage page;
-  page.head = ReadHead(in, PagePart::kJournal);
+  page.head = ReadPageHead(in, PagePart::kJournal);
   page.first = LogIndex{in.Varint()};
   while (in.ok() && in.remaining() > 0) {
     JournalEntry& entry = page.entries.emplace_back();
@@ -478,7 +483,7 @@ absl::StatusOr<JournalPage> ReadJournalPage(std::string_view bytes) {
 absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes) {
   ByteReader in(bytes);
   AccountsPage page;
-  page.head = ReadHead(in, PagePart::kAccounts);
+  page.head = ReadPageHead(in, PagePart::kAccounts);
   page.more = in.U8() != 0;
   while (in.ok() && in.remaining() > 0) {
     AccountRow& row = page.accounts.emplace_back();
@@ -491,7 +496,7 @@ absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes) {
 
 absl::StatusOr<ClassSumsPage> ReadClassSumsPage(PagePart part, std::string_view bytes) {
   ByteReader in(bytes);
-  ClassSumsPage page{ReadHead(in, part), LogIndex{in.Varint()}, in.Varint(), {}};
+  ClassSumsPage page{ReadPageHead(in, part), LogIndex{in.Varint()}, in.Varint(), {}};
   while (in.ok() && in.remaining() > 0) {
     const std::string match(in.Bytes());
     ClassSum& sum = page.sums[{match, std::string(in.Bytes())}];

@@ -60,7 +60,14 @@ struct Settings {
 
 // --- pages (docs/formats.md#audit-pages) ----------------------------------------------------------------------------
 
-enum class PagePart : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
+enum class PagePart : uint8_t {
+  kJournal = 0,
+  kAccounts = 1,
+  kClassTotals = 2,
+  kClassDays = 3,
+  kIndexList = 4,
+  kIndexProbes = 5
+};
 
 /// Who answered, and where its replica of the shard stood.
 struct PageHead {
@@ -127,6 +134,7 @@ struct ClassSumsPage {
   ClassSums sums;
 };
 
+PageHead ReadPageHead(ByteReader& in, PagePart part);
 /// Errors: kDataLoss  not a page of a known version
 absl::StatusOr<JournalPage> ReadJournalPage(std::string_view bytes);
 absl::StatusOr<AccountsPage> ReadAccountsPage(std::string_view bytes);
@@ -167,6 +175,9 @@ struct BodyTransfer {
   std::string_view plan;  // that it carries out...
   uint64_t plan_try = 0;  // ...and in which hour since that was due, from 1
   std::string_view reference{};
+  std::string_view code{};
+  std::string_view metadata{};
+  std::string_view subject{};
   bool force = false;
   bool over_capture = false;
   bool as_one = false;                      // it is held as one with other legs, or changes such a hold
@@ -250,13 +261,26 @@ struct ChartOfAccounts {
 /// From all that is left of `in`, which ends where `whole` does.
 ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole);
 
-/// Of a ledger (docs/formats.md#ledger-rules), but for what it can be searched by.
+struct SearchSettings {
+  bool reference = false;
+  bool amount = false;
+  bool declined = false;
+  std::vector<std::string> metadata;
+
+  bool any() const { return reference || amount || declined || !metadata.empty(); }
+  friend bool operator==(const SearchSettings&, const SearchSettings&) = default;
+};
+
+/// Of a ledger (docs/formats.md#ledger-rules).
 struct Rules {
   uint64_t version = 0;
   std::optional<Day> closed_through;
   BusinessDays days;
   ChartOfAccounts chart{};
+  SearchSettings search{};
 };
+/// From all that is left of `in`, which ends where `whole` does.
+Rules ReadRules(ByteReader& in, std::string_view whole);
 
 /// The posted total of the side that an account spends on, when its first day and month with limits began.
 struct PostedBefore {
@@ -279,7 +303,8 @@ struct Command {
   Settings settings;                          // OpenAccount, ChangeAccount
   uint64_t version = 0;                       // ChangeAccount
   Side normal_side = Side::kCredit;           // OpenAccount
-  std::string_view metadata;                  // OpenAccount
+  std::string_view metadata;                  // OpenAccount, ChangeAccount
+  std::string_view subject;                   // likewise
   std::optional<PostedBefore> posted_before;  // ChangeAccount
   Rules rules;                                // SetRules
 };

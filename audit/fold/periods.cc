@@ -31,28 +31,20 @@ void Periods::Foresee(std::vector<PeriodRecord> periods) {
   std::sort(periods.begin(), periods.end(),
             [](const PeriodRecord& a, const PeriodRecord& b) { return a.through < b.through; });
   for (PeriodRecord& period : periods) {
-    std::vector<Foreseen>& known = ledgers_[period.ledger].periods;
+    std::vector<PeriodRecord>& known = foreseen_[period.ledger];
     // Behind a gap it is not known where a period begins in time; `Record` finds one that the journal has.
-    if (period.from == (known.empty() ? kFirstDay : known.back().period.through + 1))
-      known.push_back({std::move(period), {}});
+    if (period.from == (known.empty() ? kFirstDay : known.back().through + 1))
+      known.push_back(std::move(period));
   }
 }
 
-void Periods::Add(const Line& line) {
-  const auto found = ledgers_.find(line.ledger);
-  if (found == ledgers_.end()) return;
-  Ledger& ledger = found->second;
-  const auto into =
-      std::partition_point(ledger.periods.begin(), ledger.periods.end(), [&](const Foreseen& f) {
-        return line.on.has_value() ? f.period.through < *line.on : f.period.ends_at_us <= line.at_us;
-      });
-  if (into == ledger.periods.end()) return;
-  // One that comes too late for its own period has a finding of its own.
-  SumsById& all =
-      static_cast<size_t>(into - ledger.periods.begin()) < ledger.done ? ledger.opening : into->moved;
-  auto sums = all.find(line.id);
-  if (sums == all.end()) sums = all.emplace(line.id, Sums{line.account, 0, 0}).first;
-  (line.side == Side::kDebit ? sums->second.debits : sums->second.credits) += line.amount;
+Day Periods::WithinPeriod(std::string_view ledger, int64_t at_us, Day day) const {
+  const auto found = foreseen_.find(ledger);
+  if (found == foreseen_.end() || found->second.empty()) return day;
+  const std::vector<PeriodRecord>& periods = found->second;
+  const auto period = std::ranges::upper_bound(periods, at_us, {}, &PeriodRecord::ends_at_us);
+  if (period == periods.end()) return std::max(day, periods.back().through + 1);
+  return std::min(std::max(day, period->from), period->through);
 }
 
 void Periods::Record(const Place& place, PeriodRecord period) {
@@ -96,55 +88,55 @@ bool Periods::Judge(const Recorded& recorded, const std::vector<Standing>& shard
   if (ends_at_us != period.ends_at_us)
     Find(Check::kTimeMonotonic, recorded, "does not end when its last day does", MomentText(ends_at_us),
          MomentText(period.ends_at_us));
-  Remake(recorded);
+  Remake(recorded, shards);
   return true;
 }
 
-void Periods::Ledger::TakeNextIntoOpening() {
-  for (const auto& [id, moved] : std::exchange(periods[done++].moved, {})) {
-    Sums& sums = opening[id];
-    sums = {moved.account, sums.debits + moved.debits, sums.credits + moved.credits};
-  }
-}
-
-void Periods::Remake(const Recorded& recorded) {
+void Periods::Remake(const Recorded& recorded, const std::vector<Standing>& shards) {
   const PeriodRecord& period = recorded.period;
-  const auto found = ledgers_.find(period.ledger);
-  if (found == ledgers_.end()) return;
-  Ledger& ledger = found->second;
-  const auto is_next = [&](auto compare) {
-    return ledger.done < ledger.periods.size() &&
-           compare(ledger.periods[ledger.done].period.through, period.through);
-  };
-  while (is_next(std::less<>())) ledger.TakeNextIntoOpening();
-  if (!is_next(std::equal_to<>())) return;
-  if (ledger.periods[ledger.done].period != period) {
+  const std::vector<PeriodRecord>& foreseen = foreseen_[period.ledger];
+  const auto stored = std::ranges::find(foreseen, period.through, &PeriodRecord::through);
+  const auto knows_days = [&](const Standing& shard) { return shard.sums->KnowsDays(period.ledger); };
+  if (stored != foreseen.end() && *stored != period) {
     Find(Check::kTotalsEqualFold, recorded, "is stored differently in the replica than in the journal", "",
          "");
-  } else if (const Digest made = HashOfReport(ledger); made != period.report) {
+  } else if (stored == foreseen.end() && !std::ranges::all_of(shards, knows_days)) {
+    ++skipped_;
+  } else if (const Digest made = HashOfReport(period, shards); made != period.report) {
     Find(Check::kTotalsEqualFold, recorded, "has a report that does not match the journals", made.hex(),
          period.report.hex());
   }
-  ledger.TakeNextIntoOpening();
 }
 
-Digest Periods::HashOfReport(Ledger& ledger) const {
-  const Foreseen& next = ledger.periods[ledger.done];
-  for (const auto& [id, moved] : next.moved) ledger.opening[id].account = moved.account;
+Digest Periods::HashOfReport(const PeriodRecord& period, const std::vector<Standing>& shards) const {
+  std::vector<StoredTable<FoldedAccount>::Cursor> accounts;
+  std::map<std::string, size_t> next;  // the shard of each cursor's account
+  for (const Standing& shard : shards) {
+    const auto& cursor = accounts.emplace_back(shard.books->accounts().Scan(KeyOf(period.ledger, "")));
+    if (cursor.valid()) next.emplace(cursor.key(), accounts.size() - 1);
+  }
   Sha256Stream report;
-  report.Add(HeadText(next.period));
-  const char* separator = "\n";
-  for (const auto& [id, before] : ledger.opening) {
-    const auto found = next.moved.find(id);
-    const Sums moved = found == next.moved.end() ? Sums{} : found->second;
-    const Side side = before.account->normal_side.value_or(Side::kCredit);
+  report.Add(HeadText(period));
+  for (const char* separator = "\n"; !next.empty(); next.erase(next.begin())) {
+    const auto& [id, shard] = *next.begin();
+    const FoldedAccount account = accounts[shard].value();
+    accounts[shard].Next();
+    if (accounts[shard].valid()) next.emplace(accounts[shard].key(), shard);
+    RowSum within;
+    RowSum later;
+    for (const auto& [day, sum] : shards[shard].sums->DaysOf(period.ledger, id, period.from))
+      (day <= period.through ? within : later) += sum;
+    const PostedPair& moved = within.posted;
+    const PostedPair closing{account.totals.debits_posted - later.posted.debits,
+                             account.totals.credits_posted - later.posted.credits};
+    if (closing == PostedPair()) continue;
+    const Side side = account.normal_side.value_or(Side::kCredit);
     report.Add(absl::StrCat(
-        std::exchange(separator, ",\n"), R"({"account":")", id, R"(","asset":")",
-        assets_.Name(before.account->asset), R"(","normal_side":")",
-        side == Side::kDebit ? "debit" : "credit", R"(","opening":")",
-        BalanceText(side, before.debits, before.credits), R"(","debits":")", AmountText(moved.debits),
-        R"(","credits":")", AmountText(moved.credits), R"(","closing":")",
-        BalanceText(side, before.debits + moved.debits, before.credits + moved.credits), R"("})"));
+        std::exchange(separator, ",\n"), R"({"account":")", id, R"(","asset":")", assets_.Name(account.asset),
+        R"(","normal_side":")", side == Side::kDebit ? "debit" : "credit", R"(","opening":")",
+        BalanceText(side, closing.debits - moved.debits, closing.credits - moved.credits), R"(","debits":")",
+        AmountText(moved.debits), R"(","credits":")", AmountText(moved.credits), R"(","closing":")",
+        BalanceText(side, closing.debits, closing.credits), R"("})"));
   }
   report.Add("\n]}\n");
   return report.End();

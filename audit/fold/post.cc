@@ -23,6 +23,10 @@ std::string LineText(uint64_t transfer, Side side, Amount amount) {
 
 }  // namespace
 
+IndexSums::Committed Fold::Effect::ForIndexes() const {
+  return {body, committed_at_us, voted_at_us, decided, claim};
+}
+
 void Fold::Post(Shard& shard, const Effect& effect) {
   if (Sha256(effect.body.digested) != effect.digest) {
     findings_.Add(Check::kJournalWhole, place_, effect.key,
@@ -55,6 +59,13 @@ void Fold::Post(Shard& shard, const Effect& effect) {
   } else {
     PostInOrder(shard, effect, &claimed);
   }
+  IndexSums::Committed indexed = effect.ForIndexes();
+  // An Execute has no recorded decision, which would say what a capture of the whole hold took.
+  const BodyTransfer& first = effect.body.transfers.front();
+  if (first.kind == TransferKind::kPost && first.amount == 0 && effect.claim != nullptr &&
+      claimed > effect.claim->first_posting)
+    indexed.decided = row_.postings[effect.claim->first_posting].amount;
+  shard.sums.AddTransaction(indexed);
   shard.orders.Follow(place_, effect.key, effect.body, shard.holds, shard.books);
   if (effect.claim != nullptr && claimed != effect.claim->postings_end) {
     findings_.Add(
@@ -125,8 +136,8 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
                              known == nullptr ? 0 : known->asset,
                              effect.committed_at_us,
                              effect.body.ignores_expiry};
-  const bool may_free = !transfer.of.empty() && !shard.spending.empty();
-  const int64_t held_at_us = may_free ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
+  const int64_t held_at_us =
+      !transfer.of.empty() ? shard.holds.VotedAt(KeyOf(effect.body.ledger, transfer.of)) : 0;
   const Moved moved = Carry(shard, effect, number, here);
   auto post = [&](Side side, const std::string& key, ShardId other) {
     FoldedAccount* account = shard.books.Post(
@@ -142,8 +153,7 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
     CheckClaim(effect, number, side, moved, *account, claimed);
     const Leg leg{transfer, key, *account, side, moved, held_at_us};
     CountSpending(shard, effect, leg);
-    CountInPeriod(effect, leg);
-    CountForClasses(shard, effect, leg, *account);
+    CountByDay(shard, effect, leg, number, *account);
     if (other == shard.shard) return;
     shard.books.PostClearing(place_, other, account->asset, Other(side), moved);
     decisions_.Half(place_, effect.digest, {number, side, shard.shard, other, account->asset, moved});
@@ -154,17 +164,29 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   if (debit_here) FollowRefunds(effect, transfer, Side::kDebit, {debit, credit, 0}, moved);
   if (!debit_here || effect.body.ledger == kNotesLedger) return;
   FollowPlan(effect, transfer, {debit, credit, transfer.amount});
-  const bool is_reported = IsReported(transfer.debit_ledger) || IsReported(transfer.credit_ledger);
-  ++transfers_;
-  if (is_reported) ++shard.transfers;
   const FlowBook::Movement flow{
       here.asset,     moved.posted + moved.held, effect.committed_at_us,  effect.body.ledger,
       effect.body.id, transfer.debit_account,    transfer.credit_account, transfer.reference};
-  if (is_reported && transfer.force && flow.amount != 0) flows_.AddForced(flow);
+  CountFlow(shard, transfer, flow, moved.posted);
   if (moved.posted == 0) return;
   if (transfer.kind != TransferKind::kReverse || transfer.payment.empty())
     reversals_.Posted(place_, TransferKey(effect.body, number), {debit, credit, moved.posted});
-  if (is_reported) flows_.Add(flow);
+}
+
+void Fold::CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook::Movement& flow,
+                     Amount posted) {
+  const auto count = [&](FlowBook& flows, uint64_t& transfers) {
+    ++transfers;
+    if (transfer.force && flow.amount != 0) flows.AddForced(flow);
+    if (posted != 0) flows.Add(flow);
+  };
+  ++transfers_;
+  count(flows_, shard.transfers);
+  for (const std::string_view ledger : {transfer.debit_ledger, transfer.credit_ledger}) {
+    LedgerFacts& facts = ledger_facts_[ClientsName(ledger)];
+    count(facts.flows, facts.transfers[shard.shard]);
+    if (transfer.debit_ledger == transfer.credit_ledger) break;
+  }
 }
 
 // A payment is followed in the shard of the account that it debited.
@@ -221,7 +243,8 @@ void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
     shard.spending.Forget(leg.key, std::min(shard.OldestVote(), effect.voted_at_us));
 }
 
-void Fold::CountForClasses(Shard& shard, const Effect& effect, const Leg& leg, FoldedAccount& account) {
+void Fold::CountByDay(Shard& shard, const Effect& effect, const Leg& leg, uint32_t number,
+                      FoldedAccount& account) {
   const Amount posted = leg.moved.posted;
   if (posted == 0) return;
   const bool debit = leg.side == Side::kDebit;
@@ -230,18 +253,11 @@ void Fold::CountForClasses(Shard& shard, const Effect& effect, const Leg& leg, F
     account.nonzero_since_us = effect.committed_at_us;
   const BodyTransfer& transfer = leg.transfer;
   const int64_t at_us = transfer.effective_at_us != 0 ? transfer.effective_at_us : effect.committed_at_us;
-  const Day day =
-      transfer.effective_on.has_value() ? *transfer.effective_on : shard.rules.DayOf(leg.Ledger(), at_us);
+  Day day = shard.sums.DayOf(leg.Ledger(), transfer, effect.committed_at_us);
+  if (!transfer.effective_on.has_value()) day = periods_.WithinPeriod(leg.Ledger(), at_us, day);
+  shard.sums.AddLine(effect.ForIndexes(), number, leg.side, posted, day);
   (debit ? account.weighted_debits : account.weighted_credits) +=
       static_cast<uint64_t>(day - kFirstDay + 1) * static_cast<uint64_t>(posted);
-}
-
-void Fold::CountInPeriod(const Effect& effect, const Leg& leg) {
-  if (leg.moved.posted == 0) return;
-  const BodyTransfer& transfer = leg.transfer;
-  periods_.Add({leg.Ledger(), leg.key.substr(leg.Ledger().size() + 1), &leg.account, leg.side,
-                leg.moved.posted, transfer.effective_on,
-                transfer.effective_at_us != 0 ? transfer.effective_at_us : effect.committed_at_us});
 }
 
 Moved Fold::Carry(Shard& shard, const Effect& effect, uint32_t number, const OpenHolds::Here& here) {

@@ -27,7 +27,7 @@ std::optional<BusinessDays> ShardRules::Set(const Place& place, std::string_view
   if (closes && place.at_us < rules.days.EndOf(through)) return std::nullopt;
   Kept& kept = ledgers_[std::string(ledger)];
   if (closes) kept.gates.push_back({through, rules.days.EndOf(through), place.at_us});
-  last_days_ = nullptr;
+
   Rules old = std::exchange(kept.rules, rules);
   if (old.days == rules.days) return std::nullopt;
   return std::move(old.days);
@@ -46,15 +46,6 @@ std::vector<std::string> ShardRules::LedgersWithChart() const {
     if (!kept.rules.chart.bytes.empty()) ledgers.push_back(ledger);
   }
   return ledgers;
-}
-
-Day ShardRules::DayOf(std::string_view ledger, int64_t at_us) {
-  const BusinessDays& days = DaysOf(ledger);
-  if (std::exchange(last_days_, &days) != &days || !last_span_.Has(at_us)) {
-    last_day_ = days.DayAt(at_us);
-    last_span_ = {days.BeginOf(last_day_), days.EndOf(last_day_)};
-  }
-  return last_day_;
 }
 
 bool ShardRules::IsClosed(std::string_view ledger, const BodyTransfer& transfer) const {

@@ -47,8 +47,7 @@ class ShardRules {
   const Rules& Of(std::string_view ledger) const;
   /// Those that have ever had a chart.
   std::vector<std::string> LedgersWithChart() const;
-  /// The business day of a time.
-  Day DayOf(std::string_view ledger, int64_t at_us);
+
   ByRules Judge(const Body& body) const;
   /// The first one that closed the day; nullptr: it is open here. Good until the next `Set`.
   const Gate* GateOf(std::string_view ledger, Day day) const;
@@ -65,10 +64,6 @@ class ShardRules {
   uint32_t shards_;
   std::map<std::string, Kept, std::less<>> ledgers_;
   Rules none_;
-  // The last result of `DayOf`.
-  const BusinessDays* last_days_ = nullptr;
-  Span last_span_;
-  Day last_day_ = 0;
 };
 
 }  // namespace paxledger::audit

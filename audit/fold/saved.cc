@@ -11,7 +11,8 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 7;
+constexpr uint8_t kVersion = 8;
+constexpr uint8_t kVersionBeforeTables = 7;      // is still read
 constexpr uint8_t kVersionBeforeShares = 6;      // is still read
 constexpr uint8_t kVersionBeforeCharts = 5;      // is still read
 constexpr uint8_t kVersionBeforeOrders = 4;      // is still read
@@ -71,6 +72,20 @@ Settings ReadSettings(ByteReader& in) {
   settings.frozen = in.U8();
   settings.closed = in.U8() != 0;
   return settings;
+}
+
+void ReadFoldedAccount(ByteReader& in, uint8_t version, int64_t clock_us, FoldedAccount& account) {
+  account.asset = static_cast<uint32_t>(in.Varint());
+  account.settings = ReadSettings(in);
+  account.version = in.Varint();
+  account.opened_at_us = in.I64();
+  account.totals = ReadTotals(in);
+  if (version > kVersionBeforeRules) ReadSideAndThresholds(in, &account);
+  const bool has_days = version > kVersionBeforeCharts;
+  account.nonzero_since_us = has_days ? in.I64() : clock_us;
+  account.weighted_debits = has_days ? in.U64() : 0;
+  account.weighted_credits = has_days ? in.U64() : 0;
+  account.days_known = has_days && in.U8() != 0;
 }
 
 void WriteTry(ByteWriter& out, const OpenTry& open) {
@@ -190,6 +205,25 @@ std::vector<ShardId> ReadShards(ByteReader& in) {
   return shards;
 }
 
+void WriteBusinessDays(ByteWriter& out, const BusinessDays& days) {
+  out.I64(days.day_us);
+  out.Varint(days.offsets_us.size());
+  for (const auto& [from, offset_us] : days.offsets_us) {
+    WriteDay(out, from);
+    out.I64(offset_us);
+  }
+}
+
+BusinessDays ReadBusinessDays(ByteReader& in) {
+  BusinessDays days;
+  days.day_us = in.I64();
+  for (uint64_t offsets = ReadCount(in); offsets > 0; --offsets) {
+    const Day from = ReadDay(in);
+    days.offsets_us.emplace_back(from, in.I64());
+  }
+  return days;
+}
+
 // --- parts ----------------------------------------------------------------------------------------------------------
 
 void AssetNames::Write(ByteWriter& out) const {
@@ -201,21 +235,26 @@ void AssetNames::Read(ByteReader& in) {
   for (uint64_t n = ReadCount(in); n > 0; --n) NumberOf(in.Bytes());
 }
 
+void FoldedAccount::Write(ByteWriter& out) const {
+  out.Varint(asset);
+  WriteSettings(out, settings);
+  out.Varint(version);
+  out.I64(opened_at_us);
+  WriteTotals(out, totals);
+  WriteSideAndThresholds(out, *this);
+  out.I64(nonzero_since_us);
+  out.U64(weighted_debits);
+  out.U64(weighted_credits);
+  out.U8(days_known ? 1 : 0);
+  out.U8(reported ? 1 : 0);
+}
+
+void FoldedAccount::Read(ByteReader& in) {
+  ReadFoldedAccount(in, kVersion, 0, *this);
+  reported = in.U8() != 0;
+}
+
 void ShardBooks::Write(ByteWriter& out) const {
-  out.Varint(accounts_.size());
-  for (const auto& [key, account] : accounts_) {
-    out.Bytes(key);
-    out.Varint(account.asset);
-    WriteSettings(out, account.settings);
-    out.Varint(account.version);
-    out.I64(account.opened_at_us);
-    WriteTotals(out, account.totals);
-    WriteSideAndThresholds(out, account);
-    out.I64(account.nonzero_since_us);
-    out.U64(account.weighted_debits);
-    out.U64(account.weighted_credits);
-    out.U8(account.days_known ? 1 : 0);
-  }
   out.Varint(clearing_.size());
   for (const auto& [towards, account] : clearing_) {
     out.Varint(towards.first.value);
@@ -226,28 +265,16 @@ void ShardBooks::Write(ByteWriter& out) const {
 }
 
 void ShardBooks::Read(ByteReader& in, uint8_t version, int64_t clock_us) {
-  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
-    FoldedAccount& account = accounts_[std::string(in.Bytes())];
-    account.asset = static_cast<uint32_t>(in.Varint());
+  for (uint64_t n = version > kVersionBeforeTables ? 0 : ReadCount(in); n > 0 && in.ok(); --n) {
+    FoldedAccount& account = accounts_[in.Bytes()];
+    ReadFoldedAccount(in, version, clock_us, account);
     if (account.asset >= assets_.size()) in.Fail();
-    account.settings = ReadSettings(in);
-    account.version = in.Varint();
-    account.opened_at_us = in.I64();
-    account.totals = ReadTotals(in);
-    if (version > kVersionBeforeRules) ReadSideAndThresholds(in, &account);
-    const bool has_days = version > kVersionBeforeCharts;
-    account.nonzero_since_us = has_days ? in.I64() : clock_us;
-    account.weighted_debits = has_days ? in.U64() : 0;
-    account.weighted_credits = has_days ? in.U64() : 0;
-    account.days_known = has_days && in.U8() != 0;
   }
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     const ShardId counterpart{static_cast<uint32_t>(in.Varint())};
     const auto asset = static_cast<uint32_t>(in.Varint());
-    FoldedAccount* account =
-        asset < assets_.size() ? Find(ClearingKey(counterpart, assets_.Name(asset))) : nullptr;
-    if (account == nullptr) return in.Fail();
-    clearing_[{counterpart, asset}] = account;
+    if (asset >= assets_.size()) return in.Fail();
+    clearing_[{counterpart, asset}] = ClearingKey(counterpart, assets_.Name(asset));
   }
   for (uint64_t n = ReadCount(in); n > 0; --n) sums_.push_back(ReadTotals(in));
 }
@@ -439,12 +466,7 @@ void ShardRules::Write(ByteWriter& out) const {
   for (const auto& [ledger, kept] : ledgers_) {
     out.Bytes(ledger);
     out.Varint(kept.rules.version);
-    out.I64(kept.rules.days.day_us);
-    out.Varint(kept.rules.days.offsets_us.size());
-    for (const auto& [from, offset_us] : kept.rules.days.offsets_us) {
-      WriteDay(out, from);
-      out.I64(offset_us);
-    }
+    WriteBusinessDays(out, kept.rules.days);
     out.Varint(kept.gates.size());
     for (const Gate& gate : kept.gates) {
       WriteDay(out, gate.through);
@@ -459,11 +481,7 @@ void ShardRules::Read(ByteReader& in, uint8_t version) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Kept& kept = ledgers_[std::string(in.Bytes())];
     kept.rules.version = in.Varint();
-    kept.rules.days.day_us = in.I64();
-    for (uint64_t offsets = ReadCount(in); offsets > 0; --offsets) {
-      const Day from = ReadDay(in);
-      kept.rules.days.offsets_us.emplace_back(from, in.I64());
-    }
+    kept.rules.days = ReadBusinessDays(in);
     for (uint64_t gates = ReadCount(in); gates > 0; --gates)
       kept.gates.push_back({ReadDay(in), in.I64(), in.I64()});
     if (!kept.gates.empty()) kept.rules.closed_through = kept.gates.back().through;
@@ -474,31 +492,51 @@ void ShardRules::Read(ByteReader& in, uint8_t version) {
   }
 }
 
-void Spending::Write(ByteWriter& out) const {
-  out.Varint(accounts_.size());
-  for (const auto& [key, spender] : accounts_) {
-    out.Bytes(key);
-    for (const Series& series : spender.series) {
-      out.I64(series.counts_from_us);
-      out.Varint(series.windows.size());
-      for (const Window& window : series.windows) {
-        out.I64(window.span.since_us);
-        out.I64(window.span.until_us);
-        out.U128(window.spent);
-      }
+void Spending::Spender::Write(ByteWriter& out) const {
+  for (const Series& one : series) {
+    out.I64(one.counts_from_us);
+    out.Varint(one.windows.size());
+    for (const Window& window : one.windows) {
+      out.I64(window.span.since_us);
+      out.I64(window.span.until_us);
+      out.U128(window.spent);
     }
   }
 }
 
-void Spending::Read(ByteReader& in) {
-  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
-    Spender& spender = accounts_[std::string(in.Bytes())];
-    for (Series& series : spender.series) {
-      series.counts_from_us = in.I64();
-      for (uint64_t windows = ReadCount(in); windows > 0; --windows)
-        series.windows.push_back({{in.I64(), in.I64()}, in.U128()});
-    }
+void Spending::Spender::Read(ByteReader& in) {
+  for (Series& one : series) {
+    one.counts_from_us = in.I64();
+    for (uint64_t windows = ReadCount(in); windows > 0; --windows)
+      one.windows.push_back({{in.I64(), in.I64()}, in.U128()});
   }
+}
+
+void Spending::Read(ByteReader& in) {
+  for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) accounts_[in.Bytes()].Read(in);
+}
+
+void LedgerFacts::Write(ByteWriter& out) const {
+  out.Varint(transfers.size());
+  for (const auto& [shard, count] : transfers) {
+    out.Varint(shard.value);
+    out.Varint(count);
+  }
+  flows.Write(out);
+  flows.WriteReferences(out);
+  flows.WriteForced(out);
+  flows.WriteCarries(out);
+}
+
+void LedgerFacts::Read(ByteReader& in) {
+  for (uint64_t n = ReadCount(in); n > 0; --n) {
+    const ShardId shard{static_cast<uint32_t>(in.Varint())};
+    transfers[shard] = in.Varint();
+  }
+  flows.Read(in);
+  flows.ReadReferences(in);
+  flows.ReadForced(in, SIZE_MAX);
+  flows.ReadCarries(in);
 }
 
 void Periods::Write(ByteWriter& out) const {
@@ -514,10 +552,12 @@ void Periods::Write(ByteWriter& out) const {
     WriteDay(out, period.through);
     out.I64(period.ends_at_us);
     out.I64(period.cut_us);
+    WriteDay(out, period.from);
+    out.Raw(period.report.view());
   }
 }
 
-void Periods::Read(ByteReader& in) {
+void Periods::Read(ByteReader& in, uint8_t version) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Day& day = open_from_[std::string(in.Bytes())];
     day = ReadDay(in);
@@ -529,12 +569,16 @@ void Periods::Read(ByteReader& in) {
     period.through = ReadDay(in);
     period.ends_at_us = in.I64();
     period.cut_us = in.I64();
+    if (version <= kVersionBeforeTables) continue;
+    period.from = ReadDay(in);
+    period.report = Digest::FromRaw(in.Raw(32));
   }
 }
 
 // --- the whole ------------------------------------------------------------------------------------------------------
 
-std::string Fold::Save() const {
+std::string Fold::Save() {
+  cache_.Flush();
   std::string bytes;
   ByteWriter out(&bytes);
   out.U8(kVersion);
@@ -553,7 +597,7 @@ std::string Fold::Save() const {
       WriteTry(out, open);
     }
     shard->rules.Write(out);
-    shard->spending.Write(out);
+    shard->sums.Write(out);
   }
   decisions_.Write(out);
   reversals_.Write(out);
@@ -584,14 +628,19 @@ bool Fold::Load(std::string_view saved) {
       const Digest digest = Digest::FromRaw(in.Raw(32));
       tries_bytes_ += shard->tries.insert_or_assign(digest, ReadTry(in, version)).first->second.Bytes();
     }
+    if (version <= kVersionBeforeTables) shard->sums.StartMidway();
     if (version == kVersionBeforeRules) continue;
     shard->rules.Read(in, version);
-    shard->spending.Read(in);
+    if (version <= kVersionBeforeTables) {
+      shard->spending.Read(in);
+    } else {
+      shard->sums.Read(in);
+    }
   }
   decisions_.Read(in);
   reversals_.Read(in);
   flows_.Read(in);
-  if (version > kVersionBeforeRules) periods_.Read(in);
+  if (version > kVersionBeforeRules) periods_.Read(in, version);
   if (version > kVersionBeforeReferences) {
     flows_.ReadReferences(in);
     if (version > kVersionBeforeOrders) flows_.ReadForced(in, assets_.size());

@@ -18,6 +18,8 @@ void WriteMoved(ByteWriter& out, const Moved& moved);
 Moved ReadMoved(ByteReader& in);
 void WriteShards(ByteWriter& out, const std::vector<ShardId>& shards);
 std::vector<ShardId> ReadShards(ByteReader& in);
+void WriteBusinessDays(ByteWriter& out, const BusinessDays& days);
+BusinessDays ReadBusinessDays(ByteReader& in);
 /// A count that cannot be true fails, so that damaged bytes allocate nothing.
 uint64_t ReadCount(ByteReader& in);
 

@@ -18,11 +18,13 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/digest.h"
+#include "base/sha256_stream.h"
 
 namespace paxledger::audit {
 namespace {
 
-constexpr uint8_t kVersion = 3;
+constexpr uint8_t kVersion = 4;
+constexpr uint8_t kVersionWithoutRows = 3;
 constexpr size_t kSignatureBytes = 64;
 constexpr size_t kMemtableBytes = 16 << 20;
 constexpr double kFilterBitsPerId = 10;
@@ -33,6 +35,8 @@ constexpr int kFileGrowthPerLevel = 8;
 constexpr char kRunKey[] = "\x01run";  // no id begins so
 
 rocksdb::Slice SliceOf(std::string_view bytes) { return {bytes.data(), bytes.size()}; }
+
+std::string KeyOfRow(std::string_view key) { return std::string("\x06").append(key); }
 
 rocksdb::Options OptionsOf() {
   rocksdb::Options options;
@@ -99,6 +103,9 @@ absl::StatusOr<std::unique_ptr<Scratch>> Scratch::Open(const std::string& folder
   std::unique_ptr<Scratch> scratch(new Scratch(folder, std::unique_ptr<rocksdb::DB>(db), std::move(key)));
   if (absl::Status read = scratch->ReadCheckpoint(); !read.ok()) return read;
   if (absl::Status begun = scratch->BeginRun(); !begun.ok()) return begun;
+  if (scratch->saved_accounts_.has_value() && scratch->saved_accounts_ != scratch->HashAccounts())
+    return absl::DataLossError(absl::StrCat("the accounts in ", folder,
+                                            " were altered or damaged: remove the folder to start again"));
   return scratch;
 }
 
@@ -113,7 +120,7 @@ absl::Status Scratch::ReadCheckpoint() {
   std::ostringstream content;
   content << file.rdbuf();
   const std::string bytes = std::move(content).str();
-  if (!bytes.empty() && static_cast<uint8_t>(bytes.front()) != kVersion)
+  if (!bytes.empty() && bytes.front() != kVersion && bytes.front() != kVersionWithoutRows)
     return absl::DataLossError(
         absl::StrCat(path, " was written by a different version: remove the folder to start again"));
   const absl::Status damaged = absl::DataLossError(absl::StrCat(
@@ -127,6 +134,7 @@ absl::Status Scratch::ReadCheckpoint() {
   run_ = in.Varint();
   for (uint64_t n = in.Varint(); n > 0 && in.ok(); --n) lost_.push_back(in.Varint());
   saved_ = in.Bytes();
+  if (bytes.front() == kVersion) saved_accounts_ = Digest::FromRaw(in.Raw(32));
   return in.AtEnd() ? absl::OkStatus() : damaged;
 }
 
@@ -181,6 +189,113 @@ void Scratch::Put(std::string_view key, const IdFate& fate) {
   if (!put.ok()) status_ = absl::UnavailableError(absl::StrCat(folder_, ": ", put.ToString()));
 }
 
+class Scratch::Cursor : public RowCursor {
+ public:
+  Cursor(Scratch& scratch, const std::string& prefix, std::string_view first)
+      : scratch_(scratch), end_(prefix) {
+    end_.resize(end_.find_last_not_of('\xFF') + 1);
+    ++end_.back();
+    bound_ = end_;
+    rocksdb::ReadOptions options;
+    options.iterate_upper_bound = &bound_;
+    options.fill_cache = prefix.size() > 2;  // not for a whole table
+    rows_.reset(scratch.db_->NewIterator(options));
+    rows_->Seek(prefix + std::string(first));
+  }
+
+  bool Next() override {
+    if (!value_.empty()) rows_->Next();
+    for (value_ = {}; rows_->Valid(); rows_->Next()) {
+      value_ = scratch_.VisibleValue(rows_->value().ToStringView());
+      if (!value_.empty()) return true;
+    }
+    scratch_.NoteError(rows_->status());
+    return false;
+  }
+  std::string_view key() const override { return rows_->key().ToStringView().substr(1); }
+  std::string_view value() const override { return value_; }
+
+ private:
+  Scratch& scratch_;
+  std::string end_;
+  rocksdb::Slice bound_;
+  std::unique_ptr<rocksdb::Iterator> rows_;
+  std::string_view value_;
+};
+
+void Scratch::NoteError(const rocksdb::Status& status) {
+  if (!status.ok() && !status.IsNotFound())
+    status_ = absl::UnavailableError(absl::StrCat(folder_, ": ", status.ToString()));
+}
+
+std::string_view Scratch::VisibleValue(std::string_view stored, uint64_t ignored_run) {
+  if (stored.empty()) return {};
+  ByteReader in(stored);
+  const uint64_t run = in.Varint();
+  const std::string_view value = in.Bytes();
+  if (!in.ok()) NoteError(rocksdb::Status::Corruption("a row is malformed"));
+  if (run != ignored_run && !std::ranges::binary_search(lost_, run)) return value;
+  return HasCheckpoint() ? in.Raw(in.remaining()) : std::string_view();
+}
+
+std::string_view Scratch::ReadStored(const std::string& key) {
+  const rocksdb::Status found = db_->Get(rocksdb::ReadOptions(), key, &value_);
+  NoteError(found);
+  return found.ok() ? value_ : std::string_view();
+}
+
+std::string Scratch::GetRow(std::string_view key) {
+  return std::string(VisibleValue(ReadStored(KeyOfRow(key))));
+}
+
+void Scratch::PutRow(std::string_view key, std::string_view value, RowAge age) {
+  const std::string stored_key = KeyOfRow(key);
+  std::string stored;
+  ByteWriter out(&stored);
+  out.Varint(run_);
+  out.Bytes(value);
+  // A row that this audit has erased looks new, but has a saved value.
+  has_erased_ = has_erased_ || value.empty();
+  if (HasCheckpoint() && (age == RowAge::kStored || has_erased_))
+    out.Raw(VisibleValue(ReadStored(stored_key), run_));
+  rocksdb::WriteOptions options;
+  options.disableWAL = true;
+  NoteError(db_->Put(options, stored_key, stored));
+}
+
+std::unique_ptr<RowCursor> Scratch::ScanRows(std::string_view prefix, std::string_view first) {
+  return std::make_unique<Cursor>(*this, KeyOfRow(prefix), first);
+}
+
+void Scratch::DiscardRows(std::string_view begin, std::string_view end) {
+  NoteError(
+      db_->DeleteRange(rocksdb::WriteOptions(), db_->DefaultColumnFamily(), KeyOfRow(begin), KeyOfRow(end)));
+}
+
+Digest Scratch::HashAccounts() {
+  Sha256Stream hash;
+  std::string row;
+  for (const auto rows = ScanRows(std::string(1, static_cast<char>(StateTable::kAccounts)), ""); rows->Next();
+       row.clear()) {
+    ByteWriter out(&row);
+    out.Bytes(rows->key());
+    out.Bytes(rows->value());
+    hash.Add(row);
+  }
+  return hash.End();
+}
+
+bool Scratch::Clear() {
+  if (unlink((folder_ + "/checkpoint").c_str()) != 0 || !SyncFolder(folder_)) return false;
+  saved_.clear();
+  NoteError(db_->DeleteRange(rocksdb::WriteOptions(), db_->DefaultColumnFamily(), "", "\xFF"));
+  NoteError(db_->CompactRange(rocksdb::CompactRangeOptions(), nullptr, nullptr));
+  run_ = 0;
+  lost_.clear();
+  status_.Update(BeginRun());
+  return status_.ok();
+}
+
 absl::Status Scratch::Save(std::string_view saved) {
   Check(key_.has_value(), "what is saved is signed");
   if (!status_.ok()) return status_;
@@ -193,6 +308,7 @@ absl::Status Scratch::Save(std::string_view saved) {
   out.Varint(lost_.size());
   for (uint64_t run : lost_) out.Varint(run);
   out.Bytes(saved);
+  out.Raw(HashAccounts().view());
   out.Raw(key_->Sign(SignedText(bytes)));
   return ReplaceFile(folder_, "checkpoint", bytes);
 }

@@ -14,7 +14,8 @@
 
 namespace rocksdb {
 class DB;
-}
+class Status;
+}  // namespace rocksdb
 
 namespace paxledger::audit {
 
@@ -24,7 +25,7 @@ namespace paxledger::audit {
 /// Owns:    the folder, while it is open.
 /// Threads: one.
 /// Format:  docs/formats.md#audit-checkpoint
-class Scratch : public IdBook {
+class Scratch : public IdBook, private RowStore {
  public:
   /// `key` signs what `Save` leaves; without one nothing can be saved, and what was saved is not looked at.
   /// Errors: kInvalidArgument, naming the folder  it cannot be used
@@ -35,6 +36,8 @@ class Scratch : public IdBook {
 
   std::optional<IdFate> Find(std::string_view key) override;
   void Put(std::string_view key, const IdFate& fate) override;
+  RowStore& rows() override { return *this; }
+  bool Clear() override;
   /// Not OK: what was found is not to be relied on.
   const absl::Status& status() const { return status_; }
 
@@ -50,14 +53,27 @@ class Scratch : public IdBook {
   Scratch(std::string folder, std::unique_ptr<rocksdb::DB> db, std::optional<SigningKey> key);
   absl::Status ReadCheckpoint();
   absl::Status BeginRun();
+  class Cursor;
+  std::string GetRow(std::string_view key) override;
+  void PutRow(std::string_view key, std::string_view value, RowAge age) override;
+  std::unique_ptr<RowCursor> ScanRows(std::string_view prefix, std::string_view first) override;
+  void DiscardRows(std::string_view begin, std::string_view end) override;
+  /// A stored row also has its value from before the audit that wrote it, which counts if that audit was lost or is `ignored_run`.
+  std::string_view VisibleValue(std::string_view stored, uint64_t ignored_run = 0);
+  std::string_view ReadStored(const std::string& key);
+  void NoteError(const rocksdb::Status& status);
+  Digest HashAccounts();
+  bool HasCheckpoint() const { return run_ > lost_.size() + 1; }
 
   std::string folder_;
   std::unique_ptr<rocksdb::DB> db_;
   std::optional<SigningKey> key_;
   std::string saved_;
+  std::optional<Digest> saved_accounts_;
   uint64_t run_ = 0;            // of this audit
   std::vector<uint64_t> lost_;  // ended without a checkpoint: their ids do not count; ascending
   std::string value_;
+  bool has_erased_ = false;
   absl::Status status_;
 };
 

@@ -25,13 +25,12 @@ Spending::Window* Spending::Series::Find(int64_t at_us) {
 
 void Spending::Settle(const Place& place, std::string_view key, const FoldedAccount& account,
                       const BusinessDays& days, const std::optional<PostedBefore>& before) {
-  const auto known = accounts_.find(key);
   if (!account.settings.thresholds->LimitSpending()) {
-    if (known != accounts_.end()) accounts_.erase(known);
+    if (account.version > 1) accounts_.Erase(key);
     return;
   }
-  if (known != accounts_.end()) return;  // other limits keep the sums
-  Spender& spender = accounts_[std::string(key)];
+  if (accounts_.Find(key) != nullptr) return;  // other limits keep the sums
+  Spender& spender = accounts_[key];
   if (!before.has_value() || !account.normal_side.has_value()) return;
   // The first windows count from their beginning, and all open holds.
   const bool debits = *account.normal_side == Side::kCredit;
@@ -49,21 +48,20 @@ void Spending::ChangeCalendar(const Place& place, std::string_view ledger, const
   for (size_t series : {kDays, kMonths}) {
     const Span begun = Around(before, series, place.at_us);
     const bool cut_across = begun != Around(now, series, place.at_us);
-    for (auto at = accounts_.lower_bound(prefix); at != accounts_.end() && at->first.starts_with(prefix);
-         ++at) {
-      Series& of = at->second.series[series];
+    accounts_.Update(prefix, [&](Spender& spender) {
+      Series& of = spender.series[series];
       // A replica keeps the window that it has begun until its old end.
       of.counts_from_us = std::max(of.counts_from_us, cut_across ? begun.until_us : begun.since_us);
       if (cut_across) of.windows.clear();
-    }
+    });
   }
 }
 
 bool Spending::Spend(const Place& place, const Payment& payment, const Thresholds& limits,
                      const BusinessDays& days) {
-  const auto found = accounts_.find(payment.account);
-  if (found == accounts_.end()) return false;
-  Spender& spender = found->second;
+  Spender* found = accounts_.Find(payment.account);
+  if (found == nullptr) return false;
+  Spender& spender = *found;
   spender.paid = (spender.paying == payment.digest ? spender.paid : 0) + payment.amount;
   spender.paying = payment.digest;
   Judge(place, payment, "one payment", limits.payment, spender.paid);
@@ -99,17 +97,17 @@ void Spending::Judge(const Place& place, const Payment& payment, std::string_vie
 }
 
 void Spending::Free(std::string_view account, int64_t voted_at_us, Amount amount) {
-  const auto found = accounts_.find(account);
-  if (found == accounts_.end()) return;
-  for (Series& of : found->second.series) {
+  Spender* found = accounts_.Find(account);
+  if (found == nullptr) return;
+  for (Series& of : found->series) {
     if (Window* window = of.Find(voted_at_us)) window->spent -= std::min(window->spent, amount);
   }
 }
 
 void Spending::Forget(std::string_view account, int64_t oldest_vote_us) {
-  const auto found = accounts_.find(account);
-  if (found == accounts_.end()) return;
-  for (Series& of : found->second.series)
+  Spender* found = accounts_.Find(account);
+  if (found == nullptr) return;
+  for (Series& of : found->series)
     std::erase_if(of.windows, [&](const Window& window) { return window.span.until_us <= oldest_vote_us; });
 }
 

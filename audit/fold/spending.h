@@ -19,12 +19,12 @@ namespace paxledger::audit {
 /// What the accounts of one shard that have limits on spending spent, by the day and the month of the shard's vote (corrections.md rules 10
 /// to 12). No journal says which votes reserved something, so not when a replica began a new window: where that matters, which is after a
 /// change of calendar, less is counted here than there, and never more.
-/// Memory:  for each such account, the windows that are not over or have a vote in doubt.
+/// State:   for each such account, the windows that are not over or have a vote in doubt.
 class Spending {
  public:
-  explicit Spending(Findings& findings) : findings_(findings) {}
+  Spending(ShardId shard, Findings& findings, TableCache& cache)
+      : findings_(findings), accounts_(cache, TablePrefix(StateTable::kSpending, shard.value)) {}
 
-  bool empty() const { return accounts_.empty(); }
   /// The account was opened or changed, and has its settings now. `key`: its ledger key.
   void Settle(const Place& place, std::string_view key, const FoldedAccount& account,
               const BusinessDays& days, const std::optional<PostedBefore>& before);
@@ -47,7 +47,7 @@ class Spending {
   void Free(std::string_view account, int64_t voted_at_us, Amount amount);
   /// No vote from before `oldest_vote_us` is in doubt.
   void Forget(std::string_view account, int64_t oldest_vote_us);
-  void Write(ByteWriter& out) const;
+  /// From a checkpoint that has the accounts in it.
   void Read(ByteReader& in);
 
  private:
@@ -65,12 +65,15 @@ class Spending {
     std::array<Series, 2> series;
     Digest paying;    // the transaction that spent last...
     Amount paid = 0;  // ...and how much
+
+    void Write(ByteWriter& out) const;
+    void Read(ByteReader& in);
   };
   void Judge(const Place& place, const Payment& payment, std::string_view of, std::optional<Amount> limit,
              Amount spent);
 
   Findings& findings_;
-  std::map<std::string, Spender, std::less<>> accounts_;
+  StoredTable<Spender> accounts_;
 };
 
 }  // namespace paxledger::audit

@@ -8,23 +8,22 @@
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
-#include "absl/container/flat_hash_set.h"
 #include "audit/jobs/limits.h"
 #include "audit/reconcile/retention.h"
 #include "base/bytes.h"
 #include "base/text/fields.h"
-#include "files/cells/day.h"
 #include "files/cells/text.h"
 
 namespace paxledger::audit {
 namespace {
 
 constexpr std::string_view kAll = "reconciliations";
+constexpr int kDecisionBits = 32;  // of a decision's number, for its place on its card
 constexpr std::string_view kErasedReason = "(erased)";
 
 std::string NameOf(std::string_view id) { return files::Cat("reconciliation/", id); }
-std::string CollectionOf(std::string_view kind, const Worksheet& sheet) {
-  return files::Cat(kind, "/", sheet.ledger, "/", sheet.account);
+std::string CollectionOf(std::string_view kind, const LedgerKey& account) {
+  return files::Cat(kind, "/", account.ledger, "/", account.id);
 }
 absl::Status OfLaterRelease() {
   return absl::DataLossError("a stored reconciliation cannot be read: it was written by a newer release");
@@ -39,7 +38,8 @@ absl::Status ExpiredError(const Upload& upload) {
 
 struct Note {
   KeptJob kept;
-  std::string opening, closing;
+  std::string register_part;  // the digest of that document; empty: there is none
+  DayRange settled;
 };
 
 Note NoteOf(const Card& card) {
@@ -50,22 +50,39 @@ Note NoteOf(const Card& card) {
   note.kept.job.ended_at_us = card.at_us;
   note.kept.job.state = JobState::kDone;
   note.kept.request = Digest::FromRaw(in.Bytes());
-  note.opening = in.Bytes();
-  note.closing = in.Bytes();
+  note.kept.period = {card.first_day, card.last_day};
+  note.kept.number = card.number;
+  in.Bytes();  // the balances, for older releases
+  in.Bytes();
   if (in.remaining() > 0) note.kept.job.expires_at_us = in.I64();
+  if (in.remaining() == 0) return note;
+  note.register_part = in.Bytes();
+  note.settled = {in.I64(), in.I64()};
+  note.kept.open_items = in.Varint();
   return note;
 }
 
-/// With the days of all its lines.
-Card CardOfLines(const Worksheet& sheet) {
-  Card card{.first_day = sheet.first_day, .last_day = sheet.last_day};
-  for (const std::vector<MoneyLine>* side : {&sheet.here, &sheet.there}) {
-    for (const MoneyLine& line : *side) {
-      card.first_day = std::min(card.first_day, line.day);
-      card.last_day = std::max(card.last_day, line.day);
+/// Replaces the names of lines by their ids, and returns the days of all lines that the decisions name.
+absl::StatusOr<DayRange> ResolveNames(const Worksheet& sheet, std::vector<LineDecision>* decisions) {
+  absl::flat_hash_map<std::string_view, const MoneyLine*> theirs;
+  absl::flat_hash_map<std::string_view, const MoneyLine*> ours;
+  for (const MoneyLine& line : sheet.there) theirs[line.name] = &line;
+  for (const MoneyLine& line : sheet.here) ours[line.id] = &line;
+  DayRange days;
+  for (LineDecision& decision : *decisions) {
+    for (std::string& name : decision.there) {
+      if (name.empty() || !theirs.contains(name))
+        return files::Question("the statement has no line ", files::Quoted(name));
+      days.Add(theirs.at(name)->day);
+      name = theirs.at(name)->id;
+    }
+    for (const std::string& transfer : decision.here) {
+      if (!ours.contains(transfer))
+        return files::Question("this reconciliation has no transfer ", files::Quoted(transfer));
+      days.Add(ours.at(transfer)->day);
     }
   }
-  return card;
+  return days;
 }
 
 }  // namespace
@@ -137,7 +154,9 @@ absl::StatusOr<std::vector<LineDecision>> KeptReconciliations::LoadDecisions(con
 }
 
 absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, const Worksheet& sheet,
-                                       Chain chain) {
+                                       std::optional<uint64_t> behind) {
+  Card part;
+  if (absl::Status stored = archive_.Store(EncodeRegisterPart(sheet), &part); !stored.ok()) return stored;
   Card card{std::move(who), sheet.first_day, sheet.last_day};
   ByteWriter out(&card.note);
   out.Bytes(kept.job.id);
@@ -145,11 +164,16 @@ absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, con
   out.Bytes(kept.request.view());
   out.Bytes(sheet.opening);
   out.Bytes(sheet.closing);
-  if (sheet.own_upload != 0) out.I64(sheet.uploads[sheet.own_upload - 1].expires_at_us);
+  out.I64(sheet.own_upload == 0 ? 0 : sheet.uploads[sheet.own_upload - 1].expires_at_us);
+  out.Bytes(part.digest);
+  const DayRange settled = SettledDays(sheet);
+  out.I64(settled.first);
+  out.I64(settled.last);
+  out.Varint(kept.open_items.value_or(0));
   absl::Status status = StoreWorksheet(sheet, &card);
+  if (status.ok() && behind.has_value())
+    status = archive_.Append(CollectionOf("statements", {sheet.ledger, sheet.account}), card, behind);
   if (status.ok()) status = archive_.Name(NameOf(kept.job.id), card);
-  if (status.ok() && chain == Chain::kJoins)
-    status = archive_.Append(CollectionOf("statements", sheet), card);
   return status.ok() ? archive_.Append(kAll, card) : status;
 }
 
@@ -169,20 +193,38 @@ absl::StatusOr<std::vector<JobView>> KeptReconciliations::List() {
   return jobs;
 }
 
-absl::StatusOr<Worksheet> KeptReconciliations::Load(std::string_view id) {
-  return LoadWorksheet(id, IfExpired::kOmitText);
+absl::StatusOr<std::vector<KeptJob>> KeptReconciliations::ListOf(const LedgerKey& account, uint64_t below,
+                                                                 size_t limit) {
+  std::vector<KeptJob> jobs;
+  const auto add = [&](const Card& card) {
+    jobs.push_back(NoteOf(card).kept);
+    return jobs.size() < limit;
+  };
+  if (absl::Status walked = archive_.Walk(CollectionOf("statements", account), add, below); !walked.ok())
+    return walked;
+  return jobs;
 }
 
 absl::StatusOr<Worksheet> KeptReconciliations::LoadUnexpired(std::string_view id) {
-  return LoadWorksheet(id, IfExpired::kFail);
+  const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
+  absl::StatusOr<Worksheet> sheet = card.ok() ? LoadWorksheet(*card, IfExpired::kFail) : card.status();
+  if (absl::Status decided = sheet.ok() ? AddDecisions(&*sheet) : sheet.status(); !decided.ok())
+    return decided;
+  return sheet;
 }
 
-absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(std::string_view id, IfExpired if_expired) {
-  const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
-  const absl::StatusOr<std::string> bytes = card.ok() ? archive_.Load(*card) : card.status();
+absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(const Card& card, IfExpired if_expired) {
+  const absl::StatusOr<std::string> bytes = archive_.Load(card);
   if (!bytes.ok()) return bytes.status();
   std::optional<Worksheet> sheet = DecodeWorksheet(*bytes);
   if (!sheet.has_value()) return OfLaterRelease();
+  if (!only_ledger_.empty() && sheet->ledger != only_ledger_)
+    return absl::NotFoundError("no record is stored under this id");
+  if (const Note note = NoteOf(card); !note.register_part.empty()) {
+    const absl::StatusOr<std::string> part = archive_.Load({.digest = note.register_part});
+    if (!part.ok()) return part.status();
+    if (!DecodeRegisterPart(*part, &*sheet)) return OfLaterRelease();
+  }
   for (size_t upload = 1; upload <= sheet->uploads.size(); ++upload) {
     const absl::StatusOr<std::optional<std::string>> loaded = LoadEncrypted(sheet->uploads[upload - 1]);
     if (!loaded.ok()) return loaded.status();
@@ -194,101 +236,135 @@ absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(std::string_view id
       return ExpiredError(sheet->uploads[upload - 1]);
     }
   }
-  if (absl::Status decided = AddDecisions(&*sheet); !decided.ok()) return decided;
   return *std::move(sheet);
 }
 
-absl::Status KeptReconciliations::FindBefore(Worksheet* sheet) {
-  Card chosen;
-  std::pair<int64_t, bool> best{-1, false};
-  std::set<std::pair<int64_t, std::string>> begun;
-  std::map<Digest, Card> first_of_request;
-  absl::Status walked = archive_.Walk(CollectionOf("statements", *sheet), [&](const Card& card) {
-    const Note note = NoteOf(card);
-    first_of_request[note.kept.request] = card;
-    const bool replaced = !begun.emplace(card.first_day, note.opening).second;
-    const bool adjoins = Adjoins(*sheet, note.opening, note.closing, card.last_day);
-    const std::pair worth(std::min(card.last_day, sheet->first_day), adjoins);
-    if (!replaced && (card.first_day < sheet->first_day || adjoins) && worth > best)
-      std::tie(best, chosen, sheet->follows) = std::tie(worth, card, note.kept.job.id);
-    return true;
-  });
-  for (const auto& [request, card] : first_of_request) {
-    if (card.number < chosen.number || card.first_day >= chosen.first_day) continue;
-    sheet->findings.push_back(files::Cat("the statement from ", files::DayText(card.first_day),
-                                         " was reconciled after later statements, so their results lack the "
-                                         "items that it left open: reconcile those again, oldest first"));
-    break;
-  }
-  return walked;
-}
-
-absl::Status KeptReconciliations::CheckNext(Worksheet* sheet) {
-  std::optional<Card> first;  // of several attempts the newest, which comes first
-  absl::Status walked = archive_.Walk(CollectionOf("statements", *sheet), [&](const Card& card) {
-    if (card.first_day > sheet->last_day && (!first.has_value() || card.first_day < first->first_day))
-      first = card;
-    return true;
-  });
-  if (!walked.ok() || !first.has_value()) return walked;
-  const absl::StatusOr<Worksheet> next = Load(NoteOf(*first).kept.job.id);
-  if (next.ok()) HoldAgainstNext(*next, sheet);
-  return next.status();
-}
-
-absl::StatusOr<std::vector<LineDecision>> KeptReconciliations::FindDecisions(const Worksheet& sheet) {
-  const Card lines = CardOfLines(sheet);
-  std::vector<Card> cards;
-  decisions_seen_ = 0;
-  absl::Status walked = archive_.Walk(CollectionOf("decisions", sheet), [&](const Card& card) {
-    decisions_seen_ = std::max(decisions_seen_, card.number);
-    if (card.first_day <= lines.last_day && card.last_day >= lines.first_day) cards.push_back(card);
-    return true;
-  });
-  std::ranges::reverse(cards);
-  std::vector<LineDecision> all;
-  for (const Card& card : cards) {
-    const absl::StatusOr<std::vector<LineDecision>> some = LoadDecisions(card);
-    if (!some.ok()) return some.status();
-    all.insert(all.end(), some->begin(), some->end());
-  }
+absl::StatusOr<Worksheet> KeptReconciliations::OfAccount::LoadNewest() {
+  cards_.clear();
+  const absl::Status walked =
+      all_.archive_.Walk(CollectionOf("statements", account_), [this](const Card& card) {
+        cards_.push_back(card);
+        return true;
+      });
   if (!walked.ok()) return walked;
-  return all;
+  if (cards_.empty()) return Worksheet();
+  // Without a register, the open items are in the worksheet that reaches furthest.
+  const auto is_chained = [](const Card& card) { return NoteOf(card).register_part.empty(); };
+  const Card& card = *std::ranges::max_element(cards_.begin(), std::ranges::find_if_not(cards_, is_chained),
+                                               {}, &Card::last_day);
+  absl::StatusOr<Worksheet> sheet = all_.LoadWorksheet(card, IfExpired::kOmitText);
+  if (!sheet.ok()) return sheet;
+  sheet->follows = NoteOf(card).kept.job.id;
+  if (absl::Status decided = is_chained(card) ? all_.AddDecisions(&*sheet) : absl::OkStatus(); !decided.ok())
+    return decided;
+  return sheet;
+}
+
+absl::Status KeptReconciliations::OfAccount::ForEachEarlier(uint64_t first_entry, DayRange days,
+                                                            absl::FunctionRef<void(const Worksheet&)> visit) {
+  for (size_t i = 1; i < cards_.size() && cards_[i].number >= first_entry; ++i) {
+    if (!NoteOf(cards_[i]).settled.Overlaps(days)) continue;
+    const absl::StatusOr<Worksheet> sheet = all_.LoadWorksheet(cards_[i], IfExpired::kOmitText);
+    if (!sheet.ok()) return sheet.status();
+    visit(*sheet);
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<RegisterStore::Decisions> KeptReconciliations::OfAccount::ReadDecisions(uint64_t after,
+                                                                                       DayRange days) {
+  Decisions found;
+  std::vector<Card> cards;
+  const absl::Status walked = all_.archive_.Walk(CollectionOf("decisions", account_), [&](const Card& card) {
+    found.newest = std::max(found.newest, ((card.number + 1) << kDecisionBits) - 1);
+    if (card.number <= after >> kDecisionBits || days.empty()) return false;
+    if (days.Overlaps({card.first_day, card.last_day})) cards.push_back(card);
+    return true;
+  });
+  if (!walked.ok()) return walked;
+  std::ranges::reverse(cards);
+  for (const Card& card : cards) {
+    absl::StatusOr<std::vector<LineDecision>> some = all_.LoadDecisions(card);
+    if (!some.ok()) return some.status();
+    uint64_t number = card.number << kDecisionBits;
+    for (LineDecision& decision : *some) {
+      if (files::Listed(decision.action, "reopen withdraw")) {
+        found.undone.Add(card.first_day);
+        found.undone.Add(card.last_day);
+      }
+      found.list.emplace_back(std::move(decision)).number = number++;
+    }
+  }
+  return found;
+}
+
+absl::StatusOr<Worksheet> KeptReconciliations::OfAccount::LoadCurrent(DayRange days) {
+  absl::StatusOr<Worksheet> newest = LoadNewest();
+  if (!newest.ok() || !newest->state.exists) return newest;
+  Register current(*this, *newest);
+  absl::Status status = current.CatchUp();
+  if (status.ok()) status = current.Load(days);
+  if (!status.ok()) return status;
+  return std::move(current.sheet());
 }
 
 absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
-  const absl::StatusOr<std::vector<LineDecision>> decisions = FindDecisions(*sheet);
-  if (decisions.ok() && !decisions->empty()) ApplyDecisions(*decisions, sheet);
-  return decisions.status();
+  absl::StatusOr<RegisterStore::Decisions> decisions =
+      OfAccount(*this, {sheet->ledger, sheet->account}).ReadDecisions(0, sheet->Days());
+  if (!decisions.ok()) return decisions.status();
+  decisions_seen_ = decisions->newest >> kDecisionBits;
+  AddReasons(decisions->list, sheet);
+  std::erase_if(decisions->list,
+                [&](const LineDecision& decision) { return decision.number <= sheet->state.decisions_seen; });
+  if (!decisions->list.empty()) ApplyDecisions(decisions->list, sheet);
+  for (const LineDecision& decision : decisions->list) {
+    if (decision.action == "withdraw" && !sheet->state.is_alone &&
+        std::ranges::count(decision.there, files::Cat(sheet->state.file)) > 0)
+      sheet->findings.push_back(
+          files::Cat(decision.who,
+                     " withdrew this statement, so later reconciliations do not include it: ", decision.why));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status KeptReconciliations::CheckAgainstRegister(const Worksheet& sheet,
+                                                       const std::vector<LineDecision>& decisions,
+                                                       DayRange days) {
+  if (!sheet.state.exists || sheet.state.is_alone) return absl::OkStatus();
+  const bool reopens = std::ranges::count(decisions, "reopen", &LineDecision::action) > 0;
+  absl::StatusOr<Worksheet> current =
+      OfAccount(*this, {sheet.ledger, sheet.account}).LoadCurrent(reopens ? days : DayRange());
+  if (!current.ok() || ApplyDecisions(decisions, &*current) == 0) return current.status();
+  return files::Question(
+      "no decision was recorded, because a later statement has changed these items. Decide in the account's "
+      "newest reconciliation");
 }
 
 absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDecision> decisions) {
   absl::StatusOr<Worksheet> sheet = LoadUnexpired(id);
-  if (!sheet.ok()) return sheet.status();
-  absl::flat_hash_map<std::string, std::string> ids;
-  for (const MoneyLine& line : sheet->there) ids[line.name] = line.id;
-  for (LineDecision& decision : decisions) {
-    for (std::string& name : decision.there) {
-      if (!ids.contains(name)) return files::Question("the statement has no line ", files::Quoted(name));
-      name = ids[name];
-    }
-  }
-  absl::flat_hash_set<std::string_view> ours;
-  for (const MoneyLine& line : sheet->here) ours.insert(line.id);
-  for (const LineDecision& decision : decisions) {
-    for (const std::string& transfer : decision.here) {
-      if (!ours.contains(transfer))
-        return files::Question("this reconciliation has no transfer ", files::Quoted(transfer));
-    }
-  }
-  if (ApplyDecisions(decisions, &*sheet) > 0)
+  absl::StatusOr<DayRange> days = sheet.ok() ? ResolveNames(*sheet, &decisions) : sheet.status();
+  if (!days.ok()) return days.status();
+  const uint64_t behind = decisions_seen_;
+  if (std::ranges::count(decisions, "withdraw", &LineDecision::action) > 0) {
+    if (decisions.size() > 1 || !days->empty())
+      return files::Question("`withdraw` must be the only decision, and takes no lines or transfers");
+    if (!sheet->state.exists || sheet->state.is_alone)
+      return files::Question("this statement is not in the account's register");
+    decisions.front().there = {files::Cat(sheet->state.file)};
+    days = sheet->Days();
+  } else if (ApplyDecisions(decisions, &*sheet) > 0) {
     return files::Question(
         "no decision was recorded, because at least one does not apply. The lines must be in this "
         "reconciliation; `match` needs open items with equal sums, `explain` needs open items, `reject` "
-        "needs a proposal or a differing pair, and `reopen` needs items that were decided before");
-  Card card = CardOfLines(*sheet);
+        "needs a proposal or a differing pair, and `reopen` needs items that are matched or explained");
+  } else if (absl::Status current = CheckAgainstRegister(*sheet, decisions, *days); !current.ok()) {
+    return current;
+  }
+  Card card{.first_day = days->first, .last_day = days->last};
   const absl::Status stored = StoreDecisions(*sheet, std::move(decisions), &card);
-  return stored.ok() ? archive_.Append(CollectionOf("decisions", *sheet), card, decisions_seen_) : stored;
+  return stored.ok()
+             ? archive_.Append(CollectionOf("decisions", {sheet->ledger, sheet->account}), card, behind)
+             : stored;
 }
 
 }  // namespace paxledger::audit

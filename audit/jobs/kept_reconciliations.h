@@ -11,14 +11,19 @@
 #include "audit/jobs/archive.h"
 #include "audit/jobs/limits.h"
 #include "audit/jobs/upload_cipher.h"
+#include "audit/reconcile/register.h"
 #include "audit/reconcile/worksheet.h"
 #include "base/digest.h"
+#include "ledger/account.h"
 
 namespace paxledger::audit {
 
 struct KeptJob {
   JobView job;     // without its result
   Digest request;  // that it was begun with
+  DayRange period{};
+  std::optional<uint64_t> open_items{};  // when it was stored
+  uint64_t number = 0;                   // among those of its account
 };
 
 /// Reconciliations, and what people decided on their lines, in an archive, which it borrows. A decision is of the account, so it holds in
@@ -27,28 +32,45 @@ struct KeptJob {
 /// Errors: the archive's and the cipher's
 class KeptReconciliations {
  public:
-  /// Whether later statements of the account go on from it.
+  /// Whether it becomes part of the account's register.
   enum class Chain : uint8_t { kJoins, kAlone };
 
   KeptReconciliations(Archive& archive, UploadCipher& cipher) : archive_(archive), cipher_(cipher) {}
 
-  /// `sheet`: without decisions.
-  [[nodiscard]] absl::Status Keep(const KeptJob& kept, std::string who, const Worksheet& sheet, Chain chain);
+  /// The stored register of one account.
+  class OfAccount : public RegisterStore {
+   public:
+    OfAccount(KeptReconciliations& all, LedgerKey account) : all_(all), account_(std::move(account)) {}
+    /// Call it first. An empty worksheet: there is none. Its `follows` is its own id.
+    [[nodiscard]] absl::StatusOr<Worksheet> LoadNewest();
+    uint64_t size() const { return cards_.empty() ? 0 : cards_.front().number; }
+    absl::Status ForEachEarlier(uint64_t first_entry, DayRange days,
+                                absl::FunctionRef<void(const Worksheet&)> visit) override;
+    absl::StatusOr<Decisions> ReadDecisions(uint64_t after, DayRange days) override;
+    /// The open items, and the settled groups of these days, with all decisions.
+    [[nodiscard]] absl::StatusOr<Worksheet> LoadCurrent(DayRange days);
+
+   private:
+    KeptReconciliations& all_;
+    LedgerKey account_;
+    std::vector<Card> cards_;  // newest first
+  };
+
+  /// `behind`: the size of the register that it continues; nullopt: it stands alone.
+  /// Errors: kAborted  the register has grown meanwhile, and nothing was stored
+  [[nodiscard]] absl::Status Keep(const KeptJob& kept, std::string who, const Worksheet& sheet,
+                                  std::optional<uint64_t> behind);
   [[nodiscard]] absl::StatusOr<KeptJob> Find(std::string_view id);
   /// The newest limits::kJobsKept.
   [[nodiscard]] absl::StatusOr<std::vector<JobView>> List();
+  /// Of the account's register, newest first, with numbers below `below`.
+  [[nodiscard]] absl::StatusOr<std::vector<KeptJob>> ListOf(const LedgerKey& account, uint64_t below,
+                                                            size_t limit);
+  /// From now on, the reconciliations of other ledgers are not found. Empty: all are.
+  void LimitTo(std::string ledger) { only_ledger_ = std::move(ledger); }
   /// With the decisions. Lines of expired uploads have no text.
-  [[nodiscard]] absl::StatusOr<Worksheet> Load(std::string_view id);
-  /// The same for showing it to a user.
   /// Errors: kOutOfRange  its own statement has expired
   [[nodiscard]] absl::StatusOr<Worksheet> LoadUnexpired(std::string_view id);
-  /// Names the one that `sheet` follows: of those that begin earlier, or end with its opening balance, the one that
-  /// reaches furthest. So the same period again replaces the attempt before. It is a finding where that one is out of date.
-  [[nodiscard]] absl::Status FindBefore(Worksheet* sheet);
-  /// After matching, where a later period was reconciled already: see HoldAgainstNext.
-  [[nodiscard]] absl::Status CheckNext(Worksheet* sheet);
-  /// The decisions that may concern the sheet's lines, oldest first.
-  [[nodiscard]] absl::StatusOr<std::vector<LineDecision>> FindDecisions(const Worksheet& sheet);
   [[nodiscard]] absl::Status AddDecisions(Worksheet* sheet);
   /// All or none. They name their lines as the reconciliation `id` does.
   /// Errors: kInvalidArgument  one does not apply; kAborted  another was made meanwhile; kOutOfRange  it has expired
@@ -57,7 +79,11 @@ class KeptReconciliations {
  private:
   enum class IfExpired : uint8_t { kOmitText, kFail };
 
-  absl::StatusOr<Worksheet> LoadWorksheet(std::string_view id, IfExpired if_expired);
+  /// Without the decisions.
+  absl::StatusOr<Worksheet> LoadWorksheet(const Card& card, IfExpired if_expired);
+  /// Errors: kInvalidArgument  the lines have changed since the reconciliation that the decisions were made in
+  absl::Status CheckAgainstRegister(const Worksheet& sheet, const std::vector<LineDecision>& decisions,
+                                    DayRange days);
   absl::Status StoreWorksheet(const Worksheet& sheet, Card* card);
   absl::StatusOr<std::vector<LineDecision>> LoadDecisions(const Card& card);
   absl::Status StoreDecisions(const Worksheet& sheet, std::vector<LineDecision> decisions, Card* card);
@@ -68,6 +94,7 @@ class KeptReconciliations {
 
   Archive& archive_;
   UploadCipher& cipher_;
+  std::string only_ledger_;
   uint64_t decisions_seen_ = 0;  // the number of the newest, at the last AddDecisions
 };
 

@@ -42,7 +42,9 @@ bool NodePages::GiveWay(const PageWish& wish) {
   folds_ = folds_ || wish.from > LogIndex{1};
   if (folds_ && wish.part == PagePart::kAccounts && !rests_end_us_.has_value())
     rests_end_us_ = now_us + (now_us - began_us_) + kCatchUpUsMin;
-  const bool rested = now_us < rests_end_us_.value_or(INT64_MAX) && run_.GiveWay(now_us - rested_us_);
+  const bool rested =
+      now_us < (wish.part == PagePart::kIndexProbes ? INT64_MAX : rests_end_us_.value_or(INT64_MAX)) &&
+      run_.GiveWay(now_us - rested_us_);
   rested_us_ = clock_.MonotonicMicros();
   return rested;
 }
@@ -54,6 +56,8 @@ absl::StatusOr<std::string> NodePages::ReadOne(const PageWish& wish) {
   request.shard = wish.shard;
   request.from = wish.from == LogIndex{} ? LogIndex{1} : wish.from;
   request.after = wish.after;
+  request.data_centre = wish.data_centre;
+  request.probes = wish.probes;
   request.limit = rested && wish.part != PagePart::kAccounts ? kEntriesBesidePayments : limits::kPageItemsMax;
   using Page = absl::StatusOr<std::string>;
   std::optional<Page> page = run_.Await<Page>([&](absl::AnyInvocable<void(Page)> done) {

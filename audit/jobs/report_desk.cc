@@ -1,5 +1,6 @@
 #include "audit/jobs/report_desk.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -25,24 +26,13 @@ constexpr int kComparesMax = 3;
 constexpr absl::Duration kBetweenCompares = absl::Seconds(1);
 constexpr absl::Duration kCompareDeadline = absl::Seconds(5);
 
-/// There as long as this is, however an audit ends.
-class ScratchFolder {
- public:
-  explicit ScratchFolder(std::string path) : path_(std::move(path)) {
-    std::error_code ignored;
-    std::filesystem::create_directories(path_, ignored);
-  }
-  ~ScratchFolder() {
-    std::error_code ignored;
-    std::filesystem::remove_all(path_, ignored);
-  }
-  ScratchFolder(const ScratchFolder&) = delete;
-  ScratchFolder& operator=(const ScratchFolder&) = delete;
-  const std::string& path() const { return path_; }
-
- private:
-  std::string path_;
-};
+absl::StatusOr<std::unique_ptr<Scratch>> OpenState(const std::string& folder) {
+  std::error_code ignored;  // reading the key reports it
+  std::filesystem::create_directories(folder, ignored);
+  absl::StatusOr<SigningKey> key = SigningKey::ReadOrMake(folder + "/signing.key");
+  if (!key.ok()) return key.status();
+  return Scratch::Open(folder, *std::move(key));
+}
 
 /// Pages as long as there is room for what is noted of them.
 class PagesWithinRoom : public PageSource {
@@ -55,6 +45,7 @@ class PagesWithinRoom : public PageSource {
     return pages_.Read(wishes);
   }
   void Pause() override { pages_.Pause(); }
+  bool has_indexes() const override { return true; }
   const absl::Status& status() const { return status_; }
 
  private:
@@ -79,7 +70,15 @@ ReportDesk::ReportDesk(AuditService& service, Clock& clock, std::string folder, 
       signer_(signer),
       room_(std::move(room)),
       reports_(folder_ + "/reports", signer) {
-  const ScratchFolder left_by_a_crash(folder_ + "/scratch");
+  std::error_code ignored;
+  std::filesystem::create_directories(folder_, ignored);
+  std::filesystem::remove_all(folder_ + "/scratch", ignored);  // of an earlier release
+}
+
+void ReportDesk::RemoveState() const {
+  std::error_code ignored;
+  std::filesystem::remove(folder_ + "/state/checkpoint", ignored);
+  std::filesystem::remove_all(folder_ + "/state", ignored);
 }
 
 absl::Status ReportDesk::FindRoom(uint64_t reserves) const {
@@ -96,36 +95,55 @@ ReportStore ReportDesk::ReportsOf(const std::string& ledger) const {
 }
 
 absl::StatusOr<Documents> ReportDesk::Run(JobRun& run, const std::string& ordered_by,
-                                          const std::string& ledger) {
-  absl::StatusOr<AuditReport> report = Audit(run, ledger);
-  if (!report.ok()) return report.status();
-  report->ordered_by = ordered_by;
-  if (!ledger.empty()) HideOtherLedgers(&*report);
-  absl::StatusOr<StoredReport> stored =
-      ledger.empty() ? reports_.Add(*report) : ReportsOf(ledger).Add(*report);
-  if (!stored.ok()) return stored.status();
-  return Documents{Document{"application/json", absl::StrCat("{\"report\":\"", stored->id, "\"}")}};
+                                          const std::string& ledger, Replay replay) {
+  const auto has_checkpoint = [this] {
+    std::error_code ignored;
+    return std::filesystem::exists(folder_ + "/state/checkpoint", ignored);
+  };
+  const bool resumes = replay == Replay::kNewEntries && has_checkpoint();
+  if (!resumes) RemoveState();
+  const absl::StatusOr<std::string> id = Audit(run, ordered_by, ledger);
+  if (absl::IsResourceExhausted(id.status()) || !has_checkpoint()) RemoveState();
+  if (resumes && absl::IsFailedPrecondition(id.status()))
+    return Run(run, ordered_by, ledger, Replay::kAllEntries);
+  if (!id.ok()) return id.status();
+  return Documents{Document{"application/json", absl::StrCat("{\"report\":\"", *id, "\"}")}};
 }
 
-absl::StatusOr<AuditReport> ReportDesk::Audit(JobRun& run, const std::string& ledger) {
+// kFailedPrecondition: the saved state is of no use.
+absl::StatusOr<std::string> ReportDesk::Audit(JobRun& run, const std::string& ordered_by,
+                                              const std::string& ledger) {
   const int64_t began_us = clock_.MonotonicMicros();
-  const ScratchFolder scratch(folder_ + "/scratch");
-  absl::StatusOr<std::unique_ptr<Scratch>> ids = Scratch::Open(scratch.path(), std::nullopt);
-  if (!ids.ok()) return ids.status();
+  const absl::StatusOr<std::unique_ptr<Scratch>> opened = OpenState(folder_ + "/state");
+  if (!opened.ok()) return absl::FailedPreconditionError(opened.status().message());
+  Scratch& state = **opened;
+  const std::string previous = state.saved().substr(0, 2 * sizeof(Digest));
   NodePages all_pages(service_, clock_, run);
   PagesWithinRoom pages(all_pages, [this] { return FindRoom(2); });
-  Auditor auditor(pages, **ids,
+  Auditor auditor(pages, state,
                   [&run](const Auditor::Progress& progress) { run.Progress(progress.entries, progress.of); });
   auditor.ReportOnly(ledger);
-  absl::StatusOr<AuditReport> report = auditor.Run();
+  absl::StatusOr<AuditReport> report = auditor.Run(state.saved().substr(previous.size()));
   if (!pages.status().ok()) return pages.status();
-  if (!report.ok()) return report;
-  if (!(*ids)->status().ok()) return (*ids)->status();
-  const absl::Status compared = CompareReplicas(run, &*report);
-  if (!compared.ok()) return compared;
+  if (!state.status().ok()) return absl::FailedPreconditionError(state.status().message());
+  if (!report.ok()) return report.status();
+  if (absl::Status compared = CompareReplicas(run, &*report); !compared.ok()) return compared;
+  const bool lacks_a_replica = std::ranges::any_of(report->replicas, [&](const ReplicaFacts& replica) {
+    return !report->indexes.data_centres.empty() &&
+           !report->indexes.data_centres.contains(replica.data_centre);
+  });
+  if (lacks_a_replica && report->verdict == Verdict::kPass) report->verdict = Verdict::kIncomplete;
+  if (auditor.resumed()) report->builds_on = previous;
   report->made_at_us = clock_.WallMicros();
   report->seconds = static_cast<double>(clock_.MonotonicMicros() - began_us) / 1e6;
-  return report;
+  report->ordered_by = ordered_by;
+  if (!ledger.empty()) HideOtherLedgers(&*report);
+  const absl::StatusOr<StoredReport> stored =
+      ledger.empty() ? reports_.Add(*report) : ReportsOf(ledger).Add(*report);
+  if (!stored.ok()) return stored.status();
+  // If this fails, the next report builds on an earlier one.
+  if (report->verdict == Verdict::kPass) state.Save(stored->id + auditor.Save()).IgnoreError();
+  return stored->id;
 }
 
 absl::Status ReportDesk::CompareReplicas(JobRun& run, AuditReport* report) {

@@ -30,16 +30,17 @@ struct AuditRoom {
 /// Threads: that of the jobs for `Run`; the rest any.
 class ReportDesk {
  public:
-  /// Ids of transactions that a fold meets go to `folder`/scratch, which is gone after each audit and, where a crash ended one, from
-  /// here on; reports go to `folder`/reports.
+  /// Reports go to `folder`/reports, and what the next audit builds on goes to `folder`/state.
   ReportDesk(AuditService& service, Clock& clock, std::string folder, const Signer* signer,
              AuditRoom room = {});
 
   /// Whether an audit may begin. To be asked on the thread of `disk`.
   /// Errors: kResourceExhausted  the disk has too little room
   [[nodiscard]] absl::Status FindRoom() const { return FindRoom(3); }
+  enum class Replay : uint8_t { kNewEntries, kAllEntries };
   /// The job: an audit. It results in `{"report":ID}`. With a `ledger`, the report shows only that one.
-  absl::StatusOr<Documents> Run(JobRun& run, const std::string& ordered_by, const std::string& ledger = "");
+  absl::StatusOr<Documents> Run(JobRun& run, const std::string& ordered_by, const std::string& ledger = "",
+                                Replay replay = Replay::kNewEntries);
   /// To be read on the thread of `disk`.
   const ReportStore& reports() const { return reports_; }
   /// Each ledger has a store of its own, so that its reports push out no others. Likewise to be read on that thread.
@@ -47,7 +48,9 @@ class ReportDesk {
   WorkThread& disk() { return disk_; }
 
  private:
-  absl::StatusOr<AuditReport> Audit(JobRun& run, const std::string& ledger);
+  /// Returns the id of the report.
+  absl::StatusOr<std::string> Audit(JobRun& run, const std::string& ordered_by, const std::string& ledger);
+  void RemoveState() const;
   absl::Status FindRoom(uint64_t reserves) const;
   absl::Status CompareReplicas(JobRun& run, AuditReport* report);
 

@@ -166,7 +166,7 @@ void PairEqual(OpenLines& open, Kind kind, std::string_view rule, KeyOf our_key,
   }
 }
 
-enum class Amounts : uint8_t { kEqual, kSummed, kSummedOfSeveral };
+enum class Amounts : uint8_t { kEqual, kSummed, kSummedOfSeveral, kSummedOnBothSides };
 
 /// Lines that share keys, however indirectly, where both sides have some.
 std::vector<OpenLines::Both> Linked(const OpenLines& open, Amounts amounts, KeysOf our_keys,
@@ -208,22 +208,57 @@ std::vector<OpenLines::Both> Linked(const OpenLines& open, Amounts amounts, Keys
   return linked;
 }
 
-void MatchLinked(OpenLines& open, std::string_view rule, Amounts amounts, KeysOf our_keys,
-                 KeysOf their_keys) {
+bool AreWithin(const WideAmount& a, const WideAmount& b, Uint128 tolerance) {
+  return a.is_negative() == b.is_negative() && std::min(a - b, b - a) <= WideAmount(tolerance);
+}
+
+void MatchLinked(OpenLines& open, std::string_view rule, Amounts amounts, KeysOf our_keys, KeysOf their_keys,
+                 Uint128 tolerance = 0) {
   for (OpenLines::Both& lines : Linked(open, amounts, our_keys, their_keys)) {
     const auto& [ours, theirs] = lines;
-    if (std::min(ours.size(), theirs.size()) > 1 ||
-        SumOf(open.lines(kOurs), ours) != SumOf(open.lines(kTheirs), theirs))
+    if ((std::min(ours.size(), theirs.size()) > 1 && amounts != Amounts::kSummedOnBothSides) ||
+        !AreWithin(SumOf(open.lines(kOurs), ours), SumOf(open.lines(kTheirs), theirs), tolerance))
       continue;
     const bool pair = ours.size() == theirs.size();
     if (pair && (amounts == Amounts::kSummedOfSeveral ||
                  AreCutApart(open.lines(kOurs)[ours.front()], open.lines(kTheirs)[theirs.front()])))
       continue;
-    const int64_t more_days = pair ? 0 : kPayoutDays;
+    const int64_t more_days = pair && amounts != Amounts::kSummedOnBothSides ? 0 : kPayoutDays;
     if (open.Near(ours.front(), theirs.back(), more_days) &&
         open.Near(ours.back(), theirs.front(), more_days))
       open.Add(Kind::kMatched, rule, std::move(lines));
   }
+}
+
+/// A transfer's batch id is the value of the metadata field that groups it. A fee may have that value as its reference instead.
+void MatchByMetadata(OpenLines& open, std::string_view rule, Uint128 tolerance) {
+  std::set<std::string> values;
+  for (const MoneyLine& line : open.lines(kOurs)) {
+    if (!line.batch_id.empty()) values.insert(PlainReference(line.batch_id));
+  }
+  if (values.empty()) return;
+  const auto ours = [&](const MoneyLine& line) {
+    const std::string value = PlainReference(line.batch_id.empty() ? line.reference : line.batch_id);
+    return values.contains(value) ? Keys{value} : Keys{};
+  };
+  const auto theirs = [](const MoneyLine& line) {
+    Keys keys = Mentions(line);
+    for (const std::string* id : {&line.reference, &line.end_to_end_id, &line.bank_id, &line.batch_id})
+      keys.push_back(PlainReference(*id));
+    return keys;
+  };
+  MatchLinked(open, rule, Amounts::kSummedOnBothSides, ours, theirs, tolerance);
+}
+
+/// A short id may be the number of a row, which the next day's file uses again.
+std::string BankId(const MoneyLine& line) {
+  return line.bank_id.empty() || line.bank_id.size() >= kBankIdBytesMin
+             ? line.bank_id
+             : files::Cat(line.bank_id, " ", line.day);
+}
+
+std::string ImportKey(const MoneyLine& line) {
+  return line.registered.import_key == 0 ? "" : files::Cat(line.registered.import_key);
 }
 
 }  // namespace
@@ -234,8 +269,12 @@ OpenLines::OpenLines(int64_t days_apart_max, Worksheet* sheet)
     : days_(days_apart_max),
       sheet_(*sheet),
       taken_{std::vector<bool>(sheet->here.size()), std::vector<bool>(sheet->there.size())} {
-  for (LineGroup& group : std::exchange(sheet->groups, {}))
-    Add(group.kind, group.rule, {std::move(group.here), std::move(group.there)});
+  for (size_t line = 0; line < sheet->there.size(); ++line)
+    taken_[kTheirs][line] = !sheet->there[line].is_payment();
+  for (const LineGroup& group : sheet->groups) {
+    for (const size_t line : group.here) taken_[kOurs][line] = true;
+    for (const size_t line : group.there) taken_[kTheirs][line] = true;
+  }
 }
 
 std::vector<size_t> OpenLines::Left(Side side) const {
@@ -249,11 +288,18 @@ std::vector<size_t> OpenLines::Left(Side side) const {
 
 bool OpenLines::Near(size_t ours, size_t theirs, int64_t more_days) const {
   const MoneyLine &our = sheet_.here[ours], &their = sheet_.there[theirs];
-  return our.carried != their.carried ||
+  // A transfer from before the first statement may have been on an earlier one.
+  const bool is_before = !our.carried && our.day < sheet_.since_day - days_;
+  return (our.carried != their.carried && !is_before) ||
          std::min(std::abs(our.day - their.day), std::abs(our.day - their.value_day)) <= days_ + more_days;
 }
 
 void OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both lines) {
+  for (const size_t theirs : lines[kTheirs]) {
+    for (const std::string& id : sheet_.there[theirs].registered.rejected) {
+      if (std::ranges::any_of(lines[kOurs], [&](size_t ours) { return sheet_.here[ours].id == id; })) return;
+    }
+  }
   for (Side side : {kOurs, kTheirs}) {
     for (size_t line : lines[side]) {
       Check(IsOpen(side, line), "a line is in one group at most");
@@ -263,7 +309,7 @@ void OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both lines) {
   sheet_.groups.push_back({kind, std::string(rule), std::move(lines[kOurs]), std::move(lines[kTheirs])});
 }
 
-void Match(int64_t days_apart_max, Worksheet* sheet) {
+void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance) {
   OpenLines open(days_apart_max, sheet);
   const auto end_to_end = [](const MoneyLine& line) { return line.end_to_end_id; };
   const auto plain = [](const MoneyLine& line) {
@@ -280,6 +326,9 @@ void Match(int64_t days_apart_max, Worksheet* sheet) {
   PairEqual(open, Kind::kMatched, "end_to_end_id", Reference, end_to_end);
   PairEqual(open, Kind::kMatched, "reference", Reference, Reference);
   PairEqual(open, Kind::kMatched, "transfer_id", Id, Reference);
+  PairEqual(open, Kind::kMatched, "bank_id", BankId, BankId);
+  PairEqual(open, Kind::kMatched, "import", ImportKey, ImportKey);
+  MatchByMetadata(open, "metadata", 0);
   MatchLinked(open, "spelling", Amounts::kEqual, plain, plain);
   MatchLinked(open, "spelling", Amounts::kEqual, spelled, spelled);
   PairEqual(open, Kind::kMatched, "bank_id", Reference, [](const MoneyLine& line) { return line.bank_id; });
@@ -289,6 +338,13 @@ void Match(int64_t days_apart_max, Worksheet* sheet) {
   MatchLinked(open, "batch_id", Amounts::kSummed, named,
               [](const MoneyLine& line) { return Keys{PlainReference(line.batch_id)}; });
   MatchLinked(open, "text", Amounts::kSummedOfSeveral, named, Mentions);
+  if (tolerance > 0) {
+    const auto bank_id = [](const MoneyLine& line) { return Keys{BankId(line)}; };
+    MatchByMetadata(open, "tolerance", tolerance);
+    MatchLinked(open, "tolerance", Amounts::kSummed, plain, plain, tolerance);
+    MatchLinked(open, "tolerance", Amounts::kSummed, bank_id, bank_id, tolerance);
+    MatchLinked(open, "tolerance", Amounts::kSummed, named, MentionsOfOne, tolerance);
+  }
   PairEqual(open, Kind::kDiffering, "reference", Plain, Plain);
   Propose(open);
 }

@@ -13,7 +13,8 @@ namespace paxledger::audit {
 /// Groups the lines that are in no group yet, by rules in a fixed order and without a score, so that an auditor can follow (docs/guides/files.md). Only
 /// what names each other is matched; what agrees in amounts and days alone is proposed. The result follows from the input alone.
 /// Time: O(n log n), and a bounded search for subsets.
-void Match(int64_t days_apart_max, Worksheet* sheet);
+/// `tolerance`: by how much the sums of what names each other may differ.
+void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance = 0);
 
 /// The lines of a worksheet, which it borrows, that are in no group.
 class OpenLines {
@@ -30,6 +31,7 @@ class OpenLines {
   int64_t days() const { return days_; }
   /// By their booking or value day, with so many days more. What was left open may come at any time.
   bool Near(size_t ours, size_t theirs, int64_t more_days = 0) const;
+  /// Does nothing if a person has separated these lines.
   void Add(LineGroup::Kind kind, std::string_view rule, Both lines);
 
  private:
@@ -43,6 +45,8 @@ void Propose(OpenLines& open);
 
 /// Without case, blanks and punctuation.
 std::string PlainReference(std::string_view reference);
+/// A shorter bank id does not identify a payment by itself.
+inline constexpr size_t kBankIdBytesMin = 6;
 /// A payout gathers the payments of up to so many days.
 inline constexpr int64_t kPayoutDays = 31;
 

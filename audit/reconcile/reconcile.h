@@ -13,6 +13,25 @@ namespace paxledger::audit {
 /// To an account: a credit adds to what it has.
 enum class Flow : uint8_t { kCredit, kDebit };
 
+/// What an account's register knows of a line.
+struct RegisteredLine {
+  /// The register makes lines of the last two kinds itself, so that a person can explain them. Their text is the message.
+  enum class Kind : uint8_t { kPayment = 0, kMissingStatement = 1, kBalanceDifference = 2 };
+  Kind kind = Kind::kPayment;
+  uint64_t import_key = 0;  // a hash of the day and the text, which an import keeps; 0: there is no text
+  // Of a transfer:
+  int64_t committed_at_us = 0;  // 0: not known
+  bool is_always_due = false;
+  bool was_settled = false;
+  bool is_offered =
+      false;  // it is from before the first statement, and has the amount of an open line; not stored
+  // Of the bank's line:
+  uint64_t file = 0;     // that first had it
+  uint64_t balance = 0;  // a hash of the balance after it there
+  bool is_in_other_files = false;
+  std::vector<std::string> rejected{};  // transfers that a person separated from it
+};
+
 /// One movement on an account, as one of two parties tells it.
 struct MoneyLine {
   std::string reference;  // empty: none
@@ -31,6 +50,9 @@ struct MoneyLine {
   size_t upload = 0;         // which of the worksheet's uploads, from 1
   size_t upload_line = 0;    // its place among the lines of that file
   bool text_erased = false;  // not stored
+  RegisteredLine registered{};
+
+  bool is_payment() const { return registered.kind == RegisteredLine::Kind::kPayment; }
 };
 
 enum class MatchedBy : uint8_t { kReference, kAmount };

@@ -69,6 +69,9 @@ class LineTaker {
     line.batch_id = row.texts[files::kBatch];
     line.text = files::Clipped(row.texts[files::kText], kTextBytesKept);
     files::AddText(&line.text, row.texts[files::kCounterparty]);
+    line.registered.import_key =
+        ImportKeyOf(line.day, row.texts[files::kText], row.texts[files::kCounterparty]);
+    if (row.balance.has_value()) line.registered.balance = Checksum64(row.balance->Text());
     const std::string said = files::Base32(
         Sha256(files::Cat(line.day, " ", amount.Text(), " ", line.reference, "\n", line.text)).view(), 16);
     line.id = files::Cat(said, "-", ++equals_[said]);
@@ -115,6 +118,12 @@ absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::M
     sheet.findings.emplace_back("every line of the file was skipped, so nothing was compared");
   sheet.findings.insert(sheet.findings.end(), balances.findings.begin(), balances.findings.end());
   return sheet;
+}
+
+uint64_t ImportKeyOf(int64_t day, std::string_view text, std::string_view counterparty) {
+  return text.empty() && counterparty.empty()
+             ? 0
+             : Checksum64(files::Cat(day, " ", text.substr(0, kTextBytesKept), "\n", counterparty));
 }
 
 files::Mapping MappingOf(const StatementFormat& format) {

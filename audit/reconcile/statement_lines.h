@@ -16,6 +16,9 @@ namespace paxledger::audit {
 [[nodiscard]] absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::Mapping mapping,
                                                            std::string_view asset, Perspective perspective);
 
+/// See RegisteredLine::import_key.
+uint64_t ImportKeyOf(int64_t day, std::string_view text, std::string_view counterparty);
+
 /// What it leaves at its default is found from the file.
 files::Mapping MappingOf(const StatementFormat& format);
 

@@ -5,34 +5,12 @@
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
-#include "absl/container/flat_hash_set.h"
 #include "absl/strings/str_cat.h"
 
 namespace paxledger::audit {
 namespace {
 
 using Kind = LineGroup::Kind;
-constexpr size_t kInNone = SIZE_MAX;
-
-/// By line, the number of its group.
-std::vector<size_t> GroupsOf(const Worksheet& sheet, std::vector<size_t> LineGroup::* side) {
-  std::vector<size_t> groups((side == &LineGroup::here ? sheet.here : sheet.there).size(), kInNone);
-  for (size_t group = 0; group < sheet.groups.size(); ++group) {
-    for (size_t line : sheet.groups[group].*side) groups[line] = group;
-  }
-  return groups;
-}
-
-/// Appends a line of `before` to the other party's lines of `sheet`.
-MoneyLine& CopyTheirLine(const Worksheet& before, size_t number, Worksheet* sheet) {
-  MoneyLine& line = sheet->there.emplace_back(before.there[number]);
-  if (line.upload == 0) return line;
-  const Upload& upload = before.uploads[line.upload - 1];
-  line.upload = static_cast<size_t>(std::ranges::find(sheet->uploads, upload) - sheet->uploads.begin()) + 1;
-  if (line.upload > sheet->uploads.size()) sheet->uploads.push_back(upload);
-  return line;
-}
-
 class Decider {
  public:
   explicit Decider(Worksheet* sheet)
@@ -44,7 +22,8 @@ class Decider {
   }
 
   bool Apply(const LineDecision& decision) {
-    LineGroup made{Kind::kDecided, decision.action, {}, {}, decision.who, decision.why, decision.at_us};
+    LineGroup made{Kind::kDecided, decision.action, {}, {}, decision.who, decision.why,
+                   decision.at_us, decision.number};
     if (!Find(ours_, decision.here, &made.here) || !Find(theirs_, decision.there, &made.there)) return false;
     if (decision.action == "match" && SumOf(sheet_.here, made.here) != SumOf(sheet_.there, made.there))
       return false;
@@ -52,12 +31,18 @@ class Decider {
     for (size_t line : made.here) touched.insert(here_[line]);
     for (size_t line : made.there) touched.insert(there_[line]);
     const bool reopens = decision.action == "reopen", parts = reopens || decision.action == "reject";
-    if (touched.empty() || (touched.erase(kInNone) > 0 && parts)) return false;
+    if (touched.empty() || (touched.erase(kInNoGroup) > 0 && parts)) return false;
     for (size_t group : touched) {
-      if (reopens ? sheet_.groups[group].kind != Kind::kDecided : sheet_.groups[group].settled())
+      if (reopens != sheet_.groups[group].settled() || sheet_.groups[group].kind == Kind::kOfEarlier)
         return false;
     }
-    for (size_t group : touched) Assign(std::exchange(sheet_.groups[group], {}), kInNone);
+    for (const size_t group : touched) {
+      // One pair is enough to keep the rules from making the same group again.
+      const LineGroup& old = sheet_.groups[group];
+      if (parts && old.kind != Kind::kDecided && !old.here.empty() && !old.there.empty())
+        sheet_.there[old.there.front()].registered.rejected.push_back(sheet_.here[old.here.front()].id);
+    }
+    for (size_t group : touched) Assign(std::exchange(sheet_.groups[group], {}), kInNoGroup);
     if (parts) return true;
     Assign(made, sheet_.groups.size());
     sheet_.groups.push_back(std::move(made));
@@ -95,7 +80,7 @@ WideAmount SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> nu
 Reconciliation Worksheet::Summary() const {
   Reconciliation result;
   for (const LineGroup& group : groups) {
-    if (group.here.size() != 1 || group.there.size() != 1) continue;
+    if (group.is_hidden || group.here.size() != 1 || group.there.size() != 1) continue;
     const LinePair pair{group.here.front(), group.there.front(), MatchedBy::kReference, group.rule};
     if (group.kind == Kind::kMatched) result.matched.push_back(pair);
     if (group.kind == Kind::kDiffering) result.differing.push_back(pair);
@@ -105,90 +90,37 @@ Reconciliation Worksheet::Summary() const {
   const std::vector<size_t> ours = GroupsOf(*this, &LineGroup::here),
                             theirs = GroupsOf(*this, &LineGroup::there);
   for (size_t i = 0; i < here.size(); ++i) {
-    if (ours[i] == kInNone && IsDue(here[i])) result.missing_there.push_back(i);
+    if (ours[i] == kInNoGroup && IsDue(here[i])) result.missing_there.push_back(i);
   }
   for (size_t i = 0; i < there.size(); ++i) {
-    if (theirs[i] == kInNone) result.missing_here.push_back(i);
+    if (theirs[i] == kInNoGroup && there[i].is_payment()) result.missing_here.push_back(i);
   }
   return result;
 }
 
-void CarryOver(const Worksheet& before, Worksheet* sheet) {
-  const bool balances = !before.closing.empty() && !sheet->opening.empty();
-  if (balances && before.closing != sheet->opening && before.last_day < sheet->first_day)
-    sheet->findings.push_back(absl::StrCat("this statement opens with a balance of ", sheet->opening,
-                                           ", but the previous statement closed with ", before.closing,
-                                           ": a statement is missing"));
-  const bool adjoins = Adjoins(*sheet, before.opening, before.closing, before.last_day);
-  const int64_t earliest = std::min(sheet->first_day, before.first_day);
-  sheet->first_day = std::max(sheet->first_day, before.first_day);
-  absl::flat_hash_set<std::string> again, known;
-  for (const MoneyLine& line : sheet->there) again.insert(line.id);
-  const auto is_again = [&](size_t line) { return !adjoins && again.contains(before.there[line].id); };
-  std::vector<bool> stays;
-  for (const LineGroup& group : before.groups)
-    stays.push_back(group.settled() && std::ranges::none_of(group.there, is_again));
-  const auto is_open = [&](size_t group) { return group == kInNone || !stays[group]; };
-
-  for (const MoneyLine& line : before.here) known.insert(line.id);
-  std::erase_if(sheet->here, [&](const MoneyLine& line) { return known.contains(line.id); });
-  const std::vector<size_t> ours = GroupsOf(before, &LineGroup::here),
-                            theirs = GroupsOf(before, &LineGroup::there);
-  for (size_t i = 0; i < before.here.size(); ++i) {
-    const MoneyLine& line = before.here[i];
-    const bool due = before.IsDue(line) && line.day <= sheet->last_day;
-    if (is_open(ours[i]) && (due || line.day >= earliest || ours[i] != kInNone))
-      sheet->here.emplace_back(line).carried = due;
+std::vector<size_t> GroupsOf(const Worksheet& sheet, std::vector<size_t> LineGroup::* side) {
+  std::vector<size_t> groups((side == &LineGroup::here ? sheet.here : sheet.there).size(), kInNoGroup);
+  for (size_t group = 0; group < sheet.groups.size(); ++group) {
+    for (size_t line : sheet.groups[group].*side) groups[line] = group;
   }
-  size_t carried = 0;
-  for (size_t i = 0; i < before.there.size(); ++i) {
-    if (!is_open(theirs[i]) || is_again(i) || before.there[i].day > sheet->last_day) continue;
-    MoneyLine& line = CopyTheirLine(before, i, sheet);
-    line.carried = true;
-    line.name = absl::StrCat("c", ++carried);
-    if (again.contains(line.id)) line.id += line.name;
-  }
-  // The next statement reads the books from this one's first day, and must know what is taken there.
-  for (size_t i = 0; i < before.groups.size(); ++i) {
-    const LineGroup& group = before.groups[i];
-    if (!stays[i] || std::ranges::none_of(
-                         group.here, [&](size_t line) { return before.here[line].day >= sheet->first_day; }))
-      continue;
-    LineGroup& kept = sheet->groups.emplace_back(LineGroup{Kind::kOfEarlier});
-    for (size_t line : group.here) {
-      kept.here.push_back(sheet->here.size());
-      sheet->here.push_back(before.here[line]);
-    }
-    for (size_t line : group.there) {
-      if (again.contains(before.there[line].id)) continue;
-      kept.there.push_back(sheet->there.size());
-      CopyTheirLine(before, line, sheet).name.clear();
-    }
-  }
+  return groups;
 }
 
-void HoldAgainstNext(const Worksheet& next, Worksheet* sheet) {
-  if (!sheet->closing.empty() && !next.opening.empty() && sheet->closing != next.opening &&
-      next.first_day <= sheet->last_day + kAdjoiningDays)
-    sheet->findings.push_back(absl::StrCat("this statement closes with a balance of ", sheet->closing,
-                                           ", but the next statement opened with ", next.opening,
-                                           ": a statement is missing"));
-  absl::flat_hash_set<std::string_view> taken;
-  for (const LineGroup& group : next.groups) {
-    // What it took over from an earlier attempt at this period is the same line of the bank.
-    const bool own = std::ranges::any_of(group.there, [&](size_t line) { return !next.there[line].carried; });
-    if (!group.settled() || group.kind == Kind::kOfEarlier || !own) continue;
-    for (size_t line : group.here) taken.insert(next.here[line].id);
+MoneyLine CopyBankLine(const Worksheet& from, size_t number, Worksheet* to) {
+  MoneyLine line = from.there[number];
+  if (line.upload == 0) return line;
+  const Upload& upload = from.uploads[line.upload - 1];
+  line.upload = static_cast<size_t>(std::ranges::find(to->uploads, upload) - to->uploads.begin()) + 1;
+  if (line.upload > to->uploads.size()) to->uploads.push_back(upload);
+  return line;
+}
+
+DayRange Worksheet::Days() const {
+  DayRange days{first_day, last_day};
+  for (const std::vector<MoneyLine>* side : {&here, &there}) {
+    for (const MoneyLine& line : *side) days.Add(line.day);
   }
-  for (const LineGroup& group : sheet->groups) {
-    const auto twice =
-        std::ranges::find_if(group.here, [&](size_t line) { return taken.contains(sheet->here[line].id); });
-    if (group.kind != Kind::kMatched || twice == group.here.end()) continue;
-    sheet->findings.push_back(
-        absl::StrCat("transfer ", sheet->here[*twice].id,
-                     " was matched in the next statement too: reconcile that statement again"));
-    return;
-  }
+  return days;
 }
 
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet) {

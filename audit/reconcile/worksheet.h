@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "audit/reconcile/reconcile.h"
+#include "audit/reconcile/register_state.h"
 #include "base/bytes.h"
 #include "base/wide_amount.h"
 
@@ -15,22 +16,33 @@ namespace paxledger::audit {
 
 /// Lines of both sides, by their numbers, that tell of the same money.
 struct LineGroup {
-  enum class Kind : uint8_t { kProposed = 0, kDiffering = 1, kMatched = 2, kDecided = 3, kOfEarlier = 4 };
+  enum class Kind : uint8_t {
+    kProposed = 0,
+    kDiffering = 1,
+    kMatched = 2,
+    kDecided = 3,
+    kOfEarlier = 4
+  };  // in a register, the last has withdrawn lines
   Kind kind = Kind::kMatched;
   std::string rule{};  // that found it; of a decision its action
   std::vector<size_t> here{}, there{};
   std::string who{}, why{};  // of a decision
   int64_t at_us = 0;
 
+  uint64_t decision = 0;   // its number
+  bool is_hidden = false;  // only the register needs it
+
   bool settled() const { return kind >= Kind::kMatched; }
 };
 
 /// A person's word on open lines, which it names by their ids.
 struct LineDecision {
-  std::string action;  // match, explain, reject (a proposal), reopen (what was decided)
+  std::string
+      action;  // match, explain, reject (a proposal), reopen (what is settled), withdraw (the file in `there`)
   std::vector<std::string> here, there;
   std::string who, why;
   int64_t at_us = 0;
+  uint64_t number = 0;  // given when it is loaded; later ones have higher numbers
 };
 
 /// A statement file that has a retention time. Its text is stored apart from every worksheet, under a key of its own.
@@ -57,30 +69,27 @@ struct Worksheet {
   std::vector<LineGroup> groups;
   std::vector<Upload> uploads;  // that lines of `there` come from
   size_t own_upload = 0;        // which of them this statement is, from 1; 0: it has no retention time
+  RegisterState state{};
 
   /// What stands around the period may be a partner, but nobody misses it.
   bool IsDue(const MoneyLine& ours) const {
     return ours.carried || (ours.day >= since_day && ours.day <= last_day);
   }
+  /// An open transfer that the bank may still book in time.
+  bool IsInTransit(const MoneyLine& ours) const {
+    return state.transit_days > 0 && ours.day + state.transit_days > state.until_day;
+  }
+  /// Of all its lines and its period.
+  DayRange Days() const;
   /// The groups of two that are matched or differ, and the lines that are in none.
   Reconciliation Summary() const;
 };
 
-inline constexpr int64_t kAdjoiningDays = 7;
-
-/// Whether its balance shows that `sheet` is the next after a statement that ended so. Its lines may be dated back a little.
-inline bool Adjoins(const Worksheet& sheet, std::string_view opening, std::string_view closing,
-                    int64_t last_day) {
-  return !closing.empty() && closing == sheet.opening && closing != opening &&
-         last_day <= std::min(sheet.first_day + kAdjoiningDays, sheet.last_day);
-}
-
-/// Adds what `before` left open, and takes out of `sheet->here` what it settled. A line that both statements have is matched anew, unless
-/// the balances show that it is another.
-void CarryOver(const Worksheet& before, Worksheet* sheet);
-
-/// For a statement that is reconciled after the one that follows it: adds to its findings what the two cannot both say.
-void HoldAgainstNext(const Worksheet& next, Worksheet* sheet);
+inline constexpr size_t kInNoGroup = SIZE_MAX;
+/// By line, the number of its group.
+std::vector<size_t> GroupsOf(const Worksheet& sheet, std::vector<size_t> LineGroup::* side);
+/// A line of `from`, with the number that its upload has in `to`.
+MoneyLine CopyBankLine(const Worksheet& from, size_t number, Worksheet* to);
 
 /// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
 size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);
@@ -88,6 +97,9 @@ size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet)
 /// A worksheet with uploads needs Feature::kArchive.
 std::string EncodeWorksheet(const Worksheet& sheet);
 std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
+/// What a register adds to a worksheet. It is a document of its own, so that older releases can read the worksheet.
+std::string EncodeRegisterPart(const Worksheet& sheet);
+[[nodiscard]] bool DecodeRegisterPart(std::string_view bytes, Worksheet* sheet);
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions);
 std::optional<std::vector<LineDecision>> DecodeDecisions(std::string_view bytes);
 

@@ -36,6 +36,25 @@ auto FieldsOf(Value& v) {
     return std::tie(v.reference, v.end_to_end_id, v.bank_id, v.batch_id, v.text);
   } else if constexpr (std::is_same_v<Type, StatementText>) {
     return std::tie(v.mapping, v.reading, v.skipped, v.findings, v.lines);
+  } else if constexpr (std::is_same_v<Type, WideAmount>) {
+    return std::tie(v.high, v.low);
+  } else if constexpr (std::is_same_v<Type, DayRange>) {
+    return std::tie(v.first, v.last);
+  } else if constexpr (requires { v.second; }) {
+    return std::tie(v.first, v.second);
+  } else if constexpr (std::is_same_v<Type, RegisteredLine>) {
+    return std::tie(v.kind, v.import_key, v.committed_at_us, v.is_always_due, v.was_settled, v.file,
+                    v.balance, v.is_in_other_files, v.rejected);
+  } else if constexpr (std::is_same_v<Type, RegisteredStatement>) {
+    return std::tie(v.opening, v.closing, v.file, v.period, v.days, v.has_balances);
+  } else if constexpr (std::is_same_v<Type, SettledTotals>) {
+    return std::tie(v.explained, v.tolerated, v.timing);
+  } else if constexpr (std::is_same_v<Type, LedgerPosition>) {
+    return std::tie(v.days, v.read_at_us, v.resume_at_us, v.earliest_day, v.opened_at_us, v.reading);
+  } else if constexpr (std::is_same_v<Type, RegisterState>) {
+    return std::tie(v.elsewhere, v.bank_balance, v.ledger_balance, v.brought_forward, v.proof_day,
+                    v.statements, v.bank_days, v.ledger, v.file, v.first_entry, v.decisions_seen, v.until_day,
+                    v.transit_days, v.exists, v.is_alone, v.is_opposite, v.has_balances);
   } else {
     return std::tie(v.ledger, v.account, v.asset, v.first_day, v.last_day, v.since_day, v.read_at_us,
                     v.opening, v.closing, v.follows, v.mapping, v.reading, v.skipped, v.findings, v.here,
@@ -92,6 +111,16 @@ std::optional<Value> Decode(std::string_view bytes) {
   return in.AtEnd() ? std::optional(std::move(value)) : std::nullopt;
 }
 
+void ForEachRegisterField(auto& sheet, const auto& visit) {
+  visit(sheet.state);
+  for (auto& line : sheet.here) visit(line.registered);
+  for (auto& line : sheet.there) visit(line.registered);
+  for (auto& group : sheet.groups) {
+    visit(group.decision);
+    visit(group.is_hidden);
+  }
+}
+
 std::optional<Worksheet> DecodeWithUploads(std::string_view bytes) {
   ByteReader in(bytes);
   if (in.U8() != kVersionWithUploads) return Decode<Worksheet>(bytes);
@@ -136,6 +165,21 @@ std::optional<Worksheet> DecodeWorksheet(std::string_view bytes) {
       return std::nullopt;
   }
   return sheet;
+}
+
+std::string EncodeRegisterPart(const Worksheet& sheet) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.U8(kVersion);
+  ForEachRegisterField(sheet, [&out](const auto& field) { Write(out, field); });
+  return bytes;
+}
+
+bool DecodeRegisterPart(std::string_view bytes, Worksheet* sheet) {
+  ByteReader in(bytes);
+  if (in.U8() != kVersion) return false;
+  ForEachRegisterField(*sheet, [&in](auto& field) { Read(in, field); });
+  return in.AtEnd();
 }
 
 std::string EncodeStatementText(const StatementText& text) { return Encode(text); }

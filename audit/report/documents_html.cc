@@ -38,6 +38,7 @@ constexpr CheckText kChecks[] = {
     {Check::kJournalWhole, "The journal is complete and its hash chain is intact"},
     {Check::kTimeMonotonic, "Journal timestamps never go backwards"},
     {Check::kReplicasAgree, "Data centres have equal states"},
+    {Check::kIndexesMatch, "Balances by day, statements, lookups and search match the journal"},
 };
 
 uint32_t ScaleOf(std::string_view asset) { return AssetScale(asset).value_or(0); }
@@ -92,7 +93,8 @@ void AppendChecks(const AuditReport& report, std::string* out) {
   for (const CheckText& check : kChecks) {
     const auto found = std::count_if(report.findings.begin(), report.findings.end(),
                                      [&](const Finding& finding) { return finding.check == check.check; });
-    if (check.check == Check::kReplicasAgree && report.replicas.empty()) {
+    if ((check.check == Check::kReplicasAgree && report.replicas.empty()) ||
+        (check.check == Check::kIndexesMatch && report.indexes.data_centres.empty())) {
       out->append("<li><b>–</b> ").append(Html(check.text)).append(": not compared</li>");
       continue;
     }
@@ -153,7 +155,7 @@ std::string BalanceState(const AuditReport& report, const AssetFacts& of) {
   if (debits == credits) return "<span class=\"good\">equal across all ledgers</span>";
   if (Found(report, Check::kTransactionsBalance) || Found(report, Check::kClearingPairs))
     return "<span class=\"bad\">differ</span>";
-  if (!report.not_checked.empty()) return "not fully read";
+  if (!report.not_checked.empty() && report.verdict != Verdict::kPass) return "not fully read";
   if (!report.ledger.empty()) return "the difference is with other ledgers, or in flight";
   return report.in_flight.empty() ? "<span class=\"bad\">differ</span>" : "the difference is in flight";
 }

@@ -135,6 +135,15 @@ std::string ReportJson(const AuditReport& report) {
     absl::StrAppendFormat(fields.Value("seconds"), "%.3f", report.seconds);
     fields.TextIfAny("ordered_by", report.ordered_by);
     if (const int64_t at_us = BalancesAt(report); at_us != 0) fields.Text("balances_at", TimeText(at_us));
+    fields.TextIfAny("builds_on", report.builds_on);
+    if (const IndexFacts& indexes = report.indexes; !indexes.data_centres.empty()) {
+      JsonFields to(fields.Value("indexes"));
+      to.TextList("data_centres", std::vector(indexes.data_centres.begin(), indexes.data_centres.end()));
+      if (report.ledger.empty())
+        to.Number("rows", indexes.rows)
+            .Number("scanned_rows", indexes.scanned_rows)
+            .Number("new_rows", indexes.new_rows);
+    }
     fields.TextList("not_checked", report.not_checked);
     fields.Number("findings_total", report.findings_total);
     fields.List("findings", report.findings, write);

@@ -28,6 +28,7 @@ std::vector<AssetFacts> TotalsByAsset(const AuditReport& report) {
 
 void HideOtherLedgers(AuditReport* report) {
   const std::string prefix = report->ledger + "/";
+  report->indexes = {report->indexes.data_centres};
   std::erase_if(report->in_flight, [&](const InFlight& one) { return one.ledger != report->ledger; });
   for (Finding& finding : report->findings) {
     const auto is_own = [&](const std::string& id) { return id.starts_with(prefix); };
@@ -68,6 +69,8 @@ std::string_view CheckName(Check check) {
       return "time_monotonic";
     case Check::kReplicasAgree:
       return "replicas_agree";
+    case Check::kIndexesMatch:
+      return "indexes_match";
   }
   return "";
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,7 @@ enum class Check : uint8_t {
   kClearingPairs,        // clearing accounts of two shards mirror each other, but for what is in flight
   kTimeMonotonic,        // log time only grows
   kReplicasAgree,        // data centres have equal digests at equal indexes
+  kIndexesMatch,         // balances and statements by day, lookups and search are as the journal says
 };
 
 enum class Verdict : uint8_t {
@@ -138,6 +140,14 @@ struct UnclearedFacts {
   int64_t age_us = 0;
 };
 
+/// How much of the indexes was compared with the journal.
+struct IndexFacts {
+  std::set<std::string> data_centres;  // empty: nothing
+  uint64_t rows = 0;
+  uint64_t scanned_rows = 0;  // all, or this audit's share of the rotation
+  uint64_t new_rows = 0;      // since the last audit, if they were checked apart from that
+};
+
 /// What an audit found, and the figures that people ask for with it. Everything but `made_at_us`, `seconds`,
 /// `ordered_by` and `trusted_disks` follows from the journals.
 struct AuditReport {
@@ -165,6 +175,8 @@ struct AuditReport {
   std::vector<ClassFacts> classes{};
   uint64_t uncleared_total = 0;
   std::vector<UnclearedFacts> uncleared{};  // the oldest of them, oldest first
+  IndexFacts indexes{};
+  std::string builds_on{};  // the id of the report that covers the earlier entries; empty: this one read all
 };
 
 /// Removes from the report of one ledger what its findings and transactions in flight say about others. The verdict stays.

@@ -79,8 +79,10 @@ void AddReport(const audit::AuditReport& report, VerifyResult* result) {
     result->findings.push_back(
         absl::StrCat("shard ", finding.shard.value, ", entry ", finding.index.value, ": ", finding.text));
   }
-  for (const std::string& note : report.not_checked)
-    result->findings.push_back(absl::StrCat("not checked: ", note));
+  for (const std::string& note : report.not_checked) {
+    if (report.verdict != audit::Verdict::kPass)
+      result->findings.push_back(absl::StrCat("not checked: ", note));
+  }
   if (result->passed()) result->verdict = std::string(VerdictName(report.verdict));
 }
 

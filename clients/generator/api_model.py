@@ -11,7 +11,7 @@ Node = dict[str, Any]
 LEDGER_PATH = "/v1/ledgers/{ledger}"
 _AMOUNTS = ("Amount", "AmountOrZero", "Total", "Sum", "SignedTotal", "SignedSum")
 _PRIORITY_CLASSES = {"follow_up": 0, "payment": 1, "read": 2, "bulk": 3, "background": 4}
-_POSTS_THAT_ONLY_READ = ("tryTransfers", "previewImport")
+_POSTS_THAT_ONLY_READ = ("probeAuditIndex", "tryTransfers", "previewImport")
 _POSTS_THAT_ARE_IDEMPOTENT = ("cancelTransfer", "cancelTransaction", "createWebhook")
 _ACCEPTED_AS_202 = ("Job", "Period", "SubjectKey")  # any other 202 is an unknown outcome
 

@@ -537,9 +537,56 @@ var routeReconcileFile = &route{method: "POST", path: "/v1/audit/statements", wr
 
 // ReconcileFile calls POST /v1/audit/statements. Reconcile a bank statement file. Requires the scope `audit:run`. Works like
 // `POST /v1/audit/reconciliations`, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
-// It can be up to 64 MiB, with any `Content-Type`. Lines that the previous statement left open are carried over.
+// It can be up to 64 MiB, with any `Content-Type`. The file joins the account's register, and the result has all open items.
 func (c *Client) ReconcileFile(ctx context.Context, file []byte, params *ReconcileFileParams, options ...Option) (*Job, error) {
 	return callForStruct[Job](ctx, c, request{route: routeReconcileFile, upload: file, query: params, options: options})
+}
+
+var routeReconcileLedgerFile = &route{method: "POST", path: "/v1/ledgers/{ledger}/audit/statements", writes: true, identity: identityHeader, shape: shapeResource, accepts202: true, priority: 4}
+
+// ReconcileLedgerFile calls POST /v1/ledgers/{ledger}/audit/statements. Reconcile a statement file in one ledger. Requires the
+// scope `audit:run`. Works like `POST /v1/audit/statements`. A key that is limited to this ledger can use it.
+func (l *Ledger) ReconcileLedgerFile(ctx context.Context, file []byte, params *ReconcileLedgerFileParams, options ...Option) (*Job, error) {
+	return callForStruct[Job](ctx, l.client, request{route: routeReconcileLedgerFile, path: []any{l.name}, upload: file, query: params, options: options})
+}
+
+var routeListAccountReconciliations = &route{method: "GET", path: "/v1/ledgers/{ledger}/audit/reconciliations", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 4}
+
+// ListAccountReconciliations calls GET /v1/ledgers/{ledger}/audit/reconciliations. List an account's reconciliations. Requires
+// the scope `audit:read`. Returns the statements of the account's register. The first is the newest upload, whose result has all
+// open items.
+func (l *Ledger) ListAccountReconciliations(ctx context.Context, params *ListAccountReconciliationsParams, options ...Option) (*ReconciliationPage, error) {
+	return callForStruct[ReconciliationPage](ctx, l.client, request{route: routeListAccountReconciliations, path: []any{l.name}, query: params, options: options})
+}
+
+// IterAccountReconciliations is like ListAccountReconciliations, but reads all pages.
+func (l *Ledger) IterAccountReconciliations(ctx context.Context, params *ListAccountReconciliationsParams, options ...Option) *Iterator[ReconciliationSummary] {
+	return iterate[ReconciliationSummary](ctx, l.client, request{route: routeListAccountReconciliations, path: []any{l.name}, query: params, options: options})
+}
+
+var routeReadLedgerReconciliation = &route{method: "GET", path: "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}", writes: false, identity: identityItself, shape: shapeResource, accepts202: false, priority: 4}
+
+// ReadLedgerReconciliation calls GET /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}. Get a ledger's
+// reconciliation. Requires the scope `audit:read`. Works like `GET /v1/audit/reconciliations/{id}`.
+func (l *Ledger) ReadLedgerReconciliation(ctx context.Context, reconciliationID string, options ...Option) (*Reconciliation, error) {
+	return callForStruct[Reconciliation](ctx, l.client, request{route: routeReadLedgerReconciliation, path: []any{l.name, reconciliationID}, options: options})
+}
+
+var routeDecideInLedger = &route{method: "POST", path: "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions", writes: true, identity: identityNone, shape: shapeObject, accepts202: false, priority: 4}
+
+// DecideInLedger calls POST /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions. Resolve open lines of a
+// ledger's reconciliation. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations/{id}/decisions`.
+func (l *Ledger) DecideInLedger(ctx context.Context, reconciliationID string, body Decisions, options ...Option) (*StoredRecord, error) {
+	return callForStruct[StoredRecord](ctx, l.client, request{route: routeDecideInLedger, path: []any{l.name, reconciliationID}, body: body, options: options})
+}
+
+var routeReadTransferReconciliation = &route{method: "GET", path: "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}
+
+// ReadTransferReconciliation calls GET /v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation. Check whether a transfer is
+// reconciled. Requires the scope `audit:read`. Returns the transfer's state in the register of `account`, with all decisions so
+// far.
+func (l *Ledger) ReadTransferReconciliation(ctx context.Context, transferID string, params *ReadTransferReconciliationParams, options ...Option) (*TransferReconciliation, error) {
+	return callForStruct[TransferReconciliation](ctx, l.client, request{route: routeReadTransferReconciliation, path: []any{l.name, transferID}, query: params, options: options})
 }
 
 var routeTryTransfers = &route{method: "POST", path: "/v1/ledgers/{ledger}/trials/batch", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 3}
@@ -643,10 +690,10 @@ func (c *Client) ListAuditReports(ctx context.Context, options ...Option) (*List
 
 var routeRunAudit = &route{method: "POST", path: "/v1/audit/reports", writes: true, identity: identityHeader, shape: shapeResource, accepts202: true, priority: 4}
 
-// RunAudit calls POST /v1/audit/reports. Start an audit. Requires the scope `audit:run`. Starts a job that reads all journals and
-// writes a report. Poll the `Location` for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key`
-// becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's node is reachable and
-// still has it.
+// RunAudit calls POST /v1/audit/reports. Start an audit. Requires the scope `audit:run`. Starts a job that audits what was added
+// since the node's last report, and writes a new one. Poll the `Location` for progress. Returns 503 if the node has too little
+// disk space. The `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as
+// the job's node is reachable and still has it.
 func (c *Client) RunAudit(ctx context.Context, options ...Option) (*Job, error) {
 	return callForStruct[Job](ctx, c, request{route: routeRunAudit, body: struct{}{}, options: options})
 }
@@ -721,6 +768,41 @@ var routeReadAuditClassSums = &route{method: "GET", path: "/v1/audit/class-sums/
 // ledger's chart, as of the journal index given in the page. The auditor compares them with its own.
 func (c *Client) ReadAuditClassSums(ctx context.Context, shard int64, params *ReadAuditClassSumsParams, options ...Option) ([]byte, error) {
 	return callForValue[[]byte](ctx, c, request{route: routeReadAuditClassSums, path: []any{shard}, query: params, options: options})
+}
+
+var routeReadAuditIndexes = &route{method: "GET", path: "/v1/audit/indexes/{shard}", writes: false, identity: identityItself, shape: shapeAny, accepts202: false, priority: 4}
+
+// ReadAuditIndexes calls GET /v1/audit/indexes/{shard}. List a replica's indexes. Requires the scope `audit:read`. Returns a
+// binary page (`docs/internals/formats.md#index-probes`). The replica first posts all transfers that were acknowledged before the
+// request.
+func (c *Client) ReadAuditIndexes(ctx context.Context, shard int64, params *ReadAuditIndexesParams, options ...Option) ([]byte, error) {
+	return callForValue[[]byte](ctx, c, request{route: routeReadAuditIndexes, path: []any{shard}, query: params, options: options})
+}
+
+var routeProbeAuditIndex = &route{method: "POST", path: "/v1/audit/indexes/{shard}", writes: false, identity: identityItself, shape: shapeAny, accepts202: false, priority: 4}
+
+// ProbeAuditIndex calls POST /v1/audit/indexes/{shard}. Read checksums of a replica's index. Requires the scope `audit:read`. The
+// body names up to 1,000 ranges of an index (`docs/internals/formats.md#index-probes`). The auditor compares the checksums with
+// its own. Nothing is changed.
+func (c *Client) ProbeAuditIndex(ctx context.Context, shard int64, file []byte, params *ProbeAuditIndexParams, options ...Option) ([]byte, error) {
+	return callForValue[[]byte](ctx, c, request{route: routeProbeAuditIndex, path: []any{shard}, upload: file, query: params, options: options})
+}
+
+var routeRebuildIndex = &route{method: "POST", path: "/v1/cluster/shards/{shard}/reindex", writes: true, identity: identityNone, shape: shapeObject, accepts202: false, priority: -1}
+
+// RebuildIndex calls POST /v1/cluster/shards/{shard}/reindex. Rebuild a replica's index. Requires the scope `cluster:write`. The
+// replica discards the index, and builds it again in the background. It copies the index `transfers` from another replica,
+// together with the shard's state. Returns 404 if the replica has no such index.
+func (c *Client) RebuildIndex(ctx context.Context, shard int64, body IndexRebuild, options ...Option) (*RebuildIndexResult, error) {
+	return callForStruct[RebuildIndexResult](ctx, c, request{route: routeRebuildIndex, path: []any{shard}, body: body, options: options})
+}
+
+var routeRunFullAudit = &route{method: "POST", path: "/v1/audit/full-reports", writes: true, identity: identityHeader, shape: shapeResource, accepts202: true, priority: 4}
+
+// RunFullAudit calls POST /v1/audit/full-reports. Start an audit from the first entry. Requires the scope `audit:run`. Works like
+// `POST /v1/audit/reports`, but builds on no earlier report, and checks all of every index.
+func (c *Client) RunFullAudit(ctx context.Context, options ...Option) (*Job, error) {
+	return callForStruct[Job](ctx, c, request{route: routeRunFullAudit, body: struct{}{}, options: options})
 }
 
 var routeReadTreeHeads = &route{method: "GET", path: "/v1/audit/tree-heads", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 4}

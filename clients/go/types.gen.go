@@ -757,6 +757,36 @@ type BackupReport struct {
 	HistoryChanged *bool `json:"history_changed,omitempty"`
 }
 
+// BalanceProof is part of a response.
+// Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+// statement's signs.
+type BalanceProof struct {
+	// The day of the account's latest bank balance. Such as 2026-03-31.
+	Date string `json:"date"`
+
+	BankBalance string `json:"bank_balance"`
+
+	// Takes off the first opening balance, if the account has no earlier transfer.
+	BeforeLedger string `json:"before_ledger"`
+
+	OpenInLedger string `json:"open_in_ledger"`
+
+	OpenAtBank string `json:"open_at_bank"`
+
+	MissingStatements string `json:"missing_statements"`
+
+	Explained string `json:"explained"`
+
+	Tolerated string `json:"tolerated"`
+
+	// Matches whose other side is dated after this day.
+	Timing string `json:"timing"`
+
+	Unexplained string `json:"unexplained"`
+
+	LedgerBalance string `json:"ledger_balance"`
+}
+
 // BalanceRow is part of a response.
 type BalanceRow struct {
 	// With `group_by`, the first segments or the class's pattern. Null stands for no class.
@@ -1162,8 +1192,8 @@ type DeadLetterPage struct {
 
 // Decision is part of a request.
 type Decision struct {
-	// `match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision. One of:
-	// match, explain, reject, reopen.
+	// `match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes any match or
+	// explanation. `withdraw` takes the whole file out of the register. One of: match, explain, reject, reopen, withdraw.
 	Action string `json:"action"`
 
 	// Statement lines, identified by `name`, or by `line` if they have no name.
@@ -1736,6 +1766,17 @@ type IncomeStatementItem struct {
 
 	// The classes that have transfers on the report's days, by type and then in the order of the chart.
 	Classes []ReportClassesItem `json:"classes"`
+}
+
+// IndexRebuild is part of a request.
+type IndexRebuild struct {
+	// One of: days, search, sums, transfers.
+	Index string `json:"index"`
+
+	DataCentre string `json:"data_centre"`
+
+	// Defaults to `main`. The index `transfers` covers all ledgers.
+	Ledger string `json:"ledger,omitempty"`
 }
 
 // Job is part of a response.
@@ -2863,6 +2904,11 @@ type ReadBalanceResult struct {
 	Balances AccountBalances `json:"balances"`
 }
 
+// RebuildIndexResult is part of a response.
+type RebuildIndexResult struct {
+	Started bool `json:"started"`
+}
+
 // ReconciledGroup is part of a response.
 type ReconciledGroup struct {
 	// The matching rule or, for a decision, its action.
@@ -2878,6 +2924,9 @@ type ReconciledGroup struct {
 	Why string `json:"why,omitempty"`
 
 	DecidedAt *time.Time `json:"decided_at,omitempty"`
+
+	// The bank's amount less the ledger's in major units, if they differ.
+	Difference string `json:"difference,omitempty"`
 }
 
 // ReconciledPair is part of a response.
@@ -2890,6 +2939,9 @@ type ReconciledPair struct {
 	There TheirLine `json:"there"`
 
 	Here OurLine `json:"here"`
+
+	// The bank's amount less the ledger's in major units, if they differ.
+	Difference string `json:"difference,omitempty"`
 }
 
 // Reconciliation is part of a response.
@@ -2974,6 +3026,15 @@ type ReconciliationInputColumns struct {
 	Date string `json:"date"`
 }
 
+// ReconciliationPage is part of a response.
+type ReconciliationPage struct {
+	Data []ReconciliationSummary `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
 // ReconciliationResult is part of a response.
 // Present when the job is done.
 type ReconciliationResult struct {
@@ -3030,6 +3091,21 @@ type ReconciliationResult struct {
 	MissingThere []OurLine `json:"missing_there"`
 
 	Matched []ReconciledPair `json:"matched"`
+
+	// With `transit_days`, the open transfers that are not overdue.
+	InTransit []OurLine `json:"in_transit,omitempty"`
+
+	// Missing statements and an unexplained difference, as lines for a decision.
+	BalanceItems []TheirLine `json:"balance_items,omitempty"`
+
+	// The end of the account's latest statement, from which ages are counted. Such as 2026-03-31.
+	AsOf string `json:"as_of,omitempty"`
+
+	// Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+	// statement's signs.
+	Proof *BalanceProof `json:"proof,omitempty"`
+
+	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // ReconciliationResultCounts is part of a response.
@@ -3045,6 +3121,22 @@ type ReconciliationResultCounts struct {
 	Proposed int64 `json:"proposed,omitempty"`
 
 	Decided int64 `json:"decided,omitempty"`
+}
+
+// ReconciliationSummary is part of a response.
+type ReconciliationSummary struct {
+	ID string `json:"id"`
+
+	CreatedAt time.Time `json:"created_at"`
+
+	// Such as 2026-03-31.
+	FirstDay string `json:"first_day"`
+
+	// Such as 2026-03-31.
+	LastDay string `json:"last_day"`
+
+	// Open items and findings when it finished, before later decisions. Absent for older releases.
+	OpenItems int64 `json:"open_items,omitempty"`
 }
 
 // RecordPage is part of a response.
@@ -4140,6 +4232,21 @@ type TransferProofTransfer struct {
 	TransactionDigest string `json:"transaction_digest"`
 }
 
+// TransferReconciliation is part of a response.
+type TransferReconciliation struct {
+	TransferID string `json:"transfer_id"`
+
+	// One of: matched, explained, open, in_transit, not_compared.
+	Status string `json:"status"`
+
+	// True if it is matched or explained.
+	Reconciled bool `json:"reconciled"`
+
+	Rule string `json:"rule,omitempty"`
+
+	There []TheirLine `json:"there"`
+}
+
 // TreeHead is part of a response.
 type TreeHead struct {
 	ClusterID string `json:"cluster_id"`
@@ -4898,6 +5005,64 @@ type ReconcileFileParams struct {
 	Mapping string `query:"mapping"`
 
 	RetentionSeconds *int64 `query:"retention_seconds"`
+
+	// By how much the amounts of a match may differ, in major units such as `0.05`.
+	Tolerance string `query:"tolerance"`
+
+	// A metadata field. Transfers with the same value are matched together, such as those of a payout.
+	GroupBy string `query:"group_by"`
+
+	// An open transfer is in transit, and not missing, until it is this many days old.
+	TransitDays *int64 `query:"transit_days"`
+}
+
+// ReconcileLedgerFileParams has the query parameters of ReconcileLedgerFile.
+type ReconcileLedgerFileParams struct {
+	Account string `query:"account,required"`
+
+	From *time.Time `query:"from"`
+
+	Until *time.Time `query:"until"`
+
+	DaysApartMax *int64 `query:"days_apart_max"`
+
+	// One of: same, opposite.
+	Perspective string `query:"perspective"`
+
+	// If true, open lines are not carried over from earlier statements or to later ones.
+	Alone *bool `query:"alone"`
+
+	// Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
+	Mapping string `query:"mapping"`
+
+	RetentionSeconds *int64 `query:"retention_seconds"`
+
+	// By how much the amounts of a match may differ, in major units such as `0.05`.
+	Tolerance string `query:"tolerance"`
+
+	// A metadata field. Transfers with the same value are matched together, such as those of a payout.
+	GroupBy string `query:"group_by"`
+
+	// An open transfer is in transit, and not missing, until it is this many days old.
+	TransitDays *int64 `query:"transit_days"`
+}
+
+// ListAccountReconciliationsParams has the query parameters of ListAccountReconciliations.
+type ListAccountReconciliationsParams struct {
+	Account string `query:"account,required"`
+
+	Limit int64 `query:"limit"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
+}
+
+// ReadTransferReconciliationParams has the query parameters of ReadTransferReconciliation.
+type ReadTransferReconciliationParams struct {
+	Account string `query:"account,required"`
+
+	// The transfer's date. Needed only for a transfer that another ledger has posted to this account. Such as 2026-03-31.
+	Date string `query:"date"`
 }
 
 // ListImportsParams has the query parameters of ListImports.
@@ -4986,6 +5151,24 @@ type ReadAuditClassSumsParams struct {
 
 	// Returns checksums of the sums by business day instead.
 	ByDay *bool `query:"by_day"`
+
+	// The data centre whose replica must respond.
+	DataCentre string `query:"data_centre"`
+}
+
+// ReadAuditIndexesParams has the query parameters of ReadAuditIndexes.
+type ReadAuditIndexesParams struct {
+	// The last ledger of the previous page.
+	After string `query:"after"`
+
+	// The data centre whose replica must respond.
+	DataCentre string `query:"data_centre"`
+}
+
+// ProbeAuditIndexParams has the query parameters of ProbeAuditIndex.
+type ProbeAuditIndexParams struct {
+	// The data centre whose replica must respond.
+	DataCentre string `query:"data_centre"`
 }
 
 // ReadTreeHeadsParams has the query parameters of ReadTreeHeads.

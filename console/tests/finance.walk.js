@@ -236,6 +236,7 @@ walk("a statement's difference is explained and its open lines are worked throug
   await press(page, /^Compare$/);
   await sees(page, "2 lines explain the whole difference of 25.00 EUR.");
   await sees(page, /15 910\.40 EUR 15 885\.40 EUR \+25\.00 EUR.*=interest <b>Q4<\/b>/);
+  await sees(page, /Balance proof.*Bank balance 15 910\.40 EUR.*Unexplained difference 0\.00 EUR Ledger balance 15 885\.40 EUR.*Open items by age/);
   await shot(page, "reconcile");
 
   await page.getByLabel("Amounts differ").check();

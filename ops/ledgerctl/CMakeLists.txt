@@ -17,7 +17,8 @@ target_link_libraries(cli_chart_file PUBLIC files_core PRIVATE Boost::json yaml)
 paxledger_library(ledgerctl_commands
   GROUP COLD
     audit/audit_command.cc audit/audit_compare.cc audit/audit_decide.cc audit/audit_export.cc audit/audit_pages.cc audit/audit_proof.cc
-    audit/audit_quick.cc audit/audit_reconcile.cc audit/audit_report.cc audit/audit_run.cc audit/audit_verify.cc audit/audit_watch.cc
+    audit/audit_quick.cc audit/audit_reconcile.cc audit/audit_reindex.cc
+    audit/audit_report.cc audit/audit_run.cc audit/audit_verify.cc audit/audit_watch.cc
     audit/help_audit.cc audit/proof_file.cc audit/reconciliation_view.cc
   GROUP COLD
     backup/backup_access_changes.cc backup/backup_command.cc backup/backup_flags.cc backup/backup_read.cc backup/backup_resend.cc

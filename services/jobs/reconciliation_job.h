@@ -9,6 +9,7 @@
 #include "absl/status/statusor.h"
 #include "audit/jobs/jobs.h"
 #include "audit/jobs/kept_reconciliations.h"
+#include "audit/reconcile/balance_proof.h"
 #include "audit/reconcile/external_statement.h"
 #include "audit/reconcile/reconcile.h"
 #include "files/cells/mapping.h"
@@ -33,6 +34,12 @@ struct ReconciliationRequest {
   std::string who{};
   Digest digest{};
   int64_t created_at_us = 0;
+
+  std::string tolerance{};  // in major units
+  std::string group_by{};   // a field of the transfers' metadata
+  uint64_t transit_days = 0;
+  LogTime opened_at{};  // of the account
+  bool dry_run = false;
 };
 
 /// A statement and the books beside each other.
@@ -47,13 +54,17 @@ struct ReconciledBooks {
   audit::Worksheet
       sheet{};  // the rest; its lines are those above, and its groups those that `result` has not
 
-  /// Nothing is open, proposed or off.
-  bool explained() const;
+  std::vector<size_t> in_transit{};     // of `here`
+  std::vector<size_t> balance_items{};  // of `there`: the open lines that the register made itself
+  std::vector<audit::ProofTerm> proof{};
+
+  /// What is open, proposed or off.
+  size_t open_items() const;
+  bool explained() const { return open_items() == 0; }
 };
 ReconciledBooks BooksOf(std::string id, audit::Worksheet sheet);
 
-/// The job: reads the account's lines of the period and of some days around, by their business dates, adds what the statement before left open,
-/// matches, and keeps the result where the request has an id. A transfer without a reference is known by its id.
+/// The job: adds the statement to the account's register, and stores the result if the request has an id and is not a dry run.
 /// Threads: the job's.
 /// Errors: those of audit::ReadStatementLines and of the archive
 ///         kFailedPrecondition  the period has more than kReconciliationRowsMax lines here
@@ -63,6 +74,11 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
 
 /// As JSON, as CSV and as a page.
 audit::Documents RenderReconciliation(const ReconciledBooks& books);
+
+/// As JSON: the state of one transfer in the part of a register that would have it.
+std::string RenderTransferStatus(const audit::Worksheet& current, std::string_view transfer_id);
+/// The bank's side less the ledger's, in major units; empty: they are equal.
+std::string DifferenceText(const ReconciledBooks& books, const audit::LineGroup& group);
 
 /// A row of CSV and page. The rows of a group have its number, and one side each.
 struct ResultRow {

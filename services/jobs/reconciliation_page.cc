@@ -30,6 +30,7 @@ constexpr std::array<std::string_view, 3> kSections[] = {
     {"missing_here", "Only on the statement", "The ledger has no transfer for these lines."},
     {"missing_there", "Only in the ledger",
      "The statement has no line for these transfers. They stay open until a later statement includes them."},
+    {"in_transit", "In transit", "The bank has not booked these transfers yet, but they are not overdue."},
     {"proposed", "Proposed",
      "Only the amounts and dates match. A person must accept or reject each proposal."},
     {"decided", "Decided", "A person resolved these lines."},
@@ -54,6 +55,18 @@ void AppendTexts(std::string_view title, const std::vector<std::string>& texts, 
   *out += "</section>\n";
 }
 
+void AppendProof(const ReconciledBooks& books, std::string* out) {
+  if (books.proof.empty()) return;
+  *out += Cat("<section><h2>Balances on ", files::DayText(books.sheet.state.proof_day),
+              "</h2><dl class=\"facts\">");
+  for (const audit::ProofTerm& term : books.proof) {
+    if (term.amount != WideAmount() || term.name.ends_with("_balance"))
+      *out +=
+          Cat("<dt>", Html(term.label), "</dt><dd>", audit::BalanceText(books.sheet, term.amount), "</dd>");
+  }
+  *out += "</dl></section>\n";
+}
+
 void AppendSections(const ReconciledBooks& books, std::string* out) {
   const uint32_t scale = AssetScale(books.request.asset).value_or(0);
   const std::vector<ResultRow> rows = RowsOf(books);
@@ -71,6 +84,11 @@ void AppendSections(const ReconciledBooks& books, std::string* out) {
                           row.group == nullptr ? "" : Cat(" #", row.number)));
       if (row.group != nullptr && result == "decided")
         cells.back() += Cat("<br><small>", Html(row.group->who), ": ", Html(row.group->why), "</small>");
+      if (row.rule == "tolerance") {
+        const audit::LineGroup pair{.here = {row.here.value_or(0)}, .there = {row.there.value_or(0)}};
+        cells.back() += Cat("<br><small>differs by ",
+                            DifferenceText(books, row.group == nullptr ? pair : *row.group), "</small>");
+      }
       table.Add(std::move(cells));
     }
     if (table.empty()) continue;
@@ -100,6 +118,7 @@ std::string ReconciliationPage(const ReconciledBooks& books) {
     out += Cat(". The statement opens with ", sheet.opening, " and closes with ", sheet.closing);
   out += ".</p></div></div>\n";
   AppendTexts("Discrepancies", sheet.findings, &out);
+  AppendProof(books, &out);
   AppendSections(books, &out);
   AppendTexts("Rows that are not payments", sheet.skipped, &out);
   AppendTexts("How the file was read", sheet.reading, &out);

@@ -45,13 +45,16 @@ std::string RenderJson(const ReconciledBooks& books) {
   const auto here = [&](size_t number, std::string* one) { AppendHere(one, books, number); };
   const auto pair = [&](const audit::LinePair& lines, std::string* one) {
     JsonFields to(one);
-    to.Text("by", ByName(lines.by)).TextIfAny("rule", lines.rule);
+    to.Text("by", ByName(lines.by))
+        .TextIfAny("rule", lines.rule)
+        .TextIfAny("difference", DifferenceText(books, {.here = {lines.here}, .there = {lines.there}}));
     AppendThere(to.Value("there"), books, lines.there);
     AppendHere(to.Value("here"), books, lines.here);
   };
   const auto group = [&](const audit::LineGroup* lines, std::string* one) {
     JsonFields to(one);
     to.Text("rule", lines->rule).List("there", lines->there, there).List("here", lines->here, here);
+    to.TextIfAny("difference", DifferenceText(books, *lines));
     if (lines->kind == Kind::kDecided)
       AddTime(to.Text("who", lines->who).Text("why", lines->why), "decided_at", lines->at_us);
   };
@@ -71,12 +74,22 @@ std::string RenderJson(const ReconciledBooks& books) {
         .Number("missing_there", result.missing_there.size())
         .Number("proposed", groups[Kind::kProposed].size())
         .Number("decided", groups[Kind::kDecided].size());
-    to.TextIfAny("id", books.request.id)
+    to.TextIfAny("id", books.request.dry_run ? "" : books.request.id)
         .TextIfAny("follows", sheet.follows)
         .Flag("explained", books.explained());
     to.TextIfAny("opening_balance", sheet.opening)
         .TextIfAny("closing_balance", sheet.closing)
         .TextList("findings", sheet.findings);
+    if (books.request.dry_run) to.Flag("dry_run", true);
+    if (sheet.state.exists) to.Text("as_of", Date(sheet.state.until_day));
+    if (sheet.state.transit_days > 0) to.List("in_transit", books.in_transit, here);
+    if (!books.balance_items.empty()) to.List("balance_items", books.balance_items, there);
+    if (!books.proof.empty()) {
+      JsonFields proof(to.Value("proof"));
+      proof.Text("date", Date(sheet.state.proof_day));
+      for (const audit::ProofTerm& term : books.proof)
+        proof.Text(term.name, audit::BalanceText(sheet, term.amount));
+    }
     to.TextList("reading", sheet.reading).Text("mapping", sheet.mapping).TextList("skipped", sheet.skipped);
     to.List("proposed", groups[Kind::kProposed], group)
         .List("decided", groups[Kind::kDecided], group)
@@ -110,6 +123,7 @@ std::string RenderCsv(const ReconciledBooks& books) {
   }
   for (const ResultRow& row : RowsOf(books)) {
     std::string by = row.rule.empty() ? "" : row.rule == "amount" ? "amount" : "reference";
+    if (row.rule == "tolerance") by = row.rule;
     if (row.group != nullptr) by = absl::StrCat(ToAbsl(row.rule), " #", row.number);
     if (row.group != nullptr && row.result == "decided")
       absl::StrAppend(&by, " by ", row.group->who, ": ", row.group->why);
@@ -125,10 +139,47 @@ std::string RenderCsv(const ReconciledBooks& books) {
     AppendCsvMoney(&out, row.here.has_value() ? &books.here[*row.here] : nullptr, scale);
     out.push_back('\n');
   }
+  for (const audit::ProofTerm& term : books.proof)
+    absl::StrAppend(&out, "proof,", ToAbsl(term.name), ",,,,,,", audit::BalanceText(books.sheet, term.amount),
+                    ",,\n");
   return out;
 }
 
 }  // namespace
+
+std::string DifferenceText(const ReconciledBooks& books, const audit::LineGroup& group) {
+  const WideAmount difference =
+      audit::SumOf(books.there.lines, group.there) - audit::SumOf(books.here, group.here);
+  return difference == WideAmount() ? "" : audit::BalanceText(books.sheet, difference);
+}
+
+std::string RenderTransferStatus(const audit::Worksheet& current, std::string_view transfer_id) {
+  std::string_view status = "not_compared";
+  audit::LineGroup group;
+  if (const auto line = std::ranges::find(current.here, transfer_id, &audit::MoneyLine::id);
+      line != current.here.end()) {
+    const size_t number =
+        audit::GroupsOf(current, &audit::LineGroup::here)[static_cast<size_t>(line - current.here.begin())];
+    if (current.IsDue(*line)) status = current.IsInTransit(*line) ? "in_transit" : "open";
+    if (number != audit::kInNoGroup) {
+      group = current.groups[number];
+      status = !group.settled() ? "open" : group.rule == "explain" ? "explained" : "matched";
+    }
+  }
+  std::string out;
+  JsonFields(&out)
+      .Text("transfer_id", transfer_id)
+      .Text("status", status)
+      .Flag("reconciled", status == "matched" || status == "explained")
+      .TextIfAny("rule", group.rule)
+      .List("there", group.there, [&](size_t number, std::string* one) {
+        audit::MoneyLine line = current.there[number];
+        line.name.clear();  // it is that of one reconciliation
+        JsonFields to(one);
+        AddMoney(to.Number("line", line.line), line);
+      });
+  return out;
+}
 
 std::vector<ResultRow> RowsOf(const ReconciledBooks& books) {
   std::vector<ResultRow> rows;
@@ -152,6 +203,7 @@ std::vector<ResultRow> RowsOf(const ReconciledBooks& books) {
   add_pairs("differing", books.result.differing);
   for (size_t line : books.result.missing_here) rows.push_back({"missing_here", "", line});
   for (size_t line : books.result.missing_there) rows.push_back({"missing_there", "", {}, line});
+  for (size_t line : books.in_transit) rows.push_back({"in_transit", "", {}, line});
   add_groups("proposed", Kind::kProposed);
   add_groups("decided", Kind::kDecided);
   add_groups("matched", Kind::kMatched);

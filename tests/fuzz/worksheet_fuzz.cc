@@ -16,5 +16,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (const std::optional<Worksheet> sheet = DecodeWorksheet(bytes))
     paxledger::Check(sheet->Summary().missing_here.size() <= sheet->there.size(),
                      "groups name lines that are there");
+  Worksheet registered;
+  registered.there.resize(1);
+  if (DecodeRegisterPart(bytes, &registered))
+    paxledger::Check(EncodeRegisterPart(registered).size() <= size, "what was read can be kept");
   return 0;
 }

@@ -14,8 +14,9 @@ from contract import contract  # noqa: E402  (its folder had to be known first)
 LEDGER = "/v1/ledgers/main"
 MOVE = {"debit_account": "bank", "credit_account": "till", "amount": "20"}
 HOOK = {"id": "feed", "url": "http://127.0.0.1:9/events", "account": "unused"}
-# These write nothing or are batches, so the contract promises no dry run.
-WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport", "runLedgerAudit"}
+# These do not change the books or are batches, so they have no dry run of the usual kind.
+WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport", "runLedgerAudit",
+                   "reconcileLedgerFile", "decideInLedger"}
 
 
 def operations():
@@ -134,7 +135,8 @@ class ContractRoutes(unittest.TestCase):
     def test_every_body_rejects_an_unknown_field(self):
         writes = self.writes_to_a_ledger()
         changed = self.must("PUT", "/v1/cluster/settings/request.timeout_ms", {"value": "6000", "at_once": True})
-        ids = {"putShard": "0", "repairArchiveSegment": "0", "rollBackChange": str(changed["version"]), "putSetting": "request.timeout_ms"}
+        ids = {"putShard": "0", "repairArchiveSegment": "0", "rollBackChange": str(changed["version"]), "putSetting": "request.timeout_ms",
+               "rebuildIndex": "0"}
         for method, path, operation in operations():
             content = operation.get("requestBody", {"content": {"application/json": {}}})["content"]
             if "application/json" not in content or resolved(content["application/json"].get("schema", {})).get("additionalProperties") is True:

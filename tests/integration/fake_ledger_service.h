@@ -34,6 +34,7 @@ inline Transfer TransferOf(std::string id, std::string debit_account) {
 
 /// Of a data centre whose two shards have no entries (docs/formats.md#audit-pages).
 inline absl::StatusOr<std::string> EmptyAuditPage(const AuditPageRequest& request) {
+  if (request.part >= AuditPageRequest::Part::kIndexList) return absl::UnimplementedError("no indexes");
   std::string page;
   ByteWriter out(&page);
   out.U8(1);

@@ -227,7 +227,9 @@ class Files(unittest.TestCase):
         self.assertEqual(statement("260105EUR10", "260104C5,NTRFA2", "260106EUR15"), (["A0"], ""))
         self.assertIn("the previous statement closed with 15.00", statement("260107EUR16", "260108C3,NTRFA0", "260108EUR19")[1])
         statement("251231EUR0", "260105C10,NTRFB1", "260105EUR10")
-        self.assertIn("reconcile those again", statement("260108EUR19", "260109C1,NTRFB2", "260109EUR20")[1])
+        still_open, findings = statement("260108EUR19", "260109C1,NTRFB2", "260109EUR20")
+        self.assertEqual(sorted(still_open), ["B1", "B2"])
+        self.assertIn("a statement is missing", findings)
 
     def test_a_statement_larger_than_any_other_body(self):
         rows = "".join(f"2026-03-02,RE-{n},{n},{'x' * 450}\n" for n in range(1, 20_001))
@@ -237,7 +239,7 @@ class Files(unittest.TestCase):
         self.assertIn("20,000 matched", self.ctl("audit", "reconcile", path, "--account", "bank"))
 
     def test_statements_of_banks_and_our_own(self):
-        for kind, balance, code in (("camt", 6900, 5), ("mt940", 1050, 0), ("ofx", -3175, 5), ("bai2", 550, 0)):
+        for kind, balance, code in (("camt", 6900, 5), ("mt940", 1050, 0), ("ofx", -3175, 0), ("bai2", 550, 0)):
             path = next((SAMPLES / kind).glob("statement.*"))
             self.ctl("import", path, "--debit", "outside", "--credit", kind, *EUROS)
             self.assertEqual(self.balances()[kind], balance)
@@ -301,8 +303,8 @@ class Files(unittest.TestCase):
         self.ctl("import", self.file("date,reference,amount\n2026-03-31,A-1,10\n2026-03-31,n/a,7\n"), *BANK)
         self.reconcile("2026-04-01,A-1,10\n")
         march = self.reconcile("2026-03-31,A-1,10\n2026-03-31,n/a,7\n", code=5)
-        self.assertIn("was matched in the next statement too", march["findings"][0])
-        self.assertEqual((march["counts"]["matched"], march["counts"]["proposed"]), (1, 1))
+        self.assertEqual([line["reference"] for line in march["missing_here"]], ["A-1"])
+        self.assertEqual((march["counts"]["matched"], march["counts"]["proposed"]), (0, 1))
 
 
 if __name__ == "__main__":

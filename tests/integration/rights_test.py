@@ -53,7 +53,7 @@ MARKS = {
     "mark-shop": ("shop-1", "ledgers:read ledgers:write accounts:read audit:read"),
     "mark-key": ("*", "access:write audit:read"),
     "mark-cluster": ("*", "cluster:read cluster:write"),
-    "mark-audit": ("*", "audit:read audit:run"),
+    "mark-audit": ("main", "audit:read audit:run"),
 }
 MAIN = "/v1/ledgers/main"
 TOO_MUCH = "999999999999"
@@ -271,6 +271,10 @@ class Rights(unittest.TestCase):
         return {"id": self.new(), "account": self.account(), "columns": {"date": "{d}", "amount": "{a}", "reference": "{r}"},
                 "csv": "d,a,r\n2026-01-01,1,mark-audit"}
 
+    def decisions(self):
+        self.finished("/v1/audit/reconciliations/" + (job := self.do("POST", "/v1/audit/reconciliations", self.reconciliation())["id"]))
+        return f"/audit/reconciliations/{job}/decisions", {"decisions": [{"action": "explain", "there": ["2"], "why": "mark-audit"}]}
+
     def finished(self, path):
         job = until(lambda: (job := self.do("GET", path))["status"] in ("done", "failed") and job, 30, path)
         self.assertEqual(job["status"], "done", job)
@@ -414,6 +418,11 @@ class Rights(unittest.TestCase):
                 ("setChart", "ledgers:write", lambda: ("/chart", CHART), 200),
                 ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", CHART), 200),
                 ("runLedgerAudit", "audit:run", lambda: ("/audit/reports", {}), 202),
+                ("reconcileLedgerFile", "audit:run", lambda: ("/audit/statements?account=" + self.account(), "Date,Amount\n2026-01-01,1"), 202),
+                ("decideInLedger", "audit:run", self.decisions, 200),
+                ("readLedgerReconciliation", "audit:read", lambda: ("/audit/reconciliations/matched", None), 200),
+                ("listAccountReconciliations", "audit:read", lambda: ("/audit/reconciliations?account=alice", None), 200),
+                ("readTransferReconciliation", "audit:read", lambda: ("/transfers/paid/reconciliation?account=alice", None), 200),
                 ("setFourEyes", "ledgers:write", lambda: ("/four-eyes", {"amounts": {"USD/2": LARGE}}), 200),
                 ("closePeriod", "periods:close", lambda: ("/periods", day()), 201),
                 ("forgetSubject", "personal:forget", subject, 200),
@@ -444,7 +453,7 @@ class Rights(unittest.TestCase):
                            "readTreeConsistency": "audit/tree-heads/consistency?shard=0&from=1", "listInDoubt": "audit/in-doubt",
                            "listReconciliations": "audit/reconciliations", "readReconciliation": "audit/reconciliations/matched",
                            "readArchiveSegments": "audit/archive/0", "listAccessJournal": "access/journal",
-                           "readAuditClassSums": "audit/class-sums/0?ledger=wide"},
+                           "readAuditClassSums": "audit/class-sums/0?ledger=wide", "readAuditIndexes": "audit/indexes/0"},
             "cluster:read": {"readCluster": "cluster", "listNodes": "cluster/nodes", "listSettings": "cluster/settings",
                              "listChanges": "cluster/changes", "listDrills": "drills", "listBackups": "backups", "readNodeStatus": "cluster/status"},
             "metrics:read": {"listAlerts": "alerts", "listFigures": "figures"},
@@ -459,14 +468,17 @@ class Rights(unittest.TestCase):
             return f"cluster/changes/{max(change['version'] for change in self.do('GET', '/v1/cluster/changes')['data'])}/undo", {}
 
         def decisions():
-            self.finished("/v1/audit/reconciliations/" + (job := self.do("POST", "/v1/audit/reconciliations", self.reconciliation())["id"]))
-            return f"audit/reconciliations/{job}/decisions", {"decisions": [{"action": "explain", "there": ["2"], "why": "mark-audit"}]}
+            path, body = self.decisions()
+            return path[1:], body
         level, write = self.do("GET", "/v1/cluster")["level"], "cluster:write"
         for operation, needs, request, status in (
                 ("reconcile", "audit:run", lambda: ("audit/reconciliations", self.reconciliation()), 202),
                 ("reconcileFile", "audit:run", lambda: ("audit/statements?account=" + self.account(), "Date,Amount\n2026-01-01,1.00"), 202),
                 ("decide", "audit:run", decisions, 200),
                 ("runAudit", "audit:run", lambda: ("audit/reports", {}), 202),
+                ("runFullAudit", "audit:run", lambda: ("audit/full-reports", {}), 202),
+                ("probeAuditIndex", "audit:read", lambda: ("audit/indexes/0", "\x04" + "\0" * 23), 200),
+                ("rebuildIndex", write, lambda: ("cluster/shards/0/reindex", {"index": "sums", "data_centre": "dc1", "ledger": "wide"}), 200),
                 ("putBackup", "audit:run", lambda: ("backups/b", {"age_seconds": 1}), 200),
                 ("keepMapping", "ledgers:write", lambda: ("mappings", {"name": "ours", "text": "date = {d}\namount = {a}\n"}), 200),
                 ("refuseTokens", "access:write", lambda: ("access/refused-tokens", {"issuer": "all", "claim": "jti", "value": self.new()}), 200),

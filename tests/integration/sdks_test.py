@@ -130,10 +130,11 @@ class Features(unittest.TestCase):
         reads = []
         for scope, section in zip(("ledger", "client"), page.split("\n## ")[1:]):
             for path, *names in re.findall(r"^\| `GET ?(\S*)`[ *]*\| `(\w+)` \| `(\w+)` \| `(\w+)` \|$", section, re.M):
-                if names[0] not in ("export", "read_audit_class_sums", "read_tree_consistency"):  # these need a query
+                if names[0] not in ("export", "read_audit_class_sums", "read_tree_consistency", "list_account_reconciliations",
+                                    "read_transfer_reconciliation"):  # these need a query
                     arguments = [ids.get(name, "none") for name in re.findall(r"\{(\w+)\}", path)]
                     target = "/v1/ledgers/main" * (scope == "ledger") + re.sub(r"\{\w+\}", "{}", path).format(*arguments)
-                    is_binary = names[0] in ("read_audit_journal", "read_audit_accounts")
+                    is_binary = names[0] in ("read_audit_journal", "read_audit_accounts", "read_audit_indexes")
                     status, answer = (200, None) if is_binary else self.cluster.call("dc1", "GET", target)
                     reads.append((scope, names, arguments, "ok" if status == 200 else answer["code"]))
         self.assertGreater([read[-1] for read in reads].count("ok"), 50)

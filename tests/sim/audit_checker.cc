@@ -39,7 +39,62 @@ absl::Status AddBook(SimCluster& cluster, ShardId shard, size_t turn, AuditedBoo
   return status;
 }
 
+class PagesOfMachine : public audit::PageSource {
+ public:
+  PagesOfMachine(SimCluster& cluster, uint32_t machine, const RunUntilTrue& run_until)
+      : cluster_(cluster), machine_(machine), run_until_(run_until) {}
+
+  std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& requests) override {
+    std::vector<absl::StatusOr<std::string>> pages;
+    for (const audit::PageWish& one : requests) {
+      const AuditPageRequest request{static_cast<AuditPageRequest::Part>(one.part),
+                                     one.shard,
+                                     one.from,
+                                     one.after,
+                                     1000,
+                                     one.data_centre,
+                                     one.probes};
+      const auto page = std::make_shared<std::optional<absl::StatusOr<std::string>>>();
+      cluster_.Enter(
+          machine_, [request, page, deadline = DeadlineAfter(cluster_.clock(machine_), absl::Seconds(10))](
+                        SimCluster::Gate gate) {
+            gate.node.ReadAuditPage(request, deadline,
+                                    [page](absl::StatusOr<std::string> read) { *page = std::move(read); });
+          });
+      run_until_([&] { return page->has_value(); });
+      pages.push_back(page->value_or(absl::CancelledError("no response")));
+    }
+    return pages;
+  }
+  void Pause() override {
+    run_until_([this, until_us = cluster_.scheduler().now_us() + 50'000] {
+      return cluster_.scheduler().now_us() >= until_us;
+    });
+  }
+  bool has_indexes() const override { return true; }
+
+ private:
+  SimCluster& cluster_;
+  uint32_t machine_;
+  const RunUntilTrue& run_until_;
+};
+
 }  // namespace
+
+std::string CheckIndexes(SimCluster& cluster, const RunUntilTrue& run_until) {
+  uint32_t machine = 1;
+  while (machine < cluster.size() && !cluster.counts(machine)) ++machine;
+  PagesOfMachine pages(cluster, machine, run_until);
+  IdsInMemory ids;
+  const absl::StatusOr<audit::AuditReport> report = audit::Auditor(pages, ids, nullptr).Run();
+  if (!report.ok()) return absl::StrCat("the running cluster cannot be audited: ", report.status().message());
+  if (report->verdict == audit::Verdict::kPass && report->indexes.scanned_rows != report->indexes.rows)
+    return "a full audit skipped index rows";
+  if (report->findings.empty()) return "";
+  const audit::Finding& first = report->findings.front();
+  return absl::StrCat("the audit found that ", first.text, " (expected ", first.expected, ", found ",
+                      first.found, ")");
+}
 
 std::string CheckAudit(SimCluster& cluster) {
   constexpr size_t kTurns = 3;

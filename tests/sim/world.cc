@@ -294,6 +294,11 @@ class World {
     std::string finding = CheckAudit(cluster_);
     if (finding.empty() && !options_.audit_only) finding = CheckBackup(cluster_, options_.seed);
     if (finding.empty() && !options_.audit_only) finding = CheckWarehouse(cluster_, options_.seed);
+    if (finding.empty() && IsActive(Feature::kOrderTerms, plan_.level)) {
+      finding = CheckIndexes(cluster_, [this](const std::function<bool()>& done) {
+        RunUntil(kSettleUsMax, done, "an audit gets no response");
+      });
+    }
     if (!finding.empty()) End(std::move(finding));
   }
 

@@ -13,12 +13,28 @@ namespace paxledger {
 
 /// What an auditor reads of a shard, as it is in this data centre: entries of its journal with what they did, or its accounts.
 struct AuditPageRequest {
-  enum class Part : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
+  enum class Part : uint8_t {
+    kJournal = 0,
+    kAccounts = 1,
+    kClassTotals = 2,
+    kClassDays = 3,
+    kIndexList = 4,
+    kIndexProbes = 5,
+    kRebuildIndex = 6
+  };
   Part part = Part::kJournal;
   ShardId shard;
   LogIndex from;      // kJournal: the first entry that is wanted
   std::string after;  // kAccounts: those whose ledger keys are above this; sums of classes: the ledger
   size_t limit = 1;   // entries or accounts
+  // From level 13 on, as are the last three parts.
+  std::string data_centre{};  // whose replica must respond; empty: this one's, if it can
+  std::string probes{};       // kIndexProbes
+  uint32_t index =
+      0;  // kRebuildIndex: an IndexKind, or kTransferIndex; `after` is the ledger as clients name it
+
+  static constexpr uint32_t kTransferIndex = 4;
+  static constexpr size_t kProbesBytesMax = 1 << 20;
 };
 
 /// A page of a shard's archived segments.

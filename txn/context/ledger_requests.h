@@ -82,6 +82,7 @@ struct DatedAccount {
   Side normal_side = Side::kCredit;
   PostedSums before;   // the days before `from`
   PostedSums through;  // all up to `through`
+  friend bool operator==(const DatedAccount&, const DatedAccount&) = default;
 };
 struct DaysPage {
   LogTime cut;

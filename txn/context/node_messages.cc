@@ -154,7 +154,7 @@ constexpr OutboxQuestion::IfAhead Last(const OutboxQuestion::IfAhead*) {
   return OutboxQuestion::IfAhead::kSkip;
 }
 constexpr AuditPageRequest::Part Last(const AuditPageRequest::Part*) {
-  return AuditPageRequest::Part::kClassDays;
+  return AuditPageRequest::Part::kRebuildIndex;
 }
 constexpr Grouping Last(const Grouping*) { return Grouping::kAccount; }
 constexpr BalancesTime Last(const BalancesTime*) { return BalancesTime::kDay; }
@@ -284,8 +284,8 @@ struct Messages {
     Of<StatementRequest>& request = m.request;
     const bool read = FIELD(account, request.account) && FIELD(from, request.from) &&
                       FIELD(until, request.until) && FIELD(order, request.order) &&
-                      FIELD(behind, request.after) && FIELD(limit, request.limit) && FIELD(mode, m.mode) &&
-                      FIELD(after, m.after);
+                      FIELD(behind, request.after) && FIELD(with_metadata, request.with_metadata) &&
+                      FIELD(limit, request.limit) && FIELD(mode, m.mode) && FIELD(after, m.after);
     if constexpr (kWrites) {  // without a beginning or an end they are beyond what a clock ever says
       w.set_from(std::min(request.from.value, kLogTimeMaxUs));
       w.set_until(std::min(request.until.value, kLogTimeMaxUs));
@@ -296,7 +296,7 @@ struct Messages {
     return FIELD(spec, m.spec) && LIST(lines, m.lines, limits::kPageItemsMax) &&
            FIELD(has_more, m.has_more) && FIELD(closed_until, m.closed_until) &&
            FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines) &&
-           Follows(w, m.lines) && Concerns(w, m.lines);
+           Follows(w, m.lines) && Metadata(w, m.lines) && Concerns(w, m.lines);
   }
 
   /// Beside the lines, since releases before level 7 take no more bytes in one.
@@ -310,6 +310,17 @@ struct Messages {
       for (size_t i = 0; i < lines.size(); ++i) lines[i].ledger = w.ledgers(static_cast<int>(i));
       return std::ranges::all_of(w.ledgers(), IsPartOfLedger);
     }
+  }
+
+  static bool Metadata(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      if (std::ranges::all_of(lines, &std::string::empty, &StatementLine::metadata)) return true;
+      for (const StatementLine& line : lines) w.add_metadata(line.metadata);
+    } else {
+      if (static_cast<size_t>(w.metadata_size()) > lines.size()) return false;
+      for (int i = 0; i < w.metadata_size(); ++i) lines[static_cast<size_t>(i)].metadata = w.metadata(i);
+    }
+    return true;
   }
 
   static bool Follows(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {

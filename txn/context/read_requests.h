@@ -42,6 +42,7 @@ struct StatementRequest {
   LineOrder order = LineOrder::kOldestFirst;
   std::optional<LineKey> after;  // go on behind this line
   size_t limit = 1;
+  bool with_metadata = false;
 };
 
 struct StatementLine {
@@ -59,6 +60,7 @@ struct StatementLine {
   Boxed<Original> original{};
   TransferType type = TransferType::kPayment;  // set together with `original`
   std::optional<Date> concerns{};
+  std::string metadata{};  // only if it was asked for
 };
 
 /// Nothing will ever be inserted before a line that was served.

@@ -285,7 +285,10 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAnyAt(ReplicaId host, Question
                                                         Deadline deadline) {
   Inquiry inquiry(*this, node_.wakes(), std::move(question), deadline);
   SendQuestion(inquiry, host);
-  int64_t give_up_us = node_.now_us() + inquiry.policy.silence_us;
+  // These wait for an index, and no other replica can respond in the place of this one.
+  const bool takes_long = std::holds_alternative<AuditPageRequest>(inquiry.body) ||
+                          std::holds_alternative<DaysQuestion>(inquiry.body);
+  const int64_t give_up_us = takes_long ? deadline.monotonic_us : node_.now_us() + inquiry.policy.silence_us;
   while (!inquiry.open.empty() && node_.now_us() < std::min(give_up_us, deadline.monotonic_us)) {
     co_await AwaitAnswer(inquiry, give_up_us - node_.now_us());
   }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/log.h"
 #include "ledger/spending.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
@@ -102,7 +103,47 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
   co_return questions;
 }
 
-Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline deadline) {
+// An index is in no digest, so only a second computation shows that one is wrong.
+Task<absl::Status> DayBooks::AskConfirmed(DaysQuestion question, Deadline deadline, DaysAnswer* answer) {
+  const ReplicaId self = node_.options().self;
+  const bool is_alone =
+      std::ranges::all_of(parts_.registrar.directory().nodes, [this](const NodeEntry& node) {
+        return node.state == NodeState::kGone || node.data_centre == node_.options().data_centre;
+      });
+  std::vector<ReplicaId> hosts = node_.remote().HostsOf(question.shard);
+  if (node_.Hosts(question.shard)) hosts.insert(hosts.begin(), self);
+  std::map<std::string, DaysAnswer> answers;  // by data centre
+  for (const ReplicaId host : hosts) {
+    const NodeEntry* entry = parts_.registrar.directory().Find(host);
+    if (entry == nullptr || answers.contains(entry->data_centre)) continue;
+    const std::string data_centre = entry->data_centre;
+    const Deadline share{node_.now_us() + (deadline.monotonic_us - node_.now_us()) / 2};
+    Task<absl::StatusOr<DaysAnswer>> asking =
+        host == self ? SumHere(question, share) : node_.remote().AskAt(host, question, share);
+    const absl::StatusOr<DaysAnswer> told = co_await std::move(asking);
+    if (!told.ok()) continue;
+    const auto agrees = [&](const auto& other) { return other.second.accounts == told->accounts; };
+    if (std::erase_if(answers, agrees) == 0 && !is_alone) {
+      answers[data_centre] = *told;
+      continue;
+    }
+    for (const auto& [outvoted, wrong] : answers) {
+      if (wrong.edition != told->edition) continue;
+      Log(LogLevel::kError, "audit",
+          "a data centre computed wrong balances for a period: run `ledgerctl audit run`")
+          .With("data_centre", outvoted)
+          .With("shard", question.shard.value);
+      if (outvoted == node_.options().data_centre && node_.Hosts(question.shard))
+        parts_.indexer.Rebuild(question.shard, {IndexKind::kDays, question.ledger});
+    }
+    *answer = *told;
+    co_return absl::OkStatus();
+  }
+  co_return absl::UnavailableError("no two data centres have computed the same balances");
+}
+
+Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline deadline,
+                                                  Confirmation confirmation) {
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
   DaysPage page;
@@ -114,7 +155,9 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   std::vector<DaysAnswer> answers(questions->size());
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < answers.size(); ++i)
-    all.Spawn(AskShard(node_, (*questions)[i].shard, (*questions)[i], deadline, &answers[i]));
+    all.Spawn(confirmation == Confirmation::kNone
+                  ? AskShard(node_, (*questions)[i].shard, (*questions)[i], deadline, &answers[i])
+                  : AskConfirmed((*questions)[i], deadline, &answers[i]));
   absl::Status failure = co_await all.Done();
   AssetSums sums;
   for (DaysAnswer& answer : answers) {

@@ -5,6 +5,7 @@
 
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
+#include "cluster/registrar.h"
 #include "txn/context/node_context.h"
 #include "txn/index/day_index.h"
 #include "txn/index/indexer.h"
@@ -24,11 +25,15 @@ class DayBooks {
     StatementReader& statements;
     RulesKeeper& rules;
     Indexer& indexer;
+    const Registrar& registrar;
   };
   DayBooks(NodeContext& node, Parts parts) : node_(node), parts_(parts) {}
 
+  /// kTwoDataCentres: in a cluster that has several, two of them must compute the same figures.
+  enum class Confirmation : uint8_t { kNone, kTwoDataCentres };
   // See LedgerService.
-  Task<absl::StatusOr<DaysPage>> ReadDays(DaysRequest request, Deadline deadline);
+  Task<absl::StatusOr<DaysPage>> ReadDays(DaysRequest request, Deadline deadline,
+                                          Confirmation confirmation = Confirmation::kNone);
   Task<absl::StatusOr<DayLinesPage>> ReadLines(DayLinesRequest request, Deadline deadline);
   Task<absl::StatusOr<PeriodsPage>> ListPeriods(PeriodsRequest request, Deadline deadline);
   /// Gives a change that may be the account's first limits on spending what they count from (corrections.md rule 12).
@@ -51,6 +56,7 @@ class DayBooks {
   /// Those that `ReadDays` asks, and of `page` the cut and where it goes on.
   Task<absl::StatusOr<std::vector<DaysQuestion>>> QuestionsOf(DaysRequest request, Deadline deadline,
                                                               DaysPage* page);
+  Task<absl::Status> AskConfirmed(DaysQuestion question, Deadline deadline, DaysAnswer* answer);
   Task<absl::Status> SumSome(const DaysQuestion* question, std::vector<AccountRow> rows, DayReader* days,
                              std::vector<DatedAccount>* dated);
 

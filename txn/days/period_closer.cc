@@ -185,12 +185,16 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
     const absl::Status raised = co_await CloseShards(node_, std::move(shards), {period.cut, true}, Soon());
     if (!raised.ok()) co_return raised;
   }
+  // It needs nothing of level 13. Only simulations of older releases go without it.
+  const auto confirmation = IsActive(Feature::kOrderTerms, node_.options().level_max)
+                                ? DayBooks::Confirmation::kTwoDataCentres
+                                : DayBooks::Confirmation::kNone;
   PeriodReport report;
   Sha256Stream hash;
   hash.Add(PeriodReport::Head(period));
   DaysRequest request = PeriodReport::RequestOf(period);
   for (bool more = true; more;) {
-    const absl::StatusOr<DaysPage> page = co_await days_.ReadDays(request, Soon());
+    const absl::StatusOr<DaysPage> page = co_await days_.ReadDays(request, Soon(), confirmation);
     if (!page.ok()) co_return page.status();
     hash.Add(report.Lines(page->accounts));
     more = page->has_more;

@@ -344,12 +344,17 @@ absl::StatusOr<ClassDaysDigest::Group> ClassDayReader::DigestOf(const GroupKey& 
   ClassDaysDigest::Group digest{*totals};
   const std::unique_ptr<EngineCursor> rows =
       rows_.Scan(Table::kState, ClassSumKey(prefix_, group, 0, 0), ClassSumKey(prefix_, group, 1, 0));
-  for (; rows->valid(); rows->Next()) {
-    const absl::StatusOr<GroupTotals> day = DecodeClassRow(rows->value(), ReadGroupTotals);
-    if (!day.ok()) return day.status();
-    const uint64_t weight = uint64_t{LastNumberOf(rows->key())} + 1;
-    digest.weighted_debits += weight * static_cast<uint64_t>(day->debits_posted.low);
-    digest.weighted_credits += weight * static_cast<uint64_t>(day->credits_posted.low);
+  // Each day is read as users read it, so that the sums of longer spans are covered too.
+  for (GroupTotals before; rows->valid(); rows->Next()) {
+    const uint32_t number = LastNumberOf(rows->key());
+    const absl::StatusOr<GroupTotals> after =
+        Through(group, Date{static_cast<int32_t>(number + int64_t{kDateMin.value})});
+    if (!after.ok()) return after.status();
+    digest.weighted_debits +=
+        (uint64_t{number} + 1) * static_cast<uint64_t>(after->debits_posted.low - before.debits_posted.low);
+    digest.weighted_credits +=
+        (uint64_t{number} + 1) * static_cast<uint64_t>(after->credits_posted.low - before.credits_posted.low);
+    before = *after;
   }
   if (!rows->status().ok()) return rows->status();
   return digest;

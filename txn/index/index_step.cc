@@ -375,16 +375,18 @@ Task<absl::Status> IndexStep::AddAccount(Lane* of, LogIndex index, LogTime at) {
   const std::string id(command_.id);
   if (opens) {
     const Account* account = node_.machine(shard_).FindAccount({std::string(command_.ledger), id});
-    if (account == nullptr || account->opened_at != at || !lane.accounts.insert(id).second)
-      co_return absl::OkStatus();
-  } else {
+    if (account == nullptr || account->opened_at != at) co_return absl::OkStatus();
+  }
+  // The entry's row lists the changes that took effect, and the openings that did not because a chart opens the account.
+  if (!opens || lane.of->rules.chart_version != 0) {
     const absl::StatusOr<std::string> bytes =
         co_await node_.history().ReadEntryRow(shard_, index, Deadline{node_.now_us() + kFetchUs});
-    if (!bytes.ok() || bytes->empty()) co_return bytes.status();
-    const absl::StatusOr<EntryRow> row = DecodeEntryRow(index, *bytes);
-    if (!row.ok() || std::ranges::find(row->changes, command_.position) == row->changes.end())
+    if (!bytes.ok()) co_return bytes.status();
+    const absl::StatusOr<EntryRow> row = bytes->empty() ? EntryRow() : DecodeEntryRow(index, *bytes);
+    if (!row.ok() || (std::ranges::count(row->changes, command_.position) > 0) == opens)
       co_return row.status();
   }
+  if (opens && !lane.accounts.insert(id).second) co_return absl::OkStatus();
   AddDocument(lane.prefix, Collection::kAccounts, {0, id, opens ? 1 : command_.version + 1, at}, words,
               &lane.of->head, &batch_);
   co_return absl::OkStatus();

@@ -51,8 +51,9 @@ Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, De
     if (!head.ok()) co_return head.status();
     view.head = std::move(*head).value_or(IndexHead{});
     const bool current =
+        !work.discarded.contains(name) &&
         view.head.edition ==
-        EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
+            EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
     const bool passed = work.passes_ended >= pass;
     if (passed && !work.failure.ok()) co_return work.failure;
     if (const auto stalled = work.stalled.find(name); passed && stalled != work.stalled.end())
@@ -70,6 +71,14 @@ Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, De
     const bool woken = co_await wakeup->Wait(until_us);
     (void)woken;
   }
+}
+
+void Indexer::Rebuild(ShardId shard, const IndexName& name) {
+  Work& work = work_[shard];
+  work.asked.insert(name);
+  work.discarded.insert(name);
+  work.again = true;
+  Begin(shard);
 }
 
 void Indexer::Look(ShardId shard) {
@@ -119,9 +128,14 @@ Task<absl::StatusOr<bool>> Indexer::Pass(ShardId shard) {
   for (const auto& [place, group] : groups) {
     if (!node_.Hosts(shard) || node_.machine(shard).generation() != generation)
       co_return absl::UnavailableError("the shard is served by other nodes now");
+    std::vector<IndexName> restarted;
+    for (const IndexLane* lane : group) {
+      if (lane->anew) restarted.push_back(lane->name);
+    }
     IndexStep step(node_, shard, group);
     absl::Status stepped = co_await step.Run(target);
     if (!stepped.ok() && !IsArchiveUnavailable(stepped) && !absl::IsDataLoss(stepped)) co_return stepped;
+    for (size_t i = 0; stepped.ok() && i < restarted.size(); ++i) work_[shard].discarded.erase(restarted[i]);
     // An index that waits for the archive, or has a damaged row, must not hold up the others.
     for (const IndexLane* lane : group) {
       if (!stepped.ok()) stalled.emplace(lane->name, stepped);
@@ -154,7 +168,7 @@ absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
     IndexHead head = std::move(*read).value_or(IndexHead{});
     if (head.rules_version > rules.version) continue;  // the state is replayed from a checkpoint
     const uint64_t edition = EditionOf(name.kind, rules, node_.level());
-    const bool anew = head.edition != edition;
+    const bool anew = head.edition != edition || work.discarded.contains(name);
     if (anew) head = IndexHead{edition, rules.version, LogIndex{}};
     const bool archived = node_.machine(shard).archive().archived_through() != LogIndex{};
     const bool may_skip = name.kind == IndexKind::kClasses || (name.kind == IndexKind::kDays && archived);

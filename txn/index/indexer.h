@@ -35,12 +35,15 @@ class Indexer {
   Task<absl::StatusOr<IndexView>> Reach(ShardId shard, IndexName name, Deadline deadline);
   /// Sets to work where an index is behind; to be called now and then.
   void Look(ShardId shard);
+  /// Discards an index, and builds it again. Reads wait for the new one.
+  void Rebuild(ShardId shard, const IndexName& name);
   void Stop() { stopped_ = true; }
 
  private:
   struct Work {
     std::set<IndexName> asked;
-    std::set<IndexName> met;  // since the process began
+    std::set<IndexName> discarded;  // until their rows are deleted
+    std::set<IndexName> met;        // since the process began
     bool running = false;
     bool again = false;  // somebody waits for a pass that begins after his call
     uint64_t passes_begun = 0;

@@ -52,6 +52,12 @@ std::string SetKey(const std::string& prefix, uint64_t era, std::string_view wor
   return key.append(word);
 }
 
+std::string SetKeyOfBlock(const std::string& prefix, uint64_t block, std::string_view word) {
+  return SetKey(prefix, block / kEraBlocks, word)
+      .append(
+          {'\0', static_cast<char>(block % kEraBlocks >> 8), static_cast<char>(block % kEraBlocks & 0xFF)});
+}
+
 /// Its words follow in `in`.
 SearchHit ReadHit(ByteReader& in, uint64_t number) {
   return {number, std::string(in.Bytes()), in.Varint(), LogTime{in.I64()}};
@@ -110,11 +116,37 @@ absl::Status SealBlock(Engine& engine, const std::string& prefix, Collection col
   }
   if (!rows->status().ok() || documents != kBlockDocuments) return Damaged();
   for (const auto& [word, members] : sets) {
-    std::string key = SetKey(own, block / kEraBlocks, word) + '\0';
-    key.append({static_cast<char>(block % kEraBlocks >> 8), static_cast<char>(block % kEraBlocks & 0xFF)});
-    batch->Add(EngineBatch::Put{Table::kState, std::move(key), EncodeSet(members)});
+    batch->Add(EngineBatch::Put{Table::kState, SetKeyOfBlock(own, block, word), EncodeSet(members)});
   }
   return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<std::string>> FindableDocuments(EngineSnapshot& rows, const std::string& prefix,
+                                                           const IndexHead& head, Collection collection,
+                                                           std::pair<uint64_t, uint64_t> numbers) {
+  std::vector<std::string> documents;
+  if (numbers.first >= numbers.second) return documents;
+  const std::string own = Of(prefix, collection);
+  std::map<std::string, std::bitset<kBlockDocuments>> sets;
+  const std::unique_ptr<EngineCursor> row = Documents(rows, own, numbers.first, numbers.second);
+  for (; row->valid(); row->Next()) {
+    ByteReader in(row->value());
+    const uint64_t number = ReadHit(in, NumberIn(row->key())).number;
+    ByteWriter out(&documents.emplace_back(row->value().substr(0, row->value().size() - in.remaining())));
+    while (in.ok() && in.remaining() > 0) {
+      const std::string_view word = in.Bytes();
+      if (number / kBlockDocuments < head.sealed[static_cast<size_t>(collection)]) {
+        const auto [set, is_new] = sets.try_emplace(SetKeyOfBlock(own, number / kBlockDocuments, word));
+        if (is_new &&
+            !AddSet(rows.Get(Table::kState, set->first).value_or(std::nullopt).value_or(""), &set->second))
+          return Damaged();
+        if (!set->second[number % kBlockDocuments]) continue;
+      }
+      out.Bytes(word);
+    }
+  }
+  if (!row->status().ok()) return row->status();
+  return documents;
 }
 
 WordSearch::WordSearch(EngineSnapshot& rows, const std::string& prefix, const IndexHead& head,

@@ -31,6 +31,11 @@ void AddDocument(const std::string& prefix, Collection collection, const SearchH
 absl::Status SealBlock(Engine& engine, const std::string& prefix, Collection collection, IndexHead* head,
                        EngineBatch* batch);
 
+/// The rows of the documents from `numbers.first` to before `numbers.second`, each with only the words by which a search finds it.
+absl::StatusOr<std::vector<std::string>> FindableDocuments(EngineSnapshot& rows, const std::string& prefix,
+                                                           const IndexHead& head, Collection collection,
+                                                           std::pair<uint64_t, uint64_t> numbers);
+
 /// Finds a page, a little at a time, within a budget that the size of the index does not change.
 class WordSearch {
  public:

@@ -3,6 +3,8 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/str_cat.h"
+#include "base/level.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -18,8 +20,17 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 
 Task<absl::StatusOr<std::string>> JournalReader::Read(AuditPageRequest request, Deadline deadline) {
   const ShardId shard = request.shard;
+  const bool is_elsewhere =
+      !request.data_centre.empty() && request.data_centre != node_.options().data_centre;
+  if ((is_elsewhere || request.part >= AuditPageRequest::Part::kIndexList) &&
+      !IsActive(Feature::kOrderTerms, node_.level()))
+    co_return absl::UnimplementedError("this needs format level 13: finish the upgrade first");
+  // Another replica would respond in the place of one that does not serve.
+  if (!is_elsewhere && !request.data_centre.empty() && node_.HasState(shard) && !node_.Hosts(shard))
+    co_return absl::UnavailableError("the replica of the shard does not serve");
   const bool of_sums = request.part >= AuditPageRequest::Part::kClassTotals;
-  Task<absl::StatusOr<AuditPage>> reading = !node_.HasState(shard) ? Ask(std::move(request), deadline)
+  Task<absl::StatusOr<AuditPage>> reading = is_elsewhere || !node_.HasState(shard)
+                                                ? Ask(std::move(request), deadline)
                                             : of_sums ? AskShard(node_, shard, std::move(request), deadline)
                                                       : ReadHere(std::move(request), deadline);
   absl::StatusOr<AuditPage> page = co_await std::move(reading);
@@ -30,12 +41,18 @@ Task<absl::StatusOr<std::string>> JournalReader::Read(AuditPageRequest request, 
 // An audit is of one data centre: what another says takes the place of that only where there is no answer, not where it is slow.
 Task<absl::StatusOr<AuditPage>> JournalReader::Ask(AuditPageRequest request, Deadline deadline) {
   const std::vector<ReplicaId> hosts = node_.remote().HostsOf(request.shard);
+  const std::string data_centre =
+      request.data_centre.empty() ? node_.options().data_centre : request.data_centre;
+  absl::Status failure =
+      absl::UnavailableError(absl::StrCat("no replica of the shard responds in data centre ", data_centre));
   for (ReplicaId host : hosts) {
     const NodeEntry* node = registrar_.directory().Find(host);
-    if (node == nullptr || node->data_centre != node_.options().data_centre) continue;
+    if (node == nullptr || node->data_centre != data_centre) continue;
     absl::StatusOr<AuditPage> page = co_await node_.remote().AskAt(host, request, deadline);
     if (page.ok()) co_return page;
+    failure = page.status();
   }
+  if (!request.data_centre.empty()) co_return failure;
   absl::StatusOr<AuditPage> page = co_await node_.remote().Ask(request.shard, request, deadline);
   co_return page;
 }

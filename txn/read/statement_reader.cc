@@ -85,14 +85,16 @@ Task<absl::StatusOr<StatementPage>> StatementReader::ReadHere(ShardId shard, Sta
     co_await LetOthersRun(*node_.ports().executor);
   }
   page.has_more = scan->has_more();
-  absl::Status bodies = co_await ReadBodies(shard, &key, scan->TakeLines(), &page, deadline);
+  absl::Status bodies =
+      co_await ReadBodies(shard, &key, scan->TakeLines(), &page, deadline,
+                          request.with_metadata ? LineMetadata::kIncluded : LineMetadata::kOmitted);
   if (!bodies.ok()) co_return bodies;
   co_return page;
 }
 
 Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* account,
                                                std::vector<LedgerLine> lines, StatementPage* page,
-                                               Deadline deadline) {
+                                               Deadline deadline, LineMetadata metadata) {
   BodyReader bodies(node_, shard);
   size_t entries = 0;
   page->lines.reserve(lines.size());
@@ -127,6 +129,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     out.concerns = transfer.extras->concerns;
     out.code = std::string(transfer.code);
     out.reference = std::string(transfer.reference);
+    if (metadata == LineMetadata::kIncluded) out.metadata = std::string(transfer.metadata);
     out.follows = std::string(transfer.of);
     out.line = std::move(line);
     if (bodies.entries_read() < entries + kEntriesPerTurn) continue;

@@ -10,6 +10,8 @@
 
 namespace paxledger {
 
+enum class LineMetadata : char { kOmitted, kIncluded };
+
 /// Statements of accounts, page by page; of shards that are not hosted here a host is asked.
 /// Threads: the node's strand, which it gives up between a few lines.
 class StatementReader {
@@ -21,7 +23,8 @@ class StatementReader {
                                            Deadline deadline);
   /// Appends the lines of an account of a shard that is hosted here to `page`, with what their bodies say.
   Task<absl::Status> ReadBodies(ShardId shard, const LedgerKey* account, std::vector<LedgerLine> lines,
-                                StatementPage* page, Deadline deadline);
+                                StatementPage* page, Deadline deadline,
+                                LineMetadata metadata = LineMetadata::kOmitted);
   /// See HistoryService::ReadHolds; the account's shard is hosted here.
   Task<absl::StatusOr<HoldsPage>> HoldsHere(HoldsRequest request, Deadline deadline);
 

@@ -48,7 +48,8 @@ struct HttpRequest {
 /// Known before the route is: only a statement may have more than limits::kBodyBytesMax.
 inline constexpr size_t kStatementBytesMax = 64 << 20;
 inline size_t BodyBytesMax(const HttpRequest& request) {
-  return request.target.starts_with("/v1/audit/statements?") ? kStatementBytesMax : limits::kBodyBytesMax;
+  const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?') + 1);
+  return path.ends_with("/audit/statements?") ? kStatementBytesMax : limits::kBodyBytesMax;
 }
 
 /// A body that is made while it is sent, piece by piece.

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -5,6 +6,7 @@
 
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
+#include "api/v1/requests/bodies.gen.h"
 #include "base/status/cause.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
@@ -21,6 +23,18 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   request.limit = ReadLimit(call, &errors);
   if (const std::string* after = call.Parameter("after")) request.after = *after;
+  if (const std::string* data_centre = call.Parameter("data_centre")) request.data_centre = *data_centre;
+  if (call.route == RouteId::kReadAuditIndexes) {
+    request.part = AuditPageRequest::Part::kIndexList;
+    if (request.after.size() > limits::kLedgerBytesMax)
+      errors.push_back(WrongParameter("after", "must be the name of a ledger"));
+  }
+  if (call.route == RouteId::kProbeAuditIndex) {
+    request.part = AuditPageRequest::Part::kIndexProbes;
+    if (call.body.size() > AuditPageRequest::kProbesBytesMax)
+      co_return ProblemAt(ApiCode::kMalformedRequest, call.path, "the body is larger than 1 MiB");
+    request.probes = std::move(call.body);
+  }
   if (call.route == RouteId::kAuditClassSums) {
     const bool by_day = ReadFlagParameter(call, "by_day", &errors).value_or(false);
     request.part = by_day ? AuditPageRequest::Part::kClassDays : AuditPageRequest::Part::kClassTotals;
@@ -42,11 +56,37 @@ Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kChartNotFound, call.path);
   if (!page.ok()) {
     const std::string cause(page.status().message());
+    if (absl::IsInvalidArgument(page.status()))
+      co_return ProblemAt(ApiCode::kMalformedRequest, call.path, cause);
     co_return ProblemAt(UnavailableCode(CauseOf(page.status())), call.path, cause);
   }
   HttpResponse response;
   response.content_type = "application/octet-stream";
   response.body = *std::move(page);
+  co_return response;
+}
+
+Task<HttpResponse> PostReindex(ApiContext& context, Call call) {
+  const std::optional<uint64_t> shard = ParseUint64(call.id);
+  if (!shard.has_value() || *shard >= context.service.shards())
+    co_return ProblemAt(ApiCode::kNotFound, call.path);
+  IndexRebuildBody body;
+  if (std::optional<HttpResponse> rejected = ReadBody(context, call, &body)) co_return *std::move(rejected);
+  AuditPageRequest request{AuditPageRequest::Part::kRebuildIndex,
+                           ShardId{static_cast<uint32_t>(*shard)},
+                           {},
+                           body.ledger.value_or("main")};
+  request.data_centre = body.data_centre.value_or("");
+  constexpr std::string_view kByNumber[] = {"", "days", "search", "sums", "transfers"};
+  request.index =
+      static_cast<uint32_t>(std::ranges::find(kByNumber, body.index.value_or("")) - std::begin(kByNumber));
+  const absl::StatusOr<std::string> started =
+      co_await context.node.Ask(&AuditService::ReadAuditPage, std::move(request), call.deadline);
+  if (!started.ok())
+    co_return ProblemAt(absl::IsNotFound(started.status()) ? ApiCode::kNotFound : ApiCode::kUnavailable,
+                        call.path, std::string(started.status().message()));
+  HttpResponse response;
+  response.body = R"({"started":true})";
   co_return response;
 }
 

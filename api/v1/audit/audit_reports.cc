@@ -96,6 +96,10 @@ Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   if (context.ledgers.Generation(call.ledger) != 0)
     co_return ProblemAt(ApiCode::kNotFound, call.path,
                         "a sandbox holds no real money, and has no audit reports");
+  using Replay = audit::ReportDesk::Replay;
+  const Replay replay = call.route == RouteId::kRunFullAudit ? Replay::kAllEntries : Replay::kNewEntries;
+  const Digest meaning = replay == Replay::kAllEntries ? Sha256("full") : Digest{};
+  if (replay == Replay::kAllEntries) call.path = "/v1/audit/reports";
   call.route = RouteId::kPostAuditReport;
   const std::string id =
       (call.idempotency_key.empty() ? context.ids.Uuid7(context.clock.WallMicros()) : call.idempotency_key) +
@@ -105,17 +109,17 @@ Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   // What was begun has its room.
   if (!call.idempotency_key.empty()) {
     call.id = id;
-    HttpResponse begun = co_await JobAnywhere(context, call);
-    if (begun.status == 202) co_return begun;
+    HttpResponse begun = co_await JobAnywhere(context, call, meaning);
+    if (begun.status == 202 || begun.status == 409) co_return begun;
   }
   absl::AnyInvocable<absl::Status()> find = [reports = context.reports] { return reports->FindRoom(); };
   const std::optional<absl::Status> room = co_await OnDisk(context, std::move(find));
   if (!room.has_value()) co_return AbandonedProblem(call.path);
   if (!room->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(room->message()));
   const absl::StatusOr<audit::BegunJob> job = context.jobs.StartOrFind(
-      kKind, id, Digest{},
-      [reports = context.reports, by = std::string(call.permit.key_name),
-       ledger = call.ledger](audit::JobRun& run) { return reports->Run(run, by, ledger); });
+      kKind, id, meaning,
+      [replay, reports = context.reports, by = std::string(call.permit.key_name),
+       ledger = call.ledger](audit::JobRun& run) { return reports->Run(run, by, ledger, replay); });
   if (!job.ok()) co_return ProblemAt(ApiCode::kOverloaded, call.path, std::string(job.status().message()));
   co_return RenderStarted(*job, path);
 }

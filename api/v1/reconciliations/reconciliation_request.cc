@@ -16,6 +16,7 @@
 #include "audit/reconcile/statement_lines.h"
 #include "base/digest.h"
 #include "base/status/cause.h"
+#include "base/text/decimal.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
 #include "files/cells/text.h"
@@ -129,9 +130,10 @@ audit::LineDecision ReadDecision(BodyFields fields, JsonValue value) {
       fields.Unknown(name);
     }
   }
-  if (!files::Listed(decision.action, "match explain reject reopen"))
-    fields.Wrong("action", "must be match, explain, reject or reopen");
-  if (decision.action == "explain" && files::Trim(decision.why).empty()) fields.Wrong("why", "is missing");
+  if (!files::Listed(decision.action, "match explain reject reopen withdraw"))
+    fields.Wrong("action", "must be match, explain, reject, reopen or withdraw");
+  if (files::Listed(decision.action, "explain withdraw") && files::Trim(decision.why).empty())
+    fields.Wrong("why", "is missing");
   return decision;
 }
 
@@ -171,7 +173,7 @@ ParsedReconciliation ParseStatement(Call& call) {
   const auto demand = [&](bool holds, std::string_view name, std::string_view reason) {
     if (!holds) parsed.errors.push_back(WrongParameter(name, reason));
   };
-  request.account = {text("ledger", "main"), text("account", "")};
+  request.account = {call.ledger.empty() ? text("ledger", "main") : call.ledger, text("account", "")};
   demand(IsId(request.account.ledger), "ledger", "must be the id of a ledger");
   demand(IsLongId(request.account.id), "account", "must be the id of an account");
   request.from = ReadTimeParameter(call, "from", &parsed.errors).value_or(LogTime{});
@@ -192,6 +194,15 @@ ParsedReconciliation ParseStatement(Call& call) {
     demand(request.retention_s >= 1 && request.retention_s <= kRetentionSecondsMax, "retention_seconds",
            files::Cat("must be a number of seconds, 1 to ", kRetentionSecondsMax));
   }
+  request.tolerance = text("tolerance", "");
+  demand(request.tolerance.empty() || ParseDecimal(request.tolerance, 18).ok(), "tolerance",
+         "must be an amount such as 0.05");
+  request.group_by = text("group_by", "");
+  demand(request.group_by.size() <= limits::kIdBytesMax, "group_by",
+         "must be the name of a metadata field, of up to 64 bytes");
+  request.transit_days = ParseUint64(text("transit_days", "0")).value_or(UINT64_MAX);
+  demand(request.transit_days <= kDaysApartMax, "transit_days", "must be a number of days, 0 to 366");
+  request.dry_run = text("dry_run", "") == "true";
   request.csv = std::move(call.body);
   // SHA-256 of so long a body would keep payments waiting.
   request.digest =
@@ -200,6 +211,10 @@ ParsedReconciliation ParseStatement(Call& call) {
                         text("alone", "false"), Checksum64(request.csv), request.mapping->Text()));
   if (request.retention_s != 0)
     request.digest = Sha256(files::Cat(request.digest.hex(), " ", request.retention_s));
+  if (const std::string more =
+          files::Cat(request.tolerance, " ", request.transit_days, " ", request.group_by);
+      more != " 0 ")
+    request.digest = Sha256(request.digest.hex(), more);
   return parsed;
 }
 

@@ -9,11 +9,17 @@
 #include "api/v1/audit/jobs_anywhere.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/query.h"
 #include "api/v1/reconciliations/reconciliation_request.h"
+#include "api/v1/requests/parse.h"
+#include "api/v1/responses/render.h"
 #include "api/v1/responses/render_jobs.h"
+#include "api/v1/transfers/outcomes.h"
 #include "base/digest.h"
 #include "base/json/canonical_json.h"
 #include "base/level.h"
+#include "base/text/fields.h"
+#include "files/cells/day.h"
 #include "services/jobs/upload_keys.h"
 #include "txn/shard/limits.h"
 
@@ -25,6 +31,29 @@ constexpr audit::JobKind kKind = audit::JobKind::kReconciliation;
 
 constexpr char kPath[] = "/v1/audit/reconciliations";
 constexpr std::ptrdiff_t kLargeWaitingMax = 2;  // jobs before one whose file is larger than any other body
+
+constexpr int64_t kDryRunKeptUs = 300'000'000;
+
+std::string PathOfReconciliations(const Call& call) {
+  return call.ledger.empty() ? kPath : absl::StrCat("/v1/ledgers/", call.ledger, "/audit/reconciliations");
+}
+
+/// No id that a client chooses has a tilde, so a ledger's routes can neither see nor take the ids of others.
+std::string IdSuffixOf(const Call& call) { return call.ledger.empty() ? "" : "~" + call.ledger; }
+
+LedgerKey ReadAccountParameter(const Call& call, std::vector<FieldError>* errors) {
+  const std::string* account = call.Parameter("account");
+  if (account != nullptr && IsLongId(*account)) return {call.ledger, *account};
+  errors->push_back(WrongParameter("account", "must be the id of an account"));
+  return {};
+}
+
+void AppendStatementSummary(const audit::KeptJob& kept, std::string* out) {
+  JsonFields to(out);
+  AddTime(to.Text("id", kept.job.id), "created_at", kept.job.created_at_us);
+  to.Text("first_day", files::DayText(kept.period.first)).Text("last_day", files::DayText(kept.period.last));
+  if (kept.open_items.has_value()) to.Number("open_items", *kept.open_items);
+}
 
 KeyStoreAccess KeyStoreOf(const ApiContext& context) {
   return {context.service, context.clock, context.vault, context.cluster_id};
@@ -45,10 +74,11 @@ absl::StatusOr<HttpResponse> BegunAndKept(const Call& call, const Digest& reques
   const absl::StatusOr<audit::KeptJob> kept = all.Find(call.id);
   if (!kept.ok()) return kept.status();
   if (kept->request != request) return ProblemAt(ApiCode::kIdempotencyConflict, call.path);
-  return RenderStarted({kept->job, true}, absl::StrCat(kPath, "/", call.id));
+  return RenderStarted({kept->job, true}, absl::StrCat(call.path, "/", call.id));
 }
 
 absl::StatusOr<HttpResponse> ReadKept(const Call& call, audit::KeptReconciliations& all) {
+  all.LimitTo(call.ledger);
   absl::StatusOr<audit::KeptJob> kept = all.Find(call.id);
   absl::StatusOr<audit::Worksheet> sheet = kept.ok() ? all.LoadUnexpired(call.id) : kept.status();
   if (!sheet.ok()) return sheet.status();
@@ -70,7 +100,7 @@ absl::StatusOr<audit::Documents> RunReconciliation(const KeyStoreAccess& access,
       ReconcileBooks(access.service, access.clock, keys, std::move(request), run);
   if (!books.ok()) return books.status();
   // The job table must not keep text that expires.
-  if (keys.was_used()) return audit::Documents();
+  if (keys.was_used() && !books->request.dry_run) return audit::Documents();
   return RenderReconciliation(*books);
 }
 
@@ -85,22 +115,24 @@ std::optional<HttpResponse> RejectRetention(const ApiContext& context, const Cal
 Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation parsed) {
   if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
   ReconciliationRequest request = std::move(parsed.request);
-  const auto retention_us = static_cast<int64_t>(request.retention_s) * 1'000'000;
+  int64_t retention_us = static_cast<int64_t>(request.retention_s) * 1'000'000;
   if (std::optional<HttpResponse> rejected =
           retention_us == 0 ? std::nullopt : RejectRetention(context, call))
     co_return *std::move(rejected);
+  if (request.dry_run)
+    retention_us = retention_us == 0 ? kDryRunKeptUs : std::min(retention_us, kDryRunKeptUs);
   const Digest meaning = request.digest;
   request.who = call.permit.key_name;
   request.created_at_us = context.clock.WallMicros();
   call.route = RouteId::kPostReconciliation;
-  call.path = kPath;
+  call.path = PathOfReconciliations(call);
   call.body.clear();
   std::optional<HttpResponse> differs = SettleId(call, &request.id);
   if (differs.has_value()) co_return *std::move(differs);
-  if (request.id.empty()) {
-    request.id = context.ids.Uuid7(context.clock.WallMicros());
+  if (request.id.empty() || request.dry_run) {
+    request.id = context.ids.Uuid7(context.clock.WallMicros()) + IdSuffixOf(call);
   } else {
-    call.id = request.id;
+    call.id = request.id += IdSuffixOf(call);
     HttpResponse begun = co_await JobAnywhere(context, call, meaning);
     if (begun.status == 202 || begun.status == 409) co_return begun;
     Errand find = OnStored(context, std::bind_front(BegunAndKept, call, meaning));
@@ -108,13 +140,14 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
     if (kept.status != 404) co_return kept;
   }
   const std::string id = request.id;
-  const std::string path = absl::StrCat(kPath, "/", id);
+  const std::string path = absl::StrCat(call.path, "/", id);
 
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
       &AccountService::ReadAccount, request.account, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
   if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
   request.asset = read->account->spec.asset;
+  request.opened_at = read->account->opened_at;
   const bool crowded = std::ranges::count(context.jobs.List(kKind), audit::JobState::kWaiting,
                                           &audit::JobView::state) >= kLargeWaitingMax;
   if (crowded && request.csv.size() > limits::kBodyBytesMax)
@@ -130,6 +163,19 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   // The message of a failure can quote the file.
   if (retention_us != 0) context.jobs.ExpireAfter(kKind, id, retention_us);
   co_return RenderStarted(*job, path);
+}
+
+Task<absl::StatusOr<int64_t>> ReadDayOfTransfer(ApiContext& context, Call call) {
+  const std::optional<std::string> id = TransactionOfTransfer(call.id);
+  if (!id.has_value()) co_return absl::NotFoundError("");
+  const absl::StatusOr<TransferRead> read = co_await context.node.Ask(
+      &PaymentService::ReadTransaction, LedgerKey{call.ledger, *id}, std::string(), call.deadline);
+  if (!read.ok()) co_return read.status();
+  const std::optional<size_t> leg = FindTransfer(read->transaction, call.id);
+  if (!leg.has_value()) co_return absl::NotFoundError("");
+  co_return NamedDate(read->transaction.transfers[*leg], Calendar())
+      .value_or(Calendar().DateOf(read->result.committed_at))
+      .value;
 }
 
 }  // namespace
@@ -160,9 +206,11 @@ Task<HttpResponse> PostDecisions(ApiContext& context, Call call) {
     decision.who = call.permit.key_name;
     decision.at_us = context.clock.WallMicros();
   }
-  Errand decide = OnStored(context, [id = call.id, decisions](audit::KeptReconciliations& all) {
-    return Kept(all.Decide(id, decisions));
-  });
+  Errand decide =
+      OnStored(context, [id = call.id, ledger = call.ledger, decisions](audit::KeptReconciliations& all) {
+        all.LimitTo(ledger);
+        return Kept(all.Decide(id, decisions));
+      });
   HttpResponse response = co_await RunWritingErrand(context, call.path, std::move(decide));
   co_return response;
 }
@@ -177,12 +225,65 @@ Task<HttpResponse> GetReconciliations(ApiContext& context, Call call) {
 
 // What a node has in memory lacks later decisions.
 Task<HttpResponse> GetReconciliation(ApiContext& context, Call call) {
-  const std::optional<audit::JobView> own = context.jobs.Find(kKind, call.id);
-  if (own.has_value() && own->state != audit::JobState::kDone) co_return RenderJob(*own, call);
+  call.route = RouteId::kReadReconciliation;
+  const bool sees_job = call.id.ends_with(IdSuffixOf(call));
+  const std::optional<audit::JobView> own = sees_job ? context.jobs.Find(kKind, call.id) : std::nullopt;
+  // Other nodes call a job done as soon as its result is stored, which is a little before it ends here.
+  const bool runs_here = own.has_value() && own->state == audit::JobState::kRunning;
+  if (own.has_value() && own->state != audit::JobState::kDone && !runs_here) co_return RenderJob(*own, call);
   Errand read = OnStored(context, std::bind_front(ReadKept, call));
   HttpResponse kept = co_await RunErrand(context, call.path, std::move(read));
-  if (kept.status != 404) co_return kept;
+  if (own.has_value() && runs_here && kept.status != 200) co_return RenderJob(*own, call);
+  if (kept.status != 404 || !sees_job) co_return kept;
   HttpResponse response = co_await JobAnywhere(context, std::move(call));
+  co_return response;
+}
+
+Task<HttpResponse> GetAccountReconciliations(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  const LedgerKey account = ReadAccountParameter(call, &errors);
+  const size_t limit = ReadLimit(call, &errors);
+  const uint64_t below =
+      call.Parameter("cursor") == nullptr ? UINT64_MAX : ParseUint64(*call.Parameter("cursor")).value_or(0);
+  if (below == 0) errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page"));
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  Errand list = OnStored(context, [=](audit::KeptReconciliations& all) -> absl::StatusOr<HttpResponse> {
+    const absl::StatusOr<std::vector<audit::KeptJob>> kept = all.ListOf(account, below, limit);
+    if (!kept.ok()) return kept.status();
+    const bool has_more = !kept->empty() && kept->back().number > 1;
+    HttpResponse page;
+    JsonFields(&page.body)
+        .List("data", *kept, AppendStatementSummary)
+        .Flag("has_more", has_more)
+        .TextOrNull("next_cursor", has_more ? absl::StrCat(kept->back().number) : "");
+    return page;
+  });
+  HttpResponse response = co_await RunErrand(context, call.path, std::move(list));
+  co_return response;
+}
+
+Task<HttpResponse> GetTransferReconciliation(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  const LedgerKey account = ReadAccountParameter(call, &errors);
+  const std::string* date = call.Parameter("date");
+  if (date != nullptr && !files::ParseIsoDay(*date).has_value())
+    errors.push_back(WrongParameter("date", "must be a date such as 2026-03-31"));
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  absl::StatusOr<int64_t> near = date == nullptr ? 0 : files::ParseIsoDay(*date).value_or(0);
+  if (date == nullptr) near = co_await ReadDayOfTransfer(context, call);
+  if (!near.ok()) co_return ReadProblem(near.status(), ApiCode::kTransferNotFound, call.path);
+  const int64_t day = *near;  // a calendar or a time zone moves it by up to two
+  Errand find = OnStored(
+      context,
+      [account, day, transfer = call.id](audit::KeptReconciliations& all) -> absl::StatusOr<HttpResponse> {
+        const absl::StatusOr<audit::Worksheet> current =
+            audit::KeptReconciliations::OfAccount(all, account).LoadCurrent({day - 2, day + 2});
+        if (!current.ok()) return current.status();
+        HttpResponse found;
+        found.body = RenderTransferStatus(*current, transfer);
+        return found;
+      });
+  HttpResponse response = co_await RunErrand(context, call.path, std::move(find));
   co_return response;
 }
 

@@ -68,4 +68,11 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
   co_return RefuseForeignAccounts(read->transaction, call);
 }
 
+std::optional<size_t> FindTransfer(const Transaction& transaction, const std::string& id) {
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    if (transaction.transfers[i].id == id) return i;
+  }
+  return std::nullopt;
+}
+
 }  // namespace paxledger

@@ -24,4 +24,7 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call);
 Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call,
                                                         std::string original);
 
+/// The position of the transfer with that id in the transaction, if it has one.
+std::optional<size_t> FindTransfer(const Transaction& transaction, const std::string& id);
+
 }  // namespace paxledger

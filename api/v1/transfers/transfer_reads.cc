@@ -10,6 +10,7 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
 #include "api/v1/transfers/explanations.h"
+#include "api/v1/transfers/outcomes.h"
 #include "base/level.h"
 #include "base/status/cause.h"
 #include "base/text/fields.h"
@@ -48,14 +49,6 @@ Task<absl::StatusOr<RelatedPage>> ReadRelatedOf(ApiContext& context, const Call&
   absl::StatusOr<RelatedPage> page =
       co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   co_return page;
-}
-
-/// The transfer of that name within the transaction; nullopt: it has none.
-std::optional<size_t> FindTransfer(const Transaction& transaction, const std::string& id) {
-  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
-    if (transaction.transfers[i].id == id) return i;
-  }
-  return std::nullopt;
 }
 
 /// A dry run reads the id, and calls it cancelled if it has no outcome.

@@ -73,7 +73,7 @@ export abstract class ClientOperations {
   /**
    * Reconcile a bank statement file. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body is
    * the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2. It can be up to 64 MiB, with any `Content-Type`.
-   * Lines that the previous statement left open are carried over.
+   * The file joins the account's register, and the result has all open items.
    * `POST /v1/audit/statements`
    */
   async reconcileFile(file: Uint8Array, query: Query<"reconcileFile">, options?: CallOptions): Promise<Written<Result<"reconcileFile">>> {
@@ -122,9 +122,10 @@ export abstract class ClientOperations {
   }
 
   /**
-   * Start an audit. Requires the scope `audit:run`. Starts a job that reads all journals and writes a report. Poll the `Location`
-   * for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key` becomes the job's id. Repeating the
-   * key in any data centre returns the same job, as long as the job's node is reachable and still has it.
+   * Start an audit. Requires the scope `audit:run`. Starts a job that audits what was added since the node's last report, and
+   * writes a new one. Poll the `Location` for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key`
+   * becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's node is reachable and
+   * still has it.
    * `POST /v1/audit/reports`
    */
   async runAudit(options?: CallOptions): Promise<Written<Result<"runAudit">>> {
@@ -179,6 +180,43 @@ export abstract class ClientOperations {
    */
   async readAuditClassSums(shard: number, query: Query<"readAuditClassSums">, options?: CallOptions): Promise<Buffer> {
     return await perform(this.calls, { method: "GET", path: `/v1/audit/class-sums/${segment(shard)}`, identity: "itself", shape: "any", binary: true, query }, options);
+  }
+
+  /**
+   * List a replica's indexes. Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#index-probes`).
+   * The replica first posts all transfers that were acknowledged before the request.
+   * `GET /v1/audit/indexes/{shard}`
+   */
+  async readAuditIndexes(shard: number, query: Query<"readAuditIndexes"> = {}, options?: CallOptions): Promise<Buffer> {
+    return await perform(this.calls, { method: "GET", path: `/v1/audit/indexes/${segment(shard)}`, identity: "itself", shape: "any", binary: true, query }, options);
+  }
+
+  /**
+   * Read checksums of a replica's index. Requires the scope `audit:read`. The body names up to 1,000 ranges of an index
+   * (`docs/internals/formats.md#index-probes`). The auditor compares the checksums with its own. Nothing is changed.
+   * `POST /v1/audit/indexes/{shard}`
+   */
+  async probeAuditIndex(shard: number, file: Uint8Array, query: Query<"probeAuditIndex"> = {}, options?: CallOptions): Promise<Buffer> {
+    return await perform(this.calls, { method: "POST", path: `/v1/audit/indexes/${segment(shard)}`, identity: "itself", shape: "any", reads: true, binary: true, upload: file, query }, options);
+  }
+
+  /**
+   * Rebuild a replica's index. Requires the scope `cluster:write`. The replica discards the index, and builds it again in the
+   * background. It copies the index `transfers` from another replica, together with the shard's state. Returns 404 if the replica
+   * has no such index.
+   * `POST /v1/cluster/shards/{shard}/reindex`
+   */
+  async rebuildIndex(shard: number, body: Body<"rebuildIndex">, options?: CallOptions): Promise<Written<Result<"rebuildIndex">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/cluster/shards/${segment(shard)}/reindex`, identity: "none", shape: "object", body }, options);
+  }
+
+  /**
+   * Start an audit from the first entry. Requires the scope `audit:run`. Works like `POST /v1/audit/reports`, but builds on no
+   * earlier report, and checks all of every index.
+   * `POST /v1/audit/full-reports`
+   */
+  async runFullAudit(options?: CallOptions): Promise<Written<Result<"runFullAudit">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/audit/full-reports`, identity: "header", shape: "resource", accepts202: true, body: {} }, options);
   }
 
   /**
@@ -885,6 +923,55 @@ export abstract class LedgerOperations {
   /** Like `listTransactions`, but yields the items of all pages. */
   iterTransactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): AsyncGenerator<Result<"listTransactions">["data"][number]> {
     return iterate(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transactions`, identity: "itself", shape: "list", work: 3, query }, options);
+  }
+
+  /**
+   * Reconcile a statement file in one ledger. Requires the scope `audit:run`. Works like `POST /v1/audit/statements`. A key that
+   * is limited to this ledger can use it.
+   * `POST /v1/ledgers/{ledger}/audit/statements`
+   */
+  async reconcileLedgerFile(file: Uint8Array, query: Query<"reconcileLedgerFile">, options?: CallOptions): Promise<Written<Result<"reconcileLedgerFile">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/audit/statements`, identity: "header", shape: "resource", accepts202: true, upload: file, query }, options);
+  }
+
+  /**
+   * List an account's reconciliations. Requires the scope `audit:read`. Returns the statements of the account's register. The
+   * first is the newest upload, whose result has all open items.
+   * `GET /v1/ledgers/{ledger}/audit/reconciliations`
+   */
+  async listAccountReconciliations(query: Query<"listAccountReconciliations">, options?: CallOptions): Promise<Result<"listAccountReconciliations">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/audit/reconciliations`, identity: "itself", shape: "list", query }, options);
+  }
+
+  /** Like `listAccountReconciliations`, but yields the items of all pages. */
+  iterAccountReconciliations(query: Query<"listAccountReconciliations">, options?: CallOptions): AsyncGenerator<Result<"listAccountReconciliations">["data"][number]> {
+    return iterate(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/audit/reconciliations`, identity: "itself", shape: "list", query }, options);
+  }
+
+  /**
+   * Get a ledger's reconciliation. Requires the scope `audit:read`. Works like `GET /v1/audit/reconciliations/{id}`.
+   * `GET /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}`
+   */
+  async readLedgerReconciliation(reconciliationId: string, options?: CallOptions): Promise<Result<"readLedgerReconciliation">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/audit/reconciliations/${segment(reconciliationId)}`, identity: "itself", shape: "resource" }, options);
+  }
+
+  /**
+   * Resolve open lines of a ledger's reconciliation. Requires the scope `audit:run`. Works like `POST
+   * /v1/audit/reconciliations/{id}/decisions`.
+   * `POST /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions`
+   */
+  async decideInLedger(reconciliationId: string, body: Body<"decideInLedger">, options?: CallOptions): Promise<Written<Result<"decideInLedger">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/audit/reconciliations/${segment(reconciliationId)}/decisions`, identity: "none", shape: "object", body }, options);
+  }
+
+  /**
+   * Check whether a transfer is reconciled. Requires the scope `audit:read`. Returns the transfer's state in the register of
+   * `account`, with all decisions so far.
+   * `GET /v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation`
+   */
+  async readTransferReconciliation(transferId: string, query: Query<"readTransferReconciliation">, options?: CallOptions): Promise<Result<"readTransferReconciliation">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transfers/${segment(transferId)}/reconciliation`, identity: "itself", shape: "object", query }, options);
   }
 
   /**

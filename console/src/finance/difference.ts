@@ -7,13 +7,22 @@ export type Line = Schemas["TheirLine"] | Schemas["OurLine"];
 export type Group = Schemas["ReconciledGroup"];
 export type Kind = "open" | "proposed" | "decided" | "matched";
 
+const DAY_MS = 86_400_000;
+
+/** Days from an open item's oldest line to the end of the account's latest statement. */
+export function ageOf({ there, here }: Group, result: Schemas["ReconciliationResult"]): number {
+  return Math.max(0, ...[...there, ...here].map(({ date }) => (Date.parse(result.as_of ?? result.last_day) - Date.parse(date)) / DAY_MS));
+}
+
 export function groupsOf(result: Schemas["ReconciliationResult"]): Record<Kind, Group[]> {
   const ofPair = ({ there, here }: Schemas["ReconciledPair"]): Group => ({ rule: "", there: [there], here: [here] });
   const open = [
     ...result.differing.map(ofPair),
     ...result.missing_here.map((line) => ({ rule: "", there: [line], here: [] })),
     ...result.missing_there.map((line) => ({ rule: "", there: [], here: [line] })),
-  ];
+    ...(result.in_transit ?? []).map((line) => ({ rule: "in_transit", there: [], here: [line] })),
+    ...(result.balance_items ?? []).map((line) => ({ rule: "balance", there: [line], here: [] })),
+  ].sort((a, b) => ageOf(b, result) - ageOf(a, result));
   return { open, proposed: result.proposed ?? [], decided: result.decided ?? [], matched: [...result.matched.map(ofPair), ...(result.groups ?? [])] };
 }
 

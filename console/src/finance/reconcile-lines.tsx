@@ -13,7 +13,7 @@ import { Text } from "../parts/text";
 import { amountText, counted } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
 import { useBooking } from "./book-line";
-import { differenceOf, type Group, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
+import { ageOf, differenceOf, type Group, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
 import { LongTable, once } from "./parts";
 
 type Decision = Schemas["Decisions"]["decisions"][number];
@@ -33,12 +33,13 @@ const CAPTIONS = {
   open: "Select lines to match or explain.",
   proposed: "The amounts and dates match, but no reference confirms the match.",
   decided: "Decisions still apply when you compare the statement again.",
-  matched: "These lines match by reference and amount.",
+  matched: "These lines match by a reference or an id.",
 };
 
 const keyOf = (group: Group) => JSON.stringify(namesOf([group]));
 
-function standing({ there: [theirs], here: [ours] }: Group): string {
+function standing({ rule, there: [theirs], here: [ours] }: Group): string {
+  if (rule) return rule === "balance" ? "Balances differ" : "In transit";
   if (!theirs || !ours) return theirs ? "Bank only" : "Ledger only";
   return theirs.amount === ours.amount && theirs.side === ours.side ? "Dates differ" : "Amounts differ";
 }
@@ -139,9 +140,10 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
         empty={EMPTY[kind]}
         columns={[
           kind === "open" && { head: "Reason", cell: (group) => (decides ? pick(group) : standing(group)) },
+          kind === "open" && { head: "Age", numeric: true, cell: (group) => counted(ageOf(group, result), "day") },
           { head: "Bank", cell: ({ there }) => list(there) },
           { head: "Ledger", cell: ({ here }) => list(here) },
-          (kind === "open" || kind === "decided") && { head: "Difference", numeric: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
+          kind !== "proposed" && { head: "Difference", numeric: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
           kind === "decided" && {
             head: "Decision",
             cell: ({ rule, why, who, decided_at }) => (
@@ -150,9 +152,9 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
               </>
             ),
           },
-          kind === "open" && may("transfers:post", "transfers:read") && { head: "Actions", cell: ({ there: [line], here }) => line && here.length === 0 && booking.button(line) },
+          kind === "open" && may("transfers:post", "transfers:read") && { head: "Actions", cell: ({ rule, there: [line], here }) => !rule && line && here.length === 0 && booking.button(line) },
           decides && kind === "proposed" && { head: "Actions", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
-          decides && kind === "decided" && { head: "Actions", cell: (group) => action("Reopen", "reopen", [group]) },
+          decides && (kind === "decided" || kind === "matched") && { head: "Actions", cell: (group) => action("Reopen", "reopen", [group]) },
         ]}
       />
       {decides && kind === "proposed" && groups.length > 1 && <div class="actions">{action(`Accept all ${counted(groups.length, "proposal")}`, "match", groups, true)}</div>}

@@ -17,6 +17,7 @@ import { inWords, parseMapping } from "./mapping";
 import { Kinds } from "./parts";
 import { comparisonOf, useCompare } from "./reconcile-form";
 import { Lines } from "./reconcile-lines";
+import { BalanceProof, OpenItemsByAge } from "./reconcile-proof";
 
 /** The account's normal side, and the ledger's current values for the balances that the statement gives. */
 export interface LedgerBalances {
@@ -50,7 +51,8 @@ function verdict({ result, balances: { side } }: Props, groups: Record<Kind, Gro
   const money = (minor: bigint) => amountText(minor < 0n ? -minor : minor, result.asset);
   const [open, decided] = [differenceOf(groups.open, side), differenceOf(groups.decided, side)];
   const gap = end && end.bank - end.ledger;
-  const rest = gap === undefined ? 0n : gap - open - decided;
+  // A proof accounts for the whole difference, or lists the rest as an open item.
+  const rest = gap === undefined || result.proof ? 0n : gap - open - decided;
   const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the ledger`;
   const lead = [
     decided !== 0n && `On the explained lines, ${more(decided)}.`,
@@ -59,8 +61,9 @@ function verdict({ result, balances: { side } }: Props, groups: Record<Kind, Gro
     groups.open.length > 0 && groups.proposed.length > 0 && `${counted(groups.proposed.length, "proposed match also needs", "proposed matches also need")} your review.`,
   ].filter(Boolean).join(" ");
   const count = groups.open.length;
+  if (count > 0 && result.explained) return { lead, tone: "good", title: `The statement matches the ledger, and ${counted(count, "transfer is", "transfers are")} in transit.` };
   if (count > 0 && open === 0n) return { lead, title: `${counted(count, "line is", "lines are")} open, with a net difference of zero.` };
-  if (count > 0 && gap === open) return { lead: `${more(open).replace("t", "T")}. ${lead}`, title: `${counted(count, "line explains", "lines explain")} the whole difference of ${money(open)}.` };
+  if (count > 0 && gap === open && !result.balance_items?.length) return { lead: `${more(open).replace("t", "T")}. ${lead}`, title: `${counted(count, "line explains", "lines explain")} the whole difference of ${money(open)}.` };
   if (count > 0) return { lead, title: `${counted(count, "line is", "lines are")} open. On open lines, ${more(open)}.` };
   if (groups.proposed.length > 0) return { lead, title: `No lines are open, but ${counted(groups.proposed.length, "proposed match needs", "proposed matches need")} your review.` };
   if (!result.explained || rest !== 0n) return { lead, tone: "wait", title: "No lines are open, but the balances do not match." };
@@ -104,6 +107,8 @@ export function Result(props: Props) {
           ]}
         />
       </div>
+      {result.proof && <div class="summary"><BalanceProof proof={result.proof} asset={asset} /></div>}
+      {groups.open.length > 0 && <div class="summary"><OpenItemsByAge open={groups.open} result={result} side={balances.side} /></div>}
       <Kinds kinds={KINDS.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
       <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={balances.side} zone={zone} />
       <div class="actions close">

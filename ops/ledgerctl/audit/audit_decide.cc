@@ -13,6 +13,7 @@
 #include "ops/ledgerctl/cli/await_job.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/pages.h"
+#include "ops/ledgerctl/cli/terminal.h"
 
 namespace paxledger {
 namespace {
@@ -60,7 +61,8 @@ std::vector<std::pair<Words, Words>> Accepted(const Arguments& arguments, const 
   return accepted;
 }
 
-absl::Status Decide(const Arguments& arguments, Client& client, const boost::json::object& result) {
+absl::Status Decide(const Arguments& arguments, Client& client, const std::string& path,
+                    const boost::json::object& result) {
   const std::string& verb = arguments.positional()[1];
   const auto groups =
       verb == "accept"
@@ -78,30 +80,40 @@ absl::Status Decide(const Arguments& arguments, Client& client, const boost::jso
         .TextList("here", lines.second)
         .TextIfAny("why", arguments.Get("why"));
   });
-  return PostRecord(client, ReconciliationPath(arguments.positional()[0]) + "/decisions", std::move(body));
+  return PostRecord(client, path + "/decisions", std::move(body));
 }
 
 ExitCode Run(const Arguments& arguments) {
   const Words& words = arguments.positional();
-  if (words.size() == 2 && words[1] == "explain" && arguments.Get("why").empty())
-    return ReportUsage(kName, files::Question("explain needs --why"));
+  if (words.size() == 2 && files::Listed(words[1], "explain withdraw") && arguments.Get("why").empty())
+    return ReportUsage(kName, files::Question(words[1], " needs --why"));
   const absl::Status max = CheckResultFlags(arguments);
   const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const auto read = [&] {
-    return ReadObject(
-        (*client)->Call({.target = ReconciliationPath(words[0]), .server_deadline = absl::Seconds(25)}));
-  };
-  absl::StatusOr<boost::json::object> job = read();
+  std::string path = ReconciliationPath(words[0]);
+  const auto read = [&] { return (*client)->Call({.target = path, .server_deadline = absl::Seconds(25)}); };
+  ClientAnswer answer = read();
+  if (answer.http_status == 403) {  // the key may be limited to the ledger
+    path = ReconciliationPath(words[0], arguments.Get("ledger"));
+    answer = read();
+  }
+  absl::StatusOr<boost::json::object> job = ReadObject(answer);
   if (job.ok() && !IsDone(*job))
     job = files::Unreadable("the reconciliation has no result: its status is ", JsonText(*job, "status"));
   if (job.ok() && words.size() == 2) {
-    const absl::Status decided = Decide(arguments, **client, JsonObject(*job, "result"));
+    const absl::Status decided = Decide(arguments, **client, path, JsonObject(*job, "result"));
     if (!decided.ok()) return ReportFailure(kName, decided);
-    job = read();
+    if (words[1] == "withdraw") {
+      arguments.Given("json")
+          ? WriteJson(R"({"withdrawn":true})")
+          : Say("withdrawn: the next reconciliation of the account does not include this statement\n");
+      return ExitCode::kOk;
+    }
+    job = ReadObject(read());
     if (!job.ok()) job = UnreadAfterWrite(job.status());
   }
-  return job.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportFailure(kName, job.status());
+  return job.ok() ? ShowReconciliation(kName, arguments, **client, *job, path)
+                  : ReportFailure(kName, job.status());
 }
 
 }  // namespace
@@ -123,6 +135,7 @@ CliCommand AuditDecideCommand() {
               {"ID match", "lines transfers why max csv html", Run},
               {"ID explain", "lines transfers why max csv html", Run},
               {"ID reopen", "lines transfers why max csv html", Run},
+              {"ID withdraw", "why", Run},
           }};
 }
 

@@ -18,6 +18,7 @@ class HttpsPages : public audit::PageSource {
   HttpsPages(Client& client, size_t endpoint) : client_(client), endpoint_(endpoint) {}
   std::vector<absl::StatusOr<std::string>> Read(const std::vector<audit::PageWish>& wishes) override;
   void Pause() override;
+  bool has_indexes() const override { return true; }
 
   /// A page that needs an unavailable archive is then kDataLoss at once.
   void DoNotWaitForArchive() { waits_for_archive_ = false; }

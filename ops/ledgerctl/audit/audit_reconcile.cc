@@ -29,7 +29,7 @@ Usage: ledgerctl audit reconcile FILE --account ID [flags]
 
 FILE is CSV, TSV, XLSX, camt, MT940, OFX or BAI2. Lines are matched by end-to-end id and reference, one to one and one to many.
 A match by amount and day alone is only proposed: confirm it with `ledgerctl audit decide`.
-Open items are carried over to the next statement. Reconciling the same period again replaces the earlier attempt.
+The result has all open items of the account. Files may overlap, repeat and come in any order.
 
 Columns are detected by their names. To choose them yourself, give a TEMPLATE such as '{booking}-{number}'.
 An empty template means that there is no such column. See docs/guides/reconciliation.md.
@@ -57,10 +57,15 @@ std::vector<Flag> ReconcileFlags() {
            {"opposite", "", "",
             "treat the statement's credits as debits, for an account that mirrors the bank's"},
            {"days", "NUMBER", "3", "the most days that the dates of a match may differ by"},
-           {"from", "TIME", "", "the start of the period (default: that of the statement)"},
-           {"until", "TIME", "", "the end of the period (default: that of the statement)"},
+           {"from", "TIME", "", "the first day of the period (default: that of the statement)"},
+           {"until", "TIME", "", "the last day of the period (default: that of the statement)"},
            {"retention", "DURATION", "",
             "erase the statement's text after this time, such as 90d (default: never)"},
+           {"tolerance", "AMOUNT", "", "match amounts that differ by up to this much, such as 0.05"},
+           {"group-by", "FIELD", "", "match transfers with the same value of this metadata field together"},
+           {"transit-days", "NUMBER", "",
+            "an open transfer is in transit, and not missing, until it is this many days old"},
+           {"dry-run", "", "", "show the result, and store nothing"},
            {"alone", "", "", "carry no open items over from earlier statements, or to later ones"}}));
 }
 
@@ -111,23 +116,34 @@ std::string JsonBody(const Arguments& arguments, UploadNumbers numbers, const st
 
 ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers numbers,
                     const files::Mapping& mapping, const std::string& file) {
-  std::string target =
-      files::Cat("/v1/audit/statements?days_apart_max=", numbers.days, "&mapping=", UrlEncode(mapping.Text()),
-                 arguments.Given("opposite") ? "&perspective=opposite" : "",
-                 arguments.Given("alone") ? "&alone=true" : "");
-  for (const char* name : {"ledger", "account", "from", "until"}) {
-    if (!arguments.Get(name).empty()) target += files::Cat("&", name, "=", UrlEncode(arguments.Get(name)));
+  std::string query = files::Cat(
+      "/audit/statements?days_apart_max=", numbers.days, "&mapping=", UrlEncode(mapping.Text()),
+      arguments.Given("opposite") ? "&perspective=opposite" : "",
+      arguments.Given("alone") ? "&alone=true" : "", arguments.Given("dry-run") ? "&dry_run=true" : "");
+  for (std::string name : {"account", "from", "until", "tolerance", "group-by", "transit-days"}) {
+    std::string value = arguments.Get(name);
+    if (files::Listed(name, "from until") && ParseTime(value + "T00:00:00Z").has_value())
+      value += "T00:00:00Z";
+    std::ranges::replace(name, '-', '_');
+    if (!value.empty()) query += files::Cat("&", name, "=", UrlEncode(value));
   }
-  if (numbers.retention_s != 0) target += files::Cat("&retention_seconds=", numbers.retention_s);
+  if (numbers.retention_s != 0) query += files::Cat("&retention_seconds=", numbers.retention_s);
   // 202 is the answer here, and nothing that has to be asked again.
-  ClientAnswer started = CallAtLiveEndpoint(client, {.method = HttpMethod::kPost,
-                                                     .target = target,
-                                                     .body = file,
-                                                     .repeat = Repeat::kNever,
-                                                     .timeout = kUpload,
-                                                     .server_deadline = kUpload,
-                                                     .content_type = "application/octet-stream"});
-  if (ProblemCode(started.body) != "not_found") return started;
+  const std::string ledger = UrlEncode(arguments.Get("ledger"));
+  ClientRequest request{.method = HttpMethod::kPost,
+                        .target = files::Cat("/v1", query, "&ledger=", ledger),
+                        .body = file,
+                        .repeat = Repeat::kNever,
+                        .timeout = kUpload,
+                        .server_deadline = kUpload,
+                        .content_type = "application/octet-stream"};
+  ClientAnswer started = CallAtLiveEndpoint(client, request);
+  if (started.http_status == 403) {  // the key may be limited to the ledger
+    request.target = files::Cat("/v1/ledgers/", ledger, query);
+    ClientAnswer in_ledger = CallAtLiveEndpoint(client, std::move(request));
+    return ProblemCode(in_ledger.body) == "not_found" ? started : in_ledger;
+  }
+  if (ProblemCode(started.body) != "not_found" || arguments.Given("dry-run")) return started;
   Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
   return client.Call({.method = HttpMethod::kPost,
                       .target = "/v1/audit/reconciliations",
@@ -172,7 +188,9 @@ ExitCode Run(const Arguments& arguments) {
   if (!found.empty()) Complain("reading: detected the columns%s\n", found);
   mapping->Propose(used);
   status = SaveMapping(arguments, mapping->Text());
-  return status.ok() ? ShowReconciliation(kName, arguments, **client, *job) : ReportReading(kName, status);
+  return status.ok()
+             ? ShowReconciliation(kName, arguments, **client, *job, ReconciliationPath(JsonText(*job, "id")))
+             : ReportReading(kName, status);
 }
 
 }  // namespace

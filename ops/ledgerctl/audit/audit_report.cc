@@ -16,7 +16,7 @@ constexpr char kHelp[] = R"(Run an audit on a server and store its report.
 
 Usage: ledgerctl audit report [flags]
 
-The server audits its own data centre. The command waits and prints the verdict.
+The server audits what was added since its last report. The command waits and prints the verdict.
 The report stays available at /v1/audit/reports/{id}. See docs/guides/audit.md.
 
 Examples:
@@ -37,6 +37,7 @@ std::vector<Flag> ReportFlags() {
   return WithConnectionFlags({{"html", "FILE", "", "write the report to this file as HTML"},
                               {"csv", "FILE", "", "write the report to this file as CSV"},
                               kOnlyLedgerFlag,
+                              {"full", "", "", "replay the whole journal, and check all of every index"},
                               {"wait", "DURATION", "10m", "how long to wait for the report"}});
 }
 
@@ -75,6 +76,7 @@ void Print(const std::string& id, const boost::json::object& report) {
   for (const boost::json::value& what : JsonArray(report, "not_checked")) {
     if (what.is_string()) Say("not checked: %s\n", std::string(what.get_string()));
   }
+  if (report.contains("builds_on")) Say("builds on: %s\n", JsonText(report, "builds_on"));
   Say("report: %s\nverdict: %s\n", id, JsonText(report, "verdict"));
 }
 
@@ -84,14 +86,17 @@ ExitCode CodeOf(const std::string& verdict) {
 }
 
 ExitCode Run(const Arguments& arguments) {
+  if (arguments.Given("full") && arguments.Given("only-ledger"))
+    return ReportUsage(kName, absl::InvalidArgumentError("--full is only for a report of the whole cluster"));
   const absl::StatusOr<absl::Duration> wait = arguments.GetDuration("wait");
   if (!wait.ok()) return ReportUsage(kName, wait.status());
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  const ClientAnswer begun = CallAtLiveEndpoint(**client, {.method = HttpMethod::kPost,
-                                                           .target = AuditReportsPath(arguments),
-                                                           .body = "{}",
-                                                           .repeat = Repeat::kNever});
+  const ClientAnswer begun = CallAtLiveEndpoint(
+      **client, {.method = HttpMethod::kPost,
+                 .target = arguments.Given("full") ? "/v1/audit/full-reports" : AuditReportsPath(arguments),
+                 .body = "{}",
+                 .repeat = Repeat::kNever});
   if (absl::Status status = AnswerStatus(begun); !status.ok()) return ReportFailure(kName, status);
   const absl::StatusOr<boost::json::object> job = ParseJsonObject(begun.body);
   if (!job.ok()) return ReportFailure(kName, job.status());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "absl/time/clock.h"
 #include "audit/fold/auditor.h"
 #include "audit/fold/findings.h"
@@ -39,6 +40,8 @@ The audit runs on this machine, with code that is independent of the server's. F
   - the accounts match the journal, and no transfer exceeded a limit
   - each id has one outcome, and nothing is captured, voided or refunded twice
   - all shards agree on each transaction and have finished it, unless it is still in progress
+  - balances and statements by day, sums, lookups and search match the journal in every data centre; with --state, the new rows
+    and a rotating share of the others
   - the objects of the archive can be read; with --state, the next 64 in each run
 With --json, the report follows docs/audit-report.schema.json. It has no `replicas`, because only one data centre is read.
 
@@ -63,7 +66,9 @@ Exit codes:
 
 std::vector<Flag> RunFlags() {
   return WithConnectionFlags(
-      {{"data-centre", "NAME", "", "the data centre to audit (default: the first that responds)"},
+      {{"data-centre", "NAME", "",
+        "audit only this data centre (default: the journal of the first that responds, and the indexes of "
+        "all)"},
        {"state", "DIR", "", "save progress here, so that the next audit reads only new entries"},
        {"state-key", "FILE", "",
         "the Ed25519 key (PEM) that signs --state (default: DIR/signing.key, created if missing)"}});
@@ -147,6 +152,11 @@ void PrintTables(const audit::AuditReport& report) {
         audit::TimeText(disk.at_us), disk.node);
   }
   for (const std::string& note : report.not_checked) Say("not checked: %s\n", note);
+  if (const audit::IndexFacts& indexes = report.indexes; !indexes.data_centres.empty()) {
+    Say("indexes in %s: %s of %s rows checked%s\n", absl::StrJoin(indexes.data_centres, ", "),
+        Grouped(indexes.scanned_rows), Grouped(indexes.rows),
+        indexes.new_rows == 0 ? "" : absl::StrCat(", and all ", Grouped(indexes.new_rows), " new ones"));
+  }
   uint64_t transfers = 0;
   uint64_t entries = 0;
   for (const audit::ShardFacts& shard : report.shards) {
@@ -209,6 +219,7 @@ ExitCode RunAudit(const Arguments& arguments) {
       progress.set_total(now.of);
       progress.Show({now.entries, now.findings, 0});
     });
+    if (arguments.Given("data-centre")) auditor.SkipOtherDataCentres();
     report = auditor.Run((*scratch)->saved());
     if (absl::IsDataLoss(report.status()) && !archive_problem.empty()) {
       Complain("%s: %s\n", kName, archive_problem);

@@ -57,6 +57,13 @@ Usage: ledgerctl audit decide ID reopen [flags]
 Examples:
   ledgerctl audit decide "$reconciliation" reopen --lines 17
 )"},
+    {"ledgerctl audit decide withdraw", R"(Take a wrong file out of the account's register.
+
+Usage: ledgerctl audit decide ID withdraw --why TEXT [flags]
+
+Examples:
+  ledgerctl audit decide "$reconciliation" withdraw --why 'Statement of another account'
+)"},
     {"ledgerctl audit proof get", R"(Print a proof that a transfer is in the ledger.
 
 Usage: ledgerctl audit proof get LEDGER TRANSFER [flags]

@@ -41,7 +41,14 @@ std::vector<Object> SideOf(const Object& entry, std::string_view side) {
 uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, TextTable* table) {
   const uint32_t scale = AssetScale(JsonText(result, "asset")).value_or(0);
   uint64_t rows = 0;
-  for (const Object& entry : JsonObjects(result, kind)) {
+  std::vector<Object> entries = JsonObjects(result, kind);
+  for (const char* matches : {"matched", "groups"}) {
+    for (const boost::json::value& match : JsonArray(result, matches)) {
+      if (kind == "tolerance" && match.is_object() && match.get_object().contains("difference"))
+        entries.push_back(match.get_object());
+    }
+  }
+  for (const Object& entry : entries) {
     const std::vector<Object> theirs = SideOf(entry, "there"), ours = SideOf(entry, "here");
     for (size_t i = 0; i < std::max(theirs.size(), ours.size()); ++i) {
       if (++rows > max) continue;
@@ -55,6 +62,22 @@ uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, Text
   return rows;
 }
 
+void PrintProof(const Object& proof) {
+  if (proof.empty()) return;
+  TextTable table({"on " + JsonText(proof, "date"), "amount"});
+  for (const auto& term : proof) {
+    std::string name(term.key());
+    const std::string amount = JsonText(proof, name);
+    if (name == "date" ||
+        (!name.ends_with("_balance") && amount.find_first_not_of("0.") == std::string::npos))
+      continue;
+    std::ranges::replace(name, '_', ' ');
+    table.Add({name, amount});
+  }
+  WriteTable(table);
+  Say("\n");
+}
+
 void Print(const Object& result, uint64_t max) {
   for (const char* told : {"reading", "skipped"}) {
     for (const boost::json::value& line : JsonArray(result, told))
@@ -62,12 +85,14 @@ void Print(const Object& result, uint64_t max) {
   }
   TextTable table({"result", "theirs", "date", "amount", "ours", "date", "amount", "line"});
   uint64_t most = 0;
-  for (const char* kind : {"differing", "missing_here", "missing_there", "proposed"})
+  for (const char* kind :
+       {"differing", "missing_here", "missing_there", "proposed", "in_transit", "tolerance"})
     most = std::max(most, AddRows(result, kind, max, &table));
   if (most > 0) {
     WriteTable(table);
     Say("%s\n", most > max ? "more lines are not shown: use --max 0 to show all" : "");
   }
+  PrintProof(JsonObject(result, "proof"));
   for (const boost::json::value& finding : JsonArray(result, "findings"))
     Say("%s\n", finding.is_string() ? finding.get_string().c_str() : "");
   const auto count = [&](const char* name) {
@@ -80,8 +105,10 @@ void Print(const Object& result, uint64_t max) {
   if (count("decided") != "0") Say("%s decided by a person\n", count("decided"));
   if (result.contains("follows"))
     Say("includes the open items of reconciliation %s\n", JsonText(result, "follows"));
+  if (JsonTrue(result, "dry_run")) Say("dry run: nothing was stored\n");
   if (result.contains("id"))
-    Say("%s %s\n", most > 0 ? "to resolve open items: ledgerctl audit decide" : "saved as",
+    Say("%s %s\n",
+        !JsonTrue(result, "explained") ? "to resolve open items: ledgerctl audit decide" : "saved as",
         JsonText(result, "id"));
 }
 
@@ -101,14 +128,18 @@ absl::Status CheckResultFlags(const Arguments& arguments) {
   return max.status();
 }
 
-std::string ReconciliationPath(std::string_view id) { return "/v1/audit/reconciliations/" + UrlEncode(id); }
+std::string ReconciliationPath(std::string_view id, std::string_view ledger) {
+  if (const size_t tilde = id.find('~'); tilde != std::string_view::npos) ledger = id.substr(tilde + 1);
+  return files::Cat(ledger.empty() ? "/v1" : "/v1/ledgers/", UrlEncode(ledger), "/audit/reconciliations/",
+                    UrlEncode(id));
+}
 
 std::string NameOfLine(const Object& line) {
   return line.contains("name") ? JsonText(line, "name") : files::Cat(JsonInteger(line, "line"));
 }
 
 ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, Client& client,
-                            const Object& job) {
+                            const Object& job, const std::string& path) {
   const Object& result = JsonObject(job, "result");
   const uint64_t max = arguments.GetNumber("max", 0, UINT32_MAX).value_or(0);
   arguments.Given("json") ? WriteJson(ExactJsonText(result)) : Print(result, max == 0 ? UINT64_MAX : max);
@@ -116,9 +147,8 @@ ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, C
     Say("The text of this statement will be erased at %s.\n", JsonText(job, "expires_at"));
   for (const char* form : {"csv", "html"}) {
     if (!arguments.Given(form)) continue;
-    ClientAnswer answer = client.Call({.target = ReconciliationPath(JsonText(job, "id")),
-                                       .accept = files::Cat("text/", form),
-                                       .server_deadline = absl::Seconds(30)});
+    ClientAnswer answer = client.Call(
+        {.target = path, .accept = files::Cat("text/", form), .server_deadline = absl::Seconds(30)});
     absl::Status status = AnswerStatus(answer);
     if (status.ok()) status = WriteSpool(arguments.Get(form), files::Spool(std::move(answer.body)));
     if (!status.ok()) return ReportFailure(name, status);

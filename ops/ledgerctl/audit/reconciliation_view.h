@@ -13,10 +13,10 @@ namespace paxledger {
 std::vector<Flag> WithResultFlags(std::vector<Flag> own);
 /// Errors: kInvalidArgument
 [[nodiscard]] absl::Status CheckResultFlags(const Arguments& arguments);
-std::string ReconciliationPath(std::string_view id);
+std::string ReconciliationPath(std::string_view id, std::string_view ledger = {});
 /// Prints the result of a job that is done, and writes the files that are asked for. kOk only where everything is explained.
 ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, Client& client,
-                            const boost::json::object& job);
+                            const boost::json::object& job, const std::string& path);
 /// Of one of theirs: as a decision names it.
 std::string NameOfLine(const boost::json::object& line);
 

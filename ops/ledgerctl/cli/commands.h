@@ -37,6 +37,7 @@ CliCommand ArchiveCliCommand();
 CliCommand AuditCommand();  // quick
 CliCommand AuditRunCommand();
 CliCommand AuditReportCommand();
+CliCommand AuditReindexCommand();
 CliCommand AuditVerifyCommand();
 CliCommand AuditWatchCommand();
 CliCommand AuditExportCommand();

@@ -52,9 +52,18 @@ constexpr std::string_view kPay = R"({"id":"p","debit_account":"x","credit_accou
 /// The routes about the fleet, files, records, periods, persons and access. Most tell nothing of accounts and amounts.
 std::vector<Row> WithFleet(std::vector<Row> rows) {
   using enum RouteId;
-  for (RouteId route : {kDoors, kSettings, kPutSetting, kChanges, kUndoChange, kAlerts, kFigures, kInDoubt,
-                        kDrills, kPostDrill, kBackups, kPutBackup, kNodeStatus, kPostStatement,
-                        kPostDecisions, kPostImport, kPostImportMarks, kListMappings, kPostMapping})
+  for (RouteId route : {kDoors,           kSettings,
+                        kPutSetting,      kChanges,
+                        kUndoChange,      kAlerts,
+                        kFigures,         kInDoubt,
+                        kDrills,          kPostDrill,
+                        kBackups,         kPutBackup,
+                        kNodeStatus,      kPostStatement,
+                        kPostDecisions,   kPostImport,
+                        kPostImportMarks, kListMappings,
+                        kPostMapping,     kRebuildIndex,
+                        kRunFullAudit,    kReconcileLedgerFile,
+                        kDecideInLedger})
     rows.push_back({route, {}, "{}", "1"});
   for (RouteId route : {kListImports, kListImportMarks, kPreviewImport})
     rows.push_back({route, {Scope::kTransfersRead}, ""});
@@ -63,8 +72,9 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
   for (RouteId route : {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement})
     rows.push_back({route, {Scope::kAccountsRead}, ""});
-  for (RouteId route :
-       {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums, kArchiveSegments})
+  for (RouteId route : {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums,
+                        kArchiveSegments, kReadAuditIndexes, kProbeAuditIndex, kListAccountReconciliations,
+                        kReadLedgerReconciliation, kReadTransferReconciliation})
     rows.push_back({route, {Scope::kAccountsRead, Scope::kTransfersRead}, "{}", "0"});
   for (RouteId route : {kCaptureTransaction, kVoidTransaction}) rows.push_back({route, {}, "{}", "hold-1"});
   for (RouteId route : {kAdjustHold, kAdjustTransaction})
@@ -292,7 +302,9 @@ std::vector<Doorway> DoorwaysOfLedgers() {
         kDecline}},
       {"auditor",
        kOne,
-       {kExport, kTransferProof, kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport}},
+       {kExport, kTransferProof, kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport,
+        kReconcileLedgerFile, kDecideInLedger, kListAccountReconciliations, kReadLedgerReconciliation,
+        kReadTransferReconciliation}},
       {"operator", kOne, {kChangeLedger, kSetChart, kPutFourEyes, kEmptySandbox}},
       {"admin",
        kOne,
@@ -319,6 +331,8 @@ std::vector<Doorway> Doorways() {
         kReadAuditReport, kTreeHeads, kTreeConsistency, kPostReconciliation, kListReconciliations,
         kReadReconciliation, kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal,
         kArchiveSegments}},
+      {"auditor", About::kAllLedgers, {kReadAuditIndexes, kProbeAuditIndex, kRunFullAudit}},
+      {"operator", About::kAllLedgers, {kRebuildIndex}},
       {"operator",
        About::kAllLedgers,
        {kCluster,

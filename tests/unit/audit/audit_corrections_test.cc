@@ -481,11 +481,11 @@ TEST_F(AuditCorrections, FindsLimitsThatTheJournalDoesNotHave) {
 // --- checkpoints ----------------------------------------------------------------------------------------------------
 
 /// As the releases of levels 1 to 4 saved one shard that had opened one account.
-std::string CheckpointOfVersionTwo(const std::string& account, ShardMachine& machine) {
+std::string OlderCheckpoint(uint8_t version, const std::string& account, ShardMachine& machine) {
   std::string bytes;
   ByteWriter out(&bytes);
   out.Bytes("cluster");
-  out.U8(2);
+  out.U8(version);
   out.Varint(1);
   out.Bytes("USD/2");
   out.Varint(1);  // shards
@@ -499,17 +499,18 @@ std::string CheckpointOfVersionTwo(const std::string& account, ShardMachine& mac
   out.Varint(1);
   out.I64(machine.clock().value);
   audit::WriteTotals(out, {});
-  out.Raw(std::string(8, '\0'));  // so many lists are empty
+  // Version 3 adds an account's flags, and the lists of rules, spending and periods.
+  out.Raw(std::string(version == 2 ? 8 : 13, '\0'));  // so many lists are empty
   return bytes;
 }
 
-TEST(AuditCheckpoint, OfVersionTwoIsGoneOnFrom) {
+void ContinueFromVersion(uint8_t version) {
   std::vector<std::unique_ptr<TestShard>> shards;
   TestShard& shard = *shards.emplace_back(std::make_unique<TestShard>());
   AccountSpec cash = Unlimited();
   cash.normal_side = Side::kDebit;
   shard.Apply({Open("cash", cash)}, 1000);
-  std::string saved = CheckpointOfVersionTwo("cash", *shard.machine);
+  std::string saved = OlderCheckpoint(version, "cash", *shard.machine);
   shard.Apply({Open("bob", Limited()), Execute(Pay("pay", "cash", "bob", 5))}, 2000);
   IdsInMemory ids;
   for (int run = 0; run < 2; ++run) {
@@ -518,6 +519,9 @@ TEST(AuditCheckpoint, OfVersionTwoIsGoneOnFrom) {
     EXPECT_EQ(report.shards[0].from, LogIndex{run == 0 ? 2u : 0u});
   }
 }
+
+TEST(AuditCheckpoint, OfVersionTwoIsGoneOnFrom) { ContinueFromVersion(2); }
+TEST(AuditCheckpoint, OfVersionThreeIsContinued) { ContinueFromVersion(3); }
 
 }  // namespace
 }  // namespace paxledger

@@ -88,7 +88,7 @@ TEST(AuditFold, SoundBooksPass) {
   EXPECT_EQ(report.in_flight.front().waiting_for, (std::vector<ShardId>{kOne, kTwo}));
 }
 
-TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
+TEST(AuditFold, KeepsReferencesInACheckpoint) {
   World world;
   Transaction largest = Pay("largest", world.world, world.alice, 1'000'000);
   largest.transfers.front().reference = "invoice 7";
@@ -99,26 +99,7 @@ TEST(AuditFold, KeepsReferencesInACheckpointAndReadsOneWithout) {
   ASSERT_FALSE(first.largest.empty());
   EXPECT_EQ(first.largest.front().reference, "invoice 7");
 
-  // Version 3 is the same without the references at its end; the version stands behind the cluster's id.
-  std::string older = saved;
-  older.resize(older.size() - 1 - kShards);  // the counts of forced transfers, and of each shard's orders
-  for (const audit::LargeTransfer& transfer : first.largest)
-    older.resize(older.size() - 1 - transfer.reference.size());
-  // Nor has it the last 25 of an account's 119 bytes.
-  const AuditedBooks audited(world.shards);
-  for (const AuditedBooks::Book& book : audited.books) {
-    for (const AccountRow& row : book.accounts) {
-      std::string key;
-      AppendLedgerKey(&key, row.key.ledger, row.key.id);
-      older.erase(older.find(static_cast<char>(key.size()) + key) + 1 + key.size() + 94, 25);
-    }
-  }
-  older[1 + first.cluster_id.size()] = 3;
   EXPECT_EQ(AuditedBooks(world.shards).Continue(ids, &saved).largest.at(0).reference, "invoice 7");
-  const audit::AuditReport of_older = AuditedBooks(world.shards).Continue(ids, &older);
-  EXPECT_EQ(of_older.verdict, audit::Verdict::kPass) << Text(of_older);
-  EXPECT_EQ(of_older.largest.at(0).id, "largest");
-  EXPECT_EQ(of_older.largest.at(0).reference, "");
 }
 
 TEST(AuditFold, WhatComesTooLateIsNotInFlight) {

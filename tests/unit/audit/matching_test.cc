@@ -27,13 +27,13 @@ MoneyLine Line(const std::string& reference, int64_t amount, int64_t day = 10) {
           absl::StrCat("#", reference, amount, "@", day)};
 }
 
-Worksheet SheetOf(Lines here, Lines there, int64_t first_day = 1, const Worksheet* before = nullptr) {
+Worksheet SheetOf(Lines here, Lines there, int64_t first_day = 1) {
   Worksheet sheet;
   sheet.here = std::move(here);
   sheet.there = std::move(there);
   sheet.first_day = first_day;
   sheet.last_day = first_day + 29;
-  if (before != nullptr) CarryOver(*before, &sheet);
+
   Match(3, &sheet);
   return DecodeWorksheet(EncodeWorksheet(sheet)).value();
 }
@@ -122,31 +122,6 @@ TEST(Match, WhatIsSettledAddsUpWhateverTheLinesAre) {
     }
     ASSERT_EQ(lines, 20U) << seed;
   }
-}
-
-TEST(CarryOver, WhatIsOpenWaitsAndWhatIsMatchedIsTaken) {
-  const Lines books = {Line("cheque 1", -5, 20), Line("late 1", 7, 31)};
-  const Worksheet first = SheetOf(books, {Line("late 1", 7, 30), Line("fee 1", -1, 30)});
-  const Worksheet next = SheetOf(books, {Line("cheque 1", -5, 40), Line("late 1", 7, 32)}, 31, &first);
-  EXPECT_EQ(Groups(next), "0=0 1<3");
-  EXPECT_THAT(next.Summary().missing_here, testing::ElementsAre(1, 2)) << "paid twice, and the fee";
-  const Worksheet overlapping = SheetOf(books, first.there, 30, &first);
-  EXPECT_EQ(Groups(overlapping), "1=0");
-  EXPECT_EQ(overlapping.there.size(), 2U);
-}
-
-TEST(HoldAgainstNext, FindsATransferThatBothTookAndAGapInTheBalances) {
-  const Lines books = {Line("A1", 5, 30)};
-  Worksheet april = SheetOf(books, {Line("A1", 5, 31)}, 31), march = SheetOf(books, {Line("A1", 5, 30)}),
-            quiet = SheetOf(books, {});
-  HoldAgainstNext(april, &march);
-  EXPECT_THAT(march.findings, testing::ElementsAre(testing::HasSubstr("matched in the next statement too")));
-  april.opening = quiet.closing = "20.00";
-  HoldAgainstNext(april, &quiet);
-  EXPECT_THAT(quiet.findings, testing::IsEmpty());
-  quiet.closing = "10.00";
-  HoldAgainstNext(april, &quiet);
-  EXPECT_THAT(quiet.findings, testing::ElementsAre(testing::HasSubstr("a statement is missing")));
 }
 
 TEST(ApplyDecisions, TouchOnlyWhatIsOpen) {

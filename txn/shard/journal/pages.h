@@ -16,7 +16,14 @@
 /// Format:  docs/internals/formats.md#audit-pages
 namespace paxledger {
 
-enum class PageKind : uint8_t { kJournal = 0, kAccounts = 1, kClassTotals = 2, kClassDays = 3 };
+enum class PageKind : uint8_t {
+  kJournal = 0,
+  kAccounts = 1,
+  kClassTotals = 2,
+  kClassDays = 3,
+  kIndexList = 4,
+  kIndexProbes = 5
+};
 
 /// The replica that a page was read from.
 struct PageOrigin {

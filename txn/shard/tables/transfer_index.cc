@@ -117,6 +117,16 @@ Lookup ReadLookup(ByteReader& in) {
   return lookup;
 }
 
+absl::StatusOr<LookupRow> DecodeLookupRow(std::string_view key, std::string_view value) {
+  const size_t length_at = std::min(key.find('\0'), key.size()) + 2;
+  const size_t word_bytes =
+      length_at + 4 + (length_at + 4 <= key.size() ? ReadBigEndian32(key.substr(length_at)) : 0);
+  std::optional<LineKey> place = ParseLineKey(key.substr(std::min(word_bytes, key.size())));
+  const absl::StatusOr<LogIndex> made_by = MadeBy(value);
+  if (!place.has_value() || !made_by.ok()) return absl::DataLossError("the row of a lookup is damaged");
+  return LookupRow{key.substr(0, word_bytes), *std::move(place), *made_by};
+}
+
 TransferIndex::TransferIndex(ShardId shard, Engine& engine)
     : shard_(shard), engine_(engine), active_(std::make_shared<RecentLookups>()) {}
 

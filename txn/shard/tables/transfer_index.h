@@ -48,6 +48,15 @@ void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shard
 void WriteLookup(ByteWriter& out, const Lookup& lookup);
 Lookup ReadLookup(ByteReader& in);
 
+struct LookupRow {
+  std::string_view word;  // with its ledger and kind
+  LineKey place;
+  LogIndex made_by;
+};
+/// `key` is without its shard and the kind of row.
+/// Errors: kDataLoss
+absl::StatusOr<LookupRow> DecodeLookupRow(std::string_view key, std::string_view value);
+
 /// Committed transfers by code, by reference and by account, each word's in the order of their commit times.
 /// Derived from the journal, and in no digest.
 /// Owns:    its rows in kTables. Borrows the engine.

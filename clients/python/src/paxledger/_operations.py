@@ -242,11 +242,15 @@ class ClientOperations(SyncCaller):
         alone: bool | None = None,
         mapping: Text | None = None,
         retention_seconds: int | None = None,
+        tolerance: Text | None = None,
+        group_by: Text | None = None,
+        transit_days: int | None = None,
+        dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Job:
         """Reconcile a bank statement file. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body
         is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2. It can be up to 64 MiB, with any
-        `Content-Type`. Lines that the previous statement left open are carried over.
+        `Content-Type`. The file joins the account's register, and the result has all open items.
 
         POST /v1/audit/statements
 
@@ -254,6 +258,10 @@ class ClientOperations(SyncCaller):
             ledger: Defaults to `main`.
             alone: If true, open lines are not carried over from earlier statements or to later ones.
             mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
+            tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
+            group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
+            transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Job = self._call(
             _routes.RECONCILE_FILE,
@@ -268,6 +276,10 @@ class ClientOperations(SyncCaller):
                 "alone": given(alone),
                 "mapping": given(mapping),
                 "retention_seconds": given(retention_seconds),
+                "tolerance": given(tolerance),
+                "group_by": given(group_by),
+                "transit_days": given(transit_days),
+                "dry_run": given(dry_run),
             },
             upload=file,
         )
@@ -387,9 +399,10 @@ class ClientOperations(SyncCaller):
         *,
         options: RequestOptions | None = None,
     ) -> models.Job:
-        """Start an audit. Requires the scope `audit:run`. Starts a job that reads all journals and writes a report. Poll the
-        `Location` for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key` becomes the job's id.
-        Repeating the key in any data centre returns the same job, as long as the job's node is reachable and still has it.
+        """Start an audit. Requires the scope `audit:run`. Starts a job that audits what was added since the node's last report, and
+        writes a new one. Poll the `Location` for progress. Returns 503 if the node has too little disk space. The
+        `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's
+        node is reachable and still has it.
 
         POST /v1/audit/reports
         """
@@ -521,6 +534,7 @@ class ClientOperations(SyncCaller):
         *,
         ledger: Text,
         by_day: bool | None = None,
+        data_centre: Text | None = None,
         options: RequestOptions | None = None,
     ) -> bytes:
         """Read a shard's raw class sums. Requires the scope `audit:read`. Returns a binary page
@@ -532,6 +546,7 @@ class ClientOperations(SyncCaller):
         Args:
             ledger: The ledger's name, as the journal has it.
             by_day: Returns checksums of the sums by business day instead.
+            data_centre: The data centre whose replica must respond.
         """
         result: bytes = self._call(
             _routes.READ_AUDIT_CLASS_SUMS,
@@ -542,7 +557,117 @@ class ClientOperations(SyncCaller):
             query={
                 "ledger": ledger,
                 "by_day": given(by_day),
+                "data_centre": given(data_centre),
             },
+        )
+        return result
+
+    def read_audit_indexes(
+        self,
+        shard: int,
+        *,
+        after: Text | None = None,
+        data_centre: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> bytes:
+        """List a replica's indexes. Requires the scope `audit:read`. Returns a binary page
+        (`docs/internals/formats.md#index-probes`). The replica first posts all transfers that were acknowledged before the
+        request.
+
+        GET /v1/audit/indexes/{shard}
+
+        Args:
+            after: The last ledger of the previous page.
+            data_centre: The data centre whose replica must respond.
+        """
+        result: bytes = self._call(
+            _routes.READ_AUDIT_INDEXES,
+            options,
+            path={
+                "shard": shard,
+            },
+            query={
+                "after": given(after),
+                "data_centre": given(data_centre),
+            },
+        )
+        return result
+
+    def probe_audit_index(
+        self,
+        shard: int,
+        file: bytes,
+        *,
+        data_centre: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> bytes:
+        """Read checksums of a replica's index. Requires the scope `audit:read`. The body names up to 1,000 ranges of an index
+        (`docs/internals/formats.md#index-probes`). The auditor compares the checksums with its own. Nothing is changed.
+
+        POST /v1/audit/indexes/{shard}
+
+        Args:
+            data_centre: The data centre whose replica must respond.
+        """
+        result: bytes = self._call(
+            _routes.PROBE_AUDIT_INDEX,
+            options,
+            path={
+                "shard": shard,
+            },
+            query={
+                "data_centre": given(data_centre),
+            },
+            upload=file,
+        )
+        return result
+
+    def rebuild_index(
+        self,
+        shard: int,
+        *,
+        index: Literal["days", "search", "sums", "transfers"],
+        data_centre: Text,
+        ledger: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.RebuildIndexResult:
+        """Rebuild a replica's index. Requires the scope `cluster:write`. The replica discards the index, and builds it again in the
+        background. It copies the index `transfers` from another replica, together with the shard's state. Returns 404 if the
+        replica has no such index.
+
+        POST /v1/cluster/shards/{shard}/reindex
+
+        Args:
+            ledger: Defaults to `main`. The index `transfers` covers all ledgers.
+        """
+        result: models.RebuildIndexResult = self._call(
+            _routes.REBUILD_INDEX,
+            options,
+            path={
+                "shard": shard,
+            },
+            body={
+                "index": index,
+                "data_centre": data_centre,
+                "ledger": given(ledger),
+            },
+        )
+        return result
+
+    def run_full_audit(
+        self,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.Job:
+        """Start an audit from the first entry. Requires the scope `audit:run`. Works like `POST /v1/audit/reports`, but builds on no
+        earlier report, and checks all of every index.
+
+        POST /v1/audit/full-reports
+        """
+        result: models.Job = self._call(
+            _routes.RUN_FULL_AUDIT,
+            options,
+            body={},
         )
         return result
 
@@ -3709,6 +3834,178 @@ class LedgerOperations(SyncCaller):
                 "force": given(force),
                 "transfers": transfers,
                 "others": given(others),
+            },
+        )
+        return result
+
+    def reconcile_ledger_file(
+        self,
+        file: bytes,
+        *,
+        account: Text,
+        from_: dt.datetime | None = None,
+        until: dt.datetime | None = None,
+        days_apart_max: int | None = None,
+        perspective: Literal["same", "opposite"] | None = None,
+        alone: bool | None = None,
+        mapping: Text | None = None,
+        retention_seconds: int | None = None,
+        tolerance: Text | None = None,
+        group_by: Text | None = None,
+        transit_days: int | None = None,
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.Job:
+        """Reconcile a statement file in one ledger. Requires the scope `audit:run`. Works like `POST /v1/audit/statements`. A key
+        that is limited to this ledger can use it.
+
+        POST /v1/ledgers/{ledger}/audit/statements
+
+        Args:
+            alone: If true, open lines are not carried over from earlier statements or to later ones.
+            mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
+            tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
+            group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
+            transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.Job = self._call(
+            _routes.RECONCILE_LEDGER_FILE,
+            options,
+            query={
+                "account": account,
+                "from": given(from_),
+                "until": given(until),
+                "days_apart_max": given(days_apart_max),
+                "perspective": given(perspective),
+                "alone": given(alone),
+                "mapping": given(mapping),
+                "retention_seconds": given(retention_seconds),
+                "tolerance": given(tolerance),
+                "group_by": given(group_by),
+                "transit_days": given(transit_days),
+                "dry_run": given(dry_run),
+            },
+            upload=file,
+        )
+        return result
+
+    def list_account_reconciliations(
+        self,
+        *,
+        account: Text,
+        limit: int | None = None,
+        cursor: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.ReconciliationPage:
+        """List an account's reconciliations. Requires the scope `audit:read`. Returns the statements of the account's register. The
+        first is the newest upload, whose result has all open items.
+
+        GET /v1/ledgers/{ledger}/audit/reconciliations
+
+        Args:
+            cursor: For pagination, the `next_cursor` of the previous page.
+        """
+        result: models.ReconciliationPage = self._call(
+            _routes.LIST_ACCOUNT_RECONCILIATIONS,
+            options,
+            query={
+                "account": account,
+                "limit": given(limit),
+                "cursor": given(cursor),
+            },
+        )
+        return result
+
+    def iter_account_reconciliations(
+        self,
+        *,
+        account: Text,
+        limit: int | None = None,
+        options: RequestOptions | None = None,
+    ) -> Iterator[models.ReconciliationSummary]:
+        """Like `list_account_reconciliations`, but yields the items of all pages.
+
+        GET /v1/ledgers/{ledger}/audit/reconciliations
+        """
+        result: Iterator[models.ReconciliationSummary] = self._iterate(
+            _routes.LIST_ACCOUNT_RECONCILIATIONS,
+            options,
+            query={
+                "account": account,
+                "limit": given(limit),
+            },
+        )
+        return result
+
+    def read_ledger_reconciliation(
+        self,
+        reconciliation_id: Text,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.Reconciliation:
+        """Get a ledger's reconciliation. Requires the scope `audit:read`. Works like `GET /v1/audit/reconciliations/{id}`.
+
+        GET /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}
+        """
+        result: models.Reconciliation = self._call(
+            _routes.READ_LEDGER_RECONCILIATION,
+            options,
+            path={
+                "reconciliation_id": reconciliation_id,
+            },
+        )
+        return result
+
+    def decide_in_ledger(
+        self,
+        reconciliation_id: Text,
+        *,
+        decisions: Sequence[params.Decision],
+        options: RequestOptions | None = None,
+    ) -> models.StoredRecord:
+        """Resolve open lines of a ledger's reconciliation. Requires the scope `audit:run`. Works like `POST
+        /v1/audit/reconciliations/{id}/decisions`.
+
+        POST /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions
+        """
+        result: models.StoredRecord = self._call(
+            _routes.DECIDE_IN_LEDGER,
+            options,
+            path={
+                "reconciliation_id": reconciliation_id,
+            },
+            body={
+                "decisions": decisions,
+            },
+        )
+        return result
+
+    def read_transfer_reconciliation(
+        self,
+        transfer_id: Text,
+        *,
+        account: Text,
+        date: dt.date | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.TransferReconciliation:
+        """Check whether a transfer is reconciled. Requires the scope `audit:read`. Returns the transfer's state in the register of
+        `account`, with all decisions so far.
+
+        GET /v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation
+
+        Args:
+            date: The transfer's date. Needed only for a transfer that another ledger has posted to this account.
+        """
+        result: models.TransferReconciliation = self._call(
+            _routes.READ_TRANSFER_RECONCILIATION,
+            options,
+            path={
+                "transfer_id": transfer_id,
+            },
+            query={
+                "account": account,
+                "date": given(date),
             },
         )
         return result

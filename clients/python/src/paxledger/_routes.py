@@ -165,6 +165,21 @@ DECIDE_RECONCILIATION = Route(
 RECONCILE_FILE = Route(
     "POST", "/v1/audit/statements", models.Job, None,
     writes=True, identity="header", shape="resource", accepts_202=True, priority=4)
+RECONCILE_LEDGER_FILE = Route(
+    "POST", "/v1/ledgers/{ledger}/audit/statements", models.Job, None,
+    writes=True, identity="header", shape="resource", accepts_202=True, priority=4)
+LIST_ACCOUNT_RECONCILIATIONS = Route(
+    "GET", "/v1/ledgers/{ledger}/audit/reconciliations", models.ReconciliationPage, None,
+    writes=False, identity="itself", shape="list", accepts_202=False, priority=4)
+READ_LEDGER_RECONCILIATION = Route(
+    "GET", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}", models.Reconciliation, None,
+    writes=False, identity="itself", shape="resource", accepts_202=False, priority=4)
+DECIDE_IN_LEDGER = Route(
+    "POST", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions", models.StoredRecord, params.Decisions,
+    writes=True, identity="none", shape="object", accepts_202=False, priority=4)
+READ_TRANSFER_RECONCILIATION = Route(
+    "GET", "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation", models.TransferReconciliation, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=4)
 TRY_TRANSFERS = Route(
     "POST", "/v1/ledgers/{ledger}/trials/batch", models.TryTransfersResult, params.TryTransfersRequest,
     writes=False, identity="itself", shape="list", accepts_202=False, priority=3)
@@ -222,6 +237,18 @@ READ_ARCHIVE_SEGMENTS = Route(
 READ_AUDIT_CLASS_SUMS = Route(
     "GET", "/v1/audit/class-sums/{shard}", bytes, None,
     writes=False, identity="itself", shape="any", accepts_202=False, priority=4)
+READ_AUDIT_INDEXES = Route(
+    "GET", "/v1/audit/indexes/{shard}", bytes, None,
+    writes=False, identity="itself", shape="any", accepts_202=False, priority=4)
+PROBE_AUDIT_INDEX = Route(
+    "POST", "/v1/audit/indexes/{shard}", bytes, None,
+    writes=False, identity="itself", shape="any", accepts_202=False, priority=4)
+REBUILD_INDEX = Route(
+    "POST", "/v1/cluster/shards/{shard}/reindex", models.RebuildIndexResult, params.IndexRebuild,
+    writes=True, identity="none", shape="object", accepts_202=False, priority=-1)
+RUN_FULL_AUDIT = Route(
+    "POST", "/v1/audit/full-reports", models.Job, None,
+    writes=True, identity="header", shape="resource", accepts_202=True, priority=4)
 READ_TREE_HEADS = Route(
     "GET", "/v1/audit/tree-heads", models.TreeHeads, None,
     writes=False, identity="itself", shape="list", accepts_202=False, priority=4)

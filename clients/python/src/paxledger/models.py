@@ -2025,6 +2025,11 @@ class ReadBalanceResult(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class RebuildIndexResult(Model):
+    started: bool
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReconciliationResultCounts(Model):
     matched: int
     differing: int
@@ -2075,6 +2080,8 @@ class ReconciledGroup(Model):
     """The name of the API key that made the decision."""
     why: str | None = None
     decided_at: dt.datetime | None = None
+    difference: str | None = None
+    """The bank's amount less the ledger's in major units, if they differ."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2084,6 +2091,29 @@ class ReconciledPair(Model):
     rule: str | None = None
     there: TheirLine
     here: OurLine
+    difference: str | None = None
+    """The bank's amount less the ledger's in major units, if they differ."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class BalanceProof(Model):
+    """Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+    statement's signs.
+    """
+    date: dt.date
+    """The day of the account's latest bank balance."""
+    bank_balance: str
+    before_ledger: str
+    """Takes off the first opening balance, if the account has no earlier transfer."""
+    open_in_ledger: str
+    open_at_bank: str
+    missing_statements: str
+    explained: str
+    tolerated: str
+    timing: str
+    """Matches whose other side is dated after this day."""
+    unexplained: str
+    ledger_balance: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2119,6 +2149,17 @@ class ReconciliationResult(Model):
     missing_here: list[TheirLine]
     missing_there: list[OurLine]
     matched: list[ReconciledPair]
+    in_transit: list[OurLine] | None = None
+    """With `transit_days`, the open transfers that are not overdue."""
+    balance_items: list[TheirLine] | None = None
+    """Missing statements and an unexplained difference, as lines for a decision."""
+    as_of: dt.date | None = None
+    """The end of the account's latest statement, from which ages are counted."""
+    proof: BalanceProof | None = None
+    """Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+    statement's signs.
+    """
+    dry_run: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2140,6 +2181,23 @@ class Reconciliation(Model):
     """When the text of the statement is erased. Present for a finished reconciliation with `retention_seconds`."""
     result: ReconciliationResult | None = None
     """Present when the job is done."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciliationSummary(Model):
+    id: str
+    created_at: dt.datetime
+    first_day: dt.date
+    last_day: dt.date
+    open_items: int | None = None
+    """Open items and findings when it finished, before later decisions. Absent for older releases."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciliationPage(Model):
+    data: list[ReconciliationSummary]
+    has_more: bool
+    next_cursor: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2376,6 +2434,17 @@ class TransferProof(Model):
     """The responding data centre's Ed25519 public key in PEM, or null if it has none. To verify signatures, get the key from the
     operator and not from this response.
     """
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferReconciliation(Model):
+    transfer_id: str
+    status: str
+    """One of: matched, explained, open, in_transit, not_compared."""
+    reconciled: bool
+    """True if it is matched or explained."""
+    rule: str | None = None
+    there: list[TheirLine]
 
 
 @dataclass(frozen=True, kw_only=True)

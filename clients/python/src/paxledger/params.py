@@ -127,8 +127,10 @@ class CreateLedgerRequest(TypedDict, total=False):
 
 
 class Decision(TypedDict, total=False):
-    action: Required[Literal["match", "explain", "reject", "reopen"]]
-    """`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes a decision."""
+    action: Required[Literal["match", "explain", "reject", "reopen", "withdraw"]]
+    """`match` requires equal sums. `explain` requires `why`. `reject` discards a proposed match. `reopen` undoes any match or
+    explanation. `withdraw` takes the whole file out of the register.
+    """
     there: Sequence[Text]
     """Statement lines, identified by `name`, or by `line` if they have no name."""
     here: Sequence[Text]
@@ -215,6 +217,13 @@ class ImportRecord(TypedDict, total=False):
     """
     file: Required[Text]
     mapping: Required[Text]
+
+
+class IndexRebuild(TypedDict, total=False):
+    index: Required[Literal["days", "search", "sums", "transfers"]]
+    data_centre: Required[Text]
+    ledger: Text
+    """Defaults to `main`. The index `transfers` covers all ledgers."""
 
 
 class KeyRotation(TypedDict, total=False):

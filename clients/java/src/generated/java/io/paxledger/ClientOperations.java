@@ -28,6 +28,7 @@ import io.paxledger.model.DrillReport;
 import io.paxledger.model.EndpointList;
 import io.paxledger.model.FormatLevelRequest;
 import io.paxledger.model.InDoubtList;
+import io.paxledger.model.IndexRebuild;
 import io.paxledger.model.Job;
 import io.paxledger.model.Key;
 import io.paxledger.model.KeyPage;
@@ -47,13 +48,16 @@ import io.paxledger.model.NewKey;
 import io.paxledger.model.NodeReplacement;
 import io.paxledger.model.NodeRequest;
 import io.paxledger.model.NodeStatus;
+import io.paxledger.model.ProbeAuditIndexQuery;
 import io.paxledger.model.ReadArchiveSegmentsQuery;
 import io.paxledger.model.ReadAuditAccountsQuery;
 import io.paxledger.model.ReadAuditClassSumsQuery;
+import io.paxledger.model.ReadAuditIndexesQuery;
 import io.paxledger.model.ReadAuditJournalQuery;
 import io.paxledger.model.ReadAuditStatusQuery;
 import io.paxledger.model.ReadTreeConsistencyQuery;
 import io.paxledger.model.ReadTreeHeadsQuery;
+import io.paxledger.model.RebuildIndexResult;
 import io.paxledger.model.ReconcileFileQuery;
 import io.paxledger.model.Reconciliation;
 import io.paxledger.model.ReconciliationInput;
@@ -227,8 +231,8 @@ public abstract class ClientOperations {
   /**
    * Reconcile a bank statement file. Requires the scope <code>audit:run</code>. Works like <code>POST
    * /v1/audit/reconciliations</code>, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
-   * It can be up to 64 MiB, with any <code>Content-Type</code>. Lines that the previous statement left open are carried over.
-   * Calls <code>POST /v1/audit/statements</code>.
+   * It can be up to 64 MiB, with any <code>Content-Type</code>. The file joins the account's register, and the result has all
+   * open items. Calls <code>POST /v1/audit/statements</code>.
    */
   public Job reconcileFile(byte[] file, ReconcileFileQuery query) {
     return reconcileFile(file, query, new RequestOptions());
@@ -237,8 +241,8 @@ public abstract class ClientOperations {
   /**
    * Reconcile a bank statement file. Requires the scope <code>audit:run</code>. Works like <code>POST
    * /v1/audit/reconciliations</code>, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
-   * It can be up to 64 MiB, with any <code>Content-Type</code>. Lines that the previous statement left open are carried over.
-   * Calls <code>POST /v1/audit/statements</code>.
+   * It can be up to 64 MiB, with any <code>Content-Type</code>. The file joins the account's register, and the result has all
+   * open items. Calls <code>POST /v1/audit/statements</code>.
    */
   public Job reconcileFile(byte[] file, ReconcileFileQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.RECONCILE_FILE, options).upload(file).query(query.toJson()), Json.type(Job.class));
@@ -343,20 +347,20 @@ public abstract class ClientOperations {
   }
 
   /**
-   * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that reads all journals and writes a report. Poll the
-   * <code>Location</code> for progress. Returns 503 if the node has too little disk space. The <code>Idempotency-Key</code>
-   * becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's node is reachable and
-   * still has it. Calls <code>POST /v1/audit/reports</code>.
+   * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that audits what was added since the node's last
+   * report, and writes a new one. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
+   * The <code>Idempotency-Key</code> becomes the job's id. Repeating the key in any data centre returns the same job, as long as
+   * the job's node is reachable and still has it. Calls <code>POST /v1/audit/reports</code>.
    */
   public Job runAudit() {
     return runAudit(new RequestOptions());
   }
 
   /**
-   * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that reads all journals and writes a report. Poll the
-   * <code>Location</code> for progress. Returns 503 if the node has too little disk space. The <code>Idempotency-Key</code>
-   * becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's node is reachable and
-   * still has it. Calls <code>POST /v1/audit/reports</code>.
+   * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that audits what was added since the node's last
+   * report, and writes a new one. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
+   * The <code>Idempotency-Key</code> becomes the job's id. Repeating the key in any data centre returns the same job, as long as
+   * the job's node is reachable and still has it. Calls <code>POST /v1/audit/reports</code>.
    */
   public Job runAudit(RequestOptions options) {
     return Call.run(transport, new Request(Routes.RUN_AUDIT, options).body(Map.of()), Json.type(Job.class));
@@ -489,6 +493,96 @@ public abstract class ClientOperations {
    */
   public byte[] readAuditClassSums(long shard, ReadAuditClassSumsQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_AUDIT_CLASS_SUMS, options, shard).query(query.toJson()), Json.type(byte[].class));
+  }
+
+  /**
+   * List a replica's indexes. Requires the scope <code>audit:read</code>. Returns a binary page
+   * (<code>docs/internals/formats.md#index-probes</code>). The replica first posts all transfers that were acknowledged before
+   * the request. Calls <code>GET /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] readAuditIndexes(long shard) {
+    return readAuditIndexes(shard, new ReadAuditIndexesQuery(), new RequestOptions());
+  }
+
+  /**
+   * List a replica's indexes. Requires the scope <code>audit:read</code>. Returns a binary page
+   * (<code>docs/internals/formats.md#index-probes</code>). The replica first posts all transfers that were acknowledged before
+   * the request. Calls <code>GET /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] readAuditIndexes(long shard, ReadAuditIndexesQuery query) {
+    return readAuditIndexes(shard, query, new RequestOptions());
+  }
+
+  /**
+   * List a replica's indexes. Requires the scope <code>audit:read</code>. Returns a binary page
+   * (<code>docs/internals/formats.md#index-probes</code>). The replica first posts all transfers that were acknowledged before
+   * the request. Calls <code>GET /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] readAuditIndexes(long shard, ReadAuditIndexesQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_AUDIT_INDEXES, options, shard).query(query.toJson()), Json.type(byte[].class));
+  }
+
+  /**
+   * Read checksums of a replica's index. Requires the scope <code>audit:read</code>. The body names up to 1,000 ranges of an
+   * index (<code>docs/internals/formats.md#index-probes</code>). The auditor compares the checksums with its own. Nothing is
+   * changed. Calls <code>POST /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] probeAuditIndex(long shard, byte[] file) {
+    return probeAuditIndex(shard, file, new ProbeAuditIndexQuery(), new RequestOptions());
+  }
+
+  /**
+   * Read checksums of a replica's index. Requires the scope <code>audit:read</code>. The body names up to 1,000 ranges of an
+   * index (<code>docs/internals/formats.md#index-probes</code>). The auditor compares the checksums with its own. Nothing is
+   * changed. Calls <code>POST /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] probeAuditIndex(long shard, byte[] file, ProbeAuditIndexQuery query) {
+    return probeAuditIndex(shard, file, query, new RequestOptions());
+  }
+
+  /**
+   * Read checksums of a replica's index. Requires the scope <code>audit:read</code>. The body names up to 1,000 ranges of an
+   * index (<code>docs/internals/formats.md#index-probes</code>). The auditor compares the checksums with its own. Nothing is
+   * changed. Calls <code>POST /v1/audit/indexes/{shard}</code>.
+   */
+  public byte[] probeAuditIndex(long shard, byte[] file, ProbeAuditIndexQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.PROBE_AUDIT_INDEX, options, shard).upload(file).query(query.toJson()), Json.type(byte[].class));
+  }
+
+  /**
+   * Rebuild a replica's index. Requires the scope <code>cluster:write</code>. The replica discards the index, and builds it again
+   * in the background. It copies the index <code>transfers</code> from another replica, together with the shard's state. Returns
+   * 404 if the replica has no such index. Calls <code>POST /v1/cluster/shards/{shard}/reindex</code>.
+   */
+  public RebuildIndexResult rebuildIndex(long shard, IndexRebuild body) {
+    return rebuildIndex(shard, body, new RequestOptions());
+  }
+
+  /**
+   * Rebuild a replica's index. Requires the scope <code>cluster:write</code>. The replica discards the index, and builds it again
+   * in the background. It copies the index <code>transfers</code> from another replica, together with the shard's state. Returns
+   * 404 if the replica has no such index. Calls <code>POST /v1/cluster/shards/{shard}/reindex</code>.
+   */
+  public RebuildIndexResult rebuildIndex(long shard, IndexRebuild body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.REBUILD_INDEX, options, shard).body(body.toJson()), Json.type(RebuildIndexResult.class));
+  }
+
+  /**
+   * Start an audit from the first entry. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/reports</code>, but builds on no earlier report, and checks all of every index. Calls <code>POST
+   * /v1/audit/full-reports</code>.
+   */
+  public Job runFullAudit() {
+    return runFullAudit(new RequestOptions());
+  }
+
+  /**
+   * Start an audit from the first entry. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/reports</code>, but builds on no earlier report, and checks all of every index. Calls <code>POST
+   * /v1/audit/full-reports</code>.
+   */
+  public Job runFullAudit(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RUN_FULL_AUDIT, options).body(Map.of()), Json.type(Job.class));
   }
 
   /**

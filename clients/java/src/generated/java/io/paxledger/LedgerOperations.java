@@ -17,6 +17,7 @@ import io.paxledger.model.Chart;
 import io.paxledger.model.ClosePeriodRequest;
 import io.paxledger.model.DeadLetter;
 import io.paxledger.model.DeadLetterPage;
+import io.paxledger.model.Decisions;
 import io.paxledger.model.DeclineRequest;
 import io.paxledger.model.EmptySandboxRequest;
 import io.paxledger.model.EventPage;
@@ -33,6 +34,7 @@ import io.paxledger.model.IncomeStatement;
 import io.paxledger.model.Job;
 import io.paxledger.model.LedgerChange;
 import io.paxledger.model.LedgerInfo;
+import io.paxledger.model.ListAccountReconciliationsQuery;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListApprovalsQuery;
 import io.paxledger.model.ListDeadLettersQuery;
@@ -70,7 +72,12 @@ import io.paxledger.model.ReadChartQuery;
 import io.paxledger.model.ReadIncomeStatementQuery;
 import io.paxledger.model.ReadTransactionQuery;
 import io.paxledger.model.ReadTransferQuery;
+import io.paxledger.model.ReadTransferReconciliationQuery;
 import io.paxledger.model.ReadTrialBalanceQuery;
+import io.paxledger.model.ReconcileLedgerFileQuery;
+import io.paxledger.model.Reconciliation;
+import io.paxledger.model.ReconciliationPage;
+import io.paxledger.model.ReconciliationSummary;
 import io.paxledger.model.RecordPage;
 import io.paxledger.model.RecordPageItem;
 import io.paxledger.model.Refund;
@@ -86,6 +93,7 @@ import io.paxledger.model.TransactionPage;
 import io.paxledger.model.TransactionRefund;
 import io.paxledger.model.Transfer;
 import io.paxledger.model.TransferPage;
+import io.paxledger.model.TransferReconciliation;
 import io.paxledger.model.TrialBalance;
 import io.paxledger.model.TrialBalanceAccounts;
 import io.paxledger.model.TrialBalanceAccountsItem;
@@ -1394,6 +1402,104 @@ public abstract class LedgerOperations {
    */
   public Transaction refundTransaction(String transactionId, TransactionRefund body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.REFUND_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));
+  }
+
+  /**
+   * Reconcile a statement file in one ledger. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/statements</code>. A key that is limited to this ledger can use it. Calls <code>POST
+   * /v1/ledgers/{ledger}/audit/statements</code>.
+   */
+  public Job reconcileLedgerFile(byte[] file, ReconcileLedgerFileQuery query) {
+    return reconcileLedgerFile(file, query, new RequestOptions());
+  }
+
+  /**
+   * Reconcile a statement file in one ledger. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/statements</code>. A key that is limited to this ledger can use it. Calls <code>POST
+   * /v1/ledgers/{ledger}/audit/statements</code>.
+   */
+  public Job reconcileLedgerFile(byte[] file, ReconcileLedgerFileQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RECONCILE_LEDGER_FILE, options, ledger).upload(file).query(query.toJson()), Json.type(Job.class));
+  }
+
+  /**
+   * List an account's reconciliations. Requires the scope <code>audit:read</code>. Returns the statements of the account's
+   * register. The first is the newest upload, whose result has all open items. Calls <code>GET
+   * /v1/ledgers/{ledger}/audit/reconciliations</code>.
+   */
+  public ReconciliationPage listAccountReconciliations(ListAccountReconciliationsQuery query) {
+    return listAccountReconciliations(query, new RequestOptions());
+  }
+
+  /**
+   * List an account's reconciliations. Requires the scope <code>audit:read</code>. Returns the statements of the account's
+   * register. The first is the newest upload, whose result has all open items. Calls <code>GET
+   * /v1/ledgers/{ledger}/audit/reconciliations</code>.
+   */
+  public ReconciliationPage listAccountReconciliations(ListAccountReconciliationsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_ACCOUNT_RECONCILIATIONS, options, ledger).query(query.toJson()), Json.type(ReconciliationPage.class));
+  }
+
+  /** Like <code>listAccountReconciliations</code>, but reads all pages as the stream is consumed. */
+  public Stream<ReconciliationSummary> streamAccountReconciliations(ListAccountReconciliationsQuery query) {
+    return streamAccountReconciliations(query, new RequestOptions());
+  }
+
+  /** Like <code>listAccountReconciliations</code>, but reads all pages as the stream is consumed. */
+  public Stream<ReconciliationSummary> streamAccountReconciliations(ListAccountReconciliationsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_ACCOUNT_RECONCILIATIONS, options, ledger).query(query.toJson()), ReconciliationSummary.class);
+  }
+
+  /**
+   * Get a ledger's reconciliation. Requires the scope <code>audit:read</code>. Works like <code>GET
+   * /v1/audit/reconciliations/{id}</code>. Calls <code>GET /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}</code>.
+   */
+  public Reconciliation readLedgerReconciliation(String reconciliationId) {
+    return readLedgerReconciliation(reconciliationId, new RequestOptions());
+  }
+
+  /**
+   * Get a ledger's reconciliation. Requires the scope <code>audit:read</code>. Works like <code>GET
+   * /v1/audit/reconciliations/{id}</code>. Calls <code>GET /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}</code>.
+   */
+  public Reconciliation readLedgerReconciliation(String reconciliationId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_LEDGER_RECONCILIATION, options, ledger, reconciliationId), Json.type(Reconciliation.class));
+  }
+
+  /**
+   * Resolve open lines of a ledger's reconciliation. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/reconciliations/{id}/decisions</code>. Calls <code>POST
+   * /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions</code>.
+   */
+  public StoredRecord decideInLedger(String reconciliationId, Decisions body) {
+    return decideInLedger(reconciliationId, body, new RequestOptions());
+  }
+
+  /**
+   * Resolve open lines of a ledger's reconciliation. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/reconciliations/{id}/decisions</code>. Calls <code>POST
+   * /v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions</code>.
+   */
+  public StoredRecord decideInLedger(String reconciliationId, Decisions body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.DECIDE_IN_LEDGER, options, ledger, reconciliationId).body(body.toJson()), Json.type(StoredRecord.class));
+  }
+
+  /**
+   * Check whether a transfer is reconciled. Requires the scope <code>audit:read</code>. Returns the transfer's state in the
+   * register of <code>account</code>, with all decisions so far. Calls <code>GET
+   * /v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation</code>.
+   */
+  public TransferReconciliation readTransferReconciliation(String transferId, ReadTransferReconciliationQuery query) {
+    return readTransferReconciliation(transferId, query, new RequestOptions());
+  }
+
+  /**
+   * Check whether a transfer is reconciled. Requires the scope <code>audit:read</code>. Returns the transfer's state in the
+   * register of <code>account</code>, with all decisions so far. Calls <code>GET
+   * /v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation</code>.
+   */
+  public TransferReconciliation readTransferReconciliation(String transferId, ReadTransferReconciliationQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_TRANSFER_RECONCILIATION, options, ledger, transferId).query(query.toJson()), Json.type(TransferReconciliation.class));
   }
 
   /**

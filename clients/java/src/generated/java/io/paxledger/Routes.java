@@ -110,6 +110,16 @@ final class Routes {
       true, Route.Identity.NONE, Route.Shape.OBJECT, false, 4);
   static final Route RECONCILE_FILE = new Route("POST", "/v1/audit/statements",
       true, Route.Identity.HEADER, Route.Shape.RESOURCE, true, 4);
+  static final Route RECONCILE_LEDGER_FILE = new Route("POST", "/v1/ledgers/{ledger}/audit/statements",
+      true, Route.Identity.HEADER, Route.Shape.RESOURCE, true, 4);
+  static final Route LIST_ACCOUNT_RECONCILIATIONS = new Route("GET", "/v1/ledgers/{ledger}/audit/reconciliations",
+      false, Route.Identity.ITSELF, Route.Shape.LIST, false, 4);
+  static final Route READ_LEDGER_RECONCILIATION = new Route("GET", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}",
+      false, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 4);
+  static final Route DECIDE_IN_LEDGER = new Route("POST", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions",
+      true, Route.Identity.NONE, Route.Shape.OBJECT, false, 4);
+  static final Route READ_TRANSFER_RECONCILIATION = new Route("GET", "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
   static final Route TRY_TRANSFERS = new Route("POST", "/v1/ledgers/{ledger}/trials/batch",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, 3);
   static final Route LIST_IMPORTS = new Route("GET", "/v1/ledgers/{ledger}/imports",
@@ -148,6 +158,14 @@ final class Routes {
       false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
   static final Route READ_AUDIT_CLASS_SUMS = new Route("GET", "/v1/audit/class-sums/{shard}",
       false, Route.Identity.ITSELF, Route.Shape.ANY, false, 4);
+  static final Route READ_AUDIT_INDEXES = new Route("GET", "/v1/audit/indexes/{shard}",
+      false, Route.Identity.ITSELF, Route.Shape.ANY, false, 4);
+  static final Route PROBE_AUDIT_INDEX = new Route("POST", "/v1/audit/indexes/{shard}",
+      false, Route.Identity.ITSELF, Route.Shape.ANY, false, 4);
+  static final Route REBUILD_INDEX = new Route("POST", "/v1/cluster/shards/{shard}/reindex",
+      true, Route.Identity.NONE, Route.Shape.OBJECT, false, -1);
+  static final Route RUN_FULL_AUDIT = new Route("POST", "/v1/audit/full-reports",
+      true, Route.Identity.HEADER, Route.Shape.RESOURCE, true, 4);
   static final Route READ_TREE_HEADS = new Route("GET", "/v1/audit/tree-heads",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, 4);
   static final Route READ_TREE_CONSISTENCY = new Route("GET", "/v1/audit/tree-heads/consistency",

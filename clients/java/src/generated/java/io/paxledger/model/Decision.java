@@ -7,7 +7,8 @@ import java.util.List;
 public final class Decision extends RequestObject {
   /**
    * <code>match</code> requires equal sums. <code>explain</code> requires <code>why</code>. <code>reject</code> discards a
-   * proposed match. <code>reopen</code> undoes a decision. One of: match, explain, reject, reopen. Required.
+   * proposed match. <code>reopen</code> undoes any match or explanation. <code>withdraw</code> takes the whole file out of the
+   * register. One of: match, explain, reject, reopen, withdraw. Required.
    */
   public Decision action(String value) {
     set("action", value);

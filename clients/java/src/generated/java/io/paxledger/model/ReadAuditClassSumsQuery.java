@@ -14,4 +14,10 @@ public final class ReadAuditClassSumsQuery extends RequestObject {
     set("by_day", value);
     return this;
   }
+
+  /** The data centre whose replica must respond. */
+  public ReadAuditClassSumsQuery dataCentre(String value) {
+    set("data_centre", value);
+    return this;
+  }
 }

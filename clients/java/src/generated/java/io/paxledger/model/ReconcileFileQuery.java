@@ -54,4 +54,22 @@ public final class ReconcileFileQuery extends RequestObject {
     set("retention_seconds", value);
     return this;
   }
+
+  /** By how much the amounts of a match may differ, in major units such as <code>0.05</code>. */
+  public ReconcileFileQuery tolerance(String value) {
+    set("tolerance", value);
+    return this;
+  }
+
+  /** A metadata field. Transfers with the same value are matched together, such as those of a payout. */
+  public ReconcileFileQuery groupBy(String value) {
+    set("group_by", value);
+    return this;
+  }
+
+  /** An open transfer is in transit, and not missing, until it is this many days old. */
+  public ReconcileFileQuery transitDays(long value) {
+    set("transit_days", value);
+    return this;
+  }
 }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param who The name of the API key that made the decision. May be null.
  * @param why May be null.
  * @param decidedAt May be null.
+ * @param difference The bank's amount less the ledger's in major units, if they differ. May be null.
  */
 public record ReconciledGroup(
     @JsonProperty("rule") String rule,
@@ -18,5 +19,16 @@ public record ReconciledGroup(
     @JsonProperty("here") List<OurLine> here,
     @JsonProperty("who") String who,
     @JsonProperty("why") String why,
-    @JsonProperty("decided_at") Instant decidedAt) {
+    @JsonProperty("decided_at") Instant decidedAt,
+    @JsonProperty("difference") String difference) {
+  /** Leaves the newer fields null. */
+  public ReconciledGroup(
+      String rule,
+      List<TheirLine> there,
+      List<OurLine> here,
+      String who,
+      String why,
+      Instant decidedAt) {
+    this(rule, there, here, who, why, decidedAt, null);
+  }
 }

@@ -21,6 +21,12 @@ import java.util.List;
  * @param proposed May be null.
  * @param decided May be null.
  * @param groups One-to-many matches. May be null.
+ * @param inTransit With <code>transit_days</code>, the open transfers that are not overdue. May be null.
+ * @param balanceItems Missing statements and an unexplained difference, as lines for a decision. May be null.
+ * @param asOf The end of the account's latest statement, from which ages are counted. May be null.
+ * @param proof Present if the statement has a closing balance. The other amounts add up to <code>ledger_balance</code>. All are
+ * in major units, with the statement's signs. May be null.
+ * @param dryRun May be null.
  */
 public record ReconciliationResult(
     @JsonProperty("ledger") String ledger,
@@ -44,5 +50,38 @@ public record ReconciliationResult(
     @JsonProperty("differing") List<ReconciledPair> differing,
     @JsonProperty("missing_here") List<TheirLine> missingHere,
     @JsonProperty("missing_there") List<OurLine> missingThere,
-    @JsonProperty("matched") List<ReconciledPair> matched) {
+    @JsonProperty("matched") List<ReconciledPair> matched,
+    @JsonProperty("in_transit") List<OurLine> inTransit,
+    @JsonProperty("balance_items") List<TheirLine> balanceItems,
+    @JsonProperty("as_of") LocalDate asOf,
+    @JsonProperty("proof") BalanceProof proof,
+    @JsonProperty("dry_run") Boolean dryRun) {
+  /** Leaves the newer fields null. */
+  public ReconciliationResult(
+      String ledger,
+      String account,
+      String asset,
+      LocalDate firstDay,
+      LocalDate lastDay,
+      ReconciliationResultCounts counts,
+      String id,
+      String follows,
+      Boolean explained,
+      String openingBalance,
+      String closingBalance,
+      List<String> findings,
+      List<String> reading,
+      String mapping,
+      List<String> skipped,
+      List<ReconciledGroup> proposed,
+      List<ReconciledGroup> decided,
+      List<ReconciledGroup> groups,
+      List<ReconciledPair> differing,
+      List<TheirLine> missingHere,
+      List<OurLine> missingThere,
+      List<ReconciledPair> matched) {
+    this(ledger, account, asset, firstDay, lastDay, counts, id, follows, explained, openingBalance, closingBalance, findings,
+    reading, mapping, skipped, proposed, decided, groups, differing, missingHere, missingThere, matched, null, null, null, null,
+    null);
+  }
 }

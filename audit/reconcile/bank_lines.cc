@@ -1,0 +1,160 @@
+#include "audit/reconcile/bank_lines.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <utility>
+
+#include "absl/container/flat_hash_map.h"
+#include "absl/strings/str_cat.h"
+#include "audit/reconcile/matching.h"
+
+namespace paxledger::audit {
+
+namespace {
+
+std::string_view LongBankId(const MoneyLine& line) {
+  return line.bank_id.size() >= kBankIdBytesMin ? line.bank_id : std::string_view();
+}
+
+/// An id is a hash of the day, the amount and the text, and then a number.
+std::string ContentOf(const MoneyLine& line) { return line.id.substr(0, line.id.find('-')); }
+
+/// Finds the lines of a file that a register has already.
+class KnownLines {
+ public:
+  /// `adjoining`: files whose balances show that they come directly before or after this one.
+  KnownLines(const std::vector<MoneyLine>& known, const std::vector<MoneyLine>& lines,
+             const std::set<uint64_t>& adjoining)
+      : known_(known), lines_(lines), is_taken_(known.size()), numbers_(lines.size(), kInNoGroup) {
+    const auto any = [](const MoneyLine&) { return true; };
+    const auto has_id = [](const MoneyLine& line) { return !LongBankId(line).empty(); };
+    const auto may_overlap = [&](const MoneyLine& line) { return !adjoining.contains(line.registered.file); };
+    Pair(any, any, [](const MoneyLine& line) {
+      return absl::StrCat(ContentOf(line), " ", line.registered.balance, " ", line.bank_id);
+    });
+    Pair(may_overlap, any, [](const MoneyLine& line) { return ContentOf(line).append(LongBankId(line)); });
+    // A notification and a statement can describe one payment in other words.
+    Pair(may_overlap, has_id, [](const MoneyLine& line) {
+      return absl::StrCat(line.day, " ", WideAmount(line.amount).Text(), " ", line.bank_id);
+    });
+    Pair([&](const MoneyLine& line) { return may_overlap(line) && !has_id(line); }, any, ContentOf);
+    Pair(may_overlap, std::not_fn(has_id), ContentOf);
+  }
+
+  /// kInNoGroup: the line is new.
+  size_t NumberOf(size_t line) const { return numbers_[line]; }
+
+ private:
+  using Filter = absl::FunctionRef<bool(const MoneyLine&)>;
+  void Pair(Filter is_candidate, Filter is_sought, absl::FunctionRef<std::string(const MoneyLine&)> key_of) {
+    absl::flat_hash_map<std::pair<std::string, Flow>, std::vector<size_t>> candidates;
+    for (size_t i = known_.size(); i-- > 0;) {
+      if (!is_taken_[i] && is_candidate(known_[i]))
+        candidates[{key_of(known_[i]), known_[i].flow}].push_back(i);
+    }
+    for (size_t i = 0; i < lines_.size() && !candidates.empty(); ++i) {
+      if (numbers_[i] != kInNoGroup || !is_sought(lines_[i])) continue;
+      const auto found = candidates.find(std::pair(key_of(lines_[i]), lines_[i].flow));
+      if (found == candidates.end() || found->second.empty()) continue;
+      numbers_[i] = found->second.back();
+      is_taken_[numbers_[i]] = true;
+      found->second.pop_back();
+    }
+  }
+
+  const std::vector<MoneyLine>& known_;
+  const std::vector<MoneyLine>& lines_;
+  std::vector<bool> is_taken_;
+  std::vector<size_t> numbers_;
+};
+
+struct RelatedFiles {
+  std::set<uint64_t> replaced;
+  std::set<uint64_t> adjoining;
+  DayRange days;  // of the new file and the replaced ones
+};
+
+/// A balance can take the same step twice, so equal balances do not prove that two files have the same payments.
+bool MayHaveSamePayments(const Worksheet& sheet, const RegisteredStatement& other,
+                         const std::vector<MoneyLine>& lines) {
+  const auto leads_back = [&](const RegisteredStatement& third) {
+    return third.has_balances && third.opening == other.closing && third.days.Overlaps(other.days);
+  };
+  std::set<std::string_view> references;
+  for (const MoneyLine& line : lines) references.insert(line.reference);
+  references.erase("");
+  const auto is_gone = [&](const MoneyLine& line) {
+    return line.registered.file == other.file && !line.reference.empty() && !references.empty() &&
+           !references.contains(line.reference);
+  };
+  return std::ranges::none_of(sheet.state.statements, leads_back) &&
+         std::ranges::none_of(sheet.there, is_gone);
+}
+
+RelatedFiles FindRelatedFiles(const Worksheet& sheet, const RegisteredStatement& added,
+                              const std::vector<MoneyLine>& lines) {
+  RelatedFiles related{{}, {}, added.days};
+  for (const RegisteredStatement& other : sheet.state.statements) {
+    const bool both_move = added.has_balances && other.has_balances && added.opening != added.closing &&
+                           other.opening != other.closing;
+    const bool is_reissued =
+        both_move && std::tie(added.opening, added.closing, added.days.first, added.days.last) ==
+                         std::tie(other.opening, other.closing, other.days.first, other.days.last);
+    if (other.file == added.file || (is_reissued && MayHaveSamePayments(sheet, other, lines))) {
+      related.replaced.insert(other.file);
+      related.days = {std::min(related.days.first, other.days.first),
+                      std::max(related.days.last, other.days.last)};
+    } else if (both_move && (other.closing == added.opening || other.opening == added.closing)) {
+      related.adjoining.insert(other.file);
+    }
+  }
+  return related;
+}
+
+}  // namespace
+
+absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(const RegisteredStatement& summary,
+                                                              Worksheet* statement, Register& into) {
+  Worksheet& sheet = into.sheet();
+  if (absl::Status loaded = into.Load(summary.days); !loaded.ok()) return loaded;
+  const RelatedFiles related = FindRelatedFiles(sheet, summary, statement->there);
+  if (absl::Status loaded = into.Load(related.days); !loaded.ok()) return loaded;
+  std::erase_if(sheet.state.statements,
+                [&](const RegisteredStatement& other) { return related.replaced.contains(other.file); });
+  if (!summary.period.empty()) sheet.state.statements.push_back(summary);
+
+  for (MoneyLine& line : sheet.there) line.carried = true;
+  const KnownLines known(sheet.there, statement->there, related.adjoining);
+  for (size_t i = 0; i < statement->there.size(); ++i) {
+    if (known.NumberOf(i) == kInNoGroup) continue;
+    MoneyLine& old = sheet.there[known.NumberOf(i)];
+    MoneyLine& line = statement->there[i];
+    if (related.replaced.contains(old.registered.file)) old.registered.file = summary.file;
+    old.registered.is_in_other_files |= old.registered.file != summary.file;
+    line.id = old.id;
+    line.registered = old.registered;
+    old = line;
+  }
+  into.Remove([&](const MoneyLine& line) {
+    return line.carried && line.is_payment() && related.replaced.contains(line.registered.file) &&
+           !line.registered.is_in_other_files;
+  });
+
+  absl::flat_hash_set<std::string> ids;
+  for (const MoneyLine& line : sheet.there) ids.insert(line.id);
+  absl::flat_hash_set<std::string> added;
+  absl::flat_hash_map<std::string, uint64_t> last_number;
+  for (size_t i = 0; i < statement->there.size(); ++i) {
+    if (known.NumberOf(i) != kInNoGroup) continue;
+    MoneyLine& line = statement->there[i];
+    while (!ids.insert(line.id).second)
+      line.id = absl::StrCat(ContentOf(line), "-", ++last_number[ContentOf(line)]);
+    line.registered.file = summary.file;
+    added.insert(line.id);
+    into.AddBankLine(line);
+  }
+  return added;
+}
+
+}  // namespace paxledger::audit

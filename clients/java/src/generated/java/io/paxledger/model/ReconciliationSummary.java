@@ -1,0 +1,18 @@
+// Code generated from api/openapi.yaml by clients/generator/generate. DO NOT EDIT.
+package io.paxledger.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+
+/**
+ * Part of a response.
+ * @param openItems Open items and findings when it finished, before later decisions. Absent for older releases. May be null.
+ */
+public record ReconciliationSummary(
+    @JsonProperty("id") String id,
+    @JsonProperty("created_at") Instant createdAt,
+    @JsonProperty("first_day") LocalDate firstDay,
+    @JsonProperty("last_day") LocalDate lastDay,
+    @JsonProperty("open_items") Long openItems) {
+}
