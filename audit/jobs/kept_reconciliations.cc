@@ -241,11 +241,10 @@ absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(const Card& card, I
 
 absl::StatusOr<Worksheet> KeptReconciliations::OfAccount::LoadNewest() {
   cards_.clear();
-  const absl::Status walked =
-      all_.archive_.Walk(CollectionOf("statements", account_), [this](const Card& card) {
-        cards_.push_back(card);
-        return true;
-      });
+  absl::Status walked = all_.archive_.Walk(CollectionOf("statements", account_), [this](const Card& card) {
+    cards_.push_back(card);
+    return true;
+  });
   if (!walked.ok()) return walked;
   if (cards_.empty()) return Worksheet();
   // Without a register, the open items are in the worksheet that reaches furthest.
@@ -275,7 +274,7 @@ absl::StatusOr<RegisterStore::Decisions> KeptReconciliations::OfAccount::ReadDec
                                                                                        DayRange days) {
   Decisions found;
   std::vector<Card> cards;
-  const absl::Status walked = all_.archive_.Walk(CollectionOf("decisions", account_), [&](const Card& card) {
+  absl::Status walked = all_.archive_.Walk(CollectionOf("decisions", account_), [&](const Card& card) {
     found.newest = std::max(found.newest, ((card.number + 1) << kDecisionBits) - 1);
     if (card.number <= after >> kDecisionBits || days.empty()) return false;
     if (days.Overlaps({card.first_day, card.last_day})) cards.push_back(card);

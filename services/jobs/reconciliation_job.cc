@@ -129,7 +129,7 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
     audit::KeptJob job{{}, request.digest, {}, books.open_items()};
     job.job.id = request.id;
     job.job.created_at_us = request.created_at_us;
-    const absl::Status saved =
+    absl::Status saved =
         kept.Keep(job, request.who, *sheet, options->is_alone ? std::nullopt : std::optional(stored.size()));
     if (saved.ok()) return books;
     if (!absl::IsAborted(saved) || attempt == kRivalsMax) return saved;

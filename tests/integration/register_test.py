@@ -7,6 +7,7 @@ import pathlib
 import unittest
 
 from cluster import Cluster
+from releases import needs_release, unpack
 
 SHOP = "/v1/ledgers/shop"
 IMPORT = ("--debit", "outside", "--credit", "bank", "--asset", "EUR/2")
@@ -24,8 +25,11 @@ def mt940(day, opening, amount):
 
 class Register(unittest.TestCase):
     def setUp(self):
+        self.start("ledgerd")
+
+    def start(self, ledgerd):
         key = {"name": "job", "sha256": hashlib.sha256(b"job").hexdigest(), "scopes": ["audit:run", "audit:read"], "ledgers": ["shop"]}
-        self.cluster = self.enterContext(Cluster(shards=2, extra_config={"api_keys": [key]}))
+        self.cluster = self.enterContext(Cluster(shards=2, ledgerd=ledgerd, extra_config={"api_keys": [key]}))
         self.cluster.start()
         self.cluster.wait_ready()
         self.call("POST", "/v1/ledgers", {"id": "shop"})
@@ -118,6 +122,32 @@ class Register(unittest.TestCase):
         self.pay("after", 200, 25)
         text = "OFXHEADER:100\n\n<OFX><STMTRS><DTSTART>20210310<DTEND>20210315<LEDGERBAL><BALAMT>3.00<DTASOF>20210330</LEDGERBAL></STMTRS></OFX>"
         self.assertNotIn("proof", self.ctl("audit", "reconcile", self.file(text), "--account", "bank"))
+
+    @needs_release("2db4a0e")
+    def test_open_items_decisions_and_audit_state_outlive_an_upgrade_and_a_rollback(self):
+        def restart(ledgerd):
+            for name in self.cluster.names:
+                self.cluster.stop(name)
+                self.cluster.releases[name] = ledgerd
+                self.cluster.start(name)
+                self.cluster.wait_ready()
+        old = unpack(self, "2db4a0e")
+        self.start(f"{old}/ledgerd")
+        for name, cents, day in (("sale-1", 900, 2), ("cheque-1", -200, 2), ("sale-2", 100, 9)):
+            self.pay(name, cents, day)
+        first = self.reconcile("02,sale-1,9.00,9.00", "02,fee-1,-1.00,8.00", "02,fee-2,-3.00,5.00", code=5)
+        self.ctl("audit", "decide", first["id"], "explain", "--lines", "3", "--why", "a fee", code=5)
+        audit = ("audit", "run", "--state", f"{self.cluster.folder}/audit-state")
+        self.cluster.ledgerctl(*audit, program=f"{old}/ledgerctl")
+        restart("ledgerd")
+        self.assertEqual(self.ctl("audit", "decide", first["id"], code=5)["decided"][0]["why"], "a fee")
+        second = self.reconcile("09,sale-2,1.00,6.00", code=5)
+        self.assertEqual([second["proof"][term] for term in ("open_in_ledger", "open_at_bank", "explained", "unexplained")],
+                         ["-2.00", "3.00", "1.00", "0.00"])
+        self.assertIn("needs format level 13", self.cluster.ledgerctl(*audit).stdout)
+        restart(f"{old}/ledgerd")
+        third = self.reconcile("10,cheque-1,-2.00,4.00", code=5)
+        self.assertEqual([line["reference"] for line in third["missing_here"] + third["missing_there"]], ["fee-2"])
 
     def test_a_key_of_one_ledger_reconciles_only_that_ledger(self):
         self.cluster.open_account("bank")

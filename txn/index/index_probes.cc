@@ -9,6 +9,7 @@
 #include "txn/context/audit_requests.h"
 #include "txn/index/day_index.h"
 #include "txn/index/word_index.h"
+#include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/state/state_rows.h"
 #include "txn/shard/tables/line_key.h"

@@ -120,7 +120,7 @@ absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at)
   const backup::BackupSource& source = opened.source;
   const absl::StatusOr<backup::RecoveryTarget> target = backup::ParseRecoveryTarget(at);
   if (!target.ok()) return target.status();
-  const absl::Status bridged =
+  absl::Status bridged =
       backup::BridgeGap(source, target->at_us.value_or(INT64_MAX), opened.workspace, &opened.listing);
   if (!bridged.ok()) return bridged;
   absl::StatusOr<backup::ListedCut> found = backup::ChooseRecoveryPoint(

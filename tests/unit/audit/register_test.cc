@@ -84,7 +84,7 @@ class ReconciledAccount : public RegisterStore, public AccountPostings {
   absl::StatusOr<std::string> DescribeReading() override { return ""; }
   absl::StatusOr<End> Read(int64_t from_us, absl::FunctionRef<absl::Status(MoneyLine)> visit) override {
     for (const MoneyLine& line : postings_) {
-      const absl::Status visited = line.registered.committed_at_us < from_us ? absl::OkStatus() : visit(line);
+      absl::Status visited = line.registered.committed_at_us < from_us ? absl::OkStatus() : visit(line);
       if (!visited.ok()) return visited;
     }
     return end_;
