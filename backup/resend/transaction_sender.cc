@@ -145,7 +145,10 @@ absl::Status TransactionSender::Book(const RecordedTransaction& recorded) {
       return absl::OkStatus();
     }
   }
+  const bool was_booked = answer.replayed;
   if (AnswerStatus(answer).ok()) answer = client_.Call(RequestOf(transaction, recorded.original));
+  // A retry or a hedged attempt can find what the first attempt has just booked.
+  if (answer.attempts > 1) answer.replayed = was_booked;
   if (AnswerStatus(answer).ok()) {
     if (sealed != transfers.end()) tally_.notes.push_back(SealedNote(transaction.id));
     if (states_amounts)
