@@ -55,6 +55,9 @@ absl::StatusOr<AuditReport> Auditor::Run(std::string_view saved) {
   if (fold_->skipped_periods() > 0)
     left_out_.insert(absl::StrCat("the reports of ", fold_->skipped_periods(),
                                   " closed periods: they need an audit from the first entry"));
+  left_out_.insert(fold_->left_out().begin(), fold_->left_out().end());
+  if (source_.has_indexes())
+    left_out_.insert("balances at a past commit time, and lists of uncleared accounts: no audit reads them");
   report_.not_checked.insert(report_.not_checked.end(), left_out_.begin(), left_out_.end());
   return std::move(report_);
 }

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -29,6 +30,9 @@ class Findings {
   /// `id`: of a transaction or an account, as a ledger key.
   void Add(Check check, const Place& place, std::string_view id, std::string text, std::string expected = "",
            std::string found = "");
+  /// Names something that the replay cannot check.
+  void LeaveOut(std::string what) { left_out_.insert(std::move(what)); }
+  const std::set<std::string>& left_out() const { return left_out_; }
   uint64_t total() const { return total_; }
   const std::vector<Finding>& kept() const { return kept_; }
 
@@ -36,6 +40,7 @@ class Findings {
   uint64_t total_ = 0;
   std::map<Check, uint32_t> of_check_;
   std::vector<Finding> kept_;
+  std::set<std::string> left_out_;
 };
 
 /// A ledger key for people: "main/alice".

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -71,6 +72,7 @@ class Fold {
   void ReportOnly(std::string ledger) { only_ledger_ = std::move(ledger); }
   /// For the check of its indexes.
   ReplayedShard Replayed(ShardId shard);
+  const std::set<std::string>& left_out() const { return findings_.left_out(); }
   uint64_t skipped_periods() const { return periods_.skipped(); }
 
   uint64_t transfers() const { return transfers_; }

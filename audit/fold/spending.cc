@@ -52,7 +52,9 @@ void Spending::ChangeCalendar(const Place& place, std::string_view ledger, const
       Series& of = spender.series[series];
       // A replica keeps the window that it has begun until its old end.
       of.counts_from_us = std::max(of.counts_from_us, cut_across ? begun.until_us : begun.since_us);
-      if (cut_across) of.windows.clear();
+      if (!cut_across) return;
+      of.windows.clear();
+      findings_.LeaveOut("spending limits in the day and month in which a ledger's calendar changed");
     });
   }
 }

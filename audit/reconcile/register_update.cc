@@ -41,6 +41,13 @@ void StartFromChain(Worksheet* last) {
   }
 }
 
+ptrdiff_t BalanceProblemsOf(const Worksheet& entry) {
+  return std::ranges::count_if(entry.there, [](const MoneyLine& line) {
+    return line.registered.kind == RegisteredLine::Kind::kMissingStatement ||
+           line.registered.kind == RegisteredLine::Kind::kBalanceDifference;
+  });
+}
+
 class RegisterUpdate {
  public:
   RegisterUpdate(const ReconcileOptions& options, const Worksheet& newest, RegisterStore& store,
@@ -229,8 +236,18 @@ absl::StatusOr<Worksheet> ReconcileStatement(Worksheet statement, const Reconcil
                                              AccountPostings& postings) {
   statement.state.is_opposite = newest.state.is_opposite = options.is_opposite;
   if (!newest.state.exists && !newest.asset.empty()) StartFromChain(&newest);
+  absl::StatusOr<Worksheet> reversed;
+  if (!statement.balance_if_reversed.empty()) {
+    Worksheet other = statement;
+    other.opening = other.closing = statement.balance_if_reversed;
+    reversed = RegisterUpdate(options, newest, store, postings).Run(std::move(other));
+    if (!reversed.ok()) return reversed;
+  }
   RegisterUpdate update(options, std::exchange(newest, {}), store, postings);
-  return update.Run(std::move(statement));
+  absl::StatusOr<Worksheet> entry = update.Run(std::move(statement));
+  if (entry.ok() && reversed.ok() && BalanceProblemsOf(*reversed) < BalanceProblemsOf(*entry))
+    return reversed;
+  return entry;
 }
 
 }  // namespace paxledger::audit

@@ -114,6 +114,9 @@ absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::M
       std::min(sheet.first_day, balances.first_day.value_or(balances.last_day.value_or(INT32_MAX)));
   if (balances.opening.has_value()) sheet.opening = balances.opening->Text();
   if (balances.closing.has_value()) sheet.closing = balances.closing->Text();
+  if (balances.if_reversed.has_value()) sheet.balance_if_reversed = balances.if_reversed->Text();
+  if (std::ranges::any_of(file->table.statements, &files::Statement::has_later_balance))
+    sheet.reading.emplace_back("there is no proof, because the file's balance is dated after its period");
   if (sheet.there.empty() && !sheet.skipped.empty() && (taker.skipped_amounts() || sheet.closing.empty()))
     sheet.findings.emplace_back("every line of the file was skipped, so nothing was compared");
   sheet.findings.insert(sheet.findings.end(), balances.findings.begin(), balances.findings.end());

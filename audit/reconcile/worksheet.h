@@ -70,6 +70,7 @@ struct Worksheet {
   std::vector<Upload> uploads;  // that lines of `there` come from
   size_t own_upload = 0;        // which of them this statement is, from 1; 0: it has no retention time
   RegisterState state{};
+  std::string balance_if_reversed{};  // see files::Balances; not stored
 
   /// What stands around the period may be a partner, but nobody misses it.
   bool IsDue(const MoneyLine& ours) const {

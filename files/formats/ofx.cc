@@ -132,7 +132,7 @@ class OfxReader {
     // Many banks state the balance at the time of the download, which says nothing about the end of the list.
     if (tag == "DTASOF" && aggregate_ == "LEDGERBAL" && statement.last_day.has_value() &&
         ParseIsoDay(TimeOf(value)) > end_day_)
-      statement.closing.reset();
+      statement.has_later_balance = std::exchange(statement.closing, std::nullopt).has_value();
     if (tag != "BALAMT" || aggregate_ != "LEDGERBAL") return;
     const std::optional<AmountCell> cell = ParseAmountCell(value);
     if (cell.has_value() && !cell->open()) statement.closing = cell->minus ? -cell->any() : cell->any();

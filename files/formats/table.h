@@ -50,7 +50,8 @@ struct Statement {
   std::optional<Day> first_day{}, last_day{};
   Number moved{};  // by its booked entries
   uint64_t entries = 0;
-  bool reversals_turned = false;  // the bank gave them the direction of what they take back
+  bool has_later_balance = false;  // in place of a closing balance
+  bool reversals_turned = false;   // the bank gave them the direction of what they take back
 };
 
 /// What the formats of banks say of a movement: the columns of their table.

@@ -136,10 +136,10 @@ Balances BalanceCheck::End() const {
   const Chain& chain = balances.newest_first ? up_ : down_;
   balances.findings = chain.findings;
   if (!whole_) return balances;
-  // Rows of one day that cancel out fit in both orders, with different closing balances.
   const bool has_order =
       up_.gaps != down_.gaps || bottom_day_ != top_day_ || sum_.sign() != 0 || up_.first == down_.first;
-  if (chain.last.has_value() && has_order) {
+  if (!has_order && !opening_.has_value() && !closing_.has_value()) balances.if_reversed = up_.first;
+  if (chain.last.has_value() && (has_order || balances.if_reversed.has_value())) {
     balances.opening = balances.newest_first ? *chain.last - sum_ : *chain.first;
     balances.closing = balances.newest_first ? *chain.first : *chain.last + sum_;
   }

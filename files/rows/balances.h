@@ -15,6 +15,8 @@ namespace paxledger::files {
 /// What the balances of a file say of its rows.
 struct Balances {
   std::optional<Number> opening, closing;
+  /// Rows of one day that cancel out fit in both orders. In the other order, this is the opening and the closing balance.
+  std::optional<Number> if_reversed;
   std::optional<Day> first_day, last_day;  // that the file names
   bool newest_first = false;
   std::vector<std::string> findings;  // where they do not fit, with place and amount; the first ones

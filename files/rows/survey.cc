@@ -276,8 +276,8 @@ class StateSurvey {
       const bool in_use = std::ranges::any_of(
           file->roles, [&](const Template& role) { return std::ranges::count(role.columns(), i) > 0; });
       // A "state" may be Ohio; and whatever a column is called, "declined" is not passed over in it.
-      const bool by_name = NamesState(key) && (states.size() > 1 || !file->table.statements.empty() ||
-                                               (values_[i].size() > 1 && !MayBeRegion(*file, i)));
+      const bool by_name =
+          NamesState(key) && (states.size() > 1 || !file->table.statements.empty() || !MayBeRegion(*file, i));
       const bool by_values = states.contains(State::kNotDone) && !in_use && !RoleOfName(key).has_value() &&
                              values_[i].size() <= kValuesMax;
       if (unknown && (by_name || by_values)) {
@@ -316,8 +316,8 @@ class StateSurvey {
                     "cep citta indirizzo ville");
     };
     return Listed(Key(file.header[column]), "state etat estado stato stan") &&
-           (values_[column].size() > kValuesMax || std::ranges::all_of(values_[column], is_code) ||
-            std::ranges::any_of(file.header, is_of_address));
+           (values_[column].size() == 1 || values_[column].size() > kValuesMax ||
+            std::ranges::all_of(values_[column], is_code) || std::ranges::any_of(file.header, is_of_address));
   }
 
   /// A value that `moves` or `skip` lists needs no decision, as if it were a known one.

@@ -74,7 +74,7 @@ class IndexAudit(unittest.TestCase):
 
     def is_sound(self):
         done = self.cluster.ledgerctl("audit", "run", check=False)
-        return done.returncode == 0 and "not checked" not in done.stdout
+        return done.returncode == 0 and re.findall("not checked: .*: (.*)", done.stdout) == ["no audit reads them"]
 
     def test_a_wrong_row_of_each_kind_is_found_and_repaired(self):
         for ledger in (*FAULTS, "sound"):

@@ -121,7 +121,23 @@ class Register(unittest.TestCase):
         self.pay("before", 100, 1)
         self.pay("after", 200, 25)
         text = "OFXHEADER:100\n\n<OFX><STMTRS><DTSTART>20210310<DTEND>20210315<LEDGERBAL><BALAMT>3.00<DTASOF>20210330</LEDGERBAL></STMTRS></OFX>"
-        self.assertNotIn("proof", self.ctl("audit", "reconcile", self.file(text), "--account", "bank"))
+        result = self.ctl("audit", "reconcile", self.file(text), "--account", "bank")
+        self.assertNotIn("proof", result)
+        self.assertIn("there is no proof", str(result))
+
+    def test_rows_that_fit_in_both_orders_have_a_proof(self):
+        self.pay("before", 100, 1)
+        self.pay("sale-1", 500, 20)
+        self.pay("refund-1", -500, 20)
+        lines = ["20,sale-1,5.00,6.00", "20,refund-1,-5.00,1.00"]
+        for order in (lines, lines[::-1]):
+            self.assertEqual(self.reconcile(*order, flags=["--dry-run"])["proof"]["bank_balance"], "1.00")
+        self.reconcile("20,sale-1,5.00,9.00", "20,refund-1,-5.00,4.00", code=5)
+
+    def test_an_unknown_status_is_a_question_even_if_all_rows_have_it(self):
+        path = self.file("date,reference,amount,status\n2021-03-02,a,1.00,parked\n2021-03-03,b,2.00,parked\n")
+        done = self.cluster.ledgerctl("audit", "reconcile", path, "--account", "bank", "--ledger", "shop", check=False)
+        self.assertIn("is not a known status", done.stdout + done.stderr)
 
     @needs_release("2db4a0e")
     def test_open_items_decisions_and_audit_state_outlive_an_upgrade_and_a_rollback(self):

@@ -49,6 +49,7 @@ WRONG_RESPONSES = {
     "uncleared": ("GET .*/uncleared-accounts", '"balance":"4702"', '"balance":"-4702"'),
     "lists": ("GET .*/transfers[?]amount=4711", '"id":"early"', '"id":"other"'),
     "account-search": ("GET .*/accounts[?]metadata", '"id":"b"', '"id":"a"'),
+    "reconciliation": ("GET .*/reconciliations/", '"missing_here":0', '"missing_here":1'),
     "exports": ("GET .*/export", "-47.11", "-47.12"),
     "events": ("GET .*/events", '"type":"hold"', '"type":"payment"'),
     "replays": ("POST .*/transfers$", '"amount":"4711"', '"amount":"4712"'),

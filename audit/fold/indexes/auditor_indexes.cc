@@ -80,14 +80,18 @@ std::vector<IndexList> Auditor::ListReplicas(const Lane& lane) {
 void Auditor::CompareIndexes() {
   IndexFacts& facts = report_.indexes;
   std::deque<std::pair<ShardId, IndexCheck>> checks;
+  uint64_t changed_rows_min = 0;
   for (const Lane& lane : lanes_) {
     if (lane.lost || lane.data_centres.empty()) continue;
     checks.emplace_back(lane.shard, IndexCheck(source_, fold_->Replayed(lane.shard), ListReplicas(lane)));
     facts.rows += checks.back().second.rows();
+    changed_rows_min += fold_->Replayed(lane.shard).sums.new_transfer_rows();
     facts.data_centres.insert(lane.data_centres.begin(), lane.data_centres.end());
   }
   std::erase_if(facts.data_centres, [this](const std::string& name) { return unreachable_.contains(name); });
-  const bool may_rotate = resumed_ && facts.rows > rotation_rows_;
+  // If the rotation would cover all rows anyway, the changed ones need no check of their own.
+  const bool may_rotate =
+      resumed_ && facts.rows > std::max(rotation_rows_, kRotatedPerChangedRow * changed_rows_min);
   for (auto& [shard, check] : checks) facts.new_rows += may_rotate ? check.CheckChanged() : 0;
   const uint64_t budget = std::max(rotation_rows_, kRotatedPerChangedRow * facts.new_rows);
   const bool rotates = may_rotate && facts.rows > budget;

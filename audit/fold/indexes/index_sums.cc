@@ -170,6 +170,7 @@ void IndexSums::AddLookup(const Committed& committed, uint32_t transfer, std::st
   if (ledger != committed.body.ledger) text.append(committed.body.ledger);
   AppendBigEndian64(&bucket, static_cast<uint64_t>(committed.at_us) / kLookupSpanUs * kLookupSpanUs);
   ++transfer_rows_;
+  ++new_transfer_rows_;
   Add(std::move(bucket), {1, Checksum64(text)}, committed.at_us);
 }
 

@@ -89,6 +89,8 @@ class IndexSums {
   StoredTable<RowSum>* changed() { return changed_.has_value() ? &*changed_ : nullptr; }
   const Ledger& ledger(std::string_view name) { return LedgerOf(name); }
   uint64_t transfer_rows() const { return transfer_rows_; }
+  /// Those that this audit has added.
+  uint64_t new_transfer_rows() const { return new_transfer_rows_; }
   /// What the buckets have of rows that were committed after `cut_us`; nullopt: not known any more.
   std::optional<std::map<std::string, RowSum, std::less<>>> AddedAfter(int64_t cut_us);
   struct LastCheck {
@@ -126,6 +128,7 @@ class IndexSums {
   // A replica is asked for its rows up to a time, but the journal has them in another order. These may be later than that time.
   std::deque<Recent> recent_;
   int64_t forgotten_us_ = 0;  // the latest that is not in `recent_`
+  uint64_t new_transfer_rows_ = 0;
   uint64_t transfer_rows_ = 0;
   int64_t strict_since_us_ = INT64_MAX;  // the first entry of level 7
   LastCheck last_check_;

@@ -18,6 +18,9 @@ export interface Comparison {
   file: File;
   account: string;
   sides: keyof typeof SIDES;
+  tolerance?: string;
+  groupBy?: string;
+  transitDays?: string;
   mapping: Mapping;
 }
 
@@ -44,7 +47,12 @@ async function mutationInputOf(comparison: Comparison): Promise<MutationInput> {
   ]);
   // A bank credits what comes in; an account whose side is debit is debited by it.
   const perspective = sides !== "own" ? sides : account.normal_side === "debit" ? "opposite" : "same";
-  const args = { ledger, account: account.id, perspective, mapping: mappingText(comparison.mapping) } as const;
+  const matching = {
+    tolerance: comparison.tolerance?.trim() || undefined,
+    group_by: comparison.groupBy?.trim() || undefined,
+    transit_days: comparison.transitDays?.trim() ? Number(comparison.transitDays) : undefined,
+  };
+  const args = { ledger, account: account.id, perspective, mapping: mappingText(comparison.mapping), ...matching } as const;
   // Lists show only the id, so it names the account and the file. It depends on the previous job,
   // so the same file can be compared again after the ledger changes.
   const hash = await mutationId("", JSON.stringify(args), new Uint8Array(digest).join(), earlier.data[0]?.id ?? "");
@@ -74,6 +82,9 @@ export function CompareForm({ first, asked = [] }: { first: Comparison; asked?: 
       <div class="options">
         <Field label={`Account in ${first.ledger}`} required focused={asked.length === 0} value={draft.account} onInput={(account) => setDraft({ ...draft, account })} />
         <Choice label="Treat a bank deposit as" value={draft.sides} options={SIDES} onChange={(sides) => setDraft({ ...draft, sides })} />
+        <Field label="Tolerance, such as 0.05" value={draft.tolerance ?? ""} onInput={(tolerance) => setDraft({ ...draft, tolerance })} />
+        <Field label="Group by metadata field" value={draft.groupBy ?? ""} onInput={(groupBy) => setDraft({ ...draft, groupBy })} />
+        <Field label="Days in transit" value={draft.transitDays ?? ""} onInput={(transitDays) => setDraft({ ...draft, transitDays })} />
       </div>
       <ReadingFields purpose="reconcile" mapping={draft.mapping} onChange={(mapping) => setDraft({ ...draft, mapping })} first={asked} />
       <div class="actions">

@@ -72,8 +72,9 @@ class Session:
             pause = min(0.3, pause * 2)
         return result
 
-    def send(self, method: str, path: str, body: Json | None = None) -> Response:
-        text = "" if body is None else json.dumps(body, ensure_ascii=False).replace("{receiver}", self.deployment.receiver.url(self.client.run))
+    def send(self, method: str, path: str, body: Json | str | None = None) -> Response:
+        text = json.dumps(body, ensure_ascii=False) if isinstance(body, dict | list) else body or ""
+        text = text.replace("{receiver}", self.deployment.receiver.url(self.client.run))
         deadline, pause = time.monotonic() + 120, 0.01
         while (response := self.client.send(method, path, text)).code in _WAIT_CODES and time.monotonic() < deadline:
             time.sleep(pause)

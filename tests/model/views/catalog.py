@@ -3,7 +3,7 @@ from collections.abc import Callable
 
 from harness.session import Session
 from reference.state import Ledger
-from views import accounts, charts, cursors, events, exports, lists, periods, replays, statements, transfers, warehouse, webhooks
+from views import accounts, charts, cursors, events, exports, lists, periods, reconciliation, replays, statements, transfers, warehouse, webhooks
 
 READS: dict[str, Callable[[Session, Ledger], None]] = {
     "accounts": accounts.check_accounts,
@@ -21,6 +21,7 @@ READS: dict[str, Callable[[Session, Ledger], None]] = {
     "lists": lists.check_transfer_lists,
     "account-search": lists.check_account_search,
     "exports": exports.check_exports,
+    "reconciliation": reconciliation.check_reconciliation,
     "events": events.check_events,
     "webhooks": webhooks.check_webhooks,
 }
