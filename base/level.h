@@ -33,6 +33,8 @@ enum class Feature : uint8_t {
   kArchive = 12,
   /// An order keeps its shares and sources, transactions name their author, and approvals have events (ADR 0050).
   kOrderTerms = 13,
+  /// Indexes have packed rows and share a position, and shards record first entries and captures (ADR 0057).
+  kIndexRuns = 13,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

@@ -6,7 +6,7 @@ paxledger_library(txn_core
     shard/opening_judge.cc shard/order_judge.cc shard/tables/rules_table.cc shard/tally.cc
   GROUP
     compare/digest_verdict.cc shard/tables/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc
-    shard/tables/closed_period.cc shard/tables/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
+    shard/tables/closed_period.cc shard/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
     shard/follow_up_encoding.cc shard/tables/follow_up_table.cc shard/tables/id_filter.cc shard/tables/key_set.cc shard/notice.cc
     shard/tables/outbox.cc shard/state/packed_changes.cc shard/tables/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
     shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
@@ -17,7 +17,7 @@ paxledger_library(txn_core
     shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc
   GROUP
     shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc
-    shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc)
+    shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc shard/tables/first_entries.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
@@ -48,13 +48,18 @@ target_link_libraries(txn_messages PUBLIC txn_core base_service PRIVATE txn_prot
 # Coroutines that run transactions and reads over the shards of a node.
 paxledger_library(txn_shell
   GROUP PLANTED
-    context/remote_shards.cc days/period_closer.cc index/indexer.cc node_cluster.cc read/reader.cc read/strong_read.cc
+    context/remote_shards.cc days/period_closer.cc node_cluster.cc read/reader.cc read/strong_read.cc
     write/account_changer.cc write/convoys.cc write/coordinator.cc write/planner.cc
   GROUP
     compare/digest_survey.cc compare/digest_watch.cc compare/divergence_finder.cc context/neighbours.cc context/node_context.cc
-    context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc index/day_index.cc
-    index/index_head.cc index/index_step.cc index/lookup_backfill.cc index/search_merge.cc index/searcher.cc index/text_words.cc index/word_index.cc
-    index/words.cc ledger_names.cc node.cc
+    context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc
+    index/first_entry_backfill.cc index/lookup_backfill.cc index/search/search_merge.cc index/searcher.cc ledger_names.cc node.cc
+  GROUP
+    index/day_index.cc index/day_rows.cc index/day_run.cc index/day_tail.cc index/search/hit_order.cc index/index_head.cc index/row_overlay.cc
+    index/search/text_words.cc index/search/word_index.cc index/search/word_rows.cc index/search/word_writer.cc index/search/words.cc
+  GROUP PLANTED
+    index/pass/document_feed.cc index/pass/index_builder.cc index/pass/index_changes.cc index/pass/index_set.cc index/pass/index_step.cc
+    index/pass/journal_slice.cc index/indexer.cc
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
     read/last_change.cc read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc

@@ -73,6 +73,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       indexer_(node_),
       index_audit_(node_, cluster_.registrar(), reader_, indexer_),
       lookup_backfill_(node_),
+      first_entries_(node_),
       conversion_watch_(node_),
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
       bulk_reader_(node_, transaction_reader_),
@@ -130,6 +131,7 @@ void Node::Start() {
     planner_.Look(shard);
     indexer_.Look(shard);
     lookup_backfill_.Look(shard);
+    first_entries_.Look(shard);
     conversion_watch_.Look(shard);
     closer_.Look(shard);
     class_totals_.Look(shard);
@@ -200,7 +202,7 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   }
   settler_.Stop();
   follow_ups_.Stop();
-  indexer_.Stop();
+  first_entries_.Stop();
   lookup_backfill_.Stop();
   closer_.Stop();
   class_totals_.Stop();
@@ -211,6 +213,7 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
   while (!node_.replica().Idle() && node_.now_us() < give_up_us) {
     co_await SleepFor(*node_.ports().executor, kDrainLook);
   }
+  co_await indexer_.Stop();
   absl::Status checkpointed = co_await CheckpointAll();
   (void)checkpointed;
   // Without a note, the stop is like a crash of the process, and the machine keeps its record (ADR 0054).

@@ -22,6 +22,7 @@
 #include "txn/days/day_books.h"
 #include "txn/days/period_closer.h"
 #include "txn/index/conversion_watch.h"
+#include "txn/index/first_entry_backfill.h"
 #include "txn/index/index_audit.h"
 #include "txn/index/indexer.h"
 #include "txn/index/lookup_backfill.h"
@@ -211,6 +212,7 @@ class Node : public LedgerService {
   Indexer indexer_;
   IndexAudit index_audit_;
   LookupBackfill lookup_backfill_;
+  FirstEntryBackfill first_entries_;
   ConversionWatch conversion_watch_;
   Searcher searcher_;
   BulkReader bulk_reader_;

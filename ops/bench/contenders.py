@@ -27,6 +27,8 @@ STALL_S = 0.05
 IDLE_WAIT_MAX_S = 90
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")
 FUNDS = 1_000_000_000_000
+INDEXED_SETTINGS = {"time_zone": "Europe/Berlin", "search": {"reference": True, "amount": True}}
+CHART = {"classes": [{"match": "bench:**", "type": "liability"}]}
 
 
 @dataclass(frozen=True)
@@ -37,10 +39,12 @@ class Load:
     in_flight: int  # requests
     hot: int = 0  # so many accounts are in every transfer; 0: even
     detailed: bool = False  # random UUIDs as ids, with a code, a reference and metadata
+    indexed: bool = False  # in a ledger with a time zone, search and a chart; such a load must be the last one
 
     def __str__(self) -> str:
         what = "single transfers" if self.batch == 1 else f"batches of {self.batch:,}"
-        return f"{what}, {self.in_flight} in flight" + (f", {self.hot} hot" if self.hot else "") + (", detailed" if self.detailed else "")
+        traits = ((f"{self.hot} hot", self.hot), ("detailed", self.detailed), ("indexed", self.indexed))
+        return ", ".join([what, f"{self.in_flight} in flight", *(name for name, applies in traits if applies)])
 
 
 @dataclass(frozen=True)
@@ -194,7 +198,28 @@ class PaxLedger(Contender):
     def takes(self, load: Load) -> bool:
         return True
 
+    def request(self, method: str, path: str, body: object = None, node: str = "dc1") -> Any:
+        """`path` is below /v1/ledgers. It waits for indexes and for work that goes on in the background."""
+        def attempt() -> Any:
+            status, answer = self.cluster.call(node, method, "/v1/ledgers" + path, body)
+            if status not in (200, 201, 202, 503):
+                raise AssertionError(f"{method} {path}: {answer}")
+            return status in (200, 201) and answer
+        return until(attempt, 7200, path)
+
+    def add_indexes(self) -> None:
+        self.request("PATCH", "/main", INDEXED_SETTINGS)
+        self.request("PUT", "/main/chart", CHART)
+        self.wait_for_indexes()
+
+    def wait_for_indexes(self) -> None:
+        for node in self.cluster.names:
+            for path in ("transfers?amount_min=1&limit=1", "trial-balance/accounts?on=2020-01-01&limit=1", "reports/balance-sheet?on=2020-01-01"):
+                self.request("GET", "/main/" + path, node=node)
+
     def run(self, load: Load, seconds: int) -> Figure:
+        if load.indexed:
+            self.add_indexes()
         flags = ["--hot", str(load.hot), "--hot-limited"] if load.hot else []
         flags += ["--ids", "uuid", "--details"] if load.detailed else []
         flags += ["--connect-first"]  # hundreds of TLS handshakes can outlast the warm-up; pgbench also connects before it measures
@@ -207,11 +232,15 @@ class PaxLedger(Contender):
                                 "--connections", str(load.in_flight))
             if result["failed"]:
                 raise AssertionError(f"{load}: {result['first_failure']}")
+            ended = time.monotonic()
+            if load.indexed:
+                self.wait_for_indexes()
+            slowdown = 1 + (time.monotonic() - ended) / (WARM_UP_S + seconds)
             transfers = self.transactions() - before
             details.update({f"{cut}, ms": result["latency_us"][cut] / 1000 for cut in ("p50", "p99")})
             details["busiest event loop, CPU us per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
             details["bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
-            return float(result["transfers_per_second"]), transfers
+            return float(result["transfers_per_second"]) / slowdown, transfers
         figure = self.measure(nodes, work)
         return Figure(figure.per_second, figure.cpu_us, details)
 
@@ -282,7 +311,7 @@ class PostgreSql(Contender):
         return subprocess.run([f"{self.PROGRAMS}/pg_isready", "-q", "-h", self.folder, "-p", str(self.port)], check=False).returncode == 0
 
     def takes(self, load: Load) -> bool:
-        return not load.detailed
+        return load.indexed or not load.detailed
 
     def pgbench(self, load: Load, words: list[str]) -> str:
         accounts = self.books.accounts
@@ -298,6 +327,8 @@ class PostgreSql(Contender):
                          str(load.in_flight), "-j", "2", "-f", script, *words, "postgres")
 
     def run(self, load: Load, seconds: int) -> Figure:
+        if load.indexed:
+            self.sql("-f", os.path.join(HERE, "ledger_indexes.sql"), "-c", "checkpoint")
         self.pgbench(load, ["-T", str(WARM_UP_S)])
 
         def work() -> tuple[float, float]:

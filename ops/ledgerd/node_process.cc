@@ -123,6 +123,8 @@ NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   const MemoryShares memory = ShareMemory(setup.config);
   options.accounts_memory_bytes = memory.accounts;
   options.id_filters_memory_bytes = memory.id_filters;
+  // It comes out of the reserve. A larger run would keep reads of indexes waiting for too long.
+  options.index_memory_bytes = std::clamp(memory.accounts / 8, size_t{4} << 20, size_t{48} << 20);
   options.door = setup.config.advertise;
   options.default_settings = setup.default_settings;
   return options;

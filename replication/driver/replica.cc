@@ -77,6 +77,9 @@ uint32_t Replica::level() const { return state_->lineage.levels.min; }
 std::optional<uint32_t> Replica::LevelOf(ReplicaId node) const { return state_->peers.LevelOf(node); }
 absl::Status Replica::MayBegin() const { return state_->disk.MayBegin(state_->options.members); }
 ShardStatus Replica::Status(ShardId shard) const { return state_->Status(shard); }
+bool Replica::IsEntryOnDisk(ShardId shard, LogIndex index) const {
+  return state_->journal.IsOnDisk(shard, index);
+}
 absl::StatusOr<SharedBytes> Replica::ReadEntry(ShardId shard, LogIndex index) const {
   return state_->journal.Read(shard, index);
 }

@@ -207,6 +207,8 @@ class Replica : public TransportListener {
   std::optional<uint32_t> LevelOf(ReplicaId node) const;
 
   ShardStatus Status(ShardId shard) const;
+  /// `ReadEntry` would read this entry from the local disk, so another thread can read it with a LogStore.
+  bool IsEntryOnDisk(ShardId shard, LogIndex index) const;
   /// The value chosen at `index` from the log.
   /// Errors: kNotFound     not chosen here (yet)
   ///         kUnavailable  chosen, but its row is not here yet: see FetchEntry

@@ -56,6 +56,12 @@ absl::StatusOr<SharedBytes> JournalRepair::Read(ShardId id, LogIndex index) cons
   return value;
 }
 
+bool JournalRepair::IsOnDisk(ShardId id, LogIndex index) const {
+  const ShardReplica& shard = shards_[id];
+  return shard.hosted() && index > shard.floor.through && index <= shard.applied() &&
+         shard.FindRecent(index) == nullptr && !(shard.gap.has_value() && shard.gap->Contains(index));
+}
+
 Task<absl::StatusOr<SharedBytes>> JournalRepair::Fetch(ShardId id, LogIndex index, Deadline deadline) {
   absl::StatusOr<SharedBytes> here = Read(id, index);
   if (here.ok()) co_return here;

@@ -29,6 +29,7 @@ class JournalRepair {
 
   /// See Replica::ReadEntry and Replica::FetchEntry.
   absl::StatusOr<SharedBytes> Read(ShardId shard, LogIndex index) const;
+  bool IsOnDisk(ShardId shard, LogIndex index) const;
   Task<absl::StatusOr<SharedBytes>> Fetch(ShardId shard, LogIndex index, Deadline deadline);
   void set_archive(ArchivedJournal* archive) { archive_ = archive; }
   /// Gets an entry at or below the floor, so that `Read` finds it for a while.

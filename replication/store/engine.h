@@ -81,6 +81,7 @@ class EngineBatch {
   void Need(uint32_t level) { level_ = std::max(level_, level); }
   uint32_t level() const { return level_; }
   const std::vector<Change>& changes() const { return changes_; }
+  std::vector<Change> TakeChanges() { return std::exchange(changes_, {}); }
   bool empty() const { return changes_.empty(); }
 
  private:
@@ -118,14 +119,21 @@ struct EnginePage {
   std::string next;  // the key to go on from; empty: the range ends here
 };
 
+/// Reads rows.
+/// Threads: the node's strand, and the work of `Engine::Offload`.
+class EngineReader {
+ public:
+  virtual ~EngineReader() = default;
+  /// nullopt: no such row. kDataLoss: a checksum failed.
+  virtual absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) = 0;
+  /// Rows with begin <= key < end; an empty `end` is the end of the table.
+  virtual std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) = 0;
+};
+
 /// The rows of all tables as they stood at one moment. Must be given up before the engine is.
 /// Threads: the node's strand.
-class EngineSnapshot {
+class EngineSnapshot : public EngineReader {
  public:
-  virtual ~EngineSnapshot() = default;
-  /// As of the engine.
-  virtual absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) = 0;
-  virtual std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) = 0;
   /// Reads in bulk, away from the strand: rows with begin <= key < end until they take `bytes`, one at least where there
   /// is one; then `done`, on the strand, never inside the call. The snapshot may be given up meanwhile.
   /// Errors of the page: kDataLoss  a checksum failed in it; nothing of it is handed over
@@ -149,11 +157,10 @@ struct EnginePressure {
 
 /// An ordered key-value store with atomic batches. Batches become durable in the order of `Write`: a crash loses a suffix
 /// of whole batches, never a synced one. A failed write stops the process (consensus.md rule 2): it is never reported and
-/// never retried. Exactly two implementations: RocksDB, and the simulator's.
+/// never retried. Exactly two implementations: RocksDB, and the simulator's. Reads see all batches whose `done` was called, perhaps later ones.
 /// Threads: the node's strand; `done` is called there too, in the order of the writes, never inside the call.
-class Engine {
+class Engine : public EngineReader {
  public:
-  virtual ~Engine() = default;
   virtual void Write(EngineBatch batch, Durability durability, absl::AnyInvocable<void()> done) = 0;
   /// Adds rows, sorted by key and without duplicates, as a file of its own (cheap for random keys). Durable and readable
   /// when `done` is called; not ordered with `Write`.
@@ -180,10 +187,11 @@ class Engine {
   }
   /// Sees what `Get` sees now.
   virtual std::unique_ptr<EngineSnapshot> Snapshot() = 0;
-  /// Sees all batches whose `done` was called, perhaps later ones. nullopt: no such row. kDataLoss: a checksum failed.
-  virtual absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) = 0;
-  /// Rows with begin <= key < end; an empty `end` is the end of the table.
-  virtual std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) = 0;
+  /// Runs `work` on a worker thread, and then `done`. `work` may read rows. It must own all else that it uses, because it can outlive its caller.
+  virtual void Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
+    work();
+    Write({}, Durability::kLazy, std::move(done));
+  }
   virtual EnginePressure pressure() const { return {}; }
   /// The end of what was written could not be read, and was taken away: it may have been synced (consensus.md rule 22).
   virtual bool was_cut() const { return false; }

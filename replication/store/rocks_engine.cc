@@ -759,6 +759,10 @@ void RocksEngine::GetAhead(Table table, std::vector<std::string> keys,
   state_->reader().GetAhead(table, std::move(keys), std::move(done));
 }
 
+void RocksEngine::Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
+  state_->reader().Offload(std::move(work), std::move(done));
+}
+
 void RocksEngine::Reclaim(EngineBatch::DeleteRange range, absl::AnyInvocable<void()> done) {
   state_->Reclaim(std::move(range), std::move(done));
 }

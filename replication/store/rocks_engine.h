@@ -68,6 +68,7 @@ class RocksEngine : public Engine {
   void GetAhead(Table table, std::vector<std::string> keys,
                 absl::AnyInvocable<void(std::vector<EngineRow>)> done) override;
   void Reclaim(EngineBatch::DeleteRange range, absl::AnyInvocable<void()> done) override;
+  void Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) override;
   std::unique_ptr<EngineSnapshot> Snapshot() override;
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override;
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override;

@@ -1,5 +1,7 @@
 #include "replication/store/rocks_reader.h"
 
+#include <pthread.h>
+
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -129,7 +131,9 @@ RocksReader::RocksReader(rocksdb::DB& db, std::vector<rocksdb::ColumnFamilyHandl
                          const RangeDeletions& deletions, Executor& executor)
     : db_(db), families_(std::move(families)), deletions_(deletions), executor_(executor), thread_([this] {
         Loop();
-      }) {}
+      }) {
+  worker_.Post([] { (void)pthread_setname_np(pthread_self(), "indexer"); });
+}
 
 RocksReader::~RocksReader() {
   {
@@ -173,6 +177,13 @@ void RocksReader::GetAhead(Table table, std::vector<std::string> keys,
       if (found[i].ok()) rows.push_back({std::move(keys[i]), values[i].ToString()});
     }
     executor_.Post([done = std::move(done), rows = std::move(rows)]() mutable { done(std::move(rows)); });
+  });
+}
+
+void RocksReader::Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
+  worker_.Post([this, work = std::move(work), done = std::move(done)]() mutable {
+    std::exchange(work, nullptr)();
+    executor_.Post(std::move(done));
   });
 }
 

@@ -38,6 +38,7 @@ class RocksReader {
   std::unique_ptr<EngineCursor> Scan(const rocksdb::Snapshot* as_of, Table table, std::string_view begin,
                                      std::string_view end) const;
   std::unique_ptr<EngineSnapshot> Snapshot();
+  void Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done);
   void GetAhead(Table table, std::vector<std::string> keys,
                 absl::AnyInvocable<void(std::vector<EngineRow>)> done);
 
@@ -66,6 +67,7 @@ class RocksReader {
   std::deque<Request> requests_;  // guarded by mutex_
   bool closed_ = false;           // guarded by mutex_
   std::thread thread_;
+  WorkThread worker_;
   WorkThread ahead_;  // payments wait for these reads, so they do not queue behind pages
 };
 

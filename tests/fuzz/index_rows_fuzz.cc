@@ -6,64 +6,57 @@
 #include <string>
 #include <string_view>
 
-#include "tests/unit/replication/memory_engine.h"
+#include "tests/unit/txn/stored_index.h"
 #include "txn/index/day_index.h"
-#include "txn/index/word_index.h"
-#include "txn/index/words.h"
+#include "txn/index/search/word_index.h"
+#include "txn/index/search/words.h"
 #include "txn/shard/tables/closed_period.h"
 #include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
 namespace {
 
-struct SoundRows {
-  SoundRows() {
-    EngineBatch batch;
-    DayRows days("a");
-    for (int64_t n = 0; n < static_cast<int64_t>(kBlockDocuments) + 3; ++n) {
-      AddDocument("b", Collection::kTransfers, {0, "id", 0, LogTime{n}}, {n % 500 == 0 ? "rare" : "usual"},
-                  &head, &batch);
-      LedgerLine line;
-      line.key = {LogTime{n + 1}, "id", 0};
-      line.amount = 1;
-      if (n < 6) days.Add("alice", Date{static_cast<int32_t>(n * n * 100)}, line, &batch);
-    }
-    Check(days.AddSums(engine, SIZE_MAX, &batch).ok(), "sums are made");
-    Write(std::move(batch));
-    EngineBatch sets;
-    Check(SealBlock(engine, "b", Collection::kTransfers, &head, &sets).ok(), "a block is sealed");
-    Write(std::move(sets));
+/// Old and packed rows. One more document fills a block, and so merges a segment.
+StoredIndex* MakeSoundIndex() {
+  auto* index = new StoredIndex;
+  for (const uint64_t count : {6 * kBlockDocuments + 3, 2 * kBlockDocuments - 4}) {
+    std::vector<StoredIndex::Document> documents(count, {{"usual"}});
+    for (size_t n = 0; n < count; n += 1500) documents[n].words = {"rare"};
+    Check(index->Add(documents).ok(), "documents are added");
+    for (int n = 0; n < 6; ++n)
+      index->days->Add("alice", Date{n / 2 * 700}, {1, std::to_string(count), LogTime{n + 1}});
+    index->WriteRun();
+    index->head.BeginPacking();
+    index->head.lists_moved = true;
   }
-  void Write(EngineBatch batch) {
-    engine.Write(std::move(batch), Durability::kSync, [] {});
-    engine.PumpAll();
-  }
-  MemoryEngine engine;
-  IndexHead head;
-};
+  return index;
+}
 
-/// `input`: which row, counted from the two sets at the end, how many of its bytes stay, and what follows them.
+/// `input`: which row, how many of its bytes stay, and what follows them.
 void Read(std::string_view input) {
-  static SoundRows* const sound = new SoundRows;
-  auto& all = sound->engine.rows(Table::kState);
-  const auto which = static_cast<unsigned char>(input[0]) % 32;
+  static StoredIndex* const index = MakeSoundIndex();
+  auto& all = index->engine.rows(Table::kState);
+  const auto which = static_cast<unsigned char>(input[0]) % 64;
   std::string& row =
-      (which < 2 ? std::prev(all.end(), which + 1) : std::next(all.begin(), which - 2))->second;
+      (which < 60 ? std::prev(all.end(), which + 1) : std::next(all.begin(), which - 60))->second;
   const std::string kept = row;
   row.replace(std::min<size_t>(static_cast<unsigned char>(input[1]), row.size()), row.size(),
               input.substr(2));
-  const std::unique_ptr<EngineSnapshot> rows = sound->engine.Snapshot();
-  row = kept;
 
+  const IndexView view = index->View();
   const SearchQuestion question{ShardId{0}, "main", Collection::kTransfers, {{"rare", "s"}}, UINT64_MAX, 10};
-  WordSearch search(*rows, "b", sound->head, question);
+  WordSearch search(view, question);
   while (!search.Step().value_or(true)) {
   }
-  DayLinesRequest request;
-  request.account = "alice";
-  request.from = Date{1000};
-  DayReader days(*rows, "a", LogTime{4});
-  (void)days.Lines(request, 10);
+  (void)DayReader(view, LogTime{3}).Lines({"main", "alice", Date{1000}}, 10);
+  DayTail late;
+  late.Add("alice", Date{700}, {.amount = 1, .transaction = "late", .is_late = true});
+  EngineBatch run;
+  (void)AppendDayRun(index->engine, "p", index->head, late, &run);
+  (void)index->Add(std::vector<StoredIndex::Document>{{{"last"}}});
+  index->head = view.head;
+  index->overlay = {};
+  row = kept;
 }
 
 }  // namespace

@@ -229,6 +229,9 @@ class Fleet(unittest.TestCase):
                         "--archived-disk-bytes", "40", "--archive-bytes", "100")
         self.assertAlmostEqual(archived["disk_tb_per_node"], 10 * (864_000 * 205 + (31_557_600 - 864_000) * 40) / 0.7 / 1e12, places=6)
         self.assertAlmostEqual(archived["archive_tb"], 10 * 31_557_600 * 100 / 1e12, places=6)
+        indexed = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--archive", "--keep-local-days", "0",
+                       "--archived-disk-bytes", "40", "--indexed", "50", "--index-bytes", "200")
+        self.assertAlmostEqual(indexed["disk_tb_per_node"], 10 * 31_557_600 * 140 / 0.7 / 1e12, places=6)
         large = plan("--transfers", "115741", "--reads", "1041667", "--years", "1", "--accounts", "1e9")
         self.assertGreater(large["clusters"], 1)
         self.assertLess(3 * large["nodes_per_data_centre"], 128)

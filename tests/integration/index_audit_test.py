@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A wrong row in any index of one replica fails the audit, and the command in the finding repairs it."""
+import itertools
 import json
 import os
 import re
@@ -16,8 +17,10 @@ FAULTS = {
     "lost-line": (DAYS, b"lshop\0", None),
     "day-total": (DAYS, b"sshop\0\0", (AMOUNT, WRONG)),
     "month-total": (DAYS, b"sshop\0\1", (AMOUNT, WRONG)),
-    "word": (SEARCH, b"\0d", (b"wlamp", b"wlump")),
-    "lost-document": (SEARCH, b"\0d", None),
+    "recent-total": (DAYS, b"sshop\0\3", (b"\3\0\0\1", b"\3\0\0\2")),
+    "moved": (DAYS, b"m", None),
+    "word": (SEARCH, b"\0p", (b"wlamp", b"wlump")),
+    "lost-document": (SEARCH, b"\0p", None),
     "class-sum": (SUMS, b"sshop\0", None),
     "reference": (TRANSFERS, b"\2", None),
     "code": (TRANSFERS, b"\1", None),
@@ -43,7 +46,7 @@ class IndexAudit(unittest.TestCase):
         for account in ("bank", "shop"):
             self.must("POST", f"/{ledger}/accounts", {"id": account, "asset": "USD/2"})
         self.pay(ledger, "sale", "2021-03-02")
-        for day in ("2021-03-03", "2021-06-01"):  # without later days, reads use only the total of all days
+        for day in ("2021-03-03", *(f"2021-06-{n:02}" for n in range(1, 18))):  # only an account with many days has totals of each level
             self.must("POST", f"/{ledger}/transfers", {"id": day, "debit_account": "bank", "credit_account": "shop", "amount": "65536",
                                                        "effective_date": day})
         for name in self.cluster.names:
@@ -82,7 +85,7 @@ class IndexAudit(unittest.TestCase):
         first = self.audit("--state", self.state)
         self.assertEqual((first["verdict"], first["indexes"]["data_centres"]), ("pass", ["dc1", "dc2", "dc3"]), first)
         faults = list(FAULTS.items())
-        for some in (dict(faults[:2]), dict(faults[2:4]), dict(faults[4:7]), dict(faults[7:8]), dict(faults[8:])):  # a report lists few findings
+        for some in (dict(faults[first:end]) for first, end in itertools.pairwise((0, 2, 4, 6, 9, 10, 11))):  # a report lists few findings
             self.plant(some)
             for report in (self.audit("--state", self.state), self.audit()):
                 self.assertEqual(report["verdict"], "fail", some)

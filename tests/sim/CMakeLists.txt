@@ -39,7 +39,7 @@ target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_hand
 paxledger_library(sim_scenes
   batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc
   GROUP
-    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc charts/chart_scene.cc charts/sum_check.cc)
+    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc charts/chart_scene.cc charts/sum_check.cc index_run_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -95,7 +95,7 @@ paxledger_add_test(Simulator.SeedsOfAnArchive simulator NEEDS ledger-sim COMMAND
 paxledger_seeds(ArchivesOfShortDays 35 80 --archive --profile days --seconds 8 --transfers 100)
 paxledger_seeds(ArchivesOfTwoNodesInEach 5 40 --archive --nodes-per-dc 2 --seconds 15 --transfers 150)
 paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
-foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing)
+foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing index-runs)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)

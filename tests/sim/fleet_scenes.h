@@ -23,6 +23,8 @@ void PlayAbandonedClosing(uint64_t seed);
 void PlayOrders(uint64_t seed);
 /// First credits open accounts and the chart changes, while sums and reports are read, and nodes die and are cut off.
 void PlayCharts(uint64_t seed);
+/// A node crashes at each step of writing an index run.
+void PlayIndexRuns(uint64_t seed);
 
 /// False: there is no such scene.
 inline bool PlayScene(std::string_view name, uint64_t seed) {
@@ -32,6 +34,7 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"clocks", PlayClocks},
                                                                  {"orders", PlayOrders},
                                                                  {"charts", PlayCharts},
+                                                                 {"index-runs", PlayIndexRuns},
                                                                  {"overtaken-read", PlayOvertakenRead},
                                                                  {"abandoned-closing", PlayAbandonedClosing}};
   const auto scene = scenes.find(name);

@@ -430,6 +430,19 @@ void SimEngine::GetAhead(Table table, std::vector<std::string> keys,
                    });
 }
 
+// The event loop runs before the work, and between the work and its completion.
+void SimEngine::Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
+  scheduler_.After(random_.Between(50, 500), EventKind::kDisk, nullptr,
+                   [this, work = std::move(work), done = std::move(done)]() mutable {
+                     if (crashed_) return;
+                     work();
+                     scheduler_.After(random_.Between(1, 500), EventKind::kDisk, nullptr,
+                                      [this, done = std::move(done)]() mutable {
+                                        if (!crashed_) strand_.Post(std::move(done));
+                                      });
+                   });
+}
+
 std::unique_ptr<EngineSnapshot> SimEngine::Snapshot() { return std::make_unique<SimSnapshot>(*this, disk_); }
 
 void SimEngine::Read(std::shared_ptr<SimView> view, Table table, std::string begin, std::string end,

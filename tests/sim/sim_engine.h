@@ -133,6 +133,7 @@ class SimEngine : public Engine {
   void IngestBatch(EngineBatch batch, absl::AnyInvocable<void()> done) override;
   void GetAhead(Table table, std::vector<std::string> keys,
                 absl::AnyInvocable<void(std::vector<EngineRow>)> done) override;
+  void Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) override;
   std::unique_ptr<EngineSnapshot> Snapshot() override;
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override;
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override;

@@ -44,7 +44,7 @@ paxledger_test(txn_shell_test unit SOURCES
   GROUP
     txn/busy_reads_test.cc txn/calendar_change_test.cc txn/catch_up_test.cc txn/commit_cost_test.cc txn/cut_everywhere_test.cc
     txn/digest_watch_test.cc txn/dry_run_shell_test.cc txn/event_span_test.cc txn/follow_up_shell_test.cc txn/identity_shell_test.cc
-    txn/index_rows_test.cc txn/ledger_names_test.cc txn/ledger_sums_test.cc txn/low_balance_test.cc txn/membership_shell_test.cc txn/neighbours_test.cc
+    txn/index_rows_test.cc txn/ledger_names_test.cc txn/ledger_sums_test.cc txn/indexer_test.cc txn/low_balance_test.cc txn/membership_shell_test.cc txn/neighbours_test.cc
   GROUP
     txn/read_cost_test.cc txn/reads_shell_test.cc txn/recorded_outcomes_test.cc txn/recovery_token_test.cc txn/replay_shell_test.cc
     txn/search_merge_test.cc txn/search_paging_test.cc txn/shard_ahead_test.cc txn/strong_reads_test.cc txn/tally_test.cc txn/transfer_list_test.cc

@@ -130,7 +130,7 @@ Task<absl::Status> ShardBalances::ScanAccounts(Reading* reading) {
     if (!view.ok()) co_return view.status();
     if (view->head.edition != EditionOf(IndexKind::kDays, reading->rules))
       co_return absl::UnavailableError("the ledger's calendar is being changed");
-    days.emplace(*view->rows, view->prefix, request.at);
+    days.emplace(*view, request.at);
   }
   for (bool is_last = is_list;;) {
     const std::string last_id = rows.empty() ? "" : rows.back().key.id;

@@ -25,6 +25,7 @@ bool ClassTotalsBuilder::KeepIfWorthwhile(ShardId shard, const std::string& ledg
   const bool is_large = first.ok() && first->size() == kAccountsWorthTotals;
   if (!is_large && !Fault("sums.kept_for_few_accounts")) return false;
   kept.insert(ledger);
+  work_[shard].unchecked.insert(ledger);
   return true;
 }
 
@@ -38,11 +39,18 @@ const ClassTotals::OfLedger* ClassTotalsBuilder::Current(ShardId shard, const st
 
 const std::string* ClassTotalsBuilder::NextLedger(ShardId shard) {
   if (stopped_ || !node_.Hosts(shard)) return nullptr;
-  for (const auto& [ledger, kept] : node_.machine(shard).rules().all()) {
-    if (kept.rules.chart_version != 0 && Current(shard, ledger) == nullptr) return &ledger;
+  Work& work = work_[shard];
+  const ShardMachine& machine = node_.machine(shard);
+  if (std::exchange(work.generation, machine.generation()) != machine.generation()) {
+    work.unchecked = work.without_chart;
+    work.rules_seen = 0;
   }
-  for (const std::string& ledger : work_[shard].without_chart) {
-    if (Current(shard, ledger) == nullptr) return &ledger;
+  machine.rules().AddChangedSince(&work.rules_seen, &work.unchecked);
+  for (; !work.unchecked.empty(); work.unchecked.erase(work.unchecked.begin())) {
+    const std::string& ledger = *work.unchecked.begin();
+    const bool is_kept =
+        machine.rules().Of(ledger).rules.chart_version != 0 || work.without_chart.contains(ledger);
+    if (is_kept && Current(shard, ledger) == nullptr) return &ledger;
   }
   return nullptr;
 }

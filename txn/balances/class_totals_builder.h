@@ -34,6 +34,9 @@ class ClassTotalsBuilder {
  private:
   struct Work {
     std::set<std::string> without_chart;  // ledgers whose totals are kept all the same
+    std::set<std::string> unchecked;      // ledgers whose totals may be missing
+    uint64_t generation = 0;
+    uint64_t rules_seen = 0;
     bool running = false;
     absl::Status failure;  // of the last run
     std::vector<std::weak_ptr<Wakeup>> waiting;

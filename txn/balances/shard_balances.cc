@@ -127,9 +127,9 @@ Task<absl::Status> ShardBalances::TakeOffLaterLines(Reading* reading, const Inde
       ClassDayChanges::Begin(*view->rows, view->prefix, reading->rules.chart);
   if (!changes.ok()) co_return changes.status();
   PostedLines lines(node_, reading->shard);
+  BusinessDayCache days(reading->rules.calendar);
   const std::function<void(const PostedLine&)> take_off = [&](const PostedLine& line) {
-    if (line.ledger == request.ledger)
-      changes->TakeOff(lines.ForClasses(reading->rules.calendar, line), request.at);
+    if (line.ledger == request.ledger) changes->TakeOff(lines.ForClasses(days, line), request.at);
   };
   for (LogIndex index = first; index <= view->head.at; index = Next(index)) {
     const absl::StatusOr<size_t> read = co_await lines.Read(index, take_off);

@@ -7,9 +7,11 @@
 #include "base/async/task.h"
 #include "txn/balances/class_totals_builder.h"
 #include "txn/context/node_context.h"
+#include "txn/index/day_index.h"
 #include "txn/index/indexer.h"
 #include "txn/read/reader.h"
 #include "txn/read/trial_balance.h"
+#include "txn/shard/audit_pages.h"
 
 namespace paxledger {
 

@@ -25,6 +25,9 @@ struct DaysQuestion {
   Date through;
   LogTime cut;                        // 0: as far as the shard can close its past
   std::vector<std::string> accounts;  // none: all, summed by asset
+  /// If not 0, it asks for this many accounts after `after`. The shard may skip those that have no line on these days.
+  size_t moved_limit = 0;
+  std::string after{};
 };
 struct DaysAnswer {
   uint64_t edition = 0;  // of the index that answered
@@ -43,6 +46,15 @@ struct WordRange {
   std::string first;
   std::string end;
 };
+/// Hits that an earlier page has passed, but not listed yet: those from `scanned` to before `below` that are older than the last listed one.
+struct SearchWindow {
+  uint64_t below = 0;
+  uint64_t scanned = 0;
+  LogTime last_at{};
+  uint64_t last_number = 0;
+
+  bool empty() const { return below == 0; }
+};
 struct SearchQuestion {
   ShardId shard;
   std::string ledger;
@@ -50,18 +62,22 @@ struct SearchQuestion {
   std::vector<WordRange> ranges;
   uint64_t below = UINT64_MAX;  // a shard numbers what it indexes, from 0
   size_t limit = 1;
+  SearchWindow window{};
+  std::vector<std::string> metadata_keys{};  // that the ranges are about
 };
 struct SearchHit {
   uint64_t number = 0;
   std::string id;     // of the transaction, or of the account; "{id}/{ledger}" if another ledger owns it
   uint64_t part = 0;  // the number of the transfer, or the version of the account
   LogTime at;
+  SearchWindow window{};  // of a page that begins with this hit
 };
 struct SearchAnswer {
   uint64_t edition = 0;
   std::vector<SearchHit> hits;  // the newest first
   uint64_t below = 0;           // what is left to look at...
   LogTime searched_to;          // ...and from when it is
+  SearchWindow window{};
 };
 
 }  // namespace paxledger

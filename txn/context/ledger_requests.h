@@ -75,6 +75,8 @@ struct DaysRequest {
   size_t limit = 1;
   uint64_t edition =
       0;  // of the calendar, as the first page named it: with another one it is kAlreadyExists. 0: any
+  bool only_moved =
+      false;  // kAccounts without a prefix: accounts without a line on these days may be left out
 };
 struct DatedAccount {
   std::string id;
@@ -140,7 +142,7 @@ struct SearchFilters {
 /// Where a search goes on.
 struct SearchPlace {
   uint64_t edition = 0;         // of the index
-  std::vector<uint64_t> below;  // for each shard of the ledger; empty: at the newest
+  std::vector<uint64_t> below;  // see search_merge.h; empty: at the newest
 };
 
 struct SearchRequest {

@@ -45,6 +45,7 @@ struct NodeOptions {
   size_t cached_accounts_max = 50'000;  // of a shard, where there is no bound by bytes:
   size_t accounts_memory_bytes = 0;     // of all shards together; 0: see above
   size_t id_filters_memory_bytes = 0;
+  size_t index_memory_bytes = size_t{32} << 20;  // for the tails of all indexes
   CatchUpOptions catch_up;
   uint32_t level_max = kLevelMax;                        // that this release knows
   std::function<void(uint32_t level)> on_unknown_level;  // see RegistrarOptions

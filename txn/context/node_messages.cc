@@ -143,7 +143,7 @@ constexpr VoteKind Last(const VoteKind*) { return VoteKind::kFinished; }
 constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
 constexpr ReadMode Last(const ReadMode*) { return ReadMode::kSnapshot; }
 constexpr LineOrder Last(const LineOrder*) { return LineOrder::kNewestFirst; }
-constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenPlans; }
+constexpr LookupKind Last(const LookupKind*) { return LookupKind::kCaptures; }
 constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kWithoutClass; }
 constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt; }
 constexpr TransactionState Last(const TransactionState*) { return TransactionState::kCancelled; }

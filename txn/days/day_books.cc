@@ -16,13 +16,43 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kAccountsListed = 1000;
-constexpr size_t kAccountsPerTurn = 32;
+constexpr size_t kAccountsPerTurn = 64;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
-}  // namespace
+/// `ids` ascend. Those of a page are neighbours, so one scan finds them.
+std::vector<AccountRow> RowsOfAccounts(ShardMachine& machine, const std::string& ledger,
+                                       const std::vector<std::string>& ids) {
+  std::vector<AccountRow> listed;
+  if (ids.size() > 1) listed = machine.ListAccounts(ledger, "", ids.front(), ids.size() - 1);
+  std::vector<AccountRow> rows;
+  rows.reserve(ids.size());
+  auto next = listed.begin();
+  for (const std::string& id : ids) {
+    while (next != listed.end() && next->key.id < id) ++next;
+    if (next != listed.end() && next->key.id == id) {
+      rows.push_back(std::move(*next++));
+    } else if (const Account* account = machine.FindAccount({ledger, id})) {
+      rows.push_back({{ledger, id}, *account});
+    }
+  }
+  return rows;
+}
 
-namespace {
+absl::StatusOr<std::vector<AccountRow>> AccountsAskedFor(ShardMachine& machine, const DaysQuestion& question,
+                                                         DayReader& days) {
+  if (question.moved_limit == 0) return RowsOfAccounts(machine, question.ledger, question.accounts);
+  const auto moved = days.Moved(question.from, question.through, question.after, question.moved_limit);
+  if (!moved.ok()) return moved.status();
+  const std::optional<std::vector<std::string>>& ids = *moved;
+  std::vector<AccountRow> rows =
+      ids.has_value() ? RowsOfAccounts(machine, question.ledger, *ids)
+                      : machine.ListAccounts(question.ledger, "", question.after, question.moved_limit);
+  // A short page would end the list.
+  if (ids.has_value() && rows.size() != ids->size())
+    return absl::UnavailableError("this replica has not applied all that its index has");
+  return rows;
+}
 
 absl::Status OtherCalendar() {
   return absl::AlreadyExistsError("the ledger has had a new calendar since the first page");
@@ -86,7 +116,7 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
   };
   if (request.of == DaysRequest::Of::kAccount) {
     add(request.account);
-  } else if (request.of == DaysRequest::Of::kAssets) {
+  } else if (request.of == DaysRequest::Of::kAssets || request.only_moved) {
     for (ShardId shard : ShardsOfLedger(request.ledger, node_.shards())) accounts[shard];
   } else {
     const absl::StatusOr<AccountPage> listed = co_await parts_.reader.ListAccounts(
@@ -99,7 +129,8 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
   std::vector<DaysQuestion> questions;
   questions.reserve(accounts.size());
   for (auto& [shard, ids] : accounts)
-    questions.push_back({shard, request.ledger, request.from, request.through, request.cut, std::move(ids)});
+    questions.push_back({shard, request.ledger, request.from, request.through, request.cut, std::move(ids),
+                         request.only_moved ? request.limit : 0, request.only_moved ? request.after : ""});
   co_return questions;
 }
 
@@ -146,6 +177,7 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
                                                   Confirmation confirmation) {
   const absl::StatusOr<Standing> standing = co_await StandingOf(request.ledger, request.through, deadline);
   if (!standing.ok()) co_return standing.status();
+  request.only_moved = request.only_moved && IsActive(Feature::kIndexRuns, node_.level());
   DaysPage page;
   page.edition = EditionOf(IndexKind::kDays, standing->rules);
   if (request.edition != 0 && request.edition != page.edition) co_return OtherCalendar();
@@ -170,7 +202,12 @@ Task<absl::StatusOr<DaysPage>> DayBooks::ReadDays(DaysRequest request, Deadline 
   if (!failure.ok()) co_return failure;
   if (request.of == DaysRequest::Of::kAccount && page.accounts.empty())
     co_return absl::NotFoundError("no such account");
-  std::ranges::sort(page.accounts, {}, &DatedAccount::id);
+  if (answers.size() > 1) std::ranges::sort(page.accounts, {}, &DatedAccount::id);
+  if (request.only_moved && page.accounts.size() >= request.limit) {
+    page.accounts.resize(request.limit);
+    page.has_more = true;
+    page.next = page.accounts.back().id;
+  }
   for (auto& [asset, sum] : sums) page.assets.push_back(std::move(sum));
   co_return page;
 }
@@ -240,21 +277,19 @@ Task<absl::StatusOr<DaysAnswer>> DayBooks::SumHere(DaysQuestion question, Deadli
   const absl::StatusOr<IndexView> view =
       co_await parts_.indexer.Reach(shard, {IndexKind::kDays, question.ledger}, deadline);
   if (!view.ok()) co_return view.status();
-  DayReader days(*view->rows, view->prefix, question.cut);
+  DayReader days(*view, question.cut);
   DaysAnswer answer{view->head.edition, question.cut, {}, {}};
-  std::vector<AccountRow> rows;
-  for (const std::string& id : question.accounts) {
-    if (const Account* account = node_.machine(shard).FindAccount({question.ledger, id}))
-      rows.push_back({{question.ledger, id}, *account});
-  }
-  absl::Status status = co_await SumSome(&question, std::move(rows), &days, &answer.accounts);
+  absl::StatusOr<std::vector<AccountRow>> asked = AccountsAskedFor(node_.machine(shard), question, days);
+  if (!asked.ok()) co_return asked.status();
+  absl::Status status = co_await SumSome(&question, *std::move(asked), &days, &answer.accounts);
   AssetSums sums;
   std::string after;
-  for (bool more = question.accounts.empty(); more && status.ok();) {
+  for (bool more = question.accounts.empty() && question.moved_limit == 0; more && status.ok();) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     if (deadline.Passed(node_.now_us()))
       co_return absl::DeadlineExceededError("not all accounts were read in time");
-    rows = node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsListed);
+    std::vector<AccountRow> rows =
+        node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsListed);
     more = rows.size() == kAccountsListed;
     if (more) after = rows.back().key.id;
     std::vector<DatedAccount> dated;
@@ -272,7 +307,7 @@ Task<absl::Status> DayBooks::SumSome(const DaysQuestion* question, std::vector<A
   for (size_t i = 0; i < rows.size(); ++i) {
     if (i % kAccountsPerTurn == kAccountsPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
     const auto& [key, account, chain] = rows[i];
-    if (account.opened_at > question->cut) continue;
+    if (account.opened_at > question->cut && question->moved_limit == 0) continue;
     const absl::StatusOr<PostedSums> before = days->Through(key.id, Date{question->from.value - 1});
     const absl::StatusOr<PostedSums> through = days->Through(key.id, question->through);
     if (!before.ok() || !through.ok()) co_return before.ok() ? through.status() : before.status();
@@ -299,7 +334,7 @@ Task<absl::StatusOr<DayLinesAnswer>> DayBooks::LinesHere(DayLinesRequest request
       co_await parts_.indexer.Reach(shard, {IndexKind::kDays, key.ledger}, deadline);
   if (!view.ok()) co_return view.status();
   answer.edition = view->head.edition;
-  auto dated = DayReader(*view->rows, view->prefix, page.closed_until).Lines(request, request.limit + 1);
+  auto dated = DayReader(*view, page.closed_until).Lines(request, request.limit + 1);
   if (!dated.ok()) co_return dated.status();
   page.has_more = dated->size() > request.limit;
   if (page.has_more) dated->pop_back();

@@ -91,13 +91,12 @@ GroupKey GroupOf(const AccountClass* of, const std::string& asset) {
 
 }  // namespace
 
-ClassDayChanges::ClassDayChanges(EngineSnapshot& rows, std::string prefix, Chart chart)
+ClassDayChanges::ClassDayChanges(EngineReader& rows, std::string prefix, Chart chart)
     : rows_(rows), prefix_(std::move(prefix)), chart_(std::move(chart)) {
   latest_ahead_.fill(kDateMin);
 }
 
-absl::StatusOr<ClassDayChanges> ClassDayChanges::Begin(EngineSnapshot& rows, std::string prefix,
-                                                       Chart chart) {
+absl::StatusOr<ClassDayChanges> ClassDayChanges::Begin(EngineReader& rows, std::string prefix, Chart chart) {
   ClassDayChanges changes(rows, std::move(prefix), std::move(chart));
   const absl::StatusOr<std::optional<std::string>> row =
       rows.Get(Table::kState, changes.prefix_ + kOpenDayRow);

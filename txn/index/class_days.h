@@ -42,7 +42,7 @@ struct ClassLine {
 class ClassDayChanges {
  public:
   /// Borrows `rows`.
-  static absl::StatusOr<ClassDayChanges> Begin(EngineSnapshot& rows, std::string prefix, Chart chart);
+  static absl::StatusOr<ClassDayChanges> Begin(EngineReader& rows, std::string prefix, Chart chart);
 
   void Add(const ClassLine& line);
   /// For a reader: of lines that `rows` has already, takes off those that were committed after `cut`. The last one must be the last of `rows`.
@@ -65,7 +65,7 @@ class ClassDayChanges {
   };
   using DayKey = std::tuple<const AccountClass*, std::string, Date>;
 
-  ClassDayChanges(EngineSnapshot& rows, std::string prefix, Chart chart);
+  ClassDayChanges(EngineReader& rows, std::string prefix, Chart chart);
   GroupTotals& ChangeOf(const AccountClass* of, std::string_view asset, Date date);
   Redated& RedatedOf(const ClassLine& line, const AccountClass* of);
   void NoteClearing(const ClassLine& line, const WideAmount& before, const WideAmount& after);
@@ -76,7 +76,7 @@ class ClassDayChanges {
   absl::Status WriteSums(EngineBatch* batch);
   absl::Status WriteUncleared(EngineBatch* batch);
 
-  EngineSnapshot& rows_;
+  EngineReader& rows_;
   std::string prefix_;
   Chart chart_;
   // Stored in the index. Every account with a line after `open_since_` has a row for `open_day_`.
@@ -96,7 +96,7 @@ class ClassDayChanges {
 /// Reads the index. Borrows the rows.
 class ClassDayReader {
  public:
-  ClassDayReader(EngineSnapshot& rows, std::string prefix) : rows_(rows), prefix_(std::move(prefix)) {}
+  ClassDayReader(EngineReader& rows, std::string prefix) : rows_(rows), prefix_(std::move(prefix)) {}
 
   /// The posted totals at the end of the day.
   absl::StatusOr<GroupTotals> Through(const GroupKey& group, Date date);
@@ -107,7 +107,7 @@ class ClassDayReader {
   absl::StatusOr<std::vector<UnclearedAccount>> Uncleared(std::string_view after, size_t limit);
 
  private:
-  EngineSnapshot& rows_;
+  EngineReader& rows_;
   std::string prefix_;
 };
 

@@ -1,65 +1,67 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "absl/status/status.h"
 #include "absl/status/statusor.h"
-#include "ledger/calendar.h"
-#include "replication/store/engine.h"
-#include "txn/context/ledger_requests.h"
-#include "txn/shard/state/shard_values.h"
+#include "txn/index/day_rows.h"
+#include "txn/index/index_view.h"
 
-/// The lines of a ledger's accounts by business day, and their sums over 1, 32 and 1,024 days: a balance on any day is a few dozen rows,
-/// however many lines there are (corrections.md rule 5).
-/// Errors: kDataLoss  a row is damaged
-/// Format:  docs/internals/formats.md#day-index
 namespace paxledger {
 
-struct DaySum {
-  PostedSums sums;
-  LogTime latest;        // commit time among its lines
-  Date last = kDateMin;  // day among them
-};
-
-/// Gathers lines, to be written in one batch.
-class DayRows {
- public:
-  explicit DayRows(std::string prefix) : prefix_(std::move(prefix)) {}
-
-  void Add(std::string_view account, Date date, const LedgerLine& line, EngineBatch* batch);
-  /// Adds what was gathered to `count` more of the sums on disk. True: those were all.
-  absl::StatusOr<bool> AddSums(Engine& engine, size_t count, EngineBatch* batch);
-
- private:
-  std::string prefix_;
-  std::map<std::string, DaySum> sums_;
-};
-
+/// Reads the lines and sums of a ledger's accounts by business day. A balance on any day takes at most a few dozen rows, however many lines
+/// there are (corrections.md rule 5).
+/// Errors: kDataLoss  a row is damaged
 class DayReader {
  public:
-  /// Of what was committed up to `cut`, all of which `rows` has. Borrows them.
-  DayReader(EngineSnapshot& rows, std::string prefix, LogTime cut)
-      : rows_(rows), prefix_(std::move(prefix)), cut_(cut) {}
+  using DatedLines = std::vector<std::pair<Date, LedgerLine>>;
 
+  /// It sees what was committed up to `cut`, all of which the index must have. Borrows the index.
+  DayReader(const IndexView& index, LogTime cut) : index_(index), keys_(index.prefix), cut_(cut) {}
+
+  /// It is fastest for accounts in ascending order.
   absl::StatusOr<PostedSums> Through(std::string_view account, Date date);
   /// Up to `limit` of those that `request` asks for, with their totals.
-  absl::StatusOr<std::vector<std::pair<Date, LedgerLine>>> Lines(const DayLinesRequest& request,
-                                                                 size_t limit);
+  absl::StatusOr<DatedLines> Lines(const DayLinesRequest& request, size_t limit);
+  /// The first `limit` accounts after `after` with a line on one of those days, even after the cut.
+  /// nullopt: the index does not list them, or there are so many days that it is cheaper to read all accounts.
+  absl::StatusOr<std::optional<std::vector<std::string>>> Moved(Date from, Date through,
+                                                                const std::string& after, size_t limit);
+  /// Whether `Moved` would leave the account out on that day.
+  absl::StatusOr<bool> OmitsFromMoved(std::string_view account, Date date);
 
  private:
-  absl::Status AddSpans(std::string_view account, Date date, int level, uint32_t first, uint32_t last,
-                        PostedSums* sums);
-  absl::Status TakeOffLater(std::string_view account, Date date, PostedSums* sums);
+  struct Summing {
+    Date date;
+    PostedSums sums{};
+    std::set<Date> days_with_later_lines{};
+  };
+  struct Span {
+    DaySum sum;
+    int level;
+  };
 
-  EngineSnapshot& rows_;
-  std::string prefix_;
-  LogTime cut_;
+  absl::Status LoadTopSpans(std::string_view account);
+  absl::Status AddSpan(const Span& span, Summing* summing);
+  absl::Status TakeOffLater(Date date, PostedSums* sums);
+  void AddTail(Summing* summing) const;
+  absl::Status ReadStoredLines(const DayLinesRequest& request, size_t limit, DatedLines* lines);
+  DatedLines ReadTailLines(const DayLinesRequest& request, size_t limit) const;
+  void AddWanted(const DayLinesRequest& request, Date date, const std::vector<DayLine>& found,
+                 DatedLines* lines) const;
+
+  const IndexView& index_;
+  const DayKeys keys_;
+  const LogTime cut_;
+  std::string account_;  // that `top_spans_` belong to
+  std::vector<Span> top_spans_;
+  std::unique_ptr<EngineCursor> later_sums_;  // of the accounts after it; may be null
 };
 
 }  // namespace paxledger

@@ -47,24 +47,6 @@ std::string IndexAudit::EncodeRules(ShardId shard, const std::string& ledger) {
   return bytes;
 }
 
-std::set<std::string> IndexAudit::LedgersWith(ShardId shard, IndexKind kind, const std::string& after) {
-  const std::string prefix = IndexName{kind, ""}.HeadKey(shard);
-  std::set<std::string> ledgers;
-  for (const auto rows = node_.ports().engine->Scan(Table::kState, prefix + after + '\0', PrefixEnd(prefix));
-       rows->valid() && ledgers.size() < kLedgersPerList; rows->Next())
-    ledgers.emplace(rows->key().substr(prefix.size()));
-  return ledgers;
-}
-
-std::optional<IndexHead> IndexAudit::CurrentHead(ShardId shard, const IndexName& name) {
-  const std::optional<std::string> row =
-      node_.ports().engine->Get(Table::kState, name.HeadKey(shard)).value_or(std::nullopt);
-  const absl::StatusOr<IndexHead> head = DecodeIndexHead(row.value_or(""));
-  const uint64_t edition =
-      EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
-  return head.ok() && head->edition == edition ? std::optional(*head) : std::nullopt;
-}
-
 void IndexAudit::AppendDataCentres(ShardId shard, ByteWriter& out) {
   const std::vector<ReplicaId> up = node_.remote().HostsOf(shard);
   std::map<std::string, bool> reachable{{node_.options().data_centre, true}};
@@ -92,8 +74,7 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
     if (std::ranges::binary_search(ShardsOfLedger(at->first, node_.shards()), shard))
       ledgers.insert(at->first);
   }
-  for (const IndexKind kind : {IndexKind::kDays, IndexKind::kWords})
-    ledgers.merge(LedgersWith(shard, kind, request.after));
+  ledgers.merge(indexer_.Ledgers(shard, request.after + '\0', kLedgersPerList));
   while (ledgers.size() > kLedgersPerList) ledgers.erase(std::prev(ledgers.end()));
 
   AuditPage page = BeginPage(shard, PageKind::kIndexList);
@@ -103,12 +84,12 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
     out.U8(flag ? 1 : 0);
   AppendDataCentres(shard, out);
   for (const std::string& ledger : ledgers) {
-    const std::optional<IndexHead> search = CurrentHead(shard, {IndexKind::kWords, ledger});
+    const std::optional<IndexHead> search = indexer_.HeadOf(shard, {IndexKind::kWords, ledger});
     out.Bytes(ledger);
     out.Bytes(EncodeRules(shard, ledger));
-    out.U8(CurrentHead(shard, {IndexKind::kDays, ledger}).has_value() ? 1 : 0);
+    out.U8(indexer_.HeadOf(shard, {IndexKind::kDays, ledger}).has_value() ? 1 : 0);
     out.U8(search.has_value() ? 1 : 0);
-    out.Varint(search.value_or(IndexHead()).counts[static_cast<size_t>(Collection::kRefused)]);
+    out.Varint(search.value_or(IndexHead()).Of(Collection::kRefused).documents);
   }
   co_return page;
 }
@@ -120,7 +101,7 @@ Task<absl::StatusOr<IndexView>> IndexAudit::Open(ShardId shard, const IndexProbe
     co_return absl::UnavailableError("the replica is behind the audit");
   if (request->index != AuditPageRequest::kTransferIndex) {
     const IndexName name{static_cast<IndexKind>(request->index), request->ledger};
-    if (!CurrentHead(shard, name).has_value())
+    if (!indexer_.HeadOf(shard, name).has_value())
       co_return absl::NotFoundError("an index is gone, or is being rebuilt");
     absl::StatusOr<IndexView> view = co_await indexer_.Reach(shard, name, deadline);
     co_return view;
@@ -155,8 +136,7 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::Probe(AuditPageRequest request, Dead
   std::vector<ProbeSum> sums(1);
   sums.back().resume = probes.resume;
   for (size_t steps = 1;; ++steps) {
-    const absl::Status stepped = StepProbe({*view->rows, view->prefix, view->head}, probes,
-                                           probes.probes[sums.size() - 1], &sums.back());
+    const absl::Status stepped = StepProbe(*view, probes, probes.probes[sums.size() - 1], &sums.back());
     if (!stepped.ok()) sums.back() = {0, 1, {}, {}, {}};  // no range has this sum, so the audit fails
     const bool is_done = sums.back().resume.empty();
     if ((is_done && sums.size() == probes.probes.size()) || steps == kProbeStepsPerPage ||
@@ -202,11 +182,13 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::Rebuild(AuditPageRequest request, De
     co_return AuditPage();
   }
   const auto kind = static_cast<IndexKind>(request.index);
-  const std::string prefix = IndexName{kind, request.after}.HeadKey(shard);
-  absl::StatusOr<AuditPage> result = absl::NotFoundError("this replica has no such index");
-  for (const auto rows = node_.ports().engine->Scan(Table::kState, prefix, PrefixEnd(prefix + '!'));
-       rows->valid(); rows->Next()) {
-    indexer_.Rebuild(shard, {kind, request.after + std::string(rows->key().substr(prefix.size()))});
+
+  absl::StatusOr<AuditPage> result = absl::NotFoundError(
+      "this replica has no such index: no read has needed it yet, or its rebuild is just starting");
+  for (const std::string& ledger : indexer_.Ledgers(shard, request.after, kLedgersPerList)) {
+    if (ledger >= PrefixEnd(request.after + '!') || !indexer_.HeadOf(shard, {kind, ledger}).has_value())
+      continue;
+    indexer_.Rebuild(shard, {kind, ledger});
     result = AuditPage();
   }
   co_return result;

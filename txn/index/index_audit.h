@@ -31,10 +31,6 @@ class IndexAudit {
   Task<absl::StatusOr<AuditPage>> Rebuild(AuditPageRequest request, Deadline deadline);
   Task<bool> PeerHasState(ShardId shard, Deadline deadline);
   Task<absl::StatusOr<IndexView>> Open(ShardId shard, const IndexProbes* request, Deadline deadline);
-  /// The first ledgers after `after` that have an index of this kind.
-  std::set<std::string> LedgersWith(ShardId shard, IndexKind kind, const std::string& after);
-  /// nullopt: there is no such index by the ledger's current rules.
-  std::optional<IndexHead> CurrentHead(ShardId shard, const IndexName& name);
   AuditPage BeginPage(ShardId shard, PageKind kind);
   std::string EncodeRules(ShardId shard, const std::string& ledger);
   void AppendDataCentres(ShardId shard, ByteWriter& out);

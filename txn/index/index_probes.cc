@@ -8,7 +8,7 @@
 #include "replication/core/limits.h"
 #include "txn/context/audit_requests.h"
 #include "txn/index/day_index.h"
-#include "txn/index/word_index.h"
+#include "txn/index/search/word_index.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/state/state_rows.h"
@@ -45,9 +45,9 @@ void CountRow(std::string_view text, ProbeSum* sum) {
   sum->checksum += Checksum64(text);
 }
 
-absl::Status StepDays(const ProbedIndex& index, const IndexProbes& request, const IndexProbe& probe,
+absl::Status StepDays(const IndexView& index, const IndexProbes& request, const IndexProbe& probe,
                       ProbeSum* sum) {
-  DayReader days(index.rows, index.prefix, request.cut);
+  DayReader days(index, request.cut);
   DayLinesRequest range{request.ledger, probe.begin, DateOfNumber(probe.from), DateOfNumber(probe.to)};
   range.after = {range.from, {LogTime{request.since.value + 1}, "", 0}, {}};
   if (sum->resume.size() > 4)
@@ -56,7 +56,10 @@ absl::Status StepDays(const ProbedIndex& index, const IndexProbes& request, cons
                    {}};
   const auto lines = days.Lines(range, kRowsPerStep);
   if (!lines.ok()) return lines.status();
+  std::optional<Date> checked;
   for (const auto& [date, line] : *lines) {
+    if (std::exchange(checked, date) != date && days.OmitsFromMoved(probe.begin, date).value_or(true))
+      continue;
     std::string text = IdentityOf(line.key);
     ByteWriter out(&text);
     out.I64(date.value);
@@ -79,10 +82,10 @@ absl::Status StepDays(const ProbedIndex& index, const IndexProbes& request, cons
   return opening.ok() ? closing.status() : opening.status();
 }
 
-absl::Status StepSearch(const ProbedIndex& index, const IndexProbes& request, const IndexProbe& probe,
+absl::Status StepSearch(const IndexView& index, const IndexProbes& request, const IndexProbe& probe,
                         ProbeSum* sum) {
   const auto collection = static_cast<uint8_t>(probe.begin.front());
-  const uint64_t count = index.head.counts[collection];
+  const uint64_t count = index.head.collections[collection].documents;
   // An empty range asks for documents that should not exist. That can be told only while no later entry is indexed.
   const uint64_t end =
       probe.from == probe.to && index.head.at == request.as_of ? count : std::min(probe.to, count);
@@ -90,26 +93,27 @@ absl::Status StepSearch(const ProbedIndex& index, const IndexProbes& request, co
   const uint64_t next = std::min(end, first + kDocumentsPerStep);
   sum->resume.clear();
   if (next < end) AppendBigEndian64(&sum->resume, next);
-  const auto documents = FindableDocuments(index.rows, index.prefix, index.head,
-                                           static_cast<Collection>(collection), {first, next});
+  const auto documents = FindableDocuments(index, static_cast<Collection>(collection), {first, next});
   if (!documents.ok()) return documents.status();
   for (const std::string& document : *documents) CountRow(document, sum);
   return absl::OkStatus();
 }
 
-absl::Status StepTransfers(const ProbedIndex& index, const IndexProbes& request, const IndexProbe& probe,
+absl::Status StepTransfers(const IndexView& index, const IndexProbes& request, const IndexProbe& probe,
                            ProbeSum* sum) {
   const std::string begin = index.prefix + std::max(probe.begin, std::exchange(sum->resume, {}));
   const std::string end = index.prefix + probe.end;
   if (begin >= end) return absl::OkStatus();
-  const std::unique_ptr<EngineCursor> rows = index.rows.Scan(Table::kTables, begin, end);
+  const std::unique_ptr<EngineCursor> rows = index.rows->Scan(Table::kTables, begin, end);
   for (size_t taken = 0; rows->valid() && taken < kRowsPerStep; rows->Next(), ++taken) {
     const std::string_view key = rows->key().substr(index.prefix.size());
     const absl::StatusOr<LookupRow> row = DecodeLookupRow(key, rows->value());
     if (!row.ok()) return row.status();
     const bool is_later =
         row->place.committed_at > request.cut && row->place.committed_at <= index.head.clock;
-    if (!is_later && row->made_by <= index.head.at)
+    // Whoever reads the captures of an order checks them against its holds.
+    const bool is_capture = row->word[row->word.find('\0') + 1] == static_cast<char>(LookupKind::kCaptures);
+    if (!is_capture && !is_later && row->made_by <= index.head.at)
       CountRow(IdentityOf(row->place).append(row->word).append(row->place.ledger), sum);
   }
   if (rows->valid()) sum->resume = rows->key().substr(index.prefix.size());
@@ -142,7 +146,7 @@ std::optional<IndexProbes> DecodeIndexProbes(std::string_view bytes) {
   return request;
 }
 
-absl::Status StepProbe(const ProbedIndex& index, const IndexProbes& request, const IndexProbe& probe,
+absl::Status StepProbe(const IndexView& index, const IndexProbes& request, const IndexProbe& probe,
                        ProbeSum* sum) {
   if (IsOfKind(request, IndexKind::kDays)) return StepDays(index, request, probe, sum);
   return IsOfKind(request, IndexKind::kWords) ? StepSearch(index, request, probe, sum)

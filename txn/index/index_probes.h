@@ -10,7 +10,7 @@
 #include "base/strong_id.h"
 #include "replication/store/engine.h"
 #include "txn/context/ledger_requests.h"
-#include "txn/index/index_head.h"
+#include "txn/index/index_view.h"
 
 namespace paxledger {
 
@@ -44,16 +44,9 @@ struct ProbeSum {
   std::string resume;  // where the probe goes on; empty: at its start, or it is done
 };
 
-/// An index at one moment. For the transfer index, the head has only the shard's position and time.
-struct ProbedIndex {
-  EngineSnapshot& rows;
-  const std::string& prefix;
-  const IndexHead& head;
-};
-
-/// Adds a few more rows of the probe to `sum`.
+/// Adds a few more rows of the probe to `sum`. For the transfer index, the head has only the shard's position and time.
 /// Errors: kDataLoss  a row is damaged
-[[nodiscard]] absl::Status StepProbe(const ProbedIndex& index, const IndexProbes& request,
+[[nodiscard]] absl::Status StepProbe(const IndexView& index, const IndexProbes& request,
                                      const IndexProbe& probe, ProbeSum* sum);
 
 }  // namespace paxledger

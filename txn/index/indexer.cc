@@ -1,95 +1,162 @@
 #include "txn/index/indexer.h"
 
 #include <algorithm>
-#include <optional>
+#include <iterator>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/planted.h"
-#include "txn/shard/placement.h"
+#include "base/mark.h"
+#include "txn/index/pass/index_builder.h"
 
 namespace paxledger {
+
 namespace {
 
-constexpr int64_t kFollowEveryUs = 1'000'000;
+/// A restart reads this much of the journal again.
+constexpr int64_t kTailAgeMaxUs = 30'000'000;
+/// A new index has read more than its age says.
+constexpr int64_t kNewTailAgeMaxUs = 1'000'000;
+constexpr int64_t kRetryRoundUs = 1'000'000;
+constexpr int64_t kStopWithinUs = 2'000'000;
 
-/// nullopt: there is none.
-template <class Rows>
-absl::StatusOr<std::optional<IndexHead>> ReadHead(Rows& rows, ShardId shard, const IndexName& name) {
-  const absl::StatusOr<std::optional<std::string>> row = rows.Get(Table::kState, name.HeadKey(shard));
-  if (!row.ok()) return row.status();
-  const std::optional<std::string>& bytes = *row;
-  if (!bytes.has_value()) return std::optional<IndexHead>();
-  // One that cannot be read is made anew.
-  absl::StatusOr<IndexHead> head = DecodeIndexHead(*bytes);
-  return std::optional(head.ok() ? *std::move(head) : IndexHead{});
-}
-
-/// True only if the ledger has no line on the shard. Its index then need not read the shard's history.
-bool IsUnused(ShardMachine& machine, std::string_view ledger) {
-  constexpr size_t kAccountsLookedAt = 1000;
-  const std::vector<AccountRow> rows = machine.ListAccounts(ledger, "", "", kAccountsLookedAt);
-  return rows.size() < kAccountsLookedAt &&
-         std::ranges::all_of(rows, [](const AccountRow& row) { return row.chain.lines == 0; });
-}
+absl::Status NotServedHere() { return absl::UnavailableError("the shard is served by other nodes now"); }
 
 }  // namespace
 
-Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, Deadline deadline) {
+Indexer::Indexer(NodeContext& node)
+    : node_(node),
+      tail_bytes_(node.ports().metrics->gauge("paxledger_index_memory_bytes")),
+      lag_(node.ports().metrics->gauge("paxledger_index_lag_entries")) {
+  node.counter("paxledger_index_runs_total");
+}
+
+absl::StatusOr<std::shared_ptr<IndexBuilder>> Indexer::BuilderOf(ShardId shard) {
+  if (!node_.Hosts(shard)) return NotServedHere();
   Work& work = work_[shard];
-  work.asked.insert(name);
+  if (work.builder != nullptr && work.builder->is_valid()) return work.builder;
+  auto builder = std::make_shared<IndexBuilder>(node_, shard);
+  if (!builder->is_valid()) return NotServedHere();
+  if (absl::Status loaded = builder->indexes().Load(); !loaded.ok()) return loaded;
+  builder->indexes().Update(node_.machine(shard), node_.level());
+  work.builder = builder;
+  WakeAll(work);  // to request their indexes again
+  return builder;
+}
+
+uint64_t Indexer::CurrentEdition(ShardId shard, const IndexName& name) {
+  return EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
+}
+
+Task<absl::StatusOr<IndexView>> Indexer::Reach(ShardId shard, IndexName name, Deadline deadline,
+                                               AcceptsEdition accepts) {
+  Work& work = work_[shard];
   const LogIndex needed = node_.machine(shard).applied();
-  const uint64_t pass = work.passes_begun + 1;
-  // The answer that it is being built must still reach who asked.
+  const uint64_t round = work.rounds_begun + 1;
+  // The response that it is being built must still reach the client.
   const int64_t until_us = node_.now_us() + (deadline.monotonic_us - node_.now_us()) / 4 * 3;
   const auto wakeup = std::make_shared<Wakeup>(node_.wakes());
   for (;;) {
-    if (stopped_ || !node_.Hosts(shard))
-      co_return absl::UnavailableError("the shard is served by other nodes now");
-    IndexView view{node_.ports().engine->Snapshot(), name.Prefix(shard), {}};
-    absl::StatusOr<std::optional<IndexHead>> head = ReadHead(*view.rows, shard, name);
-    if (!head.ok()) co_return head.status();
-    view.head = std::move(*head).value_or(IndexHead{});
-    const bool current =
-        !work.discarded.contains(name) &&
-        view.head.edition ==
-            EditionOf(name.kind, node_.machine(shard).rules().Of(name.ledger).rules, node_.level());
-    const bool passed = work.passes_ended >= pass;
-    if (passed && !work.failure.ok()) co_return work.failure;
-    if (const auto stalled = work.stalled.find(name); passed && stalled != work.stalled.end())
-      co_return stalled->second;
-    if (current && view.head.at >= needed && (view.head.undecided.empty() || passed)) co_return view;
-    if (node_.now_us() >= until_us) {
-      co_return absl::FailedPreconditionError(absl::StrCat("the index has read ",
-                                                           current ? view.head.at.value : 0, " of the ",
-                                                           needed.value, " entries of shard ", shard.value));
+    const absl::StatusOr<std::shared_ptr<IndexBuilder>> builder =
+        stopped_ ? NotServedHere() : BuilderOf(shard);
+    if (!builder.ok()) co_return builder.status();
+    (*builder)->indexes().Request(name);
+    const uint64_t edition = CurrentEdition(shard, name);
+    absl::Status failure = work.failure;
+    LogIndex reached;
+    for (const LedgerIndex* index : (*builder)->indexes().Find(name)) {
+      if (index->head.edition != edition &&
+          (accepts == nullptr || !index->head.is_packed || !accepts(*index->rules)))
+        continue;
+      if (index->pass->position.index >= needed) co_return (*builder)->ViewOf(*index);
+      if (index->pass->position.index < reached) continue;
+      reached = index->pass->position.index;
+      failure = work.failure.ok() ? index->pass->failure : work.failure;
     }
-    view.rows.reset();
+    if (work.rounds_ended >= round && !failure.ok()) co_return failure;
+    if (node_.now_us() >= until_us)
+      co_return absl::FailedPreconditionError(absl::StrCat("the index has read ", reached.value, " of the ",
+                                                           needed.value, " entries of shard ", shard.value));
     work.waiting.push_back(wakeup);
-    work.again = true;
+    work.again = work.again || work.rounds_begun < round;
     Begin(shard);
     const bool woken = co_await wakeup->Wait(until_us);
     (void)woken;
   }
 }
 
+std::optional<IndexHead> Indexer::HeadOf(ShardId shard, const IndexName& name) {
+  const std::shared_ptr<IndexBuilder> builder = BuilderOf(shard).value_or(nullptr);
+  if (builder == nullptr) return std::nullopt;
+  for (const LedgerIndex* index : builder->indexes().Find(name)) {
+    if (index->head.edition == CurrentEdition(shard, name)) return index->head;
+  }
+  return std::nullopt;
+}
+
+std::set<std::string> Indexer::Ledgers(ShardId shard, const std::string& from, size_t limit) {
+  std::set<std::string> ledgers;
+  const std::shared_ptr<IndexBuilder> builder = BuilderOf(shard).value_or(nullptr);
+  if (builder == nullptr) return ledgers;
+  for (const IndexPass& pass : builder->indexes().passes()) {
+    auto at = pass.ledgers.lower_bound(from);
+    for (size_t taken = 0; at != pass.ledgers.end() && taken < limit; ++at, ++taken)
+      ledgers.insert(at->first);
+  }
+  while (ledgers.size() > limit) ledgers.erase(std::prev(ledgers.end()));
+  return ledgers;
+}
+
 void Indexer::Rebuild(ShardId shard, const IndexName& name) {
-  Work& work = work_[shard];
-  work.asked.insert(name);
-  work.discarded.insert(name);
-  work.again = true;
+  if (const std::shared_ptr<IndexBuilder> builder = BuilderOf(shard).value_or(nullptr))
+    builder->indexes().Discard(name);
   Begin(shard);
 }
 
+void Indexer::Measure(ShardId shard) {
+  Work& work = work_[shard];
+  size_t bytes = 0;
+  uint64_t lag = 0;
+  if (work.builder != nullptr && work.builder->is_valid()) {
+    IndexSet& indexes = work.builder->indexes();
+    const LogIndex applied = node_.machine(shard).applied();
+    bytes = indexes.tail_bytes();
+    if (!indexes.passes().empty())
+      lag = applied.value - std::min(applied, indexes.passes().front().position.index).value;
+    if (work.unwritten_since_us == 0) work.unwritten_since_us = node_.now_us();
+    if (!indexes.has_unwritten()) work.unwritten_since_us = 0;
+  }
+  shards_with_tails_ = shards_with_tails_ + (bytes > 0 ? 1 : 0) - (work.tail_bytes > 0 ? 1 : 0);
+  tail_bytes_.Add(static_cast<int64_t>(bytes - std::exchange(work.tail_bytes, bytes)));
+  lag_.Add(static_cast<int64_t>(lag - std::exchange(work.lag, lag)));
+}
+
 void Indexer::Look(ShardId shard) {
-  if (node_.machine(shard).rules().all().empty() && !work_.contains(shard)) return;
+  if (node_.now_us() >= next_sweep_us_) {
+    next_sweep_us_ = node_.now_us() + kRetryRoundUs;
+    for (auto& [other, work] : work_) {
+      if (work.running || work.builder == nullptr || work.builder->is_valid()) continue;
+      work.builder.reset();
+      Measure(other);
+    }
+  }
+  const std::shared_ptr<IndexBuilder> builder = stopped_ ? nullptr : BuilderOf(shard).value_or(nullptr);
+  if (builder == nullptr) return;
+  Measure(shard);
   const Work& work = work_[shard];
-  if (work.done != node_.machine(shard).applied() && node_.now_us() >= work.ended_us + kFollowEveryUs)
-    Begin(shard);
+  IndexSet& indexes = builder->indexes();
+  const bool has_work = work.lag > 0 || indexes.NeedsUpdate(node_.machine(shard), node_.level()) ||
+                        !indexes.obsolete().empty() || IsRunDue(work, indexes);
+  if (has_work && node_.now_us() >= work.next_round_us) Begin(shard);
 }
 
 void Indexer::Begin(ShardId shard) {
-  if (!stopped_ && !std::exchange(work_[shard].running, true)) node_.tasks().Spawn(Run(shard));
+  if (!std::exchange(work_[shard].running, true)) node_.tasks().Spawn(Run(shard));
+}
+
+void Indexer::WakeAll(Work& work) {
+  for (const std::weak_ptr<Wakeup>& waiting : std::exchange(work.waiting, {})) {
+    if (const std::shared_ptr<Wakeup> wakeup = waiting.lock()) wakeup->Set();
+  }
 }
 
 Task<void> Indexer::Run(ShardId shard) {
@@ -97,88 +164,90 @@ Task<void> Indexer::Run(ShardId shard) {
   for (bool more = true; more;) {
     co_await LetOthersRun(*node_.ports().executor);
     work.again = false;
-    const uint64_t pass = ++work.passes_begun;
-    const absl::StatusOr<bool> behind = co_await Pass(shard);
-    work.failure = behind.status();
-    work.passes_ended = pass;
-    for (const std::weak_ptr<Wakeup>& waiting : std::exchange(work.waiting, {})) {
-      if (const std::shared_ptr<Wakeup> wakeup = waiting.lock()) wakeup->Set();
+    ++work.rounds_begun;
+    const absl::StatusOr<std::shared_ptr<IndexBuilder>> builder = BuilderOf(shard);
+    absl::StatusOr<bool> is_behind = false;
+    if (builder.ok()) is_behind = co_await Round(shard, builder->get());
+    work.failure = builder.ok() ? is_behind.status() : builder.status();
+    work.rounds_ended = work.rounds_begun;
+    if (!work.failure.ok() || std::exchange(work.has_stalled, false)) {
+      work.next_round_us = node_.now_us() + kRetryRoundUs;
+      WakeAll(work);
     }
-    more = !stopped_ && (work.again || behind.value_or(false));
+    more = work.again || is_behind.value_or(false);
   }
   work.running = false;
-  work.ended_us = node_.now_us();
 }
 
-Task<absl::StatusOr<bool>> Indexer::Pass(ShardId shard) {
-  if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard is served by other nodes now");
+Task<absl::StatusOr<bool>> Indexer::Round(ShardId shard, IndexBuilder* builder) {
+  Work& work = work_[shard];
+  IndexSet& indexes = builder->indexes();
+  const LogIndex applied = node_.machine(shard).applied();
+  if (indexes.NeedsUpdate(node_.machine(shard), node_.level())) WakeAll(work);
+  absl::Status status = co_await WriteIfDue(shard, builder);
+  if (!status.ok()) co_return status;
+  if (stopped_) co_return false;
+  std::list<IndexPass>& passes = indexes.passes();
+  for (auto pass = passes.begin(); pass != passes.end() && pass->position.index < applied && !stopped_;) {
+    const LogIndex until =
+        std::next(pass) == passes.end() ? applied : std::min(applied, std::next(pass)->position.index);
+    const absl::StatusOr<JournalPosition> reached = co_await builder->Step(&*pass, until);
+    // A pass that waits for the archive must not hold up the others.
+    pass->failure = reached.status();
+    pass = reached.ok() ? indexes.Advance(pass, *reached) : std::next(pass);
+    work.has_stalled = work.has_stalled || !reached.ok();
+    WakeAll(work);
+  }
+  if (!indexes.obsolete().empty() && !node_.ports().engine->pressure().no_room) {
+    status = co_await builder->DeleteSome(indexes.obsolete().begin()->first);
+    if (status.ok()) co_return true;
+  }
+  if (!status.ok() || !builder->is_valid()) co_return status.ok() ? NotServedHere() : status;
+  Measure(shard);
+  co_return indexes.NeedsUpdate(node_.machine(shard), node_.level()) || IsFull(work) ||
+      std::ranges::any_of(
+          passes, [&](const IndexPass& pass) { return pass.failure.ok() && pass.position.index < applied; });
+}
+
+// The tails of all shards share the memory, and those that are larger than the average make room.
+bool Indexer::IsFull(const Work& work) const {
+  const size_t budget = node_.options().index_memory_bytes;
+  return static_cast<size_t>(tail_bytes_.value()) >= budget && work.tail_bytes * shards_with_tails_ >= budget;
+}
+
+bool Indexer::IsRunDue(const Work& work, const IndexSet& indexes) {
+  const int64_t age_max_us = indexes.has_new_index() ? kNewTailAgeMaxUs : kTailAgeMaxUs;
+  return indexes.has_unwritten() &&
+         (stopped_ || IsFull(work) || node_.now_us() >= work.unwritten_since_us + age_max_us);
+}
+
+Task<absl::Status> Indexer::WriteIfDue(ShardId shard, IndexBuilder* builder) {
+  IndexSet& indexes = builder->indexes();
+  // First, so that no run has a damaged tail.
+  indexes.Update(node_.machine(shard), node_.level());
+  Measure(shard);
+  const Work& work = work_[shard];
+  if (!IsRunDue(work, indexes) && !(indexes.has_unwritten() && Fault("index.run_early")))
+    co_return absl::OkStatus();
   const EnginePressure pressure = node_.ports().engine->pressure();
   if (pressure.no_room || pressure.backlogged)
-    co_return absl::UnavailableError("the disk is too full or too busy to update the index");
-  const LogIndex target = node_.machine(shard).applied();
-  const uint64_t generation = node_.machine(shard).generation();
-  absl::StatusOr<std::vector<IndexLane>> lanes = LanesOf(shard);
-  if (!lanes.ok()) co_return lanes.status();
-  // Those that have caught up with each other read the journal together.
-  std::map<std::pair<IndexKind, LogIndex>, std::vector<IndexLane*>> groups;
-  for (IndexLane& lane : *lanes) {
-    if (lane.HasWork(target)) groups[{lane.name.kind, lane.head.at}].push_back(&lane);
-  }
-  std::map<IndexName, absl::Status> stalled;
-  for (const auto& [place, group] : groups) {
-    if (!node_.Hosts(shard) || node_.machine(shard).generation() != generation)
-      co_return absl::UnavailableError("the shard is served by other nodes now");
-    std::vector<IndexName> restarted;
-    for (const IndexLane* lane : group) {
-      if (lane->anew) restarted.push_back(lane->name);
-    }
-    IndexStep step(node_, shard, group);
-    absl::Status stepped = co_await step.Run(target);
-    if (!stepped.ok() && !IsArchiveUnavailable(stepped) && !absl::IsDataLoss(stepped)) co_return stepped;
-    for (size_t i = 0; stepped.ok() && i < restarted.size(); ++i) work_[shard].discarded.erase(restarted[i]);
-    // An index that waits for the archive, or has a damaged row, must not hold up the others.
-    for (const IndexLane* lane : group) {
-      if (!stepped.ok()) stalled.emplace(lane->name, stepped);
-    }
-  }
-  const bool behind = std::ranges::any_of(
-      *lanes, [&](const IndexLane& lane) { return lane.head.at < target && !stalled.contains(lane.name); });
-  if (!behind && stalled.empty()) work_[shard].done = target;
-  work_[shard].stalled = std::move(stalled);
-  co_return behind;
+    co_return IsFull(work) ? absl::UnavailableError("the disk is too full or too busy to update the index")
+                           : absl::OkStatus();
+  absl::Status written = co_await builder->WriteRun();
+  Measure(shard);
+  co_return written;
 }
 
-absl::StatusOr<std::vector<IndexLane>> Indexer::LanesOf(ShardId shard) {
-  Work& work = work_[shard];
-  const RulesTable& table = node_.machine(shard).rules();
-  std::set<IndexName> names = work.asked;
-  for (const auto& [ledger, kept] : table.all()) {
-    const std::vector<ShardId> own = ShardsOfLedger(ledger, node_.shards());
-    if (!std::ranges::binary_search(own, shard)) continue;
-    if (kept.rules.closed_through.has_value() || !kept.rules.calendar.shifts.empty())
-      names.insert({IndexKind::kDays, ledger});
-    if (!kept.rules.chart.empty()) names.insert({IndexKind::kClasses, ledger});
-    if (kept.rules.search.any()) names.insert({IndexKind::kWords, ledger});
+Task<void> Indexer::Stop() {
+  stopped_ = true;
+  for (auto& [shard, work] : work_) {
+    work.again = work.running || (work.builder != nullptr && work.builder->indexes().has_unwritten());
+    if (work.again) Begin(shard);
   }
-  std::vector<IndexLane> lanes;
-  for (const IndexName& name : names) {
-    const LedgerRules& rules = table.Of(name.ledger).rules;
-    absl::StatusOr<std::optional<IndexHead>> read = ReadHead(*node_.ports().engine, shard, name);
-    if (!read.ok()) return read.status();
-    IndexHead head = std::move(*read).value_or(IndexHead{});
-    if (head.rules_version > rules.version) continue;  // the state is replayed from a checkpoint
-    const uint64_t edition = EditionOf(name.kind, rules, node_.level());
-    const bool anew = head.edition != edition || work.discarded.contains(name);
-    if (anew) head = IndexHead{edition, rules.version, LogIndex{}};
-    const bool archived = node_.machine(shard).archive().archived_through() != LogIndex{};
-    const bool may_skip = name.kind == IndexKind::kClasses || (name.kind == IndexKind::kDays && archived);
-    if (anew && may_skip && IsUnused(node_.machine(shard), name.ledger))
-      head.at = node_.machine(shard).applied();
-    if (Bug("date.shift_added_twice") && name.kind == IndexKind::kDays && work.met.insert(name).second)
-      head.at.value /= 2;
-    lanes.push_back({name, rules, std::move(head), anew, node_.level()});
-  }
-  return lanes;
+  const int64_t until_us = node_.now_us() + kStopWithinUs;
+  while (node_.now_us() < until_us &&
+         std::ranges::any_of(work_, [](const auto& shard) { return shard.second.running; }))
+    co_await SleepFor(*node_.ports().executor, absl::Milliseconds(5));
 }
 
 }  // namespace paxledger

@@ -67,21 +67,7 @@ Task<absl::StatusOr<size_t>> PostedLines::Read(LogIndex index,
   co_return row->postings.size();
 }
 
-Date PostedLines::DayOf(const Calendar& calendar, LogTime at) {
-  if (std::exchange(calendar_, &calendar) != &calendar || at < day_begins_ || at >= day_ends_) {
-    day_ = calendar.DateOf(at);
-    day_begins_ = calendar.BeginOf(day_);
-    day_ends_ = calendar.EndOf(day_);
-  }
-  return day_;
-}
-
-Date PostedLines::DateOf(const Calendar& calendar, const PostedLine& line) {
-  const std::optional<Date> named = NamedDate(line.transfer, calendar);
-  return named.has_value() ? *named : DayOf(calendar, line.transaction.committed_at);
-}
-
-ClassLine PostedLines::ForClasses(const Calendar& calendar, const PostedLine& line) {
+ClassLine PostedLines::ForClasses(BusinessDayCache& days, const PostedLine& line) {
   if (asset_.empty()) asset_ = line.transfer.asset;
   if (asset_.empty()) {
     account_.ledger = line.ledger;
@@ -91,7 +77,7 @@ ClassLine PostedLines::ForClasses(const Calendar& calendar, const PostedLine& li
     asset_ = account->spec.asset;
   }
   const LogTime at = line.transaction.committed_at;
-  return {line.account, asset_, DateOf(calendar, line), DayOf(calendar, at), at, line.place, line.posting};
+  return {line.account, asset_, days.DateOf(line.transfer, at), days.DayOf(at), at, line.place, line.posting};
 }
 
 }  // namespace paxledger

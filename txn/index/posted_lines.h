@@ -8,8 +8,8 @@
 
 #include "absl/status/status.h"
 #include "base/async/task.h"
-#include "ledger/calendar.h"
 #include "txn/context/node_context.h"
+#include "txn/index/business_day_cache.h"
 #include "txn/index/class_days.h"
 #include "txn/shard/state/entry_row.h"
 #include "txn/write/body_reader.h"
@@ -36,11 +36,8 @@ class PostedLines {
 
   /// Calls `take` for each line of the entry, in order. Returns how many there were.
   Task<absl::StatusOr<size_t>> Read(LogIndex index, const std::function<void(const PostedLine&)>& take);
-  /// The business day of a time, and of a line. `calendar` must live as long as this.
-  Date DayOf(const Calendar& calendar, LogTime at);
-  Date DateOf(const Calendar& calendar, const PostedLine& line);
   /// Good until the next call.
-  ClassLine ForClasses(const Calendar& calendar, const PostedLine& line);
+  ClassLine ForClasses(BusinessDayCache& days, const PostedLine& line);
 
  private:
   bool IsSameState() const;
@@ -51,11 +48,6 @@ class PostedLines {
   const uint64_t generation_;
   BodyReader bodies_;
   size_t lines_ = 0;  // since the strand was last given up
-  // What was looked up last: most lines are of the same day, and a transfer has two lines.
-  const Calendar* calendar_ = nullptr;
-  Date day_;
-  LogTime day_begins_;
-  LogTime day_ends_;
   LedgerKey account_;
   std::string asset_;  // of the transfer that is being read; empty: not known yet
 };

@@ -7,9 +7,10 @@
 #include <utility>
 
 #include "base/async/join.h"
-#include "txn/index/search_merge.h"
-#include "txn/index/word_index.h"
-#include "txn/index/words.h"
+#include "txn/index/business_day_cache.h"
+#include "txn/index/search/search_merge.h"
+#include "txn/index/search/word_index.h"
+#include "txn/index/search/words.h"
 #include "txn/read/transfer_lister.h"
 #include "txn/shard/placement.h"
 
@@ -42,19 +43,24 @@ Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest re
   SearchPage& page = *found;
   page.next.edition = EditionOf(IndexKind::kWords, *rules, node_.level());
   const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
-  std::vector<uint64_t>& below = request.place.below;
-  if (!below.empty() && (request.place.edition != page.next.edition || below.size() != shards.size()))
+  std::vector<SearchQuestion> questions(
+      shards.size(), {{}, request.ledger, request.collection, {}, UINT64_MAX, request.limit});
+  if (!request.place.below.empty() &&
+      (request.place.edition != page.next.edition || !ResumeSearch(request.place, &questions)))
     co_return absl::OutOfRangeError(
         "the ledger's calendar or search setting has changed since the first page");
-  below.resize(shards.size(), UINT64_MAX);
+
   const absl::StatusOr<std::vector<WordRange>> ranges =
       RangesOf(request.filters, request.collection, rules->search, node_.level());
   if (!ranges.ok()) co_return ranges.status();
   std::vector<SearchAnswer> answers(shards.size(), SearchAnswer{page.next.edition, {}, 0, {}});
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < shards.size(); ++i) {
-    SearchQuestion question{shards[i], request.ledger, request.collection, *ranges, below[i], request.limit};
-    if (below[i] > 0) all.Spawn(AskShard(node_, shards[i], std::move(question), deadline, &answers[i]));
+    SearchQuestion& question = questions[i];
+    question.shard = shards[i];
+    question.ranges = *ranges;
+    for (const auto& [key, value] : request.filters.metadata) question.metadata_keys.push_back(key);
+    if (question.below > 0) all.Spawn(AskShard(node_, shards[i], std::move(question), deadline, &answers[i]));
   }
   absl::Status failure = co_await all.Done();
   if (!failure.ok()) co_return failure;
@@ -114,6 +120,8 @@ Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest req
   const absl::StatusOr<std::vector<WordRange>> ranges =
       RangesOf(request.filters, request.collection, rules->search, node_.level());
   if (!ranges.ok()) co_return ranges.status();
+  DocumentWords finder;
+  BusinessDayCache days(rules->calendar);
   for (const TransferRead& read : *reads) {
     std::string bytes;
     ByteWriter out(&bytes);
@@ -124,8 +132,10 @@ Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest req
     for (size_t i = 0; i < body.transfers.size(); ++i) {
       if (read.transaction.ledger != request.ledger)
         body.transfers[i] = AsForeign(body.transfers[i], read.transaction.ledger);
-      const std::vector<std::string> words = WordsOf(body.transfers[i], request.ledger, read.result.moved,
-                                                     read.result.committed_at, *rules, node_.level());
+      const SearchedTransfer searched{body.transfers[i], request.ledger,
+                                      days.DateOf(body.transfers[i], read.result.committed_at),
+                                      read.result.moved};
+      const std::span<const std::string_view> words = finder.Of(searched, rules->search, node_.level());
       const auto has = [&words](const WordRange& range) {
         const auto word = std::ranges::lower_bound(words, range.first);
         return word != words.end() && *word < range.end;
@@ -148,14 +158,41 @@ Task<absl::StatusOr<SearchAnswer>> Searcher::FindHere(SearchQuestion question, D
       shard, node_.machine(shard).DoubtsAtHome(question.ledger), deadline);
   if (!finished.ok()) co_return finished;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
-  const absl::StatusOr<IndexView> view =
-      co_await parts_.indexer.Reach(shard, {IndexKind::kWords, question.ledger}, deadline);
-  if (!view.ok()) co_return view.status();
-  WordSearch search(*view->rows, view->prefix, view->head, question);
+  const LedgerRules rules = node_.machine(shard).rules().Of(question.ledger).rules;
+  const IndexName name{IndexKind::kWords, question.ledger};
+  const uint64_t edition = EditionOf(name.kind, rules, node_.level());
+  uint64_t accepted = 0;
+  const Indexer::AcceptsEdition can_serve = [&](const LedgerRules& old) {
+    const bool serves =
+        CanServe(old, rules, question) &&
+        (question.below == UINT64_MAX || NumberAlike(old.search, rules.search, question.collection));
+    if (serves) accepted = EditionOf(name.kind, old);
+    return serves;
+  };
+  absl::StatusOr<IndexView> view = co_await parts_.indexer.Reach(shard, name, deadline, can_serve);
+  absl::StatusOr<SearchAnswer> answer = co_await SearchIn(&view, &question, deadline);
+  if (!answer.ok() || answer->edition != accepted) co_return answer;
+  // The old edition has answered. Its numbers must not get into a cursor unless the new one has the same.
+  answer->edition = edition;
+  const bool needs_no_cursor =
+      answer->below == 0 &&
+      (answer->hits.empty() || ShardsOfLedger(question.ledger, node_.shards()).size() == 1);
+  if (needs_no_cursor || NumberAlike(view->head.search, rules.search, question.collection)) co_return answer;
+  view = co_await parts_.indexer.Reach(shard, name, deadline);
+  answer = co_await SearchIn(&view, &question, deadline);
+  co_return answer;
+}
+
+Task<absl::StatusOr<SearchAnswer>> Searcher::SearchIn(const absl::StatusOr<IndexView>* view,
+                                                      const SearchQuestion* question, Deadline deadline) {
+  if (!view->ok()) co_return view->status();
+  WordSearch search(**view, *question);
   for (;;) {
     const absl::StatusOr<bool> whole = search.Step();
     if (!whole.ok()) co_return whole.status();
     if (*whole) co_return std::move(search.answer());
+    if (deadline.Passed(node_.now_us()))
+      co_return absl::DeadlineExceededError("the search did not finish in time");
     co_await LetOthersRun(*node_.ports().executor);
   }
 }

@@ -41,6 +41,8 @@ class Searcher {
   Task<absl::StatusOr<SearchAnswer>> FindHere(SearchQuestion question, Deadline deadline);
 
  private:
+  Task<absl::StatusOr<SearchAnswer>> SearchIn(const absl::StatusOr<IndexView>* view,
+                                              const SearchQuestion* question, Deadline deadline);
   Task<absl::Status> ReadHits(const SearchRequest* request, std::vector<SearchHit> hits, Deadline deadline,
                               SearchPage* page);
 

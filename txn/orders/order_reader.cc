@@ -12,6 +12,7 @@
 #include "base/status/cause.h"
 #include "ledger/order_terms.h"
 #include "txn/shard/limits.h"
+#include "txn/shard/placement.h"
 #include "txn/write/standby_legs.h"
 
 namespace paxledger {
@@ -71,6 +72,8 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, Deadline 
 }
 
 Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, Deadline deadline) {
+  bool has_lookups = IsActive(Feature::kIndexRuns, node_.level());
+  std::vector<std::optional<FollowUp>> holds_before;
   while (!deadline.Passed(node_.now_us())) {
     absl::StatusOr<OrderState> state = co_await ReadHolds(key, deadline);
     if (!state.ok() || HasAllCaptures(*state)) co_return state;
@@ -80,7 +83,11 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
     state->captures = *std::move(captures);
     if (HasAllCaptures(*state)) co_return state;
     Mark("order.captures_searched");
-    absl::StatusOr<std::vector<std::string>> ids = co_await FindFollowers(&state->order, deadline);
+    // Only the search index has captures from before format level 13.
+    if (std::exchange(holds_before, state->order.follow_ups) == state->order.follow_ups) has_lookups = false;
+    Task<absl::StatusOr<std::vector<std::string>>> finding =
+        has_lookups ? FindCaptures(&state->order, deadline) : FindFollowers(&state->order, deadline);
+    absl::StatusOr<std::vector<std::string>> ids = co_await std::move(finding);
     if (!ids.ok()) co_return ids.status();
     captures = co_await ReadAll(key.ledger, *std::move(ids), deadline);
     if (!captures.ok()) co_return captures.status();
@@ -132,6 +139,27 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   if (!matches.ok()) co_return matches.status();
   page.matches = *std::move(matches);
   co_return page;
+}
+
+Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindCaptures(const TransferRead* order,
+                                                                         Deadline deadline) {
+  const Transaction& body = order->transaction;
+  std::set<ShardId> shards;
+  for (const Transfer& leg : body.transfers)
+    shards.insert(ShardOfAccount(DebitKey(body, leg).ledger, leg.debit_account, node_.shards()));
+  std::set<std::string> ids;
+  for (const ShardId shard : shards) {
+    LookupQuestion question{shard, {body.ledger, LookupKind::kCaptures, body.id, {}, limits::kPageItemsMax}};
+    for (bool more = true; more;) {
+      const absl::StatusOr<LookupAnswer> found = co_await AskShard(node_, shard, question, deadline);
+      if (!found.ok()) co_return found.status();
+      for (const LineKey& place : found->places) ids.insert(place.transaction);
+      if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();
+      more = found->places.size() == question.range.limit;
+      if (more) question.range.after = found->places.back();
+    }
+  }
+  co_return std::vector<std::string>(ids.begin(), ids.end());
 }
 
 Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const TransferRead* read,

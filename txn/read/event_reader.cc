@@ -188,7 +188,15 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
     page.next = outbox.tail();
     co_return page;
   }
-  const auto read = [&] { return outbox.Read(page.from, question.limit); };
+  // A position from before a trimmed event stays an error.
+  if (page.from >= outbox.head())
+    page.next = std::max(
+        page.from,
+        std::min(
+            outbox.tail(),
+            QueuePosition{Next(node_.machine(question.shard).PositionBefore(question.ledger).index), 0}));
+  if (page.next == outbox.tail()) co_return page;
+  const auto read = [&] { return outbox.Read(page.next, question.limit); };
   absl::StatusOr<std::vector<OutboxEvent>> events =
       co_await node_.history().Read(question.shard, Soon(node_), read);
   if (!events.ok()) co_return events.status();
@@ -244,7 +252,8 @@ Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahea
     question.start = first ? request->start : EventsRequest::Start::kPositions;
     bool given = first && request->start == EventsRequest::Start::kPositions;
     question.from = given ? request->from[ahead->shard.value] : ahead->next;
-    question.limit = static_cast<uint32_t>(std::clamp(even_part, kReadAheadMin, kReadAheadMax));
+    question.limit = static_cast<uint32_t>(skipped > 0 ? kReadAheadMax
+                                                       : std::clamp(even_part, kReadAheadMin, kReadAheadMax));
     absl::StatusOr<OutboxPage> read =
         co_await AskShard(node_, ahead->shard, std::move(question), Soon(node_));
     if (!read.ok()) co_return read.status();

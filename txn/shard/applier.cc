@@ -13,11 +13,11 @@
 #include "ledger/posting.h"
 #include "ledger/settings.h"
 #include "ledger/spending.h"
+#include "txn/shard/current_windows.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
 #include "txn/shard/state/state_rows.h"
-#include "txn/shard/tables/current_windows.h"
 #include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
@@ -71,6 +71,19 @@ std::set<const CachedAccount*> AccountsPaidLate(const OpenTry& t) {
   return paid_late;
 }
 
+/// One lookup for each transaction whose holds the try captures.
+std::vector<Lookup> CapturesOf(const OpenTry& t) {
+  std::vector<Lookup> lookups;
+  for (const Claim& claim : t.claims) {
+    if (claim.kind != TransferKind::kPost) continue;
+    const std::string_view order =
+        TransactionPart(std::string_view(claim.key).substr(claim.key.find('\0') + 1));
+    if (std::ranges::find(lookups, order, &Lookup::value) == lookups.end())
+      lookups.push_back({LookupKind::kCaptures, std::string(order)});
+  }
+  return lookups;
+}
+
 /// The claim of a hold or an adjustment, with what only the decision says.
 Claim Decided(Claim claim, const Decision& decision) {
   if (claim.kind == TransferKind::kHold && decision.amount != 0) claim.held = decision.amount;
@@ -87,6 +100,8 @@ Claim Decided(Claim claim, const Decision& decision) {
 void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
   index_ = index;
   at_ = at;
+  if (command.kind != CommandKind::kClose)
+    state_.first_entries.Note(command.ledger, {state_.applied, state_.clock});
   switch (command.kind) {
     case CommandKind::kExecute:
     case CommandKind::kPrepare:
@@ -517,6 +532,8 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
         claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
     ApplyClaim(claim, transfer.empty() ? id : transfer, decision);
   }
+  if (!t.claims.empty() && IsActive(Feature::kIndexRuns, state_.level))
+    state_.lookups.Add(t.key, CapturesOf(t), decision.committed_at, index_);
   if (!t.lookups.empty())
     state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
                        OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));

@@ -28,8 +28,10 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
       state_.outbox.AddNotice(period->ledger, at_,
                               {.type = EventType::kPeriodClosed, .id = {}, .record = metadata});
   } else if (ledger == kBookOfAccess) {
-    if (const std::optional<RowEvent> event = RowEventIn(metadata))
+    if (const std::optional<RowEvent> event = RowEventIn(metadata)) {
+      state_.first_entries.Note(event->ledger, {state_.applied, state_.clock});
       state_.outbox.AddNotice(event->ledger, at_, {.type = event->type, .id = {}, .record = metadata});
+    }
   }
 }
 

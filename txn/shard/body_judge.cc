@@ -8,8 +8,8 @@
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
 #include "ledger/spending.h"
+#include "txn/shard/current_windows.h"
 #include "txn/shard/placement.h"
-#include "txn/shard/tables/current_windows.h"
 
 namespace paxledger {
 

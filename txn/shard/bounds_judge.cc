@@ -9,7 +9,7 @@
 #include "ledger/checks.h"
 #include "ledger/spending.h"
 #include "txn/shard/body_judge.h"
-#include "txn/shard/tables/current_windows.h"
+#include "txn/shard/current_windows.h"
 
 namespace paxledger {
 namespace {

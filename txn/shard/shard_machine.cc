@@ -10,6 +10,7 @@
 #include "ledger/encoding.h"
 #include "txn/shard/applier.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/current_windows.h"
 #include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
@@ -19,7 +20,6 @@
 #include "txn/shard/state/shard_state.h"
 #include "txn/shard/state/state_rows_check.h"
 #include "txn/shard/tables/account_list.h"
-#include "txn/shard/tables/current_windows.h"
 #include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
@@ -149,6 +149,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   size_t commands = Decode(entry);
   LogTime at = Timestamp(entry, commands);
   shard.level = entry.level;
+  if (IsActive(Feature::kIndexRuns, entry.level)) shard.first_entries.Start(shard.applied);
   if (IsActive(Feature::kStrictOrder, entry.level) && !shard.strict()) applier.BeginStrictOrder(at);
   for (size_t i = 0; i < commands; ++i) {
     if (i % kPrefetched == 0 && commands > 1)
@@ -196,8 +197,28 @@ absl::Status ShardMachine::Recover() {
 
 void ShardMachine::Release(absl::AnyInvocable<void()> done) {
   generation_ += generation_ % 2;
-  state_->checkpoints.Release(std::move(done));
+  state_->checkpoints.Release([after = after_ingest_, done = std::move(done)]() mutable {
+    if (after->empty()) return done();
+    after->push_back(std::move(done));
+  });
 }
+
+void ShardMachine::IngestDerivedRows(EngineBatch batch, absl::AnyInvocable<void()> done) {
+  Check(after_ingest_->empty() && generation() != 0,
+        "derived rows are written one batch at a time, and not into a state that is replaced");
+  after_ingest_->push_back(std::move(done));
+  EngineBatch barrier;
+  barrier.Need(batch.level());
+  Engine& engine = state_->engine;
+  engine.Write(std::move(barrier), Durability::kSync,
+               [&engine, batch = std::move(batch), after = after_ingest_]() mutable {
+                 engine.IngestBatch(std::move(batch), [after] {
+                   for (absl::AnyInvocable<void()>& callback : std::exchange(*after, {})) callback();
+                 });
+               });
+}
+
+FirstEntries& ShardMachine::first_entries() { return state_->shard.first_entries; }
 
 absl::Status ShardMachine::Reload(RowsCheck* seen) {
   generation_ += 1 + generation_ % 2;

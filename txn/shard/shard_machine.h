@@ -27,6 +27,7 @@
 #include "txn/shard/tables/account_snapshot.h"
 #include "txn/shard/tables/class_totals.h"
 #include "txn/shard/tables/fence_table.h"
+#include "txn/shard/tables/first_entries.h"
 #include "txn/shard/tables/follow_up_table.h"
 #include "txn/shard/tables/outbox.h"
 #include "txn/shard/tables/recent_changes.h"
@@ -231,6 +232,15 @@ class ShardMachine : public StateMachine {
   std::vector<std::pair<LedgerKey, FollowUp>> HoldsOn(const LedgerKey& account, const LedgerKey& after,
                                                       size_t limit);
   const RulesTable& rules() const;
+  /// It is replaced when `generation` changes.
+  FirstEntries& first_entries();
+  /// No entry up to this one concerns the ledger.
+  JournalPosition PositionBefore(std::string_view ledger) {
+    return first_entries().Before(ledger, {applied(), clock()});
+  }
+  /// Writes a large batch of the shard's rows that belong to no checkpoint. It takes effect after all earlier writes, and before a `Release`
+  /// ends. One at a time.
+  void IngestDerivedRows(EngineBatch batch, absl::AnyInvocable<void()> done);
   /// Differs once its rows may be removed or replaced: whoever keeps rows beside them writes no more of what he read before.
   /// 0: they are being so.
   uint64_t generation() const { return generation_ % 2 == 0 ? 0 : generation_; }
@@ -252,6 +262,9 @@ class ShardMachine : public StateMachine {
   std::unique_ptr<State> state_;
   uint64_t generation_ = 1;  // even from `Release` to `Reload`
   LogTime events_owed_after_;
+  using Callbacks = std::vector<absl::AnyInvocable<void()>>;
+  std::shared_ptr<Callbacks> after_ingest_ =
+      std::make_shared<Callbacks>();  // empty: no derived rows are being written
 };
 
 }  // namespace paxledger

@@ -130,6 +130,22 @@ Task<absl::StatusOr<ExportStream::Step>> TransferRowsExport::Continue(std::strin
 }
 
 Task<absl::Status> TransferRowsExport::ReadAccounts() {
+  if (const std::optional<TransferRowsRequest::Days> days = request_.days; days.has_value()) {
+    const DaysRequest request{.ledger = {},
+                              .of = DaysRequest::Of::kAccounts,
+                              .from = days->first,
+                              .through = days->last,
+                              .after = last_account_,
+                              .only_moved = true};
+    const absl::StatusOr<DaysPage> moved = co_await books_.ReadDays(request);
+    if (!moved.ok()) co_return moved.status();
+    for (const DatedAccount& account : moved->accounts) {
+      if (account.before != account.through) accounts_.push_back(account.id);
+    }
+    last_account_ = moved->next;
+    has_more_accounts_ = moved->has_more;
+    co_return absl::OkStatus();
+  }
   const absl::StatusOr<AccountPage> page = co_await books_.ReadAccounts(last_account_);
   if (!page.ok()) co_return page.status();
   for (const AccountRow& row : page->accounts) {

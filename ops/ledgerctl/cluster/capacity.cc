@@ -28,16 +28,19 @@ uint64_t Whole(double number) { return static_cast<uint64_t>(std::clamp(std::cei
 
 Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer& offer) {
   const double batched = demand.batched_percent / 100;
+  const double indexed = demand.indexed_percent / 100;
   const double kept = demand.transfers * demand.years * kYearS;
   // A data centre does a third of the measured work, and its part of what a lost one did.
   const double its_part = demand.data_centres / (demand.data_centres - 1) / 3;
-  const double transfer_us = its_part * std::lerp(costs.single_cpu_us, costs.batched_cpu_us, batched);
+  const double transfer_us =
+      its_part * std::lerp(costs.single_cpu_us, costs.batched_cpu_us, batched) + indexed * costs.index_cpu_us;
   const double cpu_us =
       demand.peak * (demand.transfers * transfer_us + demand.reads * its_part * costs.single_cpu_us);
   const double node_us = offer.cores * kCpuUsed * 1e6;
   const double local =
       demand.archive ? std::min(kept, demand.transfers * demand.keep_local_days * kDayS) : kept;
-  const double history_bytes = local * costs.disk_bytes + (kept - local) * costs.archived_disk_bytes;
+  const double history_bytes = local * costs.disk_bytes + (kept - local) * costs.archived_disk_bytes +
+                               kept * indexed * costs.index_bytes;
   const double disk_tb = (history_bytes + demand.accounts * costs.account_bytes) / kDiskUsed / kTb;
   const double memory_gib =
       std::max(demand.accounts * costs.account_bytes / kAccountsShare, kept * kFilterBytes / kFiltersShare) /

@@ -16,6 +16,7 @@ struct Demand {
   double data_centres = 3;
   bool archive = false;
   double keep_local_days = 30;
+  double indexed_percent = 0;
 };
 
 /// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/operating/sizing.md, "Capacity".
@@ -29,6 +30,9 @@ struct UnitCosts {
   double single_wire_bytes = 1345;  // between data centres
   double batched_wire_bytes = 155;
   double account_bytes = 600;  // of memory
+  // What a time zone, search and a chart add.
+  double index_cpu_us = 15;  // of one node
+  double index_bytes = 300;  // of one node, also for an archived transfer
 };
 
 /// One node, and what things cost a month.

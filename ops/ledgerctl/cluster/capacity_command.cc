@@ -19,7 +19,7 @@ constexpr char kHelp[] = R"(Estimate the nodes, disks, memory and cost for a loa
 Usage: ledgerctl capacity --transfers N [flags]
 
 The estimate is for the end of the period that --years sets. The command works offline.
-The default costs of a transfer were measured on a small machine. Measure your own with compare, growth and archive in ops/bench.
+The default costs of a transfer were measured on a small machine. Measure your own with compare, growth, indexes and archive in ops/bench.
 The default prices are placeholders: give your own, all in one currency. See docs/operating/sizing.md.
 
 Examples:
@@ -46,6 +46,8 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
       {"reads", &demand.reads, 0, 1e9, "average reads per second"},
       {"peak", &demand.peak, 1, 1000, "the load of the busiest second, as a multiple of the average"},
       {"batched", &demand.batched_percent, 0, 100, "the percentage of transfers that arrive in batches"},
+      {"indexed", &demand.indexed_percent, 0, 100,
+       "the percentage of transfers in ledgers with a time zone and search"},
       {"accounts", &demand.accounts, 1, 1e12, "the number of accounts in all ledgers"},
       {"years", &demand.years, 0.001, 100, "the years of history to store"},
       {"data-centres", &demand.data_centres, 3, 7, "the number of data centres; each stores all data"},
@@ -62,6 +64,9 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
        "bytes per transfer on one node; references and metadata add to it"},
       {"archived-disk-bytes", &costs.archived_disk_bytes, 1, 1e6,
        "bytes per archived transfer that stay on one node"},
+      {"index-cpu-us", &costs.index_cpu_us, 0, 1e6, "CPU microseconds to index a transfer on one node"},
+      {"index-bytes", &costs.index_bytes, 0, 1e6,
+       "bytes of indexes per transfer on one node, archived or not"},
       {"archive-bytes", &costs.archive_bytes, 0, 1e6, "bytes per transfer in the archive"},
       {"backup-bytes", &costs.backup_bytes, 0, 1e6, "bytes per transfer in the backup"},
       {"account-bytes", &costs.account_bytes, 1, 1e6, "bytes of memory per account"},

@@ -14,6 +14,7 @@ namespace {
 class LedgerSums : public testing::Test {
  protected:
   static constexpr ShardId kWalletShard{1};
+  static constexpr absl::Duration kFirstRun = absl::Seconds(3);  // a new index is on disk by then
 
   /// Each gets 10 from "world".
   void OpenWallets(int count) {
@@ -37,6 +38,7 @@ class LedgerSums : public testing::Test {
   }
 
   bool HasIndexOfSums() {
+    cluster_.RunFor(kFirstRun);
     const std::string head = IndexName{IndexKind::kClasses, "main"}.HeadKey(kWalletShard);
     return cluster_.disk(1).rows(Table::kState).contains(head);
   }
@@ -58,7 +60,7 @@ TEST_F(LedgerSums, AreKeptOnlyOnceALargeLedgerIsSummed) {
   OpenWallets(10);
   CheckTrialBalance();
   OpenWallets(110);
-  cluster_.RunFor(absl::Seconds(3));
+
   EXPECT_FALSE(HasIndexOfSums());
   CheckTrialBalance();
   EXPECT_TRUE(HasIndexOfSums());
@@ -71,6 +73,7 @@ TEST_F(LedgerSums, ATrialBalanceReadsEachAccountIfTheSumsAreUnusable) {
   for (int read = 0; read < 30; ++read) CheckTrialBalance();
   Marks::installed()->set_faults_per_thousand(0);
   ASSERT_GT(cluster_.Hits("sums.kept_for_few_accounts"), 0U);
+  cluster_.RunFor(kFirstRun);
   const std::string prefix = IndexName{IndexKind::kClasses, "main"}.Prefix(kWalletShard);
   std::vector<EngineRow> damaged;
   for (const auto& [key, value] : cluster_.disk(1).rows(Table::kState)) {

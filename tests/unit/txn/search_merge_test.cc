@@ -1,4 +1,4 @@
-#include "txn/index/search_merge.h"
+#include "txn/index/search/search_merge.h"
 
 #include <gtest/gtest.h>
 

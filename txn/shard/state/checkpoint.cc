@@ -145,6 +145,7 @@ absl::Status Checkpoints::Recover() {
   if (absl::Status status = state_.tree.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.rules.Recover(engine_); !status.ok()) return status;
+  if (absl::Status status = state_.first_entries.Recover(engine_); !status.ok()) return status;
   if (absl::Status status = state_.follow_ups.Recover(); !status.ok()) return status;
   if (state_.strict()) state_.follow_ups.KeepPlansByAccount();
   return state_.tries.Recover(engine_, state_.accounts, next_sequence);
@@ -225,6 +226,7 @@ void Checkpoints::Begin() {
   state_.tries.AppendRows(&batch_);
   state_.follow_ups.AppendRows(&batch_);
   state_.rules.AppendRows(&batch_);
+  state_.first_entries.AppendRows(&batch_);
   state_.archive.AppendRows(&batch_);
   state_.line_sums.AppendRows(&batch_);
   state_.outbox.AppendRows(&batch_);

@@ -50,7 +50,7 @@ HistoryLayout HistoryLayout::Read(ByteReader& in) {
   return layout;
 }
 
-absl::StatusOr<std::optional<std::string>> ReadHistoryRow(Engine& engine, std::string_view key) {
+absl::StatusOr<std::optional<std::string>> ReadHistoryRow(EngineReader& engine, std::string_view key) {
   absl::StatusOr<std::optional<std::string>> row = engine.Get(Table::kHistory, key);
   if (!row.ok() || row->has_value()) return row;
   return engine.Get(Table::kTables, key);

@@ -40,6 +40,6 @@ struct HistoryLayout {
 };
 
 /// Reads an entry row or a tile, wherever it is stored.
-absl::StatusOr<std::optional<std::string>> ReadHistoryRow(Engine& engine, std::string_view key);
+absl::StatusOr<std::optional<std::string>> ReadHistoryRow(EngineReader& engine, std::string_view key);
 
 }  // namespace paxledger

@@ -43,7 +43,8 @@ struct ShardState {
         statements(options.shard, engine, &archive),
         lookups(options.shard, engine),
         tree(options.shard, engine, &archive),
-        outbox(options.shard, options.events_kept_min, engine, &archive) {}
+        outbox(options.shard, options.events_kept_min, engine, &archive),
+        first_entries(options.shard) {}
 
   const ShardId shard;
   const uint32_t shards;
@@ -71,6 +72,7 @@ struct ShardState {
   TransferIndex lookups;
   TransferTree tree;
   Outbox outbox;
+  FirstEntries first_entries;
   RecentChanges recent;
 };
 

@@ -32,6 +32,8 @@ enum class StateRow : uint8_t {
   kLineSums = 14,       // nothing more: one row
   // Of no checkpoint.
   kPruned = 15,  // nothing more: one row
+  // Of the checkpoint.
+  kFirstEntry = 16,  // ledger
 };
 
 /// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.

@@ -66,6 +66,7 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
       LineSums::AddRow(value, &digest_);
       return absl::OkStatus();
     case StateRow::kPruned:
+    case StateRow::kFirstEntry:
     case StateRow::kTree:
     case StateRow::kPlanDue:
     case StateRow::kPlanByAccount:

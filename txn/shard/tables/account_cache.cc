@@ -265,6 +265,7 @@ void AccountCache::BeginRows(EngineBatch* rows) {
   Check(writing_.empty(), "one checkpoint at a time");
   Check(touched_.empty(), "a checkpoint lies between entries");
   writing_.swap(dirty_);
+  ordered_writing_.swap(ordered_dirty_);
   for (CachedAccount* account : writing_) {
     account->dirty = false;
     account->writing = true;
@@ -303,6 +304,7 @@ void AccountCache::RowsWritten() {
   Check(rows_ == nullptr, "all rows were made before they were written");
   for (CachedAccount* account : writing_) account->writing = false;
   writing_.clear();
+  ordered_writing_.clear();
   ++checkpoints_;
 }
 
@@ -325,18 +327,21 @@ absl::Status AccountCache::Recover() {
   return rows->status();
 }
 
-std::vector<CachedAccount*> AccountCache::NewerThanRows(std::string_view begin, std::string_view end) const {
+std::vector<CachedAccount*> AccountCache::NewerThanRows(std::string_view begin, std::string_view end,
+                                                        size_t limit) const {
   std::vector<CachedAccount*> newer;
-  auto take = [&](const std::vector<CachedAccount*>& from) {
-    for (CachedAccount* account : from) {
-      if (account->key >= begin && (end.empty() || account->key < end)) newer.push_back(account);
-    }
+  auto take = [&](const std::vector<CachedAccount*>& from, auto& ordered) {
+    for (size_t i = ordered.size(); i < from.size(); ++i) ordered.emplace(from[i]->key, from[i]);
+    auto at = ordered.lower_bound(begin);
+    for (size_t n = 0; n < limit && at != ordered.end() && (end.empty() || at->first < end); ++n, ++at)
+      newer.push_back(at->second);
   };
-  take(dirty_);
-  take(writing_);
+  take(dirty_, ordered_dirty_);
+  take(writing_, ordered_writing_);
   std::sort(newer.begin(), newer.end(),
             [](const CachedAccount* a, const CachedAccount* b) { return a->key < b->key; });
   newer.erase(std::unique(newer.begin(), newer.end()), newer.end());
+  newer.resize(std::min(newer.size(), limit));
   return newer;
 }
 

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "absl/container/btree_map.h"
 #include "absl/container/flat_hash_set.h"
 #include "absl/status/status.h"
 #include "absl/strings/string_view.h"
@@ -126,7 +127,8 @@ class AccountCache {
   [[nodiscard]] absl::Status Recover();
 
   /// Accounts that are newer than their rows and whose key is in [begin, end), in order of key.
-  std::vector<CachedAccount*> NewerThanRows(std::string_view begin, std::string_view end) const;
+  std::vector<CachedAccount*> NewerThanRows(std::string_view begin, std::string_view end,
+                                            size_t limit = SIZE_MAX) const;
   /// kDataLoss: not the row of an account.
   static absl::StatusOr<StoredAccount> DecodeRow(std::string_view value);
   /// Adds what a row is of the state digest.
@@ -182,6 +184,8 @@ class AccountCache {
   std::vector<Touched> touched_;
   std::vector<CachedAccount*> dirty_;
   std::vector<CachedAccount*> writing_;
+  // The first accounts of those two, by key. Lists add the others, so that payments do not pay for the order.
+  mutable absl::btree_map<std::string_view, CachedAccount*> ordered_dirty_, ordered_writing_;
   size_t rows_made_ = 0;         // of `writing_`, the first so many
   EngineBatch* rows_ = nullptr;  // takes them; null: all are made
   uint64_t loads_ = 0;

@@ -15,7 +15,7 @@ namespace {
 std::vector<AccountRow> ListRange(ShardId shard, Engine& engine, const AccountCache& accounts,
                                   std::string_view begin, std::string_view end, size_t limit) {
   std::vector<AccountRow> found;
-  std::vector<CachedAccount*> newer = accounts.NewerThanRows(begin, end);
+  std::vector<CachedAccount*> newer = accounts.NewerThanRows(begin, end, limit);
   std::unique_ptr<EngineCursor> rows =
       engine.Scan(Table::kState, StateRowKey(shard, StateRow::kAccount, begin),
                   end.empty() ? PrefixEnd(StateRowKey(shard, StateRow::kAccount, {}))

@@ -64,8 +64,19 @@ void RulesTable::Set(std::string_view ledger, const LedgerRules& rules, LogTime 
     now.charts.push_back({command.entry, command.command, at});
   if (before.rules.version != 0) digest_.Remove(ElementOf(digest_, ledger, Encode(before)));
   digest_.Add(ElementOf(digest_, ledger, Encode(now)));
-  kept_.insert_or_assign(std::string(ledger), std::move(now));
+  NoteChange(kept_.insert_or_assign(std::string(ledger), std::move(now)).first->first);
   changed_.emplace(ledger);
+}
+
+void RulesTable::NoteChange(std::string_view ledger) {
+  by_last_change_.erase(std::exchange(last_change_[ledger], ++changes_));
+  by_last_change_.emplace(changes_, ledger);
+}
+
+void RulesTable::AddChangedSince(uint64_t* seen, std::set<std::string>* ledgers) const {
+  for (auto at = by_last_change_.upper_bound(std::exchange(*seen, changes_)); at != by_last_change_.end();
+       ++at)
+    ledgers->emplace(at->second);
 }
 
 void RulesTable::AppendRows(EngineBatch* batch) {
@@ -87,6 +98,7 @@ absl::Status RulesTable::Recover(Engine& engine) {
       kept.charts.push_back({LogIndex{in.Varint()}, static_cast<uint32_t>(in.Varint()), LogTime{in.I64()}});
     if (!in.AtEnd()) return absl::DataLossError("the row of a ledger's rules is damaged");
   }
+  for (const auto& [ledger, kept] : kept_) NoteChange(ledger);
   return rows->status();
 }
 

@@ -34,6 +34,10 @@ class RulesTable {
   /// Of version 0 where there are none. Good until the next `Set`.
   const KeptRules& Of(std::string_view ledger) const;
   const All& all() const { return kept_; }
+  /// Counts the changes since the table was created. Each recovered row is one.
+  uint64_t changes() const { return changes_; }
+  /// Adds the ledgers whose rules have changed since `changes()` was `*seen`, and updates `*seen`.
+  void AddChangedSince(uint64_t* seen, std::set<std::string>* ledgers) const;
   /// Takes them if `RulesTakeEffect`.
   void Set(std::string_view ledger, const LedgerRules& rules, LogTime at, VotePosition command = {});
 
@@ -45,12 +49,18 @@ class RulesTable {
   static void AddRow(std::string_view ledger, std::string_view value, MultisetDigest* digest);
 
  private:
+  /// `ledger` is a key of `kept_`.
+  void NoteChange(std::string_view ledger);
+
   ShardId shard_;
   uint32_t shards_;
   MultisetDigest& digest_;
   All kept_;
   const KeptRules none_{};
   std::set<std::string> changed_;
+  uint64_t changes_ = 0;
+  std::map<std::string_view, uint64_t> last_change_;
+  std::map<uint64_t, std::string_view> by_last_change_;
 };
 
 }  // namespace paxledger

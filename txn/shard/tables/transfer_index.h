@@ -28,6 +28,8 @@ enum class LookupKind : uint8_t {
   kEvent = 5,         // no row: this shard tells another ledger of the transaction
   kAllOpenHolds = 6,  // only to ask for: as kOpenHolds, with those of other ledgers on this ledger's accounts
   kOpenPlans = 7,     // only to ask for: those that debit or credit the account that the value names
+  // From level 13 on.
+  kCaptures = 8,  // of the transaction that the value names, on each shard that has one of its holds
 };
 
 /// A transfer of a transaction, under one of its words.

@@ -1,4 +1,4 @@
-#include "txn/shard/tables/current_windows.h"
+#include "txn/shard/current_windows.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,8 +1,10 @@
-#include "txn/index/search_merge.h"
+#include "txn/index/search/search_merge.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+
+#include "txn/shard/command_view.h"
 
 namespace paxledger {
 namespace {
@@ -17,7 +19,8 @@ struct ShardHits {
   /// The shard stopped searching before it found its next hit.
   bool next_is_unknown() const { return !has_next() && answer->below > 0; }
   LogTime next_at() const { return has_next() ? next().at : answer->searched_to; }
-  uint64_t below() const { return has_next() ? next().number + 1 : answer->below; }
+  const SearchWindow& window() const { return has_next() ? next().window : answer->window; }
+  uint64_t below() const { return std::max(window().below, has_next() ? next().number + 1 : answer->below); }
 };
 
 /// Null: every shard is at its end.
@@ -46,8 +49,25 @@ void DeferUnfinished(const std::vector<ShardHits>& shards, ShardHits& own, std::
 
 }  // namespace
 
-// A shard indexes a cross-shard transaction when it finishes, so its hits are only nearly sorted. The choice of the next hit therefore depends
-// on nothing but each shard's next hit: the next page then makes the same choice.
+bool ResumeSearch(const SearchPlace& place, std::vector<SearchQuestion>* questions) {
+  constexpr size_t kNumbersPerWindow = 4;
+  const std::vector<uint64_t>& numbers = place.below;
+  if (numbers.empty()) return true;
+  if (numbers.size() < questions->size() || (numbers.size() - questions->size()) % kNumbersPerWindow != 0)
+    return false;
+  for (size_t i = 0; i < questions->size(); ++i) (*questions)[i].below = numbers[i];
+  for (size_t i = questions->size(); i < numbers.size(); i += kNumbersPerWindow) {
+    if (numbers[i] >= questions->size() || numbers[i + 2] > static_cast<uint64_t>(kLogTimeMaxUs))
+      return false;
+    SearchQuestion& question = (*questions)[numbers[i]];
+    question.window = {question.below, numbers[i + 1], LogTime{static_cast<int64_t>(numbers[i + 2])},
+                       numbers[i + 3]};
+  }
+  return true;
+}
+
+// Hits that were indexed before format level 13 are only nearly sorted. The choice of the next hit therefore depends on nothing but each
+// shard's next hit: the next page then makes the same choice.
 std::vector<SearchHit> MergeSearchAnswers(const std::vector<SearchAnswer>& answers, size_t limit,
                                           SearchPage* page) {
   std::vector<ShardHits> shards;
@@ -67,6 +87,13 @@ std::vector<SearchHit> MergeSearchAnswers(const std::vector<SearchAnswer>& answe
     page->next.below.push_back(shard.below());
     page->has_more = page->has_more || shard.below() > 0;
     page->searched_to = std::max(page->searched_to, shard.next_at());
+  }
+  for (size_t i = 0; i < shards.size(); ++i) {
+    const SearchWindow& window = shards[i].window();
+    if (!window.empty())
+      page->next.below.insert(
+          page->next.below.end(),
+          {i, window.scanned, static_cast<uint64_t>(window.last_at.value), window.last_number});
   }
   // An insertion sort keeps the legs of each transaction together.
   for (auto hit = hits.begin(); hit != hits.end(); ++hit)

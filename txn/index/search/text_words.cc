@@ -1,10 +1,11 @@
-#include "txn/index/text_words.h"
+#include "txn/index/search/text_words.h"
 
 #include <unicode/normalizer2.h>
 #include <unicode/uchar.h>
 #include <unicode/unistr.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_replace.h"
@@ -71,7 +72,23 @@ std::string Folded(const icu::UnicodeString& word) {
   return absl::StrReplaceAll(folded, {{"i\u0307", "i"}, {"\u0131", "i"}});
 }
 
+/// It gives the same words as ICU, much faster.
+std::vector<std::string> AsciiWords(std::string_view text) {
+  std::vector<std::string> words;
+  words.reserve(4);
+  bool in_word = false;
+  for (const char letter : text) {
+    const bool was_in_word = std::exchange(in_word, absl::ascii_isalnum(static_cast<unsigned char>(letter)));
+    if (in_word)
+      (was_in_word ? words.back() : words.emplace_back())
+          .push_back(absl::ascii_tolower(static_cast<unsigned char>(letter)));
+  }
+  return words;
+}
+
 std::vector<std::string> UnicodeWords(std::string_view text) {
+  if (std::ranges::all_of(text, [](char letter) { return static_cast<unsigned char>(letter) < 0x80; }))
+    return AsciiWords(text);
   const icu::UnicodeString all =
       icu::UnicodeString::fromUTF8({text.data(), static_cast<int32_t>(text.size())});
   const auto in_word = [&all](int32_t at) {

@@ -1,0 +1,45 @@
+#include "txn/index/first_entry_backfill.h"
+
+#include <set>
+#include <utility>
+
+#include "txn/shard/journal/decoded_entry.h"
+
+namespace paxledger {
+
+bool FirstEntryBackfill::HasWork(ShardId shard) {
+  if (stopped_ || !node_.Hosts(shard)) return false;
+  ShardMachine& machine = node_.machine(shard);
+  return machine.first_entries().unknown_until() >
+         (machine.first_entries().is_wanted() ? LogIndex{} : machine.archive().pruned_through());
+}
+
+void FirstEntryBackfill::Look(ShardId shard) {
+  if (HasWork(shard) && !std::exchange(running_, true)) node_.tasks().Spawn(Run(shard));
+}
+
+Task<void> FirstEntryBackfill::Run(ShardId shard) {
+  constexpr int64_t kFetchOldEntryUs = 5'000'000;
+  constexpr size_t kCommandsPerTurn = 1024;
+  constexpr size_t kCommandsPerRead = 8;  // that cost about as much
+  for (size_t work = 0; HasWork(shard);) {
+    const LogIndex index = node_.machine(shard).first_entries().unknown_until();
+    absl::StatusOr<SharedBytes> value =
+        co_await node_.replica().FetchEntry(shard, index, Deadline{node_.now_us() + kFetchOldEntryUs});
+    const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(std::move(value));
+    if (!entry.ok() || !HasWork(shard) || node_.machine(shard).first_entries().unknown_until() != index)
+      break;
+    std::set<std::string_view> ledgers;
+    entry->ForEachCommand([&ledgers](const CommandView& command) {
+      if (command.kind != CommandKind::kClose) ledgers.insert(command.ledger);
+    });
+    node_.machine(shard).first_entries().NoteOlder(ledgers);
+    work += kCommandsPerRead + entry->size();
+    if (work >= kCommandsPerTurn)
+      co_await SleepFor(*node_.ports().executor,
+                        absl::Milliseconds(2 * std::exchange(work, 0) / kCommandsPerTurn));
+  }
+  running_ = false;
+}
+
+}  // namespace paxledger
