@@ -74,7 +74,7 @@ def commands_of(row, limit, seed=1):
     elif driver[0] == "equivalence":
         yield ["--equivalence", str(limit)], limit
     elif driver[0] == "scene":
-        yield ["--scene", driver[1], "--seeds", f"1..{limit}"], limit
+        yield ["--scene", driver[1], "--seeds", f"{seed}..{seed + limit - 1}"], limit
     elif driver[0] == "cluster":
         for number in range(seed, seed + limit):
             yield ["--seed", str(number), "--dcs", driver[1], *SEED_ARGUMENTS, *more], number - seed + 1
