@@ -12,6 +12,7 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kRecentDaysMax = 16;
+constexpr int64_t kScannedRowsPerGet = 12;  // that cost about as much
 
 class DayRunWriter {
  public:
@@ -21,7 +22,7 @@ class DayRunWriter {
   absl::Status AddAccount(std::string_view account, DayTail::Pieces pieces) {
     account_ = account;
     std::string recent_key = keys_.Sum(account, kRecentSumLevel, 0);
-    absl::StatusOr<DaySums> recent = head_.is_packed ? ReadSums(recent_key) : DaySums();
+    absl::StatusOr<DaySums> recent = head_.is_packed ? ReadRecentSums(recent_key) : DaySums();
     if (!recent.ok()) return recent.status();
     const auto stored_days = static_cast<ptrdiff_t>(recent->size());
     for (auto piece = pieces.begin(); piece != pieces.end();) {
@@ -61,6 +62,17 @@ class DayRunWriter {
     if (!row.ok()) return row.status();
     const std::optional<std::string>& value = *row;
     return value.has_value() ? DecodeDaySums(*value) : DaySums();
+  }
+
+  /// Keys ascend. One scan finds them, until it has cost more than reading each row by its key.
+  absl::StatusOr<DaySums> ReadRecentSums(const std::string& key) {
+    if (scan_budget_ < 0) return ReadSums(key);
+    if (sums_ == nullptr) sums_ = rows_.Scan(Table::kState, key, keys_.EndOfSums());
+    for (scan_budget_ += kScannedRowsPerGet; sums_->valid() && sums_->key() < key; sums_->Next()) {
+      if (--scan_budget_ < 0) return ReadSums(key);
+    }
+    if (!sums_->status().ok()) return sums_->status();
+    return sums_->valid() && sums_->key() == key ? DecodeDaySums(sums_->value()) : DaySums();
   }
 
   absl::Status AddToLevels(const DaySums& days) {
@@ -113,6 +125,8 @@ class DayRunWriter {
   const DayKeys keys_;
   const IndexHead& head_;
   EngineBatch& batch_;
+  std::unique_ptr<EngineCursor> sums_;
+  int64_t scan_budget_ = 4 * kScannedRowsPerGet;
   std::string_view account_;
   std::vector<DayLine> lines_;   // of one day
   std::deque<EngineRow> taken_;  // some of `lines_` point here

@@ -31,8 +31,8 @@ struct UnitCosts {
   double batched_wire_bytes = 155;
   double account_bytes = 600;  // of memory
   // What a time zone, search and a chart add.
-  double index_cpu_us = 15;  // of one node
-  double index_bytes = 300;  // of one node, also for an archived transfer
+  double index_cpu_us = 17;  // of one node
+  double index_bytes = 272;  // of one node, also for an archived transfer
 };
 
 /// One node, and what things cost a month.
