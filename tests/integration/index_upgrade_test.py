@@ -22,8 +22,8 @@ class Indexes(unittest.TestCase):
         self.must("PUT", "/chart", {"classes": [{"match": "bank", "type": "asset"}, {"match": "user:*", "type": "liability"}]})
         self.must("POST", "/accounts/batch", {"accounts": [{"id": name, "asset": "USD/2"} for name in ("bank", *(f"user:{n}" for n in range(7)))]})
 
-    def must(self, method, path, body=None, at="dc1"):
-        status, answer = self.cluster.call(at, method, "/v1/ledgers/main" + path, body, headers={"Request-Timeout-Ms": "14000"})
+    def must(self, method, path, body=None, at="dc1", ledger="/main"):
+        status, answer = self.cluster.call(at, method, "/v1/ledgers" + ledger + path, body, headers={"Request-Timeout-Ms": "14000"})
         self.assertIn(status, (200, 201), (path, answer))
         return answer
 
@@ -33,10 +33,21 @@ class Indexes(unittest.TestCase):
              "effective_date": f"2021-{month:02}-{1 + n % 28:02}"} for n in itertools.islice(self.numbers, count)]})
 
     def ship_twice(self, order):
+        """In a ledger that has no search index."""
+        self.must("POST", "", {"id": "shop", "placement": "spread"}, ledger="")
         legs = [{"debit_account": "bank", "credit_account": f"user:{n}", "amount": "1000"} for n in (1, 2)]
-        self.must("POST", "/transactions", {"id": order, "pending": True, "transfers": legs})
-        self.must("POST", f"/transactions/{order}/capture", {"id": order + ":1", "amount": "500", "final": False})
-        self.must("POST", f"/transactions/{order}/capture", {"id": order + ":2"})
+        for path, body in (("/accounts/batch", {"accounts": [{"id": name, "asset": "USD/2"} for name in ("bank", "user:1", "user:2")]}),
+                           ("/transactions", {"id": order, "pending": True, "transfers": legs}),
+                           (f"/transactions/{order}/capture", {"id": order + ":1", "amount": "500", "final": False}),
+                           (f"/transactions/{order}/capture", {"id": order + ":2"})):
+            self.must("POST", path, body, ledger="/shop")
+
+    def assert_refund_needs_no_index(self, order):
+        self.assertEqual(self.must("POST", f"/transactions/{order}/refund", {"id": "back"}, ledger="/shop")["status"], "posted")
+        for shard in (0, 1):
+            status, answer = self.cluster.call("dc1", "POST", f"/v1/cluster/shards/{shard}/reindex",
+                                               {"index": "search", "data_centre": "dc1", "ledger": "shop"})
+            self.assertEqual(status, 404, answer)
 
     def march(self, at, cursors):
         paths = [f"/transfers?limit=1000&until_date=2021-03-31&{query}" for query in SEARCHES] + cursors
@@ -72,7 +83,7 @@ class Indexes(unittest.TestCase):
         self.cluster.wait_ready()
         for name in self.cluster.names:
             self.assertEqual(self.march(name, cursors), before, name)
-        self.assertEqual(self.must("POST", "/transactions/old/refund", {"id": "back"})["status"], "posted")
+        self.assert_refund_needs_no_index("old")
         self.must("POST", "/periods", {"through": "2021-04-30"})
         self.cluster.ledgerctl("audit", "run")
 
@@ -90,12 +101,7 @@ class Indexes(unittest.TestCase):
     def test_a_refund_of_two_captures_needs_no_index(self):
         self.start(spread=True)
         self.ship_twice("order")
-        self.must("PATCH", "", {"search": {}})
-        self.assertEqual(self.must("POST", "/transactions/order/refund", {"id": "back"})["status"], "posted")
-        for shard in (0, 1):
-            status, answer = self.cluster.call("dc1", "POST", f"/v1/cluster/shards/{shard}/reindex",
-                                               {"index": "search", "data_centre": "dc1", "ledger": "main"})
-            self.assertEqual(status, 404, answer)
+        self.assert_refund_needs_no_index("order")
 
     def test_a_new_search_setting_takes_over(self):
         self.start()

@@ -1,5 +1,6 @@
 #include "txn/index/first_entry_backfill.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -21,6 +22,7 @@ void FirstEntryBackfill::Look(ShardId shard) {
 Task<void> FirstEntryBackfill::Run(ShardId shard) {
   constexpr int64_t kFetchOldEntryUs = 5'000'000;
   constexpr size_t kCommandsPerTurn = 1024;
+  constexpr size_t kLookupsPerCheckpoint = 65'536;
   constexpr size_t kCommandsPerRead = 8;  // that cost about as much
   for (size_t work = 0; HasWork(shard);) {
     const LogIndex index = node_.machine(shard).first_entries().unknown_until();
@@ -30,10 +32,20 @@ Task<void> FirstEntryBackfill::Run(ShardId shard) {
     if (!entry.ok() || !HasWork(shard) || node_.machine(shard).first_entries().unknown_until() != index)
       break;
     std::set<std::string_view> ledgers;
-    entry->ForEachCommand([&ledgers](const CommandView& command) {
+    ShardMachine& machine = node_.machine(shard);
+    size_t unwritten = 0;
+    entry->ForEachCommand([&](const CommandView& command) {
       if (command.kind != CommandKind::kClose) ledgers.insert(command.ledger);
+      if (command.kind <= CommandKind::kPrepare)
+        unwritten = std::max(unwritten, machine.AddMissingCaptures(command, index));
     });
-    node_.machine(shard).first_entries().NoteOlder(ledgers);
+    machine.first_entries().NoteOlder(ledgers);
+    if (unwritten >= kLookupsPerCheckpoint) {
+      const Completion<bool> written(*node_.ports().executor);
+      machine.Checkpoint([written] { written.Set(true); });
+      const bool done = co_await written;
+      (void)done;
+    }
     work += kCommandsPerRead + entry->size();
     if (work >= kCommandsPerTurn)
       co_await SleepFor(*node_.ports().executor,

@@ -4,8 +4,8 @@
 
 namespace paxledger {
 
-/// Finds the ledgers that a shard's journal names before format level 13, so that new ledgers can skip that part. It reads archived entries
-/// only once an index or a feed has had to read them for want of this.
+/// Reads a shard's journal from before format level 13. It finds the ledgers, so that new ones can skip that part, and the captures, so that
+/// refunds need no index. It reads archived entries only once an index or a feed has had to read them for want of this.
 /// Threads: the event loop.
 class FirstEntryBackfill {
  public:

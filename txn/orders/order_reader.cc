@@ -83,7 +83,7 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
     state->captures = *std::move(captures);
     if (HasAllCaptures(*state)) co_return state;
     Mark("order.captures_searched");
-    // Only the search index has captures from before format level 13.
+    // Until FirstEntryBackfill has ended, only the search index has captures from before format level 13.
     if (std::exchange(holds_before, state->order.follow_ups) == state->order.follow_ups) has_lookups = false;
     Task<absl::StatusOr<std::vector<std::string>>> finding =
         has_lookups ? FindCaptures(&state->order, deadline) : FindFollowers(&state->order, deadline);

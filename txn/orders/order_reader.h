@@ -30,7 +30,7 @@ class OrderReader {
   Task<absl::StatusOr<RelatedPage>> ReadRelated(RelatedRequest request, Deadline deadline);
 
  private:
-  /// The ids of the transactions that captured its holds from format level 13 on. It needs no index.
+  /// The ids of the transactions that captured its holds. It needs no index.
   Task<absl::StatusOr<std::vector<std::string>>> FindCaptures(const TransferRead* order, Deadline deadline);
   /// The ids of the committed transactions that follow up a transfer of `read`.
   Task<absl::StatusOr<std::vector<std::string>>> FindFollowers(const TransferRead* read, Deadline deadline);

@@ -112,7 +112,8 @@ Task<absl::StatusOr<bool>> Reader::CopyingRound(StrongRead* read) {
   std::vector<Doubt> doubts = DoubtsOn(read->key, read->shard);
   absl::Status status = co_await LearnVotes(&doubts, read->deadline);
   if (!status.ok()) co_return status;
-  if (std::ranges::none_of(doubts, kCommitted)) co_return true;
+  // The reservation of a declined try would still lower the copy's available balance.
+  if (std::ranges::none_of(doubts, &Doubt::decided)) co_return true;
   status = co_await FinishDecided(doubts, read->deadline);
   if (!status.ok()) co_return status;
   co_return false;

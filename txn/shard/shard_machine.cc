@@ -479,6 +479,19 @@ size_t ShardMachine::AddMissingLookups(const std::vector<MissingLookups>& of_ent
   return shard.lookups.unwritten();
 }
 
+size_t ShardMachine::AddMissingCaptures(const CommandView& command, LogIndex index) {
+  ShardState& shard = state_->shard;
+  const auto capture = std::ranges::find(command.body.transfers, TransferKind::kPost, &TransferView::kind);
+  if (capture == command.body.transfers.end()) return 0;
+  const std::string key = Key({std::string(command.ledger), std::string(command.id)});
+  const IdEntry* entry = shard.ids.Find(key);
+  const IdRecord* record = entry == nullptr ? nullptr : entry->Find(command.digest);
+  if (record != nullptr && record->body_at == index && record->decision.kind == DecisionKind::kCommitted)
+    shard.lookups.Add(key, {{LookupKind::kCaptures, std::string(TransactionPart(capture->of))}},
+                      record->decision.committed_at, index);
+  return shard.lookups.unwritten();
+}
+
 std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) const {
   std::vector<InDoubt> doubts;
   for (const OpenTry& t : state_->shard.tries.all()) {

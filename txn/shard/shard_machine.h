@@ -38,6 +38,8 @@
 
 namespace paxledger {
 
+struct CommandView;
+
 struct ChangeResult {
   ChangeStatus status = ChangeStatus::kNotFound;
   Outcome refusal = Outcome::kCommitted;  // kRefused
@@ -219,6 +221,8 @@ class ShardMachine : public StateMachine {
   };
   /// Returns how many rows wait for a checkpoint.
   size_t AddMissingLookups(const std::vector<MissingLookups>& of_entry);
+  /// Gives a command from before level 13 the lookups of its captures, if it committed. Returns the same.
+  size_t AddMissingCaptures(const CommandView& command, LogIndex index);
   /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here.
   std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
   /// Open holds of accounts of this shard that expire at `now` or before.

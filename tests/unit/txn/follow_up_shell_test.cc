@@ -123,6 +123,18 @@ TEST_P(FollowUpShell, PostVoidAndExpiryRaceAndOneWins) {
   EXPECT_TRUE(cluster.RunUntil([&] { return cluster.Settled(); }, absl::Seconds(5)));
 }
 
+TEST(HoldsPage, DoesNotShowTheReservationOfADeclinedTransfer) {
+  ShellCluster cluster;
+  cluster.Fund(kAlice, 1000);
+  const Transaction body = Payment(IdAt(ShardId{0}, "t"), kAlice, kBob, 300);  // Bob has no account
+  HandTo(cluster, {ShardId{0}, ShardId{1}}, PrepareOf(body, 1, cluster.clock(1).WallMicros() + 60'000'000));
+  ASSERT_GT(cluster.InDoubt(), 0U);
+  const absl::StatusOr<HoldsPage> page = cluster.Await<HoldsPage>(
+      [&](auto done) { cluster.node(1).ReadHolds({"main", kAlice}, cluster.In(1, absl::Seconds(5)), done); });
+  EXPECT_EQ(page.value().account.account.value().totals, (Totals{0, 1000, 0, 0}));
+  EXPECT_TRUE(page->account.account->debits_in_doubt == 0);
+}
+
 TEST_P(FollowUpShell, AHoldExpiresByItselfAndNotBefore) {
   ASSERT_EQ(Hold(1, "card-1", 300, 2'000'000).state, TransactionState::kCommitted);
   cluster.RunFor(absl::Milliseconds(1800));
