@@ -100,7 +100,7 @@ x-limits:
   events_page_bytes_max: {value: 1048576, description: A page of events ends with the event that takes it past this size}
   audit_page_bytes_max: {value: 1048576, description: A journal page ends with the entry that takes it past this size}
   events_wait_max_us: {value: 30000000, description: Longest `wait` for events (400)}
-  event_streams_max: {value: 64, description: Open event streams per API thread (429)}
+  event_streams_max: {value: 12288, description: "Open event streams and long polls per node. At most three quarters of its connections (429)"}
   exports_max: {value: 4, description: Concurrent exports per API thread (429)}
   reconciliation_rows_max: {value: 200000, description: Lines on each side of a reconciliation}
   header_bytes_max: {value: 65536, description: Size of the request line and headers (431)}
@@ -5670,6 +5670,7 @@ components:
         refusal: {$ref: "#/components/schemas/RefusalOrNull"}
         period: {$ref: "#/components/schemas/Period"}
         approval: {$ref: "#/components/schemas/ApprovalSummary"}
+        ledger: {description: The ledger of the event. Only a webhook with `ledgers` includes it, $ref: "#/components/schemas/Id"}
     EventPage:
       type: object
       required: [data, has_more, next_cursor]
@@ -7049,9 +7050,12 @@ components:
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
         max_events: {$ref: "#/components/schemas/MaxEvents"}
         hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
+        ledgers:
+          description: Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your key must cover them
+          $ref: "#/components/schemas/LedgerPatterns"
     WebhookChange:
       x-struct: WebhookChangeBody
-      x-rejected: {"cannot be changed: create a new webhook": [id, types, account, cross_ledger]}
+      x-rejected: {"cannot be changed: create a new webhook": [id, types, account, cross_ledger, ledgers]}
       type: object
       additionalProperties: false
       properties:
@@ -7093,6 +7097,7 @@ components:
             dead_letters: {type: integer, format: int64}
             trouble: {description: "The last delivery error: an HTTP status such as `503`, or `not_allowed`, `no_address`, `connection`, `tls`, `timeout`, `busy` or `other_door_key` (the node has a different signing secret)", type: [string, "null"]}
             trouble_since: {type: [string, "null"], format: date-time}
+        ledgers: {description: "The ledgers whose events it delivers, if you named any", $ref: "#/components/schemas/LedgerPatterns"}
     WebhookPage:
       type: object
       required: [data, has_more, next_cursor]

@@ -35,6 +35,9 @@ enum class Feature : uint8_t {
   kOrderTerms = 13,
   /// Indexes have packed rows and share a position, and shards record first entries and captures (ADR 0057).
   kIndexRuns = 13,
+  /// Open holds are on disk and cause no decline once overdue, nodes follow what changed instead of reading everything, and the limits are
+  /// those of a platform (ADR 0058).
+  kTenants = 13,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

@@ -180,6 +180,8 @@ void ReadArchive(const cluster::NodeDocument& document, NodeConfig& config, Find
   if (!document.has_archive()) return;
   config.archive = {document.archive().url(), findings.PathIfAny(document.archive().key_file()),
                     document.archive().delay_ms_for_tests()};
+  if (document.archive().disk_cache_mib() != 0)
+    config.archive.disk_cache_mib = document.archive().disk_cache_mib();
   const std::string& url = config.archive.url;
   if (!url.starts_with("file:/") && !url.starts_with("/") && !url.starts_with("s3://"))
     findings.Wrong("archive.url", "must be file:/folder or s3://bucket/prefix");

@@ -95,6 +95,7 @@ struct ArchiveConfig {
   std::string url;  // empty: the node has no archive
   std::string key_path;
   uint32_t delay_ms_for_tests = 0;  // 0: the usual
+  uint32_t disk_cache_mib = 16'384;
   friend bool operator==(const ArchiveConfig&, const ArchiveConfig&) = default;
 };
 

@@ -520,8 +520,10 @@ void WriteSubmission(ByteWriter& out, const Submission& submission) {
   out.U8(kSubmissionVersion);
   out.Bytes(submission.author.caller);
   out.Bytes(submission.author.person);
-  out.U8((submission.max_amount.has_value() ? 1 : 0) | (submission.ignores_expiry ? 2 : 0));
+  out.U8((submission.max_amount.has_value() ? 1 : 0) | (submission.ignores_expiry ? 2 : 0) |
+         (submission.overdue_until_us != 0 ? 4 : 0));
   if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
+  if (submission.overdue_until_us != 0) out.I64(submission.overdue_until_us);
 }
 
 Submission ReadSubmission(ByteReader& in) {
@@ -534,7 +536,11 @@ Submission ReadSubmission(ByteReader& in) {
   const uint8_t flags = in.U8();
   submission.ignores_expiry = (flags & 2) != 0;
   if ((flags & 1) != 0) submission.max_amount = ReadAmount(in);
-  if (flags > 3 || submission == Submission{}) in.Fail();
+  if ((flags & 4) != 0) {
+    submission.overdue_until_us = in.I64();
+    if (submission.overdue_until_us <= 0) in.Fail();
+  }
+  if (flags > 7 || submission == Submission{}) in.Fail();
   return submission;
 }
 
@@ -562,7 +568,8 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
   view->derived = version == kDerivedVersion ? Boxed(ReadDerivation(in)) : Boxed<Derivation>();
   uint64_t count = in.Varint();
   // Bounded by what is there as well, so that a lie about the count allocates nothing.
-  if (count == 0 || count > limits::kTransfersPerTransactionMax ||
+  if (count == 0 ||
+      count > (view->derived.any() ? limits::kDerivedTransfersMax : limits::kTransfersPerTransactionMax) ||
       count * kTransferBytesMin > in.remaining()) {
     in.Fail();
   }
@@ -574,7 +581,10 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
     ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id, view->transfers.emplace_back());
     if (!IsSound(view->transfers.back(), count == 1)) in.Fail();
   }
-  if (before - in.remaining() > limits::kTransactionBytesMax || !GoTogether(*view)) in.Fail();
+  if (before - in.remaining() >
+          (view->derived.any() ? limits::kDerivedBytesMax : limits::kTransactionBytesMax) ||
+      !GoTogether(*view))
+    in.Fail();
 }
 
 void AppendLedgerKey(std::string* out, std::string_view ledger, std::string_view id) {

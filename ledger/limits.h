@@ -8,6 +8,9 @@ namespace paxledger::limits {
 
 inline constexpr size_t kTransfersPerTransactionMax = 1000;
 inline constexpr size_t kTransactionBytesMax = 256 << 10;
+/// From level 13, for a request on a whole order. Its refund has a transfer for each leg of each capture.
+inline constexpr size_t kDerivedTransfersMax = 4000;
+inline constexpr size_t kDerivedBytesMax = 832 << 10;
 inline constexpr size_t kConditionsPerTransferMax = 16;
 inline constexpr int64_t kHoldTimeoutMaxUs = int64_t{10} * 366 * 86'400 * 1'000'000;
 inline constexpr size_t kLedgerBytesMax =

@@ -176,6 +176,8 @@ struct Submission {
   std::optional<Amount>
       max_amount{};             // a shard votes Blocked while a transfer would move more (orders.md rule 12)
   bool ignores_expiry = false;  // it may change an open hold after its timeout, because expiries are paused
+  /// It waits only for the expiry of holds that timed out by this time (transactions.md rule 23). 0: by the time of the vote.
+  int64_t overdue_until_us = 0;
   friend bool operator==(const Submission&, const Submission&) = default;
 };
 

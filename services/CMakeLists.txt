@@ -36,7 +36,8 @@ target_link_libraries(services_tracing PUBLIC txn_core services_http_client PRIV
 # Delivery of webhooks.
 paxledger_library(services_webhooks COLD
   webhooks/messages.cc webhooks/pace.cc webhooks/records.cc webhooks/request_slots.cc webhooks/schedule.cc webhooks/webhook_dispatcher.cc
-  webhooks/webhook_sender.cc)
+  webhooks/webhook_sender.cc
+    webhooks/sender_set.cc webhooks/webhook_store.cc)
 target_link_libraries(services_webhooks PUBLIC services_http_client services_state)
 
 # Reconciliation jobs and their result documents.

@@ -7,8 +7,8 @@ paxledger_library(txn_core
   GROUP
     compare/digest_verdict.cc shard/tables/account_list.cc shard/applier_notices.cc shard/audit_pages.cc shard/books.cc
     shard/tables/closed_period.cc shard/current_windows.cc shard/state/entry_row.cc shard/tables/fence_table.cc
-    shard/follow_up_encoding.cc shard/tables/follow_up_table.cc shard/tables/id_filter.cc shard/tables/key_set.cc shard/notice.cc
-    shard/tables/outbox.cc shard/state/packed_changes.cc shard/tables/plan_queue.cc shard/plan_times.cc shard/shard_machine.cc
+    shard/follow_up_encoding.cc shard/tables/follow_up_table.cc shard/tables/id_filter.cc shard/notice.cc
+    shard/tables/outbox.cc shard/state/packed_changes.cc shard/plan_times.cc shard/shard_machine.cc
     shard/state/state_rows.cc shard/state/state_rows_check.cc shard/tables/statement_scan.cc shard/tables/statement_table.cc
     shard/tables/transfer_index.cc shard/tables/transfer_tree.cc shard/tables/try_table.cc write/recovery_token.cc
     shard/tables/account_snapshot.cc shard/tables/class_totals.cc shard/tables/recent_changes.cc shard/tables/recent_lookups.cc
@@ -17,13 +17,15 @@ paxledger_library(txn_core
     shard/id_store/id_store_check.cc shard/id_store/id_store_update.cc shard/id_store/run_filter.cc shard/read_ahead.cc
   GROUP
     shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc
-    shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc shard/tables/first_entries.cc)
+    shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc shard/tables/first_entries.cc
+    shard/archive/line_links.cc shard/changes/change_log.cc shard/changes/event_entries.cc shard/overdue_judge.cc
+    shard/pending/due_queue.cc shard/pending/hold_index.cc shard/pending/key_set.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
 paxledger_library(txn_segments
   PLANTED
-  segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc segments/segment_rows.cc)
+  segments/disk_cache.cc segments/local_history.cc segments/segment_cache.cc segments/segment_cipher.cc segments/segment_format.cc segments/segment_rows.cc)
 target_link_libraries(txn_segments PUBLIC object_store_core txn_core replication_driver absl::cord PRIVATE zstd)
 
 # Messages between nodes about transactions.
@@ -67,6 +69,8 @@ paxledger_library(txn_shell
   GROUP PLANTED
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
     orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
+  GROUP
+    orders/hold_expirer.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
     index/index_audit.cc index/index_probes.cc index/posted_lines.cc

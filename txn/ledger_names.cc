@@ -188,7 +188,7 @@ struct LedgerNames::ToClientNames {
   void operator()(CommittedEvent& event) const {
     const std::optional<Outcome> staged = UnstageRefusal(&event.transaction);
     if (staged.has_value()) TellStaged(staged, &event.notice.Edit().decision);
-    Each(event.transaction);
+    Each(event.transaction, event.ledger);
   }
   void operator()(FollowUpResult& result) const { Each(result.transaction); }
   void operator()(HoldBatchResult& batch) const {
@@ -202,7 +202,9 @@ struct LedgerNames::ToClientNames {
   void operator()(StatementLine& line) const { Each(line.counterpart_ledger, line.ledger); }
   void operator()(StatementPage& page) const { Each(page.lines); }
   void operator()(DayLinesPage& lines) const { Each(lines.page); }
-  void operator()(ListedTransfer& listed) const { Each(listed.of); }
+  void operator()(std::vector<ListedTransfer>& page) const {
+    for (TransferRead* read : TransactionsOf(page)) Each(*read);
+  }
   void operator()(TransferPage& page) const { Each(page.transfers); }
   void operator()(SearchPage& page) const { Each(page.transfers, page.accounts); }
   void operator()(EventsPage& page) const { Each(page.events); }
@@ -397,6 +399,22 @@ void LedgerNames::ReadTrialBalance(std::string ledger, std::optional<LogTime> at
                                    DoneOr<TrialBalance> done) {
   Forward(&AccountingService::ReadTrialBalance, LookupError::kAsItIs, deadline, std::move(done),
           std::move(ledger), at);
+}
+
+void LedgerNames::ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) {
+  Forward(&HistoryService::ReadFeedStart, LookupError::kAsItIs, deadline, std::move(done), std::move(ledger));
+}
+
+void LedgerNames::EndEventWaits() { books_.EndEventWaits(); }
+
+void LedgerNames::ReadChanges(ChangesRequest request, Deadline deadline, DoneOr<ChangesPage> done) {
+  books_.ReadChanges(std::move(request), deadline, std::move(done));
+}
+
+void LedgerNames::ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                                   DoneOr<std::vector<TransferRead>> done) {
+  Forward(&HistoryService::ReadTransactions, LookupError::kAsItIs, deadline, std::move(done),
+          std::move(keys));
 }
 
 void LedgerNames::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,

@@ -49,6 +49,11 @@ class LedgerNames : public LedgerService {
   void ListTransfers(TransferListRequest request, Deadline deadline, DoneOr<TransferPage> done) override;
   void ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                         DoneOr<TrialBalance> done) override;
+  void ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) override;
+  void EndEventWaits() override;
+  void ReadChanges(ChangesRequest request, Deadline deadline, DoneOr<ChangesPage> done) override;
+  void ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                        DoneOr<std::vector<TransferRead>> done) override;
   void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                   DoneOr<TrialBalance> done) override;
   void ReadTree(TreeRequest request, Deadline deadline, DoneOr<TreeRead> done) override;

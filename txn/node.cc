@@ -8,12 +8,14 @@
 #include "absl/strings/str_join.h"
 #include "base/status/cause.h"
 #include "replication/driver/guarded_clock.h"
+#include "txn/read/change_reader.h"
 #include "txn/read/moments.h"
 
 namespace paxledger {
 
 namespace {
 
+constexpr int64_t kSweepEveryUs = 250'000;
 constexpr int64_t kBarrierTimeUs = 2'000'000;
 constexpr int64_t kDrainTimeUs = 2'500'000;
 constexpr int64_t kHandOverTimeUs = 500'000;
@@ -82,6 +84,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       order_writer_(node_,
                     {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
       hold_batch_(node_, bulk_reader_, coordinator_, order_writer_),
+      expirer_(node_, settler_, coordinator_, order_writer_),
       days_(node_, {reader_, statement_reader_, rules_, indexer_, cluster_.registrar()}),
       closer_(node_, rules_, days_, opener_),
       class_totals_(node_),
@@ -126,20 +129,28 @@ void Node::Start() {
   CatchUpAll();
   cluster_.Start();
   node_.tasks().Spawn(settler_.Sweep());
-  node_.tasks().Spawn(follow_ups_.Sweep([this](ShardId shard) {
-    order_writer_.Expire(shard, settler_.StaggerMicros(shard));
-    planner_.Look(shard);
-    indexer_.Look(shard);
-    lookup_backfill_.Look(shard);
-    first_entries_.Look(shard);
-    conversion_watch_.Look(shard);
-    closer_.Look(shard);
-    class_totals_.Look(shard);
-    archiver_.Look(shard);
-    scrubber_.Look();
-  }));
+  node_.tasks().Spawn(Sweep());
   node_.tasks().Spawn(digest_watch_.Run());
   archiver_.Start();
+}
+
+Task<void> Node::Sweep() {
+  for (;;) {
+    const bool stopped = co_await stop_sweep_.Wait(node_.now_us() + kSweepEveryUs);
+    if (stopped) co_return;
+    expirer_.Look();
+    for (const ShardId shard : node_.HostedShards()) {
+      planner_.Look(shard);
+      indexer_.Look(shard);
+      lookup_backfill_.Look(shard);
+      first_entries_.Look(shard);
+      conversion_watch_.Look(shard);
+      closer_.Look(shard);
+      class_totals_.Look(shard);
+      archiver_.Look(shard);
+      scrubber_.Look();
+    }
+  }
 }
 
 void Node::OnMessage(ReplicaId from, AppMessage message) {
@@ -190,6 +201,7 @@ void Node::Drain(absl::AnyInvocable<void()> done) {
     phase_ = Phase::kDraining;
     host_.Stop();
     planner_.Stop();
+    expirer_.Stop();
     archiver_.Stop();
     node_.tasks().Spawn(DrainTask(std::move(done)));
   });
@@ -201,7 +213,7 @@ Task<void> Node::DrainTask(absl::AnyInvocable<void()> done) {
     co_await SleepFor(*node_.ports().executor, kDrainLook);
   }
   settler_.Stop();
-  follow_ups_.Stop();
+  stop_sweep_.Set();
   first_entries_.Stop();
   lookup_backfill_.Stop();
   closer_.Stop();
@@ -362,9 +374,27 @@ void Node::ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadl
   Run(trial_balancer_.Read(std::move(ledger), at, deadline), std::move(done));
 }
 
+void Node::ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) {
+  Run(CloseMoment(node_, std::move(ledger), ClosedShards::kAll, std::nullopt, deadline), std::move(done));
+}
+
+void Node::EndEventWaits() {
+  node_.ports().executor->Post([this] { event_reader_.EndWaits(); });
+}
+
+void Node::ReadChanges(ChangesRequest request, Deadline deadline, DoneOr<ChangesPage> done) {
+  Run(paxledger::ReadChanges(node_, std::move(request), deadline), std::move(done));
+}
+
+void Node::ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                            DoneOr<std::vector<TransferRead>> done) {
+  Run(originals_.With(follow_ups_.ReadMany(std::move(keys), limits::kListPageBytesMax, deadline), deadline),
+      std::move(done));
+}
+
 void Node::ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                       DoneOr<TrialBalance> done) {
-  Run(CloseMoment(node_, std::move(ledger), at, deadline), std::move(done));
+  Run(CloseMoment(node_, std::move(ledger), ClosedShards::kOfLedger, at, deadline), std::move(done));
 }
 
 void Node::AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) {

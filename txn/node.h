@@ -29,6 +29,7 @@
 #include "txn/index/searcher.h"
 #include "txn/node_cluster.h"
 #include "txn/orders/hold_batch.h"
+#include "txn/orders/hold_expirer.h"
 #include "txn/orders/order_reader.h"
 #include "txn/orders/order_writer.h"
 #include "txn/orders/originals.h"
@@ -111,6 +112,11 @@ class Node : public LedgerService {
   void ReadAuditPage(AuditPageRequest request, Deadline deadline, DoneOr<std::string> done) override;
   void ReadTrialBalance(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                         DoneOr<TrialBalance> done) override;
+  void ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) override;
+  void EndEventWaits() override;
+  void ReadChanges(ChangesRequest request, Deadline deadline, DoneOr<ChangesPage> done) override;
+  void ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                        DoneOr<std::vector<TransferRead>> done) override;
   void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                   DoneOr<TrialBalance> done) override;
   void AwaitTime(LogTime at, Deadline deadline, DoneOr<bool> done) override;
@@ -172,6 +178,8 @@ class Node : public LedgerService {
                   Done<std::vector<TransactionResult>> done);
   Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
   Task<absl::StatusOr<EventsPage>> ReadEventsWithOriginals(EventsRequest request);
+  /// Starts the background work that is due, a few times a second.
+  Task<void> Sweep();
   void CatchUpAll();
   void StartCatchUp(ShardId shard);
   Task<void> CatchUp(ShardId shard, uint64_t round);
@@ -220,6 +228,7 @@ class Node : public LedgerService {
   OrderReader order_reader_;
   OrderWriter order_writer_;
   HoldBatch hold_batch_;
+  HoldExpirer expirer_;
   DayBooks days_;
   PeriodCloser closer_;
   ClassTotalsBuilder class_totals_;
@@ -229,6 +238,7 @@ class Node : public LedgerService {
   ArchiveScrubber scrubber_;
   Neighbours neighbours_;
   ShardHost host_;
+  Wakeup stop_sweep_{node_.wakes()};
   Phase phase_ = Phase::kStarting;
   std::multiset<ShardId> behind_;  // shards that have not caught up since the start, or since touch was lost
   uint64_t catch_up_round_ = 0;

@@ -7,6 +7,7 @@
 
 #include "base/mark.h"
 #include "txn/archive/segment_check.h"
+#include "txn/read/change_reader.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -246,6 +247,9 @@ auto Handle(NodeParts& to, const DigestsQuestion& q, Deadline) {
 auto Handle(NodeParts& to, ListQuestion q, Deadline until) { return to.reader.ListHere(std::move(q), until); }
 auto Handle(NodeParts& to, OutboxQuestion q, Deadline until) {
   return to.event_reader.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, ChangesQuestion q, Deadline until) {
+  return ReadChangesHere(to.node, std::move(q), until);
 }
 auto Handle(NodeParts& to, ChangeAccountRequest q, Deadline until) {
   return to.changer.Change(std::move(q), until);

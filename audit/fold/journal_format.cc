@@ -20,7 +20,7 @@ constexpr uint8_t kMachineOfNothing = 0;
 constexpr uint8_t kAttachment = 255;  // names the author of the next command
 constexpr uint8_t kMachineOfTransactions = 1;
 constexpr uint8_t kPeriodVersion = 1;
-constexpr uint64_t kTransfersMax = 1000;
+constexpr uint64_t kTransfersMax = 4000;
 constexpr uint64_t kPlanTriesMax = 1 << 24;
 
 Amount ReadAmount(ByteReader& in) {
@@ -568,8 +568,9 @@ bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
   const uint64_t count = in.Varint();
   uint8_t machine = kMachineOfNothing;
   bool ignores_expiry = false;
+  bool names_caller = false;
   for (uint64_t i = 0; i < count && in.ok(); ++i) {
-    const bool has_author = machine == kAttachment;
+    const bool has_submission = machine == kAttachment;
     machine = in.U8();
     const std::string_view command = in.Bytes();
     if (i == 0 && machine == kMachineOfNothing && !command.empty())
@@ -577,15 +578,15 @@ bool ReadJournalValue(std::string_view bytes, JournalValue* value) {
     if (machine == kAttachment) {
       ByteReader submission(command);
       submission.U8();
-      submission.Bytes();  // the caller
+      names_caller = !submission.Bytes().empty();
       submission.Bytes();  // the person
       ignores_expiry = (submission.U8() & 2) != 0;
     }
     if (machine != kMachineOfTransactions) continue;
     Command& read = value->commands.emplace_back();
     read.number = static_cast<uint32_t>(i);
-    read.body.has_author = has_author;
-    read.body.ignores_expiry = has_author && ignores_expiry;
+    read.body.has_author = has_submission && names_caller;
+    read.body.ignores_expiry = has_submission && ignores_expiry;
     if (!ReadCommand(command, &read)) value->commands.pop_back();
   }
   return in.AtEnd();

@@ -9,7 +9,7 @@ ADDED_FIELDS = {
     "Chart": "approval_needed",
     "ImportPreview": "asked_options",
     "Job": "asked_options",
-    "LedgerEvent": "approval",
+    "LedgerEvent": "approval ledger",
     "Period": "approval_needed",
     "Problem": "approval_needed",
     "ReconciledGroup": "difference",
@@ -20,5 +20,6 @@ ADDED_FIELDS = {
     "StatementLine": "type",
     "Transaction": "type author approval_needed",
     "Transfer": "type author captured refunded approval_needed",
-    "TypedEvent": "approval",
+    "TypedEvent": "approval ledger",
+    "Webhook": "ledgers",
 }

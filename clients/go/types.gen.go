@@ -1978,6 +1978,9 @@ type LedgerEvent struct {
 
 	// An approval as it was when its event was emitted.
 	Approval *ApprovalSummary `json:"approval,omitempty"`
+
+	// The ledger of the event. Only a webhook with `ledgers` includes it.
+	Ledger string `json:"ledger,omitempty"`
 }
 
 // LedgerInfo is part of a response.
@@ -2409,6 +2412,10 @@ type NewWebhook struct {
 
 	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
 	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
+
+	// Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your key must cover
+	// them.
+	Ledgers []string `json:"ledgers,omitempty"`
 }
 
 // NodeReplacement is part of a request.
@@ -4451,6 +4458,9 @@ type TypedEvent struct {
 
 	// An approval as it was when its event was emitted.
 	Approval *ApprovalSummary `json:"approval,omitempty"`
+
+	// The ledger of the event. Only a webhook with `ledgers` includes it.
+	Ledger string `json:"ledger,omitempty"`
 }
 
 // UnclearedAccounts is part of a response.
@@ -4542,6 +4552,9 @@ type Webhook struct {
 	EventsGoneUntil *time.Time `json:"events_gone_until"`
 
 	Delivery WebhookDelivery `json:"delivery"`
+
+	// The ledgers whose events it delivers, if you named any.
+	Ledgers []string `json:"ledgers,omitempty"`
 }
 
 // Format leaves out the fields, because one is a secret.

@@ -21,7 +21,7 @@ namespace paxledger {
 namespace {
 
 // By lane. In the background, a node uploads, prunes and reads back for other nodes.
-constexpr std::array<size_t, 2> kArchiveThreadsMax = {16, 4};
+constexpr std::array<size_t, 2> kArchiveThreadsMax = {64, 4};
 constexpr int kBackgroundNiceness = 10;
 
 }  // namespace

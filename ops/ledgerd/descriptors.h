@@ -13,6 +13,8 @@ struct DescriptorPlan {
   size_t connections = 0;  // of clients
   size_t refusals = 0;     // clients beyond them, while they are told so
 
+  /// Requests to webhook receivers. Those beyond the first 256 are taken from a generous limit only.
+  static constexpr size_t OutgoingMax(uint64_t limit) { return limit >= 65'536 ? 4096 : 256; }
   /// `limit`: all that this process may have. `wanted`: connections at most. `nodes`: of the cluster, which may grow.
   static constexpr DescriptorPlan Of(uint64_t limit, size_t wanted, size_t nodes) {
     // Each peer is dialled and dials, and doubles while it comes back; 80 more may be greeting or asking as guests.

@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "cluster/json_document.h"
 #include "cluster/settings.h"
+#include "ops/ledgerd/descriptors.h"
 #include "services/auth/client_certificate.h"
 #include "services/auth/providers.h"
 #include "services/auth/scopes.h"
@@ -38,7 +39,8 @@ OutboundOptions OutboundOptionsOf(const NodeSetup& setup, const ClusterService& 
           .allowed_ports = reach.allowed_ports,
           .loopback_for_tests = reach.loopback_for_tests,
           .ca_file = reach.ca_path,
-          .nodes = [addresses, &service] { return HostsOfNodes(addresses, service); }};
+          .nodes = [addresses, &service] { return HostsOfNodes(addresses, service); },
+          .under_way_max = DescriptorPlan::OutgoingMax(RaiseDescriptorLimit())};
 }
 
 void OverridePreset(const TokenProfileConfig& given, TokenProfile* profile) {

@@ -50,6 +50,7 @@
 #include "services/privacy/vault.h"
 #include "txn/ledger_names.h"
 #include "txn/node.h"
+#include "txn/segments/disk_cache.h"
 
 namespace paxledger {
 namespace {
@@ -313,6 +314,8 @@ std::optional<Failure> NodeProcess::Parts::OpenArchive(ArchiveOptions* options) 
   options->keys = std::make_shared<const ArchiveKeys>(*std::move(keys));
   if (config.delay_ms_for_tests != 0) options->delay_us_min = int64_t{1000} * config.delay_ms_for_tests;
   options->cache_bytes = ShareMemory(setup_.config).archive;
+  options->disk_cache =
+      std::make_shared<DiskBlockCache>(setup_.config.data_dir, uint64_t{config.disk_cache_mib} << 20);
   return std::nullopt;
 }
 

@@ -14,7 +14,9 @@ class ReadOnlyEngine : public Engine {
  public:
   ReadOnlyEngine(rocksdb::DB* db, const std::vector<rocksdb::ColumnFamilyHandle*>& families,
                  Executor& executor)
-      : db_(db), families_(families.begin(), families.end()), reader_(*db, families, deletions_, executor) {}
+      : db_(db),
+        families_(families.begin(), families.end()),
+        reader_(*db, families, deletions_, executor, rows_read_) {}
 
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override {
     return reader_.Get(nullptr, table, key);
@@ -44,6 +46,7 @@ class ReadOnlyEngine : public Engine {
   std::unique_ptr<rocksdb::DB> db_;
   std::vector<std::unique_ptr<rocksdb::ColumnFamilyHandle>> families_;
   RangeDeletions deletions_;
+  Counter rows_read_;
   RocksReader reader_;
 };
 

@@ -204,7 +204,8 @@ class RocksEngine::State {
     // RocksDB syncs the names in its folder, not that of the folder. Without it a power cut would leave an empty disk.
     absl::Status named = SyncFolder(directory_->path());
     if (!named.ok()) return named;
-    reader_ = std::make_unique<RocksReader>(*db_, handles_, *deletions_, executor_);
+    reader_ = std::make_unique<RocksReader>(*db_, handles_, *deletions_, executor_,
+                                            metrics_.counter("paxledger_engine_rows_read_total"));
     reclaimer_ = std::make_unique<RangeReclaimer>(*db_, executor_);
     Look();
     SampleDisk();

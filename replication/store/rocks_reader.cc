@@ -19,9 +19,15 @@ rocksdb::Slice ToSlice(std::string_view s) { return {s.data(), s.size()}; }
 
 class RocksStream {
  public:
-  explicit RocksStream(rocksdb::Iterator* rows) : rows_(rows) {}
-  void Seek(std::string_view key) { rows_->Seek(ToSlice(key)); }
-  void Next() { rows_->Next(); }
+  RocksStream(rocksdb::Iterator* rows, Counter& read) : rows_(rows), read_(&read) {}
+  void Seek(std::string_view key) {
+    read_->Add();
+    rows_->Seek(ToSlice(key));
+  }
+  void Next() {
+    read_->Add();
+    rows_->Next();
+  }
   bool valid() const { return rows_->Valid(); }
   std::string_view key() const { return rows_->key().ToStringView(); }
   std::string_view value() const { return rows_->value().ToStringView(); }
@@ -32,6 +38,7 @@ class RocksStream {
 
  private:
   std::unique_ptr<rocksdb::Iterator> rows_;
+  Counter* read_;
 };
 
 /// What is given up with a scan that has no snapshot of its caller.
@@ -56,11 +63,12 @@ class RocksRows {
   using Live = RocksStream;
 
   RocksRows(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, rocksdb::ReadOptions options,
-            const RangeDeletions::OfTable& in_memory, std::string_view end)
+            const RangeDeletions::OfTable& in_memory, std::string_view end, Counter& read)
       : db_(db),
         family_(family),
         options_(std::move(options)),
         in_memory_(in_memory),
+        read_(read),
         end_(end),
         bound_(end_) {
     if (!end_.empty()) options_.iterate_upper_bound = &bound_;
@@ -74,11 +82,11 @@ class RocksRows {
       deletions_ = deletions_ || file.num_range_deletions > 0;
       return true;
     };
-    RocksStream rows(db_.NewIterator(options, family_));
+    RocksStream rows(db_.NewIterator(options, family_), read_);
     deletions_ = deletions_ || in_memory_.newest() > flushed;
     return rows;
   }
-  RocksStream live() { return RocksStream(db_.NewIterator(options_, family_)); }
+  RocksStream live() { return {db_.NewIterator(options_, family_), read_}; }
   bool deletions() const { return deletions_; }
 
  private:
@@ -86,6 +94,7 @@ class RocksRows {
   rocksdb::ColumnFamilyHandle* family_;
   rocksdb::ReadOptions options_;
   const RangeDeletions::OfTable& in_memory_;
+  Counter& read_;
   std::string end_;
   rocksdb::Slice bound_;  // points into end_
   std::optional<OwnSnapshot> own_;
@@ -128,10 +137,13 @@ class RocksReader::Snapshotted : public EngineSnapshot {
 };
 
 RocksReader::RocksReader(rocksdb::DB& db, std::vector<rocksdb::ColumnFamilyHandle*> families,
-                         const RangeDeletions& deletions, Executor& executor)
-    : db_(db), families_(std::move(families)), deletions_(deletions), executor_(executor), thread_([this] {
-        Loop();
-      }) {
+                         const RangeDeletions& deletions, Executor& executor, Counter& rows_read)
+    : db_(db),
+      families_(std::move(families)),
+      deletions_(deletions),
+      executor_(executor),
+      rows_read_(rows_read),
+      thread_([this] { Loop(); }) {
   worker_.Post([] { (void)pthread_setname_np(pthread_self(), "indexer"); });
 }
 
@@ -149,6 +161,7 @@ absl::StatusOr<std::optional<std::string>> RocksReader::Get(const rocksdb::Snaps
   rocksdb::ReadOptions options;
   options.snapshot = as_of;
   std::string value;
+  rows_read_.Add();
   rocksdb::Status status = db_.Get(options, family(table), ToSlice(key), &value);
   if (status.ok()) return std::optional<std::string>(std::move(value));
   if (status.IsNotFound()) return std::optional<std::string>();
@@ -159,13 +172,15 @@ std::unique_ptr<EngineCursor> RocksReader::Scan(const rocksdb::Snapshot* as_of, 
                                                 std::string_view begin, std::string_view end) const {
   rocksdb::ReadOptions options;
   options.snapshot = as_of;
-  return std::make_unique<RocksCursor>(begin, db_, family(table), options, deletions_.of(table), end);
+  return std::make_unique<RocksCursor>(begin, db_, family(table), options, deletions_.of(table), end,
+                                       rows_read_);
 }
 
 std::unique_ptr<EngineSnapshot> RocksReader::Snapshot() { return std::make_unique<Snapshotted>(*this); }
 
 void RocksReader::GetAhead(Table table, std::vector<std::string> keys,
                            absl::AnyInvocable<void(std::vector<EngineRow>)> done) {
+  rows_read_.Add(keys.size());
   ahead_.Post([this, table, keys = std::move(keys), done = std::move(done)]() mutable {
     const std::vector<rocksdb::Slice> slices(keys.begin(), keys.end());
     std::vector<rocksdb::PinnableSlice> values(keys.size());
@@ -217,7 +232,7 @@ absl::StatusOr<EnginePage> RocksReader::ReadPage(const Request& request) const {
   // Of each file that may hold a part. Ingested ones lie there by the dozen, and RocksDB finds by itself where reading goes on.
   if (request.table == Table::kLog) options.readahead_size = kReadAheadBytes;
   RocksCursor rows(request.begin, db_, family(request.table), options, deletions_.of(request.table),
-                   request.end);
+                   request.end, rows_read_);
   EnginePage page;
   page.rows.reserve(request.bytes + request.bytes / 8);
   for (; rows.valid(); rows.Next()) {

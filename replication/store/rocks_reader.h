@@ -13,6 +13,7 @@
 #include "absl/strings/string_view.h"
 #include "base/async/executor.h"
 #include "base/async/work_thread.h"
+#include "base/metrics/metrics.h"
 #include "replication/store/engine.h"
 #include "replication/store/range_deletions.h"
 #include "replication/store/rocks_options.h"
@@ -29,7 +30,7 @@ absl::Status ToStatus(absl::string_view what, const rocksdb::Status& status);
 class RocksReader {
  public:
   RocksReader(rocksdb::DB& db, std::vector<rocksdb::ColumnFamilyHandle*> families,
-              const RangeDeletions& deletions, Executor& executor);
+              const RangeDeletions& deletions, Executor& executor, Counter& rows_read);
   /// Carries out what was asked for.
   ~RocksReader();
 
@@ -62,6 +63,7 @@ class RocksReader {
   std::vector<rocksdb::ColumnFamilyHandle*> families_;  // by FamilyOf
   const RangeDeletions& deletions_;
   Executor& executor_;
+  Counter& rows_read_;
   std::mutex mutex_;
   std::condition_variable wake_;
   std::deque<Request> requests_;  // guarded by mutex_

@@ -173,17 +173,12 @@ std::optional<AccessChange> DecodeAccessChange(std::string_view json) {
 }
 
 void AccessList::Take(AccessChange change) {
-  uint64_t& has = changes[change.row_id()];
-  if (has >= change.number) return;
-  has = change.number;
-  if (KeyRecord* key = std::get_if<KeyRecord>(&change.record)) {
-    KeyRecord& place = keys[key->name];
-    place = std::move(*key);
-  } else {
-    TokenRefusal& refusal = std::get<TokenRefusal>(change.record);
-    TokenRefusal& place = refusals[refusal.name()];
-    place = std::move(refusal);
-  }
+  std::string row = change.row_id();
+  if (const auto has = changes.find(row); has != changes.end() && has->second >= change.number) return;
+  changes.Set(std::move(row), change.number);
+  if (const KeyRecord* key = std::get_if<KeyRecord>(&change.record)) return keys.Set(key->name, *key);
+  const TokenRefusal& refusal = std::get<TokenRefusal>(change.record);
+  refusals.Set(refusal.name(), refusal);
 }
 
 bool AccessList::Refuses(const IssuedTo& token, int64_t now_us) const {

@@ -11,12 +11,15 @@
 #include <vector>
 
 #include "base/digest.h"
+#include "base/strong_id.h"
 #include "services/auth/principal.h"
+#include "services/auth/shared_map.h"
 
 /// What all API servers must agree on about who may call: the cluster's keys, and the JWTs that are refused. Times are of the wall clock; 0: none.
 namespace paxledger {
 
-inline constexpr size_t kKeysMax = 4096;           // that have not ended
+inline constexpr size_t kKeysMax = 131'072;  // that have not ended
+inline constexpr size_t kKeysMaxBeforeLevel13 = 4096;
 inline constexpr size_t kTokenRefusalsMax = 4096;  // in force
 
 enum class ProofKind : uint8_t { kSecret, kCertificate, kCertificateName };
@@ -88,9 +91,10 @@ std::optional<AccessChange> DecodeAccessChange(std::string_view json);
 
 struct AccessList {
   uint64_t complete_through = 0;  // it has every change up to this one, and may have later ones
-  std::map<std::string, KeyRecord, std::less<>> keys;
-  std::map<std::string, TokenRefusal, std::less<>> refusals;  // by name
-  std::map<std::string, uint64_t> changes;                    // by row: the one that it is of
+  SharedMap<std::string, KeyRecord> keys;
+  SharedMap<std::string, TokenRefusal> refusals;    // by name
+  SharedMap<std::string, uint64_t> changes;         // by row: the one that it is of
+  std::map<std::string_view, LogIndex> read_until;  // by table: see SystemTable::Follow
 
   /// Unless it has a later one of that record.
   void Take(AccessChange change);

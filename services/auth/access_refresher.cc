@@ -70,12 +70,9 @@ Task<void> AccessRefresher::ConfirmWithPeers() {
 
 void AccessRefresher::SetGauges() {
   const int64_t now_us = node_.clock().WallMicros();
-  const std::vector<int64_t> ends = keyring_.Ends(now_us);
-  metrics_.gauge("paxledger_api_key_next_end_seconds")
-      .Set(ends.empty() ? 0 : std::ranges::min(ends) / 1'000'000);
-  metrics_.gauge("paxledger_api_keys_ending").Set(std::ranges::count_if(ends, [now_us](int64_t end_us) {
-    return end_us - now_us <= kEndingUs;
-  }));
+  const Keyring::Ends ends = keyring_.FindEnds(now_us, now_us + kEndingUs);
+  metrics_.gauge("paxledger_api_key_next_end_seconds").Set(ends.next_us / 1'000'000);
+  metrics_.gauge("paxledger_api_keys_ending").Set(ends.soon);
   metrics_.gauge("paxledger_access_unread_seconds")
       .Set((node_.clock().MonotonicMicros() - *read_at_us_) / 1'000'000);
 }

@@ -64,16 +64,19 @@ Task<absl::StatusOr<AccessStore::Head>> AccessStore::Read(Deadline deadline) {
 }
 
 Task<absl::Status> AccessStore::ReadRecords(AccessList* list, Deadline deadline) {
-  for (const std::string_view prefix : {kRowsOfKeys, kRowsOfRefusals}) {
-    absl::StatusOr<std::vector<SystemRow<AccessChange>>> rows =
-        co_await changes_.ListAll(std::string(prefix), deadline);
-    if (!rows.ok()) co_return rows.status();
-    for (SystemRow<AccessChange>& row : *rows) {
-      if (row.is_damaged()) co_return DamagedRowError(row.id);
-      list->Take(*std::move(row.value));
-    }
+  absl::Status damage;
+  const auto take = [list, &damage](SystemRow<AccessChange> row) {
+    if (!row.value.has_value()) return damage.Update(DamagedRowError(row.id));
+    list->Take(*std::move(row.value));
+  };
+  // The keys last, because they can take longer than the deadline.
+  for (const std::string_view table : {kRowsOfRefusals, kRowsOfKeys}) {
+    const absl::StatusOr<LogIndex> next =
+        co_await changes_.Follow(std::string(table), list->read_until[table], take, deadline);
+    if (!next.ok()) co_return next.status();
+    list->read_until[table] = *next;
   }
-  co_return absl::OkStatus();
+  co_return damage;
 }
 
 void AccessStore::Install(AccessList list, const std::optional<AccessChange>& change) {
@@ -108,17 +111,20 @@ Task<absl::StatusOr<LastUses>> AccessStore::ReadLastUses(std::string key, Deadli
   co_return row->value.value_or(LastUses());
 }
 
-Task<absl::StatusOr<std::map<std::string, LastUses>>> AccessStore::ListLastUses(Deadline deadline) {
-  const absl::StatusOr<std::vector<SystemRow<LastUses>>> rows = co_await uses_.ListAll(kRowsOfUses, deadline);
+Task<absl::StatusOr<std::map<std::string, LastUses>>> AccessStore::ListLastUses(std::vector<std::string> keys,
+                                                                                Deadline deadline) {
+  std::vector<std::string> ids(keys.size());
+  std::ranges::transform(keys, ids.begin(), RowOfUses);
+  const absl::StatusOr<std::vector<SystemRow<LastUses>>> rows =
+      co_await uses_.GetMany(std::move(ids), deadline);
   if (!rows.ok()) co_return rows.status();
   std::map<std::string, LastUses> uses;
-  for (const SystemRow<LastUses>& row : *rows) uses[row.id] = *row.value;
+  for (size_t i = 0; i < keys.size(); ++i) uses[keys[i]] = (*rows)[i].value.value_or(LastUses());
   co_return uses;
 }
 
 Task<void> AccessStore::RecordUses(Deadline deadline) {
-  const std::vector<std::shared_ptr<ProofUse>> unrecorded = keyring_.UnnotedUses();
-  for (const std::shared_ptr<ProofUse>& use : unrecorded) {
+  while (const std::shared_ptr<ProofUse> use = keyring_.NextUnnotedUse()) {
     if (deadline.Passed(clock_.MonotonicMicros())) co_return;
     const int64_t hour_us = use->hour_us;
     const auto advance = [&](LastUses& uses) {

@@ -40,8 +40,9 @@ class AccessStore {
                                     Deadline deadline);
 
   Task<absl::StatusOr<LastUses>> ReadLastUses(std::string key, Deadline deadline);
-  /// Of all keys, by `RowOfUses`.
-  Task<absl::StatusOr<std::map<std::string, LastUses>>> ListLastUses(Deadline deadline);
+  /// By the names of the keys.
+  Task<absl::StatusOr<std::map<std::string, LastUses>>> ListLastUses(std::vector<std::string> keys,
+                                                                     Deadline deadline);
   static std::string RowOfUses(std::string_view key);
   /// Stores which proofs this node has seen. The first node to see a proof in an hour writes it.
   Task<void> RecordUses(Deadline deadline);

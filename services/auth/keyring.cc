@@ -1,10 +1,8 @@
 #include "services/auth/keyring.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
-#include "absl/container/flat_hash_map.h"
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
@@ -25,8 +23,10 @@ struct Keyring::Entry {
 
 struct Keyring::Table {
   // How long a search takes tells of a digest at most, from which no secret follows.
-  absl::flat_hash_map<Digest, Entry> entries;
-  std::map<std::string, std::vector<Digest>, std::less<>> by_name;  // the newest first
+  SharedMap<Digest, Entry> entries;
+  SharedMap<std::string, std::vector<Digest>> by_name;  // the newest first
+  SharedMap<std::pair<int64_t, std::string>, bool>
+      ends;  // of the keys that are not revoked, with their names
 
   const Entry* Find(const Digest& digest) const {
     const auto found = entries.find(digest);
@@ -146,7 +146,7 @@ absl::Status Keyring::ReplaceFileKeys(const std::vector<ApiKey>& keys) {
   for (const ApiKey& key : keys) {
     absl::StatusOr<Principal> principal = PrincipalOf(key);
     if (!principal.ok()) return principal.status();
-    if (!table->by_name.emplace(key.name, std::vector{key.sha256}).second)
+    if (table->by_name.contains(key.name))
       return absl::InvalidArgumentError(absl::StrCat("API key '", key.name, "' is given twice"));
     principal->keyring = weak_from_this();
     // Under two names it is one key, which may do what either may.
@@ -159,7 +159,9 @@ absl::Status Keyring::ReplaceFileKeys(const std::vector<ApiKey>& keys) {
       both.scopes.Add(principal->scopes);
       *principal = std::move(both);
     }
-    table->entries[key.sha256] = {std::make_shared<const Principal>(*std::move(principal))};
+    table->entries.Set(key.sha256, {std::make_shared<const Principal>(*std::move(principal))});
+    table->by_name.Set(key.name, {key.sha256});
+    if (key.expires_us != 0) table->ends.Set({key.expires_us, key.name}, true);
   }
   std::lock_guard changing(changing_);
   const std::shared_ptr<const Known> old = known();
@@ -173,36 +175,53 @@ void Keyring::Install(std::shared_ptr<const AccessList> list) {
   std::lock_guard changing(changing_);
   const std::shared_ptr<const Known> old = known();
   if (old->list != nullptr && old->list->complete_through >= list->complete_through) return;
-  auto table = std::make_shared<Table>();
-  for (const auto& [name, key] : list->keys) {
-    for (const KeyProof& proof : key.proofs) {
-      Principal principal{.name = name,
-                          .person = key.person,
-                          .ledgers = key.ledgers,
-                          .quota = key.quota,
-                          .scopes = KnownRights(key.scopes),
-                          .expires_us = Earlier(key.expires_us, proof.ends_us),
-                          .source = Source::kKey,
-                          .sandboxes_only = key.test,
-                          .by_certificate = proof.kind != ProofKind::kSecret,
-                          .secret = proof.digest(),
-                          .keyring = weak_from_this()};
-      const Digest digest = principal.secret;
-      const Entry* was = old->cluster->Find(digest);
-      const bool same = was != nullptr && was->use->key == name && was->use->number == proof.number;
-      std::shared_ptr<ProofUse> use = same ? was->use : std::make_shared<ProofUse>();
-      if (!same) {
-        use->key = name;
-        use->number = proof.number;
-      }
-      Entry entry{std::make_shared<const Principal>(std::move(principal)), proof.kind, key.revoked_at_us != 0,
-                  std::move(use)};
-      if (table->entries.emplace(digest, std::move(entry)).second) table->by_name[name].push_back(digest);
+  auto table = std::make_shared<Table>(*old->cluster);
+  const std::vector<const KeyRecord*> changed =
+      list->keys.NotIn(old->list == nullptr ? AccessList().keys : old->list->keys);
+  // All first, because a proof that one key has dropped can be another's now.
+  for (const KeyRecord* key : changed) {
+    for (const Entry* entry : old->cluster->Named(key->name)) {
+      table->entries.Erase(entry->principal->secret);
+      table->ends.Erase({entry->principal->expires_us, key->name});
     }
   }
+  for (const KeyRecord* key : changed) AddKey(*key, *old->cluster, table.get());
   auto next = std::make_shared<const Known>(Known{old->file, std::move(table), std::move(list)});
   std::lock_guard lock(mutex_);
   known_ = std::move(next);
+}
+
+void Keyring::AddKey(const KeyRecord& key, const Table& old, Table* table) {
+  std::vector<Digest> digests;
+  for (const KeyProof& proof : key.proofs) {
+    Principal principal{.name = key.name,
+                        .person = key.person,
+                        .ledgers = key.ledgers,
+                        .quota = key.quota,
+                        .scopes = KnownRights(key.scopes),
+                        .expires_us = Earlier(key.expires_us, proof.ends_us),
+                        .source = Source::kKey,
+                        .sandboxes_only = key.test,
+                        .by_certificate = proof.kind != ProofKind::kSecret,
+                        .secret = proof.digest(),
+                        .keyring = weak_from_this()};
+    const Digest digest = principal.secret;
+    const Entry* was = old.Find(digest);
+    const bool same = was != nullptr && was->use->key == key.name && was->use->number == proof.number;
+    std::shared_ptr<ProofUse> use = same ? was->use : std::make_shared<ProofUse>();
+    if (!same) {
+      use->key = key.name;
+      use->number = proof.number;
+    }
+    Entry entry{std::make_shared<const Principal>(std::move(principal)), proof.kind, key.revoked_at_us != 0,
+                std::move(use)};
+    if (table->entries.contains(digest)) continue;
+    if (digests.empty() && !entry.revoked && entry.principal->expires_us != 0)
+      table->ends.Set({entry.principal->expires_us, key.name}, true);
+    table->entries.Set(digest, std::move(entry));
+    digests.push_back(digest);
+  }
+  table->by_name.Set(key.name, std::move(digests));
 }
 
 void Keyring::Confirm(int64_t asked_at_us) {
@@ -222,7 +241,11 @@ Identity Keyring::Judge(const Entry& entry, Clock* clock) const {
   if (entry.use == nullptr) return {Access::kGranted, entry.principal};
   if (!IsConfirmed(clock)) return Unconfirmed(entry.principal);
   const int64_t hour_us = WallOf(clock) / kHourUs * kHourUs;
-  if (entry.use->hour_us < hour_us) entry.use->hour_us = hour_us;
+  if (entry.use->hour_us < hour_us) {
+    const std::lock_guard lock(mutex_);
+    entry.use->hour_us = hour_us;
+    if (!std::exchange(entry.use->is_queued, true)) unnoted_.push_back(entry.use);
+  }
   return {Access::kGranted, entry.principal};
 }
 
@@ -370,26 +393,25 @@ bool Keyring::FileHas(std::string_view name) const { return known()->file->by_na
 
 bool Keyring::FileHas(const Digest& secret) const { return known()->file->entries.contains(secret); }
 
-std::vector<int64_t> Keyring::Ends(int64_t now_us) const {
+bool Keyring::ClusterHas(const Digest& proof) const { return known()->cluster->entries.contains(proof); }
+
+Keyring::Ends Keyring::FindEnds(int64_t now_us, int64_t soon_us) const {
   const std::shared_ptr<const Known> now = known();
-  std::vector<int64_t> ends;
+  Ends ends;
   for (const Table* table : {now->file.get(), now->cluster.get()}) {
-    for (const auto& [name, digests] : table->by_name) {
-      const Entry& newest = table->entries.at(digests.front());
-      if (!newest.revoked && newest.principal->expires_us > now_us)
-        ends.push_back(newest.principal->expires_us);
-    }
+    auto at = table->ends.upper_bound(std::pair(now_us + 1, std::string()));
+    if (at != table->ends.end()) ends.next_us = Earlier(ends.next_us, at->first.first);
+    for (; at != table->ends.end() && at->first.first <= soon_us; ++at) ++ends.soon;
   }
   return ends;
 }
 
-std::vector<std::shared_ptr<ProofUse>> Keyring::UnnotedUses() const {
-  const std::shared_ptr<const Known> now = known();
-  std::vector<std::shared_ptr<ProofUse>> uses;
-  for (const auto& [digest, entry] : now->cluster->entries) {
-    if (entry.use->hour_us > entry.use->noted_hour_us) uses.push_back(entry.use);
-  }
-  return uses;
+std::shared_ptr<ProofUse> Keyring::NextUnnotedUse() {
+  const std::lock_guard lock(mutex_);
+  for (; !unnoted_.empty() && unnoted_.front()->hour_us <= unnoted_.front()->noted_hour_us;
+       unnoted_.pop_front())
+    unnoted_.front()->is_queued = false;
+  return unnoted_.empty() ? nullptr : unnoted_.front();
 }
 
 }  // namespace paxledger

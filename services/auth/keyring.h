@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -24,6 +25,7 @@ struct ProofUse {
   uint32_t number = 0;
   std::atomic<int64_t> hour_us = 0;        // its beginning, by the wall clock; 0: never
   std::atomic<int64_t> noted_hour_us = 0;  // what the cluster has been told of it
+  bool is_queued = false;                  // guarded by the keyring's mutex
 };
 
 /// All that a node knows of who may call, behind `Authenticator`. What comes from the cluster counts only while it is confirmed, and so do
@@ -62,10 +64,15 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   bool KnowsIssuer(std::string_view iss) const;
   bool FileHas(std::string_view name) const;
   bool FileHas(const Digest& secret) const;
+  bool ClusterHas(const Digest& proof) const;
   /// Of the keys of both kinds that have an end which is still to come.
-  std::vector<int64_t> Ends(int64_t now_us) const;
-  /// Those of which the cluster has not been told.
-  std::vector<std::shared_ptr<ProofUse>> UnnotedUses() const;
+  struct Ends {
+    int64_t next_us = 0;  // 0: there is none
+    int64_t soon = 0;     // how many end by `soon_us`
+  };
+  Ends FindEnds(int64_t now_us, int64_t soon_us) const;
+  /// One of which the cluster has not been told, or null.
+  std::shared_ptr<ProofUse> NextUnnotedUse();
 
  private:
   struct Entry;
@@ -73,6 +80,7 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   struct Known;
 
   std::shared_ptr<const Known> known() const;
+  void AddKey(const KeyRecord& key, const Table& old, Table* table);
   bool IsConfirmed(Clock* clock) const;
   Identity Judge(const Entry& entry, Clock* clock) const;
   Identity JudgeIssued(std::shared_ptr<const Principal> principal, const Known& known, Clock* clock) const;
@@ -89,7 +97,8 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   std::atomic<int64_t> confirmed_until_us_ = INT64_MIN;
   std::mutex changing_;  // taken first, so that no request waits while a table is made
   mutable std::mutex mutex_;
-  std::shared_ptr<const Known> known_;  // guarded by `mutex_`
+  std::shared_ptr<const Known> known_;                     // guarded by `mutex_`
+  mutable std::deque<std::shared_ptr<ProofUse>> unnoted_;  // likewise
 };
 
 }  // namespace paxledger

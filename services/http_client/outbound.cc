@@ -19,7 +19,6 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kUnderWayMax = 256;  // for each Reach: receivers that hang leave room for key sets
 constexpr int64_t kAddressesKeptUs = 1'000'000;
 constexpr int64_t kNodesKeptUs = 10'000'000;
 constexpr int kIdleMs = 60'000;
@@ -38,6 +37,7 @@ class NetworkOutbound final : public Outbound {
  public:
   NetworkOutbound(OutboundOptions options, AddressGuard guard)
       : guard_(std::move(guard)),
+        under_way_max_(options.under_way_max),
         nodes_(std::move(options.nodes)),
         transport_(std::move(options.ca_file)),
         guarded_names_(options.resolver_for_tests, [this] { transport_.Wake(); }),
@@ -52,7 +52,7 @@ class NetworkOutbound final : public Outbound {
       return done({.failure = OutboundFailure::kNotAllowed});
     std::atomic<size_t>& under_way = guarded ? guarded_under_way_ : operators_under_way_;
     std::unique_lock lock(mutex_);
-    if (stopped_ || under_way >= kUnderWayMax) {
+    if (stopped_ || under_way >= under_way_max_) {
       const OutboundFailure failure = stopped_ ? OutboundFailure::kStopped : OutboundFailure::kBusy;
       lock.unlock();
       return done({.failure = failure});
@@ -70,6 +70,8 @@ class NetworkOutbound final : public Outbound {
     const absl::StatusOr<HttpUrl> url = HttpUrl::Parse(text);
     return url.ok() ? guard_.CheckUrl(*url) : url.status();
   }
+
+  size_t under_way_max() const override { return under_way_max_; }
 
   void Stop() override {
     std::call_once(stopping_, [this] {
@@ -144,6 +146,7 @@ class NetworkOutbound final : public Outbound {
   }
 
   const AddressGuard guard_;
+  const size_t under_way_max_;
   const std::function<std::vector<std::string>()> nodes_;
   SystemClock clock_;
   std::atomic<size_t> guarded_under_way_ = 0;

@@ -66,10 +66,11 @@ struct OutboundOptions {
   std::function<std::vector<std::string>()> nodes{};
   /// The addresses of a name, as text; in the place of the machine's resolver. Called on the client's threads.
   std::function<std::vector<std::string>(const std::string& host)> resolver_for_tests{};
+  size_t under_way_max = 256;  // for each Reach: receivers that hang leave room for key sets
 };
 
 /// The node's HTTP(S) client. Keeps connections, follows no redirect, and knows no proxy.
-/// Owns:    its threads, and at most 256 requests under way for each Reach.
+/// Owns:    its threads, and the requests under way.
 /// Threads: any.
 class Outbound {
  public:
@@ -85,6 +86,7 @@ class Outbound {
   [[nodiscard]] virtual absl::Status CheckUrl(std::string_view url) const = 0;
   /// Ends what is under way with kStopped, before it returns. Not from a `done`. The destructor does it too.
   virtual void Stop() {}
+  virtual size_t under_way_max() const { return OutboundOptions().under_way_max; }
 };
 
 }  // namespace paxledger

@@ -54,20 +54,23 @@ ShardId LeastLoadedShard(std::span<const ShardLoad> loads, ShardId preferred) {
   return ShardId{static_cast<uint32_t>(best)};
 }
 
-Task<absl::StatusOr<ShardId>> ChooseShard(NodeClient& node, std::string ledger, Deadline deadline) {
-  const uint32_t shards = node.service().shards();
-  const absl::StatusOr<AccountPage> entries =
-      co_await node.Ask(&AccountService::ListAccounts, std::string(kBookOfLedgers), "", "",
-                        limits::kPageItemsMax, ReadMode::kStrong, deadline);
+Task<absl::StatusOr<ShardId>> ShardChooser::Choose(std::string ledger, Deadline deadline) {
+  constexpr size_t kLedgersCountedMax = 256;
+  const uint32_t shards = node_.service().shards();
+  absl::StatusOr<AccountPage> entries = AccountPage{{}, true};
+  if (!has_many_ledgers_)
+    entries = co_await node_.Ask(&AccountService::ListAccounts, std::string(kBookOfLedgers), "", "",
+                                 kLedgersCountedMax, ReadMode::kStrong, deadline);
   if (!entries.ok()) co_return entries.status();
-  std::vector<ShardLoad> loads = co_await CountTransfers(node, deadline);
+  has_many_ledgers_ = entries->has_more;
+  std::vector<ShardLoad> loads = co_await CountTransfers(node_, deadline);
   const ShardId hashed = HashedShardOfLedger(ledger, shards);
   if (entries->has_more) {
     // Counting all ledgers would slow down every creation. The lesser of two candidates still keeps so many ledgers level.
     const ShardId other = HashedShardOfLedger(ledger + "!", shards);
     co_return loads[other.value].transfers < loads[hashed.value].transfers ? other : hashed;
   }
-  if (node.service().main_placement() == LedgerPlacement::kTogether)
+  if (node_.service().main_placement() == LedgerPlacement::kTogether)
     ++loads[HashedShardOfLedger(kMainLedger, shards).value].ledgers;
   for (const AccountRow& entry : entries->accounts) {
     if (const std::optional<ShardId> shard = ShardOfLedger(entry.key.id, entry.account.spec, shards))

@@ -22,6 +22,14 @@ ShardId LeastLoadedShard(std::span<const ShardLoad> loads, ShardId preferred);
 /// Reads the load of every shard, and chooses one for `ledger`. Nothing is reserved, so concurrent calls can choose the same.
 /// Errors:  those of listing accounts.
 /// Threads: that of the client.
-Task<absl::StatusOr<ShardId>> ChooseShard(NodeClient& node, std::string ledger, Deadline deadline);
+class ShardChooser {
+ public:
+  explicit ShardChooser(NodeClient& node) : node_(node) {}
+  Task<absl::StatusOr<ShardId>> Choose(std::string ledger, Deadline deadline);
+
+ private:
+  NodeClient& node_;
+  bool has_many_ledgers_ = false;  // stays true, because no ledger is ever removed
+};
 
 }  // namespace paxledger

@@ -9,6 +9,7 @@
 #include "base/json/json_fields.h"
 #include "base/json/json_member.h"
 #include "base/text/hex.h"
+#include "services/runtime/gather.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -26,6 +27,11 @@ Account AccountWith(std::string json) {
   return account;
 }
 
+SystemRow<std::string> RowOf(std::string id, std::optional<Account> account) {
+  if (!account.has_value()) return {std::move(id)};
+  return {std::move(id), account->version, std::move(account->spec.metadata)};
+}
+
 }  // namespace
 
 Task<absl::StatusOr<SystemRow<std::string>>> SystemRows::Get(std::string id, Deadline deadline,
@@ -33,9 +39,35 @@ Task<absl::StatusOr<SystemRow<std::string>>> SystemRows::Get(std::string id, Dea
   absl::StatusOr<AccountRead> read =
       co_await node_.Ask(&AccountService::ReadAccount, KeyOf(id), mode, LogTime{}, deadline);
   if (!read.ok()) co_return read.status();
-  std::optional<Account>& account = read->account;
-  if (!account.has_value()) co_return SystemRow<std::string>{std::move(id)};
-  co_return SystemRow<std::string>{std::move(id), account->version, std::move(account->spec.metadata)};
+  co_return RowOf(std::move(id), std::move(read->account));
+}
+
+Task<absl::StatusOr<std::vector<SystemRow<std::string>>>> SystemRows::GetMany(std::vector<std::string> ids,
+                                                                              Deadline deadline) {
+  const auto ask = [&](size_t i, auto done) {
+    node_.service().ReadAccount(KeyOf(ids[i]), ReadMode::kStrong, LogTime{}, deadline, std::move(done));
+  };
+  auto reads = co_await Gather<absl::StatusOr<AccountRead>>(node_.queue(), ids.size(), ask);
+  if (!reads.ok()) co_return reads.status();
+  std::vector<SystemRow<std::string>> rows;
+  for (absl::StatusOr<AccountRead>& read : *reads) {
+    if (!read.ok()) co_return read.status();
+    rows.push_back(RowOf(std::move(ids[rows.size()]), std::move(read->account)));
+  }
+  co_return rows;
+}
+
+Task<absl::StatusOr<SystemChanges<std::string>>> SystemRows::ListChanges(std::string table, LogIndex from,
+                                                                         Deadline deadline) {
+  ChangesRequest request{std::move(table), {from}};
+  absl::StatusOr<ChangesPage> page =
+      co_await node_.Ask(&HistoryService::ReadChanges, std::move(request), deadline);
+  if (!page.ok()) co_return page.status();
+  SystemChanges<std::string> changes{
+      {}, page->next.empty() ? LogIndex{} : page->next.front(), page->is_complete};
+  for (AccountRow& row : page->rows)
+    changes.rows.push_back(RowOf(std::move(row.key.id), std::move(row.account)));
+  co_return changes;
 }
 
 Task<absl::StatusOr<bool>> SystemRows::Put(std::string id, uint64_t version, std::string json,
@@ -65,7 +97,7 @@ Task<absl::StatusOr<SystemPage<std::string>>> SystemRows::List(std::string prefi
   if (!listed.ok()) co_return listed.status();
   SystemPage<std::string> page{{}, listed->has_more};
   for (AccountRow& row : listed->accounts)
-    page.rows.push_back({std::move(row.key.id), row.account.version, std::move(row.account.spec.metadata)});
+    page.rows.push_back(RowOf(std::move(row.key.id), std::move(row.account)));
   co_return page;
 }
 

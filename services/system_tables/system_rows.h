@@ -29,6 +29,13 @@ struct SystemPage {
   bool has_more = false;
 };
 
+template <class T>
+struct SystemChanges {
+  std::vector<SystemRow<T>> rows;
+  LogIndex next;             // where the next call goes on; 0: it has to read all rows again
+  bool is_complete = false;  // otherwise the changes were not known
+};
+
 /// State that all nodes share, as versioned rows of JSON. Services use it through `SystemTable`.
 /// A row is never removed, and the journal keeps its earlier values, so it must not hold a secret.
 /// Errors:  those of `NodeClient::Ask`. After a failed write, the row may have been written.
@@ -44,6 +51,13 @@ class SystemRows {
   /// A strong read of the rows whose ids begin with `prefix` and are greater than `after`.
   Task<absl::StatusOr<SystemPage<std::string>>> List(std::string prefix, std::string after, size_t limit,
                                                      Deadline deadline);
+
+  /// A strong read of the rows of a table, such as "hook:", that have changed from the log entry `from` on.
+  Task<absl::StatusOr<SystemChanges<std::string>>> ListChanges(std::string table, LogIndex from,
+                                                               Deadline deadline);
+  /// Strong reads, all at once.
+  Task<absl::StatusOr<std::vector<SystemRow<std::string>>>> GetMany(std::vector<std::string> ids,
+                                                                    Deadline deadline);
 
   /// Stores bytes that do not fit one row. A blob never changes, so `prefix` must depend on its contents.
   Task<absl::Status> PutBlob(std::string prefix, std::string bytes, Deadline deadline);

@@ -81,6 +81,34 @@ class SystemTable {
     co_return all;
   }
 
+  Task<absl::StatusOr<std::vector<Row>>> GetMany(std::vector<std::string> ids, Deadline deadline) {
+    absl::StatusOr<std::vector<SystemRow<std::string>>> stored =
+        co_await rows_.GetMany(std::move(ids), deadline);
+    if (!stored.ok()) co_return stored.status();
+    std::vector<Row> rows;
+    for (SystemRow<std::string>& row : *stored) rows.push_back(Decoded(std::move(row)));
+    co_return rows;
+  }
+
+  /// Gives `take` each row of `table` that has changed from the log entry `from` on, or all rows if the changes are not known. Returns the
+  /// next call's `from`. Each page of a long table extends the deadline.
+  Task<absl::StatusOr<LogIndex>> Follow(std::string table, LogIndex from, std::function<void(Row)> take,
+                                        Deadline deadline) {
+    constexpr int64_t kPageUs = 1'000'000;
+    absl::StatusOr<SystemChanges<std::string>> changes = co_await rows_.ListChanges(table, from, deadline);
+    if (!changes.ok()) co_return changes.status();
+    for (SystemRow<std::string>& row : changes->rows) take(Decoded(std::move(row)));
+    std::string after;
+    for (bool more = !changes->is_complete; more; deadline.monotonic_us += kPageUs) {
+      absl::StatusOr<SystemPage<T>> page = co_await List(table, after, limits::kPageItemsMax, deadline);
+      if (!page.ok()) co_return page.status();
+      more = page->has_more && !page->rows.empty();
+      if (more) after = page->rows.back().id;
+      for (Row& row : page->rows) take(std::move(row));
+    }
+    co_return changes->next;
+  }
+
  private:
   static constexpr int kUpdateAttempts = 16;
 

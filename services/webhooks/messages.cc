@@ -59,7 +59,9 @@ std::vector<uint32_t> OrderedAccounts(const Subscription& subscription, const Co
   std::vector<uint32_t> accounts;
   const auto add = [&](const LedgerKey& key) {
     const std::string_view ledger = ClientsName(key.ledger);
-    if (ledger == subscription.ledger && std::ranges::count(subscription.unordered, key.id) > 0) return;
+    if (ledger == (event.ledger.empty() ? subscription.ledger : event.ledger) &&
+        std::ranges::count(subscription.unordered, key.id) > 0)
+      return;
     accounts.push_back(static_cast<uint32_t>(PlacementHash64(absl::StrCat(ToAbsl(ledger), " ", key.id))));
   };
   for (const Transfer& transfer : event.transaction.transfers) {

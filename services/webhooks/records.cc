@@ -164,6 +164,7 @@ class RowReader {
 
 constexpr std::string_view kCrossLedger = "cross_ledger";  // only there if it is set, from level 7 on
 constexpr std::string_view kRestores = "restores";         // only there if it is not 0
+constexpr std::string_view kLedgers = "ledgers";           // only there if it is not empty, from level 13 on
 
 void SubscriptionMembers(auto& member, auto& s) {
   member("ledger", s.ledger);
@@ -234,6 +235,7 @@ std::string EncodeRow(const Subscription& subscription) {
     SubscriptionMembers(writer, subscription);
     if (subscription.cross_ledger.value_or(false)) writer(kCrossLedger, 1U);
     if (subscription.restores != 0) writer(kRestores, subscription.restores);
+    if (!subscription.ledgers.empty()) writer(kLedgers, subscription.ledgers);
   });
 }
 std::string EncodeRow(const Lease& lease) {
@@ -252,6 +254,7 @@ std::optional<Subscription> DecodeSubscription(std::string_view json) {
   SubscriptionMembers(reader, subscription);
   if (reader.Has(kCrossLedger)) subscription.cross_ledger = true;
   if (reader.Has(kRestores)) reader(kRestores, subscription.restores);
+  if (reader.Has(kLedgers)) reader(kLedgers, subscription.ledgers);
   if (!reader.ok() || subscription.types == 0 || subscription.max_events == 0) return std::nullopt;
   return subscription;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "services/webhooks/schedule.h"
+#include "txn/context/event_requests.h"
 
 /// What the access rows say of webhooks. None of it is a secret.
 /// Units:   microseconds of the wall clock; 0 is none.
@@ -36,11 +37,13 @@ struct Subscription {
   std::string rotation{};  // digest of the Idempotency-Key
   int64_t old_secret_until_us = 0;
   uint32_t replays = 0;
-  int64_t replay_from_us = 0;  // of the last
-  uint32_t nudges = 0;         // grows so that the row changes, and its sender looks again
-  uint32_t restores = 0;       // that the data had gone through when it was created
-  int64_t gone_until_us = 0;   // kExpired
+  int64_t replay_from_us = 0;          // of the last
+  uint32_t nudges = 0;                 // grows so that the row changes, and its sender looks again
+  uint32_t restores = 0;               // that the data had gone through when it was created
+  int64_t gone_until_us = 0;           // kExpired
+  std::vector<std::string> ledgers{};  // see EventFilter
 
+  EventFilter filter() const { return {types, account, cross_ledger.value_or(false), ledgers}; }
   bool has_ended() const { return status != Status::kActive && status != Status::kPaused; }
   friend bool operator==(const Subscription&, const Subscription&) = default;
 };

@@ -11,13 +11,14 @@ size_t MinusOrZero(size_t from, size_t less) { return from - std::min(from, less
 
 }  // namespace
 
-size_t RequestSlots::Room(const std::string& webhook) const {
+size_t RequestSlots::Room(const std::string& webhook, Receiver receiver) const {
   const auto found = busy_.find(webhook);
   const size_t held = found == busy_.end() ? 0 : found->second;
   const size_t busy = busy_.size() + (held == 0 ? 1 : 0);
-  const size_t share = std::max<size_t>(kSlots / (busy + 1), 1);
-  const size_t reserved = MinusOrZero(webhooks_, busy);  // one for each idle webhook
-  return std::min(MinusOrZero(share, held), MinusOrZero(kSlots, taken_ + reserved));
+  const size_t share = std::max<size_t>(slots_ / (busy + 1), 1);
+  const size_t reserved = webhooks_ <= slots_ ? MinusOrZero(webhooks_, busy) : slots_ / 2;
+  const size_t first = held == 0 && receiver == Receiver::kQuick && taken_ < slots_ ? 1 : 0;
+  return std::max(first, std::min(MinusOrZero(share, held), MinusOrZero(slots_, taken_ + reserved)));
 }
 
 void RequestSlots::Take(const std::string& webhook) {

@@ -93,6 +93,7 @@ class Schedule {
   void ReadUntil(int64_t time_us);
   EventKey read_through() const { return read_through_; }
   bool wants_more() const;
+  size_t open_bytes() const { return open_bytes_; }
 
   /// What is to be sent now, in at most `most` messages. Each is answered once.
   std::vector<Message> Take(int64_t now_us, size_t most = SIZE_MAX);

@@ -13,6 +13,7 @@ namespace {
 
 constexpr int64_t kSecondUs = 1'000'000;
 constexpr int64_t kTurnsApartUs = 25'000;
+constexpr int64_t kWatchesApartUs = 100'000;
 constexpr int64_t kDownUs = 2 * kSecondUs;     // before a sender is taken for dead
 constexpr int64_t kStaggerUs = 3 * kSecondUs;  // between the nodes that would take its place
 constexpr int64_t kTermUsMin = 5 * kSecondUs;  // two nodes that do not hear each other take turns no faster
@@ -20,33 +21,37 @@ constexpr int64_t kOwedMarginUs = 60 * kSecondUs;
 
 }  // namespace
 
-Task<absl::StatusOr<WebhookDispatcher::Survey>> WebhookDispatcher::ReadRows(Deadline deadline) {
-  // A webhook that is made after this reading is owed nothing earlier.
-  Survey survey{{}, context_.node.clock().WallMicros() - kOwedMarginUs};
-  absl::StatusOr<std::vector<SystemRow<Subscription>>> hooks =
-      co_await context_.store.subscriptions.ListAll(std::string(kHookRows), deadline);
-  if (!hooks.ok()) co_return hooks.status();
-  for (SystemRow<Subscription>& row : *hooks) {
-    std::optional<Subscription>& subscription = row.value;
-    if (!subscription.has_value()) continue;
-    if (subscription->status == Subscription::Status::kExpired) ++survey.expired;
-    if (!subscription->has_ended())
-      survey.open.push_back({row.id, row.version, *std::move(subscription), 0, {}});
+WebhookDispatcher::WebhookDispatcher(const WebhookDependencies& context)
+    : context_(context),
+      pool_(std::make_shared<SenderPool>(
+          RequestSlots(context.outbound == nullptr ? 0 : context.outbound->under_way_max()))) {}
+
+Task<absl::Status> WebhookDispatcher::ReadRows(Deadline deadline) {
+  const auto take_lease = [this](SystemRow<Lease> row) {
+    const std::string id = std::string(kHookRows) + row.id.substr(kLeaseRows.size());
+    unsettled_.insert(id);
+    known_[id].lease = std::move(row);
+  };
+  const auto take_subscription = [this](SystemRow<Subscription> row) {
+    Known& known = known_[*unsettled_.insert(row.id).first];
+    known.subscription = std::move(row);
+  };
+  // The subscriptions are read last, so a lease without an open one is of a webhook that has ended.
+  for (bool has_leases = false; !has_leases;) {
+    has_leases = !known_.empty();
+    absl::StatusOr<LogIndex> next = leases_read_;
+    if (has_leases)
+      next =
+          co_await context_.store.leases.Follow(std::string(kLeaseRows), leases_read_, take_lease, deadline);
+    if (!next.ok()) co_return next.status();
+    leases_read_ = *next;
+    next = co_await context_.store.subscriptions.Follow(std::string(kHookRows), subscriptions_read_,
+                                                        take_subscription, deadline);
+    if (!next.ok()) co_return next.status();
+    subscriptions_read_ = *next;
+    if (known_.empty()) break;
   }
-  if (survey.open.empty()) co_return survey;
-  const absl::StatusOr<std::vector<SystemRow<Lease>>> leases =
-      co_await context_.store.leases.ListAll(std::string(kLeaseRows), deadline);
-  if (!leases.ok()) co_return leases.status();
-  for (WebhookSender::Rows& rows : survey.open) {
-    const std::string id = LeaseRowId(rows.id);
-    const auto found = std::ranges::lower_bound(*leases, id, {}, &SystemRow<Lease>::id);
-    const bool is_there = found != leases->end() && found->id == id;
-    rows.lease_version = is_there ? found->version : 0;
-    rows.lease = LeaseOf(rows.subscription, is_there ? found->value : std::nullopt);
-    survey.owed_after_us = std::min(survey.owed_after_us,
-                                    WithReplay(rows.subscription, rows.lease).position.delivered_until_us());
-  }
-  co_return survey;
+  co_return absl::OkStatus();
 }
 
 // At any level: a node that was away does not know yet that the cluster has webhooks.
@@ -54,19 +59,25 @@ Task<void> WebhookDispatcher::Look() {
   look_at_us_ = INT64_MAX;
   const int64_t asked_us = context_.node.clock().MonotonicMicros();
   const Deadline deadline{asked_us + limits::kRequestTimeoutDefaultUs};
-  absl::StatusOr<Survey> survey = co_await ReadRows(deadline);
-  if (survey.ok() && context_.origin.drill) survey->open.clear();  // a copy tells nobody of its payments
+  // A webhook that is made after this reading is owed nothing earlier.
+  const int64_t owed_after_us = context_.node.clock().WallMicros() - kOwedMarginUs;
+  const absl::Status read = co_await ReadRows(deadline);
   absl::StatusOr<ClusterReport> cluster = ClusterReport();
-  if (survey.ok() && !survey->open.empty())
-    cluster = co_await context_.node.Ask(&ClusterService::ReadCluster);
-  if (survey.ok() && cluster.ok()) {
-    Assign(std::move(survey->open), *cluster, asked_us);
+  if (read.ok() && !known_.empty()) cluster = co_await context_.node.Ask(&ClusterService::ReadCluster);
+  if (read.ok() && cluster.ok()) {
+    if (std::exchange(peers_up_, cluster->peers_up) != cluster->peers_up) {
+      for (const auto& [id, known] : known_) unsettled_.insert(id);
+    }
+    pool_->confirmed_us = asked_us;
+    std::erase_if(unsettled_, [&](const std::string& id) { return Settle(id, *cluster); });
     EventsRequest owed;
-    owed.owed_after = LogTime{survey->owed_after_us};
+    owed.owed_after = LogTime{by_owed_time_.empty() ? owed_after_us
+                                                    : std::min(owed_after_us, by_owed_time_.begin()->first)};
     const absl::StatusOr<EventsPage> kept =
         co_await context_.node.Ask(&HistoryService::ReadEvents, std::move(owed));
     if (kept.ok()) context_.metrics.gauge("paxledger_webhook_kept_percent").Set(kept->kept_percent);
-    context_.metrics.gauge("paxledger_webhooks_expired").Set(survey->expired);
+    pool_->skips_others = kept.ok() && kept->skips_others;
+    context_.metrics.gauge("paxledger_webhooks_expired").Set(std::ssize(expired_));
   }
   look_at_us_ = asked_us + kSecondUs;
 }
@@ -86,42 +97,60 @@ bool WebhookDispatcher::MayTake(const WebhookSender::Rows& rows, const ClusterRe
          (lease.node == 0 ? 0 : kDownUs) + before * kStaggerUs;
 }
 
-void WebhookDispatcher::Assign(std::vector<WebhookSender::Rows> open, const ClusterReport& cluster,
-                               int64_t asked_us) {
-  std::map<std::string, std::shared_ptr<WebhookSender>> kept;
-  std::map<std::string, int64_t> free;
-  for (WebhookSender::Rows& rows : open) {
-    const std::string id = rows.id;
-    if (const auto found = senders_.find(id); found != senders_.end()) {
-      found->second->Hear(rows, asked_us);
-      kept.insert(*found);
-      continue;
-    }
-    const ReplicaId holder{static_cast<uint16_t>(rows.lease.node)};
-    const bool is_mine = holder == cluster.self;
-    if (context_.door_key == nullptr || context_.outbound == nullptr ||
-        context_.door_key->id() != rows.subscription.door_key) {
-      if (is_mine) tasks_.Spawn(GiveUp(std::move(rows)));
-      continue;
-    }
-    if (rows.subscription.status != Subscription::Status::kActive ||
-        context_.draining.load(std::memory_order_relaxed))
-      continue;
-    if (!is_mine) {
-      if (std::ranges::count(cluster.peers_up, holder) > 0) continue;
-      const auto before = free_since_.find(id);
-      free[id] = before == free_since_.end() ? asked_us : before->second;
-      if (!MayTake(rows, cluster, free[id])) continue;
-      free.erase(id);
-    }
-    kept.emplace(id,
-                 std::make_shared<WebhookSender>(context_, tasks_, std::move(rows), cluster.self, slots_));
+bool WebhookDispatcher::Settle(const std::string& id, const ClusterReport& cluster) {
+  Known& known = known_[id];
+  const std::optional<Subscription>& subscription = known.subscription.value;
+  by_owed_time_.erase({known.owed_after_us, id});
+  if (subscription.has_value()) expired_.erase(id);
+  if (subscription.has_value() && subscription->status == Subscription::Status::kExpired) expired_.insert(id);
+  if (!subscription.has_value() || subscription->has_ended()) {
+    senders_.Remove(id);
+    known_.erase(id);
+    return true;
   }
-  for (const auto& [id, sender] : senders_) {
-    if (!kept.contains(id)) sender->Stop();
+  WebhookSender::Rows rows{id, known.subscription.version, *subscription, known.lease.version,
+                           LeaseOf(*subscription, known.lease.value)};
+  known.owed_after_us = WithReplay(rows.subscription, rows.lease).position.delivered_until_us();
+  by_owed_time_.emplace(known.owed_after_us, id);
+  // A copy for a drill tells nobody of its payments.
+  const bool is_settled =
+      context_.origin.drill || senders_.Hear(rows) || Assign(std::move(rows), cluster, &known.free_since_us);
+  if (is_settled) known.free_since_us.reset();
+  return is_settled;
+}
+
+bool WebhookDispatcher::Assign(WebhookSender::Rows rows, const ClusterReport& cluster,
+                               std::optional<int64_t>* free_since_us) {
+  const ReplicaId holder{static_cast<uint16_t>(rows.lease.node)};
+  const bool is_mine = holder == cluster.self;
+  if (context_.door_key == nullptr || context_.outbound == nullptr ||
+      context_.door_key->id() != rows.subscription.door_key) {
+    if (is_mine) tasks_.Spawn(GiveUp(std::move(rows)));
+    return !is_mine;
   }
-  senders_ = std::move(kept);
-  free_since_ = std::move(free);
+  if (rows.subscription.status != Subscription::Status::kActive ||
+      context_.draining.load(std::memory_order_relaxed))
+    return true;
+  if (!is_mine) {
+    if (std::ranges::count(cluster.peers_up, holder) > 0) return true;
+    if (!MayTake(rows, cluster, free_since_us->emplace(free_since_us->value_or(pool_->confirmed_us))))
+      return false;
+  }
+  senders_.Add(rows.id, rows.subscription,
+               std::make_shared<WebhookSender>(context_, tasks_, rows, cluster.self, pool_));
+  return true;
+}
+
+Task<void> WebhookDispatcher::WatchEvents() {
+  watch_at_us_ = INT64_MAX;
+  const int64_t asked_us = context_.node.clock().MonotonicMicros();
+  const ChangesRequest request{"", events_read_};
+  absl::StatusOr<ChangesPage> changes =
+      co_await context_.node.Ask(&HistoryService::ReadChanges, request, Deadline{asked_us + kSecondUs});
+  watch_at_us_ = asked_us + kWatchesApartUs;
+  if (!changes.ok()) co_return;
+  senders_.NoteEvents(*changes);
+  events_read_ = std::move(changes->next);
 }
 
 Task<void> WebhookDispatcher::GiveUp(WebhookSender::Rows rows) {
@@ -133,25 +162,22 @@ Task<void> WebhookDispatcher::GiveUp(WebhookSender::Rows rows) {
 }
 
 void WebhookDispatcher::Turn() {
-  if (context_.node.clock().MonotonicMicros() >= look_at_us_) tasks_.Spawn(Look());
-  std::erase_if(senders_, [](const auto& one) { return one.second->is_over(); });
-  slots_->set_webhooks(senders_.size());
+  const int64_t now_us = context_.node.clock().MonotonicMicros();
+  if (now_us >= look_at_us_) tasks_.Spawn(Look());
+  if (now_us >= watch_at_us_ && senders_.size() != 0) tasks_.Spawn(WatchEvents());
+  if (context_.draining.load(std::memory_order_relaxed)) senders_.WakeAll();
+  pool_->slots.set_webhooks(senders_.size());
+  for (std::string& ended : senders_.Turn(now_us)) unsettled_.insert(std::move(ended));
   const int64_t wall_us = context_.node.clock().WallMicros();
-  int64_t oldest_us = wall_us;
-  size_t dead_letters = 0;
-  for (const auto& [id, sender] : senders_) {
-    sender->Turn();
-    oldest_us = std::min(oldest_us, sender->oldest_us().value_or(wall_us));
-    dead_letters += sender->dead_letters();
-  }
+  const int64_t oldest_us = std::min(wall_us, senders_.oldest_us());
   context_.metrics.gauge("paxledger_webhook_backlog_seconds").Set((wall_us - oldest_us) / kSecondUs);
-  context_.metrics.gauge("paxledger_webhook_dead_letters").Set(static_cast<int64_t>(dead_letters));
+  context_.metrics.gauge("paxledger_webhook_dead_letters").Set(static_cast<int64_t>(senders_.dead_letters()));
   context_.metrics.gauge("paxledger_webhooks_sent_here").Set(static_cast<int64_t>(senders_.size()));
 }
 
 Task<int64_t> WebhookDispatcher::RunOnce() {
   Turn();
-  co_return senders_.empty() ? kSecondUs / 4 : kTurnsApartUs;
+  co_return senders_.size() == 0 ? kSecondUs / 4 : kTurnsApartUs;
 }
 
 }  // namespace paxledger

@@ -17,7 +17,12 @@ constexpr int64_t kSecondUs = 1'000'000;
 constexpr int64_t kUnconfirmedUsMax = 5 * kSecondUs;
 constexpr int64_t kStoresApartUs = 5 * kSecondUs;
 constexpr int64_t kReadsApartUs = 250'000;
-constexpr int64_t kIdleAfterUs = 10 * kSecondUs;  // then it looks once a second
+// It still looks without being told of an event, ever more rarely, because the replica that it read may have lagged.
+constexpr int64_t kIdlePauseUsMax = 4096 * kSecondUs;
+constexpr int64_t kSlowAfterUs = 2 * kSecondUs;
+// Above this for all webhooks of the node, each reads only a few events ahead.
+constexpr size_t kPoolBytesMax = 64 << 20;
+constexpr size_t kFewEvents = 8;
 constexpr int64_t kFoundTogetherUs = 100'000;
 constexpr size_t kEventsOfRead = 256;
 constexpr uint32_t kRestoreRejectionsMax = 8;  // about a minute
@@ -35,19 +40,18 @@ constexpr std::array<std::string_view, 4> kRequestMetrics = {
 }  // namespace
 
 WebhookSender::WebhookSender(const WebhookDependencies& context, TaskGroup& tasks, Rows rows, ReplicaId self,
-                             std::shared_ptr<RequestSlots> slots)
+                             std::shared_ptr<SenderPool> pool)
     : context_(context),
       tasks_(tasks),
       options_(context.options),
       self_(self),
-      slots_(std::move(slots)),
+      pool_(std::move(pool)),
       rows_(std::move(rows)),
       restores_announced_(rows_.lease.restores),
       restore_pace_(options_.faster_for_tests),
       trouble_(rows_.lease.trouble),
       trouble_since_us_(rows_.lease.trouble_since_us),
-      confirmed_us_(now_us()),
-      found_us_(now_us()),
+
       moved_us_(now_us()) {}
 
 std::optional<int64_t> WebhookSender::oldest_us() const {
@@ -56,12 +60,23 @@ std::optional<int64_t> WebhookSender::oldest_us() const {
 
 size_t WebhookSender::dead_letters() const { return letters_.size(); }
 
-void WebhookSender::Hear(const Rows& rows, int64_t asked_us) {
+void WebhookSender::Hear(const Rows& rows) {
   if (rows.version > rows_.version && leaving_ == Leaving::kStays) leaving_ = Leaving::kChanged;
   if (!taken_) return;
   const bool lost = rows.lease.term != rows_.lease.term || rows.lease.node != self_.value;
   if (rows.lease_version > rows_.lease_version && lost) over_ = true;
-  confirmed_us_ = std::max(confirmed_us_, asked_us);
+}
+
+void WebhookSender::NoteEvent() {
+  pause_us_ = 0;
+  read_at_us_ = std::min(read_at_us_, last_read_us_ + kReadsApartUs);
+}
+
+std::optional<int64_t> WebhookSender::IdleUntil() const {
+  const bool is_busy = over_ || schedule_ == nullptr || leaving_ != Leaving::kStays || reading_ || keeping_ ||
+                       !owed_.empty() || restores_announced_ < context_.origin.cuts.size();
+  if (is_busy) return std::nullopt;
+  return has_news_ ? std::min(read_at_us_, store_at_us_) : read_at_us_;
 }
 
 void WebhookSender::Turn() {
@@ -77,20 +92,28 @@ void WebhookSender::Turn() {
       schedule_ == nullptr || schedule_->pace().under_way() + restore_pace_.under_way() == 0;
   const bool is_due = leaves ? is_quiet : schedule_ == nullptr || (has_news_ && turn_us >= store_at_us_);
   if (is_due && !keeping_ && turn_us >= keep_at_us_) tasks_.Spawn(Keep(shared_from_this()));
-  if (leaves || schedule_ == nullptr || turn_us - confirmed_us_ > kUnconfirmedUsMax) return;
+  if (leaves || schedule_ == nullptr || turn_us - pool_->confirmed_us > kUnconfirmedUsMax) return;
   if (AnnounceRestores()) Send();
-  if (!reading_ && turn_us >= read_at_us_ && schedule_->wants_more()) tasks_.Spawn(Read(shared_from_this()));
+  pool_->owed_bytes += schedule_->open_bytes() - std::exchange(owed_bytes_, schedule_->open_bytes());
+  const bool has_room =
+      schedule_->wants_more() && (pool_->owed_bytes < kPoolBytesMax || owed_.size() < kFewEvents);
+  if (!reading_ && turn_us >= read_at_us_ && has_room) tasks_.Spawn(Read(shared_from_this()));
 }
 
 // --- sending --------------------------------------------------------------------------------------------------------
 
 void WebhookSender::Post(OutboundRequest request,
                          absl::AnyInvocable<void(WebhookSender&, const OutboundAnswer&)> on_answer) {
-  slots_->Take(rows_.id);
-  auto finish = [slots = slots_, webhook = rows_.id, sender = weak_from_this(),
+  pool_->slots.Take(rows_.id);
+  auto finish = [pool = pool_, slow_at_us = now_us() + kSlowAfterUs, webhook = rows_.id,
+                 sender = weak_from_this(),
                  then = std::move(on_answer)](const OutboundAnswer& answer) mutable {
-    slots->Release(webhook);
-    if (const Self alive = sender.lock()) then(*alive, answer);
+    pool->slots.Release(webhook);
+    const Self alive = sender.lock();
+    if (alive == nullptr) return;
+    alive->receiver_ =
+        alive->now_us() < slow_at_us ? RequestSlots::Receiver::kQuick : RequestSlots::Receiver::kSlow;
+    then(*alive, answer);
   };
   context_.outbound->Send(std::move(request), [queue = context_.node.queue(),
                                                later = std::move(finish)](OutboundAnswer answer) mutable {
@@ -100,7 +123,7 @@ void WebhookSender::Post(OutboundRequest request,
 
 void WebhookSender::Send() {
   const int64_t wall_us = context_.node.clock().WallMicros();
-  for (Schedule::Message& message : schedule_->Take(wall_us, slots_->Room(rows_.id))) {
+  for (Schedule::Message& message : schedule_->Take(wall_us, pool_->slots.Room(rows_.id, receiver_))) {
     std::vector<const OwedEvent*> events;
     events.reserve(message.events.size());
     for (EventKey key : message.events) events.push_back(&owed_.at(key));
@@ -147,7 +170,8 @@ bool WebhookSender::AnnounceRestores() {
     return rows_.lease.restores >= restores.size() || restores.back().tag == 0;
   }
   const int64_t wall_us = context_.node.clock().WallMicros();
-  if (restore_pace_.under_way() > 0 || restore_pace_.Room(wall_us) == 0 || slots_->Room(rows_.id) == 0)
+  if (restore_pace_.under_way() > 0 || restore_pace_.Room(wall_us) == 0 ||
+      pool_->slots.Room(rows_.id, receiver_) == 0)
     return false;
   restore_epoch_ = restore_pace_.Sent();
   Post(RestoreRequestOf(*context_.door_key, rows_.subscription, restores[restores_announced_], wall_us),
@@ -190,9 +214,9 @@ Task<absl::StatusOr<EventsPage>> WebhookSender::ReadSpan(EventSpan span, std::ve
   EventsRequest request{subscription.ledger,
                         EventsRequest::Start::kPositions,
                         std::move(from),
-                        kEventsOfRead,
+                        pool_->owed_bytes < kPoolBytesMax ? kEventsOfRead : kFewEvents,
                         Soon(),
-                        {subscription.types, subscription.account, subscription.cross_ledger.value_or(false)},
+                        subscription.filter(),
                         span};
   return context_.node.Ask(&HistoryService::ReadEvents, std::move(request));
 }
@@ -207,14 +231,21 @@ bool WebhookSender::Expires(int64_t gone_until_us) {
 Task<void> WebhookSender::Read(Self /*self*/) {
   reading_ = true;
   EventSpan span{LogTime{schedule_->read_through().whole_until_us()}};
-  const bool sees_all = std::ranges::count(next_, QueuePosition{}) == 0;
+  const bool sees_all = pool_->skips_others || std::ranges::count(next_, QueuePosition{}) == 0;
   const bool moves_on = passed_ >= kPassedMax ||
                         (!sees_all && now_us() - moved_us_ >= kUnmovedUsMax / options_.faster_for_tests);
   if (moves_on) span.at_least = LogTime{context_.node.clock().WallMicros() - limits::kClockSkewMaxUs};
+  last_read_us_ = now_us();
+  pause_us_ = std::clamp(16 * pause_us_, kSecondUs, pool_->skips_others ? kIdlePauseUsMax : kSecondUs);
+  read_at_us_ = now_us() + pause_us_;
   absl::StatusOr<EventsPage> page = co_await ReadSpan(span, next_);
   reading_ = false;
-  read_at_us_ = now_us() + (page.ok() && now_us() - found_us_ < kIdleAfterUs ? kReadsApartUs : kSecondUs);
-  if (!page.ok()) co_return;
+  if (!page.ok()) {
+    pause_us_ = 0;
+    read_at_us_ = now_us() + kSecondUs;
+    co_return;
+  }
+  if (page->latest > page->until || page->gone_until != LogTime{}) NoteEvent();
   if (page->gone_until != LogTime{}) {
     next_.clear();
     if (!Expires(page->gone_until.value)) schedule_->ReadUntil(page->gone_until.value);
@@ -226,8 +257,7 @@ Task<void> WebhookSender::Read(Self /*self*/) {
     if (schedule_->Add(owed.order)) owed_.insert_or_assign(KeyOf(event), std::move(owed));
   }
   if (page->until > span.after) schedule_->ReadUntil(page->until.value);
-  if (!page->events.empty()) found_us_ = now_us();
-  if (page->has_more) read_at_us_ = 0;
+  if (page->has_more) pause_us_ = read_at_us_ = 0;
   passed_ += page->passed;
   if (moves_on && page->until > span.after) {
     passed_ = 0;
@@ -290,6 +320,15 @@ Task<void> WebhookSender::Keep(Self /*self*/) {
 }
 
 Task<absl::Status> WebhookSender::Begin() {
+  if (rows_.lease_version == 0) {
+    // The dispatcher forgets the lease of an earlier webhook with this id.
+    const absl::StatusOr<SystemRow<Lease>> row =
+        co_await context_.store.leases.Get(LeaseRowId(rows_.id), Soon());
+    over_ = over_ || !row.ok() || row->value.value_or(Lease()).created_us == rows_.subscription.created_us;
+    if (over_) co_return row.status();
+    rows_.lease_version = row->version;
+    rows_.lease = LeaseOf(rows_.subscription, row->value);
+  }
   if (!taken_) {
     Lease lease = WithReplay(rows_.subscription, rows_.lease);
     lease.node = self_.value;

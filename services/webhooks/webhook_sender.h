@@ -34,6 +34,16 @@ struct WebhookDependencies {
   OwedEvent (*render)(const Subscription&, const CommittedEvent&, std::span<const BooksCut> restores);
 };
 
+/// What the senders of a node share.
+struct SenderPool {
+  RequestSlots slots;
+  /// When the last read of all leases began, on the monotonic clock. Without one for some seconds nothing is sent: another node may have
+  /// taken over.
+  int64_t confirmed_us = 0;
+  bool skips_others = false;  // see EventsPage
+  size_t owed_bytes = 0;
+};
+
 /// One term of one webhook on this node: takes the lease, reads what is owed, sends it, stores how far that has come. Any change of the
 /// subscription ends the term, once nothing is under way; the next begins at what was stored.
 /// Owns:    the events that are owed. Borrows its dependencies, and the group of its tasks, each of which keeps it alive.
@@ -49,12 +59,18 @@ class WebhookSender : public std::enable_shared_from_this<WebhookSender> {
     Lease lease;
   };
 
-  /// `slots` are shared by all senders of the node.
   WebhookSender(const WebhookDependencies& context, TaskGroup& tasks, Rows rows, ReplicaId self,
-                std::shared_ptr<RequestSlots> slots = std::make_shared<RequestSlots>());
+                std::shared_ptr<SenderPool> pool);
+  WebhookSender(const WebhookSender&) = delete;
+  WebhookSender& operator=(const WebhookSender&) = delete;
+  ~WebhookSender() { pool_->owed_bytes -= owed_bytes_; }
 
-  /// Of a strong read that began at `asked_us`, on the monotonic clock. Without one for some seconds nothing is sent: another may have taken over.
-  void Hear(const Rows& rows, int64_t asked_us);
+  /// One of its rows has changed.
+  void Hear(const Rows& rows);
+  /// Its ledger may have a new event.
+  void NoteEvent();
+  /// The monotonic time until which it needs no `Turn`, unless one of those two is called. nullopt: it is busy.
+  std::optional<int64_t> IdleUntil() const;
   /// Begins what is due.
   void Turn();
 
@@ -104,7 +120,9 @@ class WebhookSender : public std::enable_shared_from_this<WebhookSender> {
   TaskGroup& tasks_;
   const WebhookOptions options_;
   const ReplicaId self_;
-  const std::shared_ptr<RequestSlots> slots_;
+  const std::shared_ptr<SenderPool> pool_;
+  size_t owed_bytes_ = 0;  // as counted in the pool
+  RequestSlots::Receiver receiver_ = RequestSlots::Receiver::kQuick;
   Rows rows_;  // the lease as it was last written
   bool taken_ = false;
   std::unique_ptr<Schedule> schedule_;  // null until all that the last sender left was read
@@ -128,11 +146,11 @@ class WebhookSender : public std::enable_shared_from_this<WebhookSender> {
   Leaving leaving_ = Leaving::kStays;
   bool over_ = false;
   // Monotonic.
-  int64_t confirmed_us_ = 0;
+  int64_t last_read_us_ = 0;
   int64_t read_at_us_ = 0;
   int64_t keep_at_us_ = 0;  // after a failure
   int64_t store_at_us_ = 0;
-  int64_t found_us_ = 0;  // an event
+  int64_t pause_us_ = 0;  // between reads; grows while they find nothing
   int64_t moved_us_ = 0;  // the position, without an event
 };
 

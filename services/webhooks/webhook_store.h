@@ -1,5 +1,6 @@
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -26,15 +27,27 @@ inline std::string DeadRowsOf(const Subscription& subscription) {
 }
 
 /// The system tables of webhooks.
-struct WebhookStore {
+class WebhookStore {
+ public:
   explicit WebhookStore(SystemRows& rows)
       : subscriptions(rows, EncodeRow, DecodeSubscription),
         leases(rows, EncodeRow, DecodeLease),
         dead_letters(rows, EncodeRow, DecodeDeadLetter) {}
 
+  struct Counts {
+    size_t of_ledger = 0;
+    size_t of_cluster = 0;
+  };
+  /// Counts the webhooks that have not ended. Only the first call reads all of them.
+  Task<absl::StatusOr<Counts>> CountOpen(std::string ledger, Deadline deadline);
+
   SystemTable<Subscription> subscriptions;
   SystemTable<Lease> leases;
   SystemTable<DeadLetter> dead_letters;
+
+ private:
+  std::set<std::string> open_;  // ids of rows
+  LogIndex open_read_;
 };
 
 }  // namespace paxledger

@@ -718,10 +718,13 @@ TEST_F(ApiServerTest, EventsStreamAndAreResumed) {
 }
 
 TEST_F(ApiServerTest, StreamsOfEventsAreBounded) {
+  ApiServerOptions options = Options();
+  options.event_streams_max = 8;
+  StartWith(std::move(options));
   const std::string request =
       HttpClient::Request("GET", "/v1/ledgers/main/events", "", "Accept: text/event-stream\r\n");
   std::vector<std::unique_ptr<HttpClient>> clients;
-  for (size_t i = 0; i < limits::kEventStreamsMax; ++i) {
+  for (size_t i = 0; i < 8; ++i) {
     clients.push_back(std::make_unique<HttpClient>(server_->port()));
     clients.back()->Send(request);
     ASSERT_EQ(clients.back()->Read().status, 200);

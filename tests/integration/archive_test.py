@@ -7,6 +7,7 @@ import re
 import shutil
 import signal
 import tempfile
+import threading
 import unittest
 
 from backups import Backup
@@ -16,7 +17,7 @@ from cluster import Cluster, until
 from archive_setup import add_archive, archive_config, keep_local
 from minio_server import ADMIN, PASSWORD, Minio, needs_minio
 from releases import needs_release, unpack
-from s3_store import isolated_environment
+from s3_store import S3Store, isolated_environment
 
 BANK = "/v1/ledgers/bank"
 
@@ -306,6 +307,40 @@ class InAFolder(Archived):
         self.assertEqual(self.ask(200, "GET", MAIN + "/periods/2024-12-31")["report_sha256"], period["report_sha256"])
         self.assertGreater(cluster.metric("dc1", "paxledger_archive_reads_total"), 0)
         cluster.ledgerctl("audit", "run")
+
+
+class InADistantStore(Archived):
+    def serve_range(self, request):
+        """While it counts, it holds all reads until no more arrive. Each release is one round trip."""
+        if request.command != "GET" or "Range" not in request.headers or request.name not in self.store.objects:
+            return None
+        with self.gate:
+            self.reads += 1
+            read, trip = self.reads, self.trips
+            while trip is not None and self.trips == trip:
+                if not self.gate.wait(0.2) and read == self.reads:
+                    self.trips += 1
+                    self.gate.notify_all()
+        first, last = map(int, request.headers["Range"].removeprefix("bytes=").split("-"))
+        return 206, self.store.objects[request.name][first:last + 1]
+
+    def test_a_statement_page_takes_at_most_ten_round_trips(self):
+        self.gate, self.reads, self.trips, self.store = threading.Condition(), 0, None, self.enterContext(S3Store())
+        self.store.server.socket.listen(256)
+        self.store.intercept = self.serve_range
+        os.environ.update(self.store.environment)
+        self.cluster = self.enterContext(Cluster(("dc1",), 2, extra_config=archive_config(self.folder, self.store.url, delay_ms_for_tests=200)))
+        self.cluster.start()
+        self.cluster.wait_ready()
+        self.cluster.ledgerctl("--accounts", "2000", "--warmup", "1ms", "--duration", "200s", "--batch", "500", "--connections", "1",
+                               "--transfers", "150000", program="ledger-bench")
+        before = self.ask(200, "GET", path := MAIN + "/accounts/bench:7/postings")["data"]
+        self.cluster.ledgerctl("audit", "run")
+        self.archive_all()
+        self.restart()
+        self.reads = self.trips = 0
+        self.assertEqual(self.ask(200, "GET", path)["data"], before)
+        self.assertTrue(self.reads > 50 and self.trips <= 10, (self.reads, self.trips))
 
 
 @needs_minio

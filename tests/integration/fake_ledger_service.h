@@ -314,7 +314,7 @@ class FakeService : public StubLedgerService {
         read.result.state = TransactionState::kCommitted;
         read.result.committed_at = LogTime{1'767'225'600'000'000};
         page.next = {read.result.committed_at, id, 0};
-        page.transfers.push_back({std::move(read), 0});
+        page.transfers.push_back({std::make_shared<TransferRead>(std::move(read)), 0});
       }
       done(std::move(page));
     });

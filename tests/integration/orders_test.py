@@ -72,6 +72,17 @@ class Orders(Business):
             self.assertEqual(self.balance("alice"), 100000)
         self.assertEqual(self.ids("/transactions?follows=first"), ["first-refund", "first-capture"])
 
+    def test_an_order_with_hundreds_of_captures_is_refunded(self):
+        self.begin(placement="spread")
+        self.ctl(f"transaction hold {SALE} --id order")
+        path = f"/v1/ledgers/{self.ledger}/transactions/order"
+        for n in range(600):
+            self.assertEqual(self.cluster.call("dc1", "POST", path + "/capture", {"id": f"part-{n}", "amount": "16", "final": False})[0], 201)
+        status, refund = self.cluster.call("dc2", "POST", path + "/refund", {"id": "back"})
+        self.assertEqual(status, 201, refund)
+        self.assertGreater(len(refund["transfers"]), 1000)
+        self.assertEqual(self.cluster.call("dc3", "GET", path)[1]["totals"], totals(10000, 400, 9600, 9600))
+
     def test_increases_do_not_get_past_the_limit_for_one_payment(self):
         self.begin()
         self.open("card", limit="none", spending={"payment": "1500"})

@@ -47,7 +47,8 @@ TEST_F(ScanCostTest, DISABLED_Pairs) {
   std::unique_ptr<rocksdb::DB> db(raw);
   {
     RangeDeletions deletions;
-    RocksReader reader(*db, handles, deletions, executor_);
+    Counter rows_read;
+    RocksReader reader(*db, handles, deletions, executor_, rows_read);
     auto ns = [](auto since) {
       return std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - since).count();
     };

@@ -18,6 +18,19 @@ class StubLedgerService : public LedgerService {
                   DoneOr<TrialBalance> done) override {
     ReadTrialBalance(std::move(ledger), at, deadline, std::move(done));
   }
+  void ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) override {
+    ReadMoment(std::move(ledger), std::nullopt, deadline, std::move(done));
+  }
+  void EndEventWaits() override {}
+  void ReadChanges(ChangesRequest, Deadline, DoneOr<ChangesPage> done) override { done(ChangesPage()); }
+  void ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                        DoneOr<std::vector<TransferRead>> done) override {
+    ReadTransaction(keys.at(0), {}, deadline,
+                    [then = std::move(done)](absl::StatusOr<TransferRead> read) mutable {
+                      if (!read.ok()) return then(read.status());
+                      then(std::vector{*std::move(read)});
+                    });
+  }
   void AwaitTime(LogTime, Deadline, DoneOr<bool> done) override { done(false); }
   void ChangeRules(RulesRequest, Deadline, DoneOr<LedgerRules> done) override { done(LedgerRules{}); }
   void ClosePeriod(CloseRequest, Deadline, DoneOr<CloseResult> done) override { done(Unimplemented()); }

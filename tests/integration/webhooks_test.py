@@ -203,6 +203,31 @@ class Webhooks(unittest.TestCase):
             until(is_quiet, 20, "the journal rests")
         self.no_file_has_a_secret()
 
+    def test_a_pattern_covers_later_ledgers_and_no_others_through_a_failover(self):
+        self.begin(10)
+        receiver = self.enterContext(Receiver())
+        self.cluster.ledgerctl("webhook", "create", "shops", "--url", receiver.url, "--ledgers", "s*", "--types", "payment")
+
+        def sign_up(ledger, **fields):
+            self.call("POST", "/v1/ledgers", {"id": ledger, **fields}, 201)
+            self.call("POST", f"/v1/ledgers/{ledger}/accounts/batch", {"accounts": [{"id": name, "asset": "USD/2"} for name in "ab"]})
+            self.call("POST", f"/v1/ledgers/{ledger}/transfers", {"id": ledger, "debit_account": "a", "credit_account": "b", "amount": "1"}, 201)
+        self.pay("own")
+        sign_up("bank-1")
+        sign_up("sandbox-1", sandbox=True)
+        sign_up("shop-1")
+        until(receiver.ids, 30, "the first event arrives")
+        self.alive.remove(sender := until(lambda: self.delivery("shops")["sender"], 30, "a node is the sender"))
+        self.cluster.kill(sender)
+        sign_up("shop-2", placement="spread")
+        until(lambda: "shop-2" in receiver.ids(), 60, "another node sends")
+        self.assertEqual({(event["ledger"], event["transaction"]["id"]) for event in receiver.events()}, {("shop-1",) * 2, ("shop-2",) * 2})
+        self.call("POST", "/v1/access/keys", {"name": "tenant", "scopes": ["webhooks:write", "events:read"], "ledgers": ["shop-1"],
+                                              "sha256": hashlib.sha256(b"tenant").hexdigest()}, 201)
+        status, answer = self.cluster.call(self.alive[0], "POST", "/v1/ledgers/shop-1/webhooks",
+                                           {"id": "all", "url": receiver.url, "ledgers": ["shop-*"]}, headers={"Authorization": "Bearer tenant"})
+        self.assertEqual(status, 403, answer)
+
     def test_dead_letters_replays_rotation_and_the_end(self):
         self.begin(faster=200_000)  # three days of tries in little more than a second
         self.pay("before")

@@ -281,7 +281,8 @@ std::string CheckDays(SimCluster& cluster, const JournalFold& fold, const Histor
 bool PlansEnded(SimCluster& cluster, const JournalFold& fold, LogTime time) {
   for (uint32_t machine = 1; machine <= cluster.size(); ++machine) {
     for (ShardId shard; shard.value < cluster.shards() && cluster.counts(machine); ++shard.value) {
-      if (cluster.hosts(machine, shard) && !cluster.node(machine)->machine(shard).DuePlans(time, 1).empty())
+      if (cluster.hosts(machine, shard) &&
+          cluster.node(machine)->machine(shard).plans().FindHead(time).has_value())
         return false;
     }
   }

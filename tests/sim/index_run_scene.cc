@@ -76,7 +76,7 @@ class IndexRunScene {
         cluster_.Await<SearchPage>([&](auto done) { cluster_.node(1).Search(search, Soon(), done); });
     std::multiset<std::string> found;
     for (size_t i = 0; page.ok() && i < page->transfers.size(); ++i)
-      found.insert(page->transfers[i].of.transaction.id);
+      found.insert(page->transfers[i].of->transaction.id);
     const auto has_all = [this](const DatedAccount& account) {
       return account.through.debits + account.through.credits == paid_.size();
     };

@@ -98,7 +98,7 @@ Task<bool> Workload::Search(uint32_t machine, DaysHeard::Found found) {
     const absl::StatusOr<SearchPage> page = co_await calls_.Call(machine, &HistoryService::Search, request);
     if (!page.ok()) co_return false;
     for (const ListedTransfer& listed : page->transfers)
-      found.transfers.push_back(NameOfTransfer(listed.of.transaction, listed.transfer));
+      found.transfers.push_back(NameOfTransfer(listed.of->transaction, listed.transfer));
     more = page->has_more;
     request.place = page->next;
   }

@@ -3,7 +3,7 @@ paxledger_library(txn_shell_cluster txn/txn_shell_cluster.cc)
 target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 
 paxledger_test(base_test unit SOURCES base/base_test.cc base/checked_rows_test.cc ops/descriptors_test.cc base/durable_file_test.cc
-  base/sha256_batch_test.cc
+  base/sha256_batch_test.cc services/shared_map_test.cc
   LIBS base_core)
 
 paxledger_test(files_test unit SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc audit/register_test.cc
@@ -51,7 +51,7 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/tree_reader_test.cc txn/trial_balance_test.cc txn/turn_bounds_test.cc txn/txn_contention_test.cc txn/txn_feeds_test.cc
     txn/txn_node_messages_test.cc txn/txn_remote_test.cc txn/txn_shell_test.cc
   GROUP
-    txn/segment_cache_test.cc txn/segment_format_test.cc
+    txn/overdue_holds_test.cc txn/segment_cache_test.cc txn/segment_format_test.cc
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES

@@ -156,6 +156,9 @@ Task<void> Archiver::RunWriting() {
 
 Task<void> Archiver::RunPruning() {
   while (!stopped_) {
+    constexpr int64_t kDiskCacheIdleUs = 3'600'000'000;
+    const EnginePressure disk = node_.ports().engine->pressure();
+    node_.history().cache().FreeDisk(disk.little_room || disk.no_room ? 0 : kDiskCacheIdleUs);
     for (ShardId shard; !stopped_ && shard.value < node_.shards(); ++shard.value) {
       Retry& retry = work_[shard].pruning;
       const bool restores = node_.replica().Status(shard).needs_whole_journal;
@@ -169,6 +172,7 @@ Task<void> Archiver::RunPruning() {
         const absl::Status done = co_await std::move(step);
         Note(shard, done, &retry);
       }
+      if (enabled() && node_.Hosts(shard)) co_await pruner_.LinkOlder(shard);
       if (node_.Hosts(shard) && pruner_.NeedsSweep(shard)) co_await pruner_.Sweep(shard);
     }
     co_await SleepFor(*node_.ports().executor, kArchiveLookEvery);

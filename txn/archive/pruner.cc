@@ -14,6 +14,7 @@
 #include "txn/archive/collected_history.h"
 #include "txn/archive/segment_check.h"
 #include "txn/segments/local_history.h"
+#include "txn/shard/archive/line_links.h"
 
 namespace paxledger {
 namespace {
@@ -46,17 +47,42 @@ std::optional<SegmentRecord> Pruner::Defective(ShardId shard) {
 Task<absl::Status> Pruner::Check(ShardId shard, SegmentRecord segment) {
   if (Bug("archive.pruned_without_read_back")) co_return absl::OkStatus();
   const ArchiveOptions& options = node_.options().archive;
-  auto job = [shard, segment, keys = options.keys](ObjectStore& store) {
-    return FetchSegment(store, shard, segment, *keys).status();
+  const uint64_t generation = node_.machine(shard).generation();
+  auto job = [shard, segment, keys = options.keys](ObjectStore& store) -> absl::StatusOr<EngineBatch> {
+    const absl::StatusOr<SegmentRows> rows = FetchSegment(store, shard, segment, *keys);
+    if (!rows.ok()) return rows.status();
+    return MakeLineLinks(
+        shard, ParseHistoryRows(RowsOf(*rows, Series::kEntryRows)).value_or(std::vector<HistoryRow>()),
+        segment.through);
   };
-  const absl::Status fetched =
+  absl::StatusOr<EngineBatch> links =
       co_await RunInBackground(*options.workers, *node_.ports().executor, std::move(job));
-  if (fetched.ok()) co_return fetched;
+  absl::Status fetched = links.status();
+  if (fetched.ok() && node_.Hosts(shard) && node_.machine(shard).generation() == generation &&
+      IsActive(Feature::kTenants, node_.level()))
+    co_await Write(*std::move(links));
+  if (fetched.ok() || segment.through <= node_.machine(shard).archive().pruned_through()) co_return fetched;
   Defect& defect = defects_[shard];
   if (IsObjectDefect(fetched)) defect = {segment.name, defect.name == segment.name ? defect.times + 1 : 1};
   co_return absl::UnavailableError(
       absl::StrCat("cannot read ", SegmentObjectName(shard, segment),
                    " from the archive, so this node keeps that history: ", fetched.message()));
+}
+
+Task<void> Pruner::LinkOlder(ShardId shard) {
+  constexpr int64_t kPauseAfterFailureUs = 600'000'000;
+  Linked& linked = linked_[shard];
+  if (!IsActive(Feature::kTenants, node_.level()) || node_.now_us() < linked.pause_until_us) co_return;
+  const ArchiveCatalog& catalog = node_.machine(shard).archive();
+  for (size_t n = 0; n < kSegmentsPerPrune && linked.through < catalog.pruned_through(); ++n) {
+    const SegmentRecord segment(catalog.SegmentsAfter(linked.through).front());
+    linked.through = segment.through;
+    if (HasLineLinks(*node_.ports().engine, shard, segment.through)) continue;
+    // After a failure, the segment has its next turn when the node restarts.
+    const absl::Status fetched = co_await Check(shard, segment);
+    if (!fetched.ok()) linked.pause_until_us = node_.now_us() + kPauseAfterFailureUs;
+    co_return;
+  }
 }
 
 Task<absl::Status> Pruner::Prune(ShardId shard, LogTime before) {

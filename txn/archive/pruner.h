@@ -28,6 +28,9 @@ class Pruner {
   /// The segment that `Prune` has repeatedly found missing or damaged, as long as no other has replaced it.
   std::optional<SegmentRecord> Defective(ShardId shard);
 
+  /// Adds the links of one segment that was pruned before format level 13, if there is one (see line_links.h).
+  Task<void> LinkOlder(ShardId shard);
+
   /// The entry up to which the history has left this disk.
   LogIndex Removed(ShardId shard) { return std::min(swept_[shard].journal, swept_[shard].state); }
   /// Whether `Sweep` has anything to do.
@@ -53,6 +56,7 @@ class Pruner {
 
   LogIndex WantedFloor(ShardId shard);
   Swept Floors(ShardId shard);
+  /// Also stores its links.
   Task<absl::Status> Check(ShardId shard, SegmentRecord segment);
   Task<void> RaiseFloor(ShardId shard, LogIndex through, EngineBatch batch);
   Task<void> Write(EngineBatch batch);
@@ -60,6 +64,11 @@ class Pruner {
   NodeContext& node_;
   std::map<ShardId, Defect> defects_;
   std::map<ShardId, Swept> swept_;
+  struct Linked {
+    LogIndex through;
+    int64_t pause_until_us = 0;
+  };
+  std::map<ShardId, Linked> linked_;
   std::map<ShardId, LogIndex> restored_;  // by a RestoreJournal that has not finished
 };
 

@@ -15,6 +15,7 @@
 #include "replication/store/fifo_queue.h"
 #include "txn/context/write_requests.h"
 #include "txn/shard/notice.h"
+#include "txn/shard/state/shard_values.h"
 
 /// Reads of the event feed.
 namespace paxledger {
@@ -24,6 +25,9 @@ struct EventFilter {
   uint32_t types = 0;         // a bit for each EventType; 0: the committed transactions, without plans
   std::string account;        // empty: any
   bool cross_ledger = false;  // also transactions of other ledgers on this one's accounts; from level 7 on
+  /// Of a span, from level 13 on: names and prefixes such as "shop-*", whose events are read instead of the ledger's own. They match
+  /// sandboxes if the ledger is one, and otherwise the other ledgers.
+  std::vector<std::string> ledgers{};
 
   /// What `all` means, and what a webhook gets by default. Approvals have events only for those who name them.
   static constexpr uint32_t kAllTypes = (1U << static_cast<int>(EventType::kRefundReversed)) - 1;
@@ -96,6 +100,7 @@ struct CommittedEvent {
   Boxed<Notice> notice{};  // where it is no committed transaction; of a refused one there is the body
   LogTime ordered_at{};    // in a span: see OutboxEvent
   std::vector<Original> originals{};  // as in TransferRead
+  std::string ledger{};               // whose feed has it; only with EventFilter::ledgers
 };
 
 struct EventsPage {
@@ -107,9 +112,24 @@ struct EventsPage {
   uint32_t era = 0;  // of the books, as the API server knows it (api/v1/requests/cursors.h)
   // Of a span, whose events are by time, then by shard and position:
   LogTime until{};            // it has all up to here
+  LogTime latest{};           // events up to here are known to exist
   LogTime gone_until{};       // not 0: events up to here may have been trimmed, and nothing was read
   uint64_t passed = 0;        // events of whatever ledger that `next` has left behind
   uint32_t kept_percent = 0;  // of `owed_after`: how much the fullest outbox keeps of what it may
+  bool skips_others =
+      false;  // of `owed_after`: no event is trimmed, and those of other ledgers cost a reader nothing
+};
+
+/// What has changed since an earlier call.
+struct ChangesRequest {
+  std::string table;  // the prefix of some system rows, such as "hook:"; empty: ledgers that got an event
+  std::vector<LogIndex> from;  // the `next` of that call; empty at first
+};
+struct ChangesPage {
+  bool is_complete = false;  // otherwise anything may have changed before `next`
+  std::vector<LogIndex> next{};
+  std::vector<std::string> ledgers{};  // by their clients' names
+  std::vector<AccountRow> rows{};
 };
 
 }  // namespace paxledger

@@ -1,10 +1,13 @@
 #include "txn/context/history_reader.h"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
 
+#include "base/async/join.h"
 #include "txn/context/node_context.h"
+#include "txn/shard/archive/line_links.h"
 
 namespace paxledger {
 namespace {
@@ -36,9 +39,20 @@ Task<absl::StatusOr<std::string>> HistoryReader::ReadEntryRow(ShardId shard, Log
 Task<absl::StatusOr<StatementScan::Progress>> HistoryReader::StepStatement(ShardId shard, StatementScan* scan,
                                                                            size_t lines_max,
                                                                            Deadline deadline) {
-  return Read(shard, deadline, [this, shard, scan, lines_max] {
+  const auto step = [this, shard, scan, lines_max] {
     return node_.machine(shard).StepStatement(*scan, lines_max);
-  });
+  };
+  absl::StatusOr<StatementScan::Progress> progress = step();
+  if (progress.ok() || !SegmentCache::IsMiss(progress.status())) co_return progress;
+  const uint64_t generation = node_.machine(shard).generation();
+  const size_t lines = std::min(lines_max, scan->lines_ahead());
+  co_await FetchAhead(shard, Series::kEntryRows,
+                      FollowLineLinks(*node_.ports().engine, shard, scan->next_line(), lines), deadline);
+  if (!node_.Hosts(shard) || node_.machine(shard).generation() != generation) co_return StateWasReplaced();
+  // Only one line, so that the next miss fetches ahead again.
+  const auto one_line = [this, shard, scan] { return node_.machine(shard).StepStatement(*scan, 1); };
+  progress = co_await Read(shard, deadline, one_line);
+  co_return progress;
 }
 
 absl::StatusOr<SharedBytes> HistoryReader::ReadEntry(ShardId shard, LogIndex index) {
@@ -65,8 +79,25 @@ absl::Status HistoryReader::CheckCanVote(std::span<const ShardId> shards, std::s
   return absl::OkStatus();
 }
 
-void HistoryReader::PrefetchEntry(ShardId shard, LogIndex index) {
-  if (index <= node_.replica().Status(shard).pruned) cache_.Prefetch(ReadEntry(shard, index).status());
+Task<void> HistoryReader::FetchAhead(ShardId shard, Series series, std::vector<LogIndex> entries,
+                                     Deadline deadline) {
+  if (!node_.Hosts(shard)) co_return;
+  const LogIndex pruned = series == Series::kJournal ? node_.replica().Status(shard).pruned
+                                                     : node_.machine(shard).archive().pruned_through();
+  std::erase_if(entries, [pruned](LogIndex index) { return index > pruned; });
+  entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
+  entries.resize(std::min(entries.size(), cache_.blocks_ahead_max()));
+  if (entries.size() < 2) co_return;
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (const LogIndex index : entries) all.Spawn(FetchRow(shard, series, index, deadline));
+  const absl::Status fetched = co_await all.Done();
+  (void)fetched;
+}
+
+Task<absl::Status> HistoryReader::FetchRow(ShardId shard, Series series, LogIndex index, Deadline deadline) {
+  const auto find = [&] { return node_.machine(shard).archive().Find(series, index.value); };
+  const absl::StatusOr<std::optional<std::string>> row = co_await Read(shard, deadline, find);
+  co_return row.status();
 }
 
 void HistoryReader::FetchEntry(ShardId shard, LogIndex index, Deadline deadline,

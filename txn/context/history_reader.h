@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
@@ -43,8 +44,8 @@ class HistoryReader : public ArchivedJournal {
   /// See ShardMachine::StepStatement. `scan` must outlive the task.
   Task<absl::StatusOr<StatementScan::Progress>> StepStatement(ShardId shard, StatementScan* scan,
                                                               size_t lines_max, Deadline deadline);
-  /// Begins to fetch a journal entry that will be needed soon, if it is archived.
-  void PrefetchEntry(ShardId shard, LogIndex index);
+  /// Fetches the first of these journal entries or entry rows that are archived, all at once. Failures are left to the reads that follow.
+  Task<void> FetchAhead(ShardId shard, Series series, std::vector<LogIndex> entries, Deadline deadline);
   /// Call this when a transaction stayed blocked. It fails if a shard on this node cannot vote on the encoded Prepare, because it still has to
   /// read earlier spending from the archive.
   /// Errors: kUnavailable  see ArchiveUnavailable
@@ -58,6 +59,7 @@ class HistoryReader : public ArchivedJournal {
 
  private:
   Task<absl::Status> Load(ShardId shard, absl::Status miss, Deadline deadline);
+  Task<absl::Status> FetchRow(ShardId shard, Series series, LogIndex index, Deadline deadline);
   Task<void> DeliverEntry(ShardId shard, LogIndex index, Deadline deadline,
                           absl::AnyInvocable<void(absl::StatusOr<SharedBytes>)> done);
 

@@ -103,6 +103,19 @@ struct OutboxPage {
   bool cut = false;  // kLook: it did not look at all
 };
 
+/// One shard's part of a ChangesRequest.
+struct ChangesQuestion {
+  ShardId shard;
+  std::string table;
+  LogIndex from;
+};
+struct ChangesAnswer {
+  bool is_complete = false;
+  LogIndex next{};
+  std::vector<std::string> ledgers{};
+  std::vector<AccountRow> rows{};
+};
+
 /// What became of transfers whose debit accounts live on the shard.
 struct FollowUpsQuestion {
   ShardId shard;

@@ -148,6 +148,11 @@ int64_t NodeContext::WallOf(int64_t monotonic_us) {
   return wall_us() + std::min(monotonic_us - now_us(), limits::kRequestTimeoutMaxUs);
 }
 
+int64_t NodeContext::OverdueUntil(int64_t began_us) {
+  if (!IsActive(Feature::kTenants, level())) return 0;
+  return timers_paused_ ? 1 : WallOf(began_us) + limits::kClockSkewMaxUs;
+}
+
 Task<absl::Status> NodeContext::SleepUntil(LogTime at, Deadline deadline) {
   const int64_t wait_us = at.value - wall_us();
   if (wait_us <= 0) co_return absl::OkStatus();
@@ -217,6 +222,12 @@ absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const Tr
       earlier;  // of another attempt, whose transfers may differ if the transaction is derived
   CommandView view;
   for (uint32_t position = 0; position < entry->size(); ++position) {
+    // The digest is near the start of its command, so the others need no decoding.
+    constexpr size_t kHeadBytes = 48;
+    if (SplitAttachment(entry->envelope().commands[position].bytes)
+            .command.substr(0, kHeadBytes)
+            .find(record.of.digest.view()) == std::string_view::npos)
+      continue;
     if (!entry->Read(position, &view) || view.kind > CommandKind::kPrepare || view.digest != record.of.digest)
       continue;
     const int64_t stamp_us = std::min(entry->envelope().stamp_us, node.wall_us());

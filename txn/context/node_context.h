@@ -104,6 +104,8 @@ class NodeContext {
   /// The setting timers.paused. Only the senders of commands may look at it.
   bool timers_paused() const { return timers_paused_; }
   void set_timers_paused(bool paused) { timers_paused_ = paused; }
+  /// Submission::overdue_until_us for a request that began at that monotonic time. Before level 13 it is 0.
+  int64_t OverdueUntil(int64_t began_us);
   std::vector<ShardId> HostedShards() const;
   void set_answerer(ShardAnswerer* answerer) { answerer_ = answerer; }
   /// Asks a shard, wherever it is hosted: see AskShard.

@@ -143,7 +143,7 @@ constexpr VoteKind Last(const VoteKind*) { return VoteKind::kFinished; }
 constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
 constexpr ReadMode Last(const ReadMode*) { return ReadMode::kSnapshot; }
 constexpr LineOrder Last(const LineOrder*) { return LineOrder::kNewestFirst; }
-constexpr LookupKind Last(const LookupKind*) { return LookupKind::kCaptures; }
+constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenHoldsOfAccount; }
 constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kWithoutClass; }
 constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt; }
 constexpr TransactionState Last(const TransactionState*) { return TransactionState::kCancelled; }
@@ -254,7 +254,7 @@ struct Messages {
            FIELD(made_by, vote.made_by) && FIELD(figures, vote.figures) && FIELD(expansion, vote.expansion) &&
            LIST(blockers, vote.blockers, limits::kBlockersNamedMax) &&
            (vote.kind == VoteKind::kFinished ? FIELD(finished, vote.finished) : w.finished().empty()) &&
-           vote.of.attempt > 0 && vote.transfer <= limits::kTransfersPerTransactionMax;
+           vote.of.attempt > 0 && vote.transfer <= limits::kDerivedTransfersMax;
   }
 
   static bool Both(Wire<wire::OpenResult>& w, Of<OpenAccountResult>& m) {
@@ -273,7 +273,7 @@ struct Messages {
            FIELD(refusal, result.refusal) && FIELD(transfer, result.transfer) &&
            FIELD(committed_at, result.committed_at) && LIST(shards, result.shards, limits::kShardsMax) &&
            FIELD(replayed, result.replayed) && FIELD(recovery_token, result.recovery_token) &&
-           LIST(assets, result.assets, limits::kTransfersPerTransactionMax) && FIELD(moved, result.moved) &&
+           LIST(assets, result.assets, limits::kDerivedTransfersMax) && FIELD(moved, result.moved) &&
            FIELD(figures, result.figures) &&
            (result.assets.empty() || result.assets.size() == m.transaction.transfers.size()) &&
            std::all_of(result.assets.begin(), result.assets.end(), IsPartOfId) &&
@@ -355,8 +355,8 @@ struct Messages {
 
   static bool Both(Wire<wire::OutboxEvent>& w, Of<CommittedEvent>& m) {
     return MESSAGE(at, m.at) && FIELD(committed_at, m.committed_at) && FIELD(notice, m.notice) &&
-           FIELD(moved, m.moved) && FIELD(ordered_at, m.ordered_at) &&
-           (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
+           FIELD(moved, m.moved) && FIELD(ordered_at, m.ordered_at) && FIELD(ledger, m.ledger) &&
+           IsPartOfLedger(m.ledger) && (m.notice->type > EventType::kRefused || FIELD(body, m.transaction));
   }
 
   static bool Both(Wire<wire::LookupQuestion>& w, Of<LookupQuestion>& m) {

@@ -21,7 +21,7 @@ constexpr uint64_t kLedgerFollows = uint64_t{1} << 21;
 void ReadRest(ByteReader& in, LineKey* key) {
   const uint64_t head = in.Varint();
   key->set_rank(static_cast<uint32_t>(head & ~(kVoteFollows | kLedgerFollows)));
-  if (head > UINT32_MAX || key->transfer >= limits::kTransfersPerTransactionMax) in.Fail();
+  if (head > UINT32_MAX || key->transfer >= limits::kDerivedTransfersMax) in.Fail();
   if ((head & kVoteFollows) != 0) {
     key->vote = {LogIndex{in.Varint()}, in.U32()};
     if (key->vote.entry == LogIndex{}) in.Fail();  // a second encoding of none

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,9 +86,19 @@ struct TransferListRequest {
 };
 
 struct ListedTransfer {
-  TransferRead of;  // its transaction
+  std::shared_ptr<TransferRead> of;  // its transaction, which the page's other legs share
   size_t transfer = 0;
 };
+
+/// Each transaction of a page once.
+inline std::vector<TransferRead*> TransactionsOf(const std::vector<ListedTransfer>& page) {
+  std::set<const TransferRead*> seen;
+  std::vector<TransferRead*> reads;
+  for (const ListedTransfer& listed : page) {
+    if (seen.insert(listed.of.get()).second) reads.push_back(listed.of.get());
+  }
+  return reads;
+}
 
 /// Ordered by commit time; where only open holds are wanted, by id. What does not fit is left out behind the index, so a page may be
 /// short though there is more.

@@ -136,6 +136,13 @@ struct TransferRead {
   std::vector<LegTotals> leg_totals{};  // one for each transfer, if there are `totals`
 };
 
+/// About what a transaction takes in memory, or as JSON.
+inline size_t RoughBytes(const Transaction& transaction) {
+  size_t bytes = 256;
+  for (const Transfer& transfer : transaction.transfers) bytes += 512 + transfer.metadata.size();
+  return bytes;
+}
+
 /// Posts, voids or adjusts a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
 struct FollowUpRequest {
   std::string ledger;

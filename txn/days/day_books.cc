@@ -105,7 +105,8 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
   // Also for a period's report: so its entry is later than every gate, and no restore has the one without the others.
   if (request.of != DaysRequest::Of::kAccount && (request.cut == LogTime{} || request.after.empty())) {
     const std::optional<LogTime> at = request.cut == LogTime{} ? std::nullopt : std::optional(request.cut);
-    const absl::StatusOr<TrialBalance> moment = co_await CloseMoment(node_, request.ledger, at, deadline);
+    const absl::StatusOr<TrialBalance> moment =
+        co_await CloseMoment(node_, request.ledger, ClosedShards::kOfLedger, at, deadline);
     if (!moment.ok()) co_return moment.status();
     request.cut = at.value_or(std::max(moment->at, LogTime{1}));
   }

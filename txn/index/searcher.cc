@@ -28,12 +28,17 @@ Task<absl::Status> Into(Task<absl::StatusOr<T>> reading, T* value) {
 }  // namespace
 
 Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadline deadline) {
-  SearchPage page;
-  absl::StatusOr<std::vector<SearchHit>> hits = co_await FindHits(request, deadline, &page);
-  if (!hits.ok()) co_return hits.status();
-  const absl::Status read = co_await ReadHits(&request, *std::move(hits), deadline, &page);
-  if (!read.ok()) co_return read;
-  co_return page;
+  const auto read =
+      request.collection == Collection::kAccounts ? &Searcher::ReadAccounts : &Searcher::ReadTransfers;
+  for (;;) {
+    SearchPage page;
+    const absl::StatusOr<std::vector<SearchHit>> hits = co_await FindHits(request, deadline, &page);
+    if (!hits.ok()) co_return hits.status();
+    const absl::StatusOr<size_t> fitting = co_await (this->*read)(&request, &*hits, deadline, &page);
+    if (!fitting.ok()) co_return fitting.status();
+    if (*fitting == hits->size()) co_return page;
+    request.limit = *fitting;  // only a search with that limit gives the right cursor
+  }
 }
 
 Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest request, Deadline deadline,
@@ -72,41 +77,46 @@ Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest re
   co_return MergeSearchAnswers(answers, request.limit, &page);
 }
 
-Task<absl::Status> Searcher::ReadHits(const SearchRequest* request, std::vector<SearchHit> hits,
-                                      Deadline deadline, SearchPage* page) {
-  const bool of_accounts = request->collection == Collection::kAccounts;
+Task<absl::StatusOr<size_t>> Searcher::ReadAccounts(const SearchRequest* request,
+                                                    const std::vector<SearchHit>* hits, Deadline deadline,
+                                                    SearchPage* page) {
   std::map<std::string, AccountRead> accounts;
-  std::map<std::string, TransferRead> transactions;
   JoinAll all(node_.tasks(), *node_.ports().executor);
-  for (const SearchHit& hit : hits) {
-    LedgerKey key = KeyOfDocument(request->ledger, hit.id);
-    if (accounts.contains(hit.id) || transactions.contains(hit.id)) continue;
-    if (of_accounts) {
-      all.Spawn(Into(parts_.reader.ReadAccount(std::move(key), ReadMode::kSnapshot, LogTime{}, deadline),
-                     &accounts[hit.id]));
-    } else {
-      all.Spawn(Into(parts_.follow_ups.ReadTransaction(std::move(key), {}, deadline), &transactions[hit.id]));
-    }
+  for (const SearchHit& hit : *hits) {
+    if (accounts.contains(hit.id)) continue;
+    all.Spawn(Into(parts_.reader.ReadAccount(KeyOfDocument(request->ledger, hit.id), ReadMode::kSnapshot,
+                                             LogTime{}, deadline),
+                   &accounts[hit.id]));
   }
   absl::Status failure = co_await all.Done();
   if (!failure.ok()) co_return failure;
-  for (const SearchHit& hit : hits) {
-    if (of_accounts) {
-      const std::optional<Account>& account = accounts[hit.id].account;
-      if (account.has_value() && account->version == hit.part)
-        page->accounts.push_back({{request->ledger, hit.id}, *account});
-      continue;
-    }
-    const TransferRead& read = transactions[hit.id];
+  for (const SearchHit& hit : *hits) {
+    const std::optional<Account>& account = accounts[hit.id].account;
+    if (account.has_value() && account->version == hit.part)
+      page->accounts.push_back({{request->ledger, hit.id}, *account});
+  }
+  co_return hits->size();
+}
+
+Task<absl::StatusOr<size_t>> Searcher::ReadTransfers(const SearchRequest* request,
+                                                     const std::vector<SearchHit>* hits, Deadline deadline,
+                                                     SearchPage* page) {
+  std::vector<LedgerKey> keys;
+  for (const SearchHit& hit : *hits) keys.push_back(KeyOfDocument(request->ledger, hit.id));
+  const auto reads = co_await ReadListed(parts_.follow_ups, std::move(keys), deadline);
+  if (!reads.ok()) co_return reads.status();
+  for (size_t i = 0; i < reads->size(); ++i) {
+    const SearchHit& hit = (*hits)[i];
+    TransferRead& read = *(*reads)[i];
     if (hit.part >= read.transaction.transfers.size())
       co_return absl::DataLossError("an index refers to a transfer that does not exist");
     if (request->status.has_value() && ListedStatus(read, hit.part) != request->status) continue;
-    TransferRead& listed = page->transfers.emplace_back(read, hit.part).of;
+    page->transfers.emplace_back((*reads)[i], hit.part);
     // One from before the ledger kept figures.
-    if (request->collection == Collection::kRefused && !listed.result.figures.any())
-      listed.result.figures.Edit().at = hit.at;
+    if (request->collection == Collection::kRefused && !read.result.figures.any())
+      read.result.figures.Edit().at = hit.at;
   }
-  co_return absl::OkStatus();
+  co_return reads->size();
 }
 
 Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest request,

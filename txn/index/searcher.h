@@ -43,8 +43,11 @@ class Searcher {
  private:
   Task<absl::StatusOr<SearchAnswer>> SearchIn(const absl::StatusOr<IndexView>* view,
                                               const SearchQuestion* question, Deadline deadline);
-  Task<absl::Status> ReadHits(const SearchRequest* request, std::vector<SearchHit> hits, Deadline deadline,
-                              SearchPage* page);
+  /// Both return how many of the hits fit in a page.
+  Task<absl::StatusOr<size_t>> ReadAccounts(const SearchRequest* request, const std::vector<SearchHit>* hits,
+                                            Deadline deadline, SearchPage* page);
+  Task<absl::StatusOr<size_t>> ReadTransfers(const SearchRequest* request, const std::vector<SearchHit>* hits,
+                                             Deadline deadline, SearchPage* page);
 
   NodeContext& node_;
   Parts parts_;

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/async/join.h"
 #include "base/mark.h"
 #include "base/status/cause.h"
 #include "ledger/order_terms.h"
@@ -195,27 +194,23 @@ Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const 
 Task<absl::StatusOr<std::vector<TransferRead>>> OrderReader::ReadAll(std::string ledger,
                                                                      std::vector<std::string> ids,
                                                                      Deadline deadline) {
-  std::vector<TransferRead> reads(ids.size());
-  for (size_t first = 0; first < ids.size(); first += limits::kBegunPerTurn) {
-    JoinAll all(node_.tasks(), *node_.ports().executor);
-    for (size_t i = first; i < std::min(ids.size(), first + limits::kBegunPerTurn); ++i)
-      all.Spawn(ReadInto({ledger, ids[i]}, deadline, &reads[i]));
-    const absl::Status failure = co_await all.Done();
-    if (!failure.ok()) co_return failure;
-  }
+  std::vector<LedgerKey> keys;
+  keys.reserve(ids.size());
+  for (std::string& id : ids) keys.push_back({ledger, std::move(id)});
+  absl::StatusOr<std::vector<TransferRead>> all =
+      co_await follow_ups_.ReadMany(std::move(keys), 8 * limits::kListPageBytesMax, deadline);
+  if (!all.ok()) co_return all.status();
+  if (all->size() < ids.size())
+    co_return absl::InvalidArgumentError(
+        "the transactions that follow up those of this request are too large to read at once");
+  std::vector<TransferRead> reads = *std::move(all);
   // Each of them is known to be decided.
-  if (std::ranges::any_of(
-          reads, [](const TransferRead& read) { return read.result.state == TransactionState::kInDoubt; }))
+  if (std::ranges::any_of(reads, [](const TransferRead& read) {
+        return read.result.state == TransactionState::kInDoubt || read.transaction.id.empty();
+      }))
     co_return absl::UnavailableError("the outcome of a related transaction could not be read");
   SortByCommit(&reads);
   co_return reads;
-}
-
-Task<absl::Status> OrderReader::ReadInto(LedgerKey key, Deadline deadline, TransferRead* read) {
-  absl::StatusOr<TransferRead> one = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
-  if (!one.ok()) co_return one.status();
-  *read = *std::move(one);
-  co_return absl::OkStatus();
 }
 
 }  // namespace paxledger

@@ -37,7 +37,6 @@ class OrderReader {
   /// In the order of their commits.
   Task<absl::StatusOr<std::vector<TransferRead>>> ReadAll(std::string ledger, std::vector<std::string> ids,
                                                           Deadline deadline);
-  Task<absl::Status> ReadInto(LedgerKey key, Deadline deadline, TransferRead* read);
 
   NodeContext& node_;
   FollowUps& follow_ups_;

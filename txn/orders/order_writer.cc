@@ -19,7 +19,6 @@
 namespace paxledger {
 namespace {
 
-constexpr int64_t kOrderExpiryUs = 5'000'000;
 constexpr absl::Duration kDryRunPause = absl::Milliseconds(20);
 
 bool HasOutcome(const TransactionResult& result) {
@@ -207,7 +206,7 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   if (!dating.ok()) co_return BeforeSending(dating.status());
   absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
   if (!expansion.ok()) co_return expansion;
-  if (const absl::Status fits = CheckSize(expansion->transaction); !fits.ok()) co_return fits;
+  if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
   if (request.ceiling.has_value() && !expansion->decline.any() &&
       !IsWithin(AmountsMovedBy(expansion->transaction, state->order), *request.ceiling))
     co_return absl::AbortedError(
@@ -296,7 +295,7 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, 
   const absl::Status read = co_await ReadSources(request.transaction.ledger, &balances, deadline);
   if (!read.ok()) co_return read;
   Expansion expansion = ExpandSources(request, balances, shard, node_.level());
-  if (const absl::Status fits = CheckSize(expansion.transaction); !fits.ok()) co_return fits;
+  if (const absl::Status fits = CheckSize(expansion.transaction, node_.level()); !fits.ok()) co_return fits;
   expansion.after = after;
   co_return expansion;
 }
@@ -343,16 +342,7 @@ Task<FollowUpResult> OrderWriter::AsRecorded(FollowUpResult sent, Deadline deadl
   co_return sent;
 }
 
-void OrderWriter::Expire(ShardId shard, int64_t delay_us) {
-  if (node_.timers_paused()) return;
-  for (const auto& [hold, row] :
-       expiry_scans_[shard].Next(node_.machine(shard), LogTime{node_.wall_us() - delay_us})) {
-    LedgerKey order{hold.ledger, std::string(TransactionPart(hold.id))};
-    if (row.as_one && expiring_.insert(order).second) node_.tasks().Spawn(ExpireOrder(std::move(order)));
-  }
-}
-
-Task<void> OrderWriter::ExpireOrder(LedgerKey order) {
+Task<absl::StatusOr<FollowUpResult>> OrderWriter::Expire(const LedgerKey& order, Deadline deadline) {
   Mark("order.expired");
   FollowUpRequest request;
   request.ledger = order.ledger;
@@ -361,12 +351,8 @@ Task<void> OrderWriter::ExpireOrder(LedgerKey order) {
   request.kind = TransferKind::kExpire;
   request.level = node_.level();
   request.id = "!" + order.id;  // no client can name it, and every node sends the same request
-  const Deadline deadline{node_.now_us() + kOrderExpiryUs};
   const Expander expand = [this, request, deadline] { return ExpandFollowUp(request, LogTime{}, deadline); };
-  const absl::StatusOr<FollowUpResult> done = co_await Send(expand, Effect::kReal, deadline);
-  if (done.ok() && done->result.state == TransactionState::kCommitted && !done->result.replayed)
-    expired_.Add(done->transaction.transfers.size());
-  expiring_.erase(order);
+  return Send(expand, Effect::kReal, deadline);
 }
 
 }  // namespace paxledger

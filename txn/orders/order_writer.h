@@ -2,14 +2,12 @@
 
 #include <optional>
 
-#include "absl/container/flat_hash_set.h"
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "txn/orders/order_reader.h"
 #include "txn/read/reader.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
-#include "txn/write/expiry_scan.h"
 #include "txn/write/follow_ups.h"
 
 namespace paxledger {
@@ -27,8 +25,7 @@ class OrderWriter {
     Reader& accounts;
     OrderReader& orders;
   };
-  OrderWriter(NodeContext& node, Parts parts)
-      : node_(node), parts_(parts), expired_(node.counter("paxledger_holds_expired_total")) {}
+  OrderWriter(NodeContext& node, Parts parts) : node_(node), parts_(parts) {}
 
   /// See PaymentService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
@@ -37,8 +34,8 @@ class OrderWriter {
   Task<absl::StatusOr<FollowUpPreview>> Preview(FollowUpRequest request, Deadline deadline);
   /// See PaymentService::DrawFromSources.
   Task<absl::StatusOr<FollowUpResult>> Draw(SourcedRequest request, LogTime after, Deadline deadline);
-  /// Ends the transactions that are held as one, have a debit account on the shard, and expired at least `delay_us` ago.
-  void Expire(ShardId shard, int64_t delay_us);
+  /// Ends a transaction that is held as one, and has timed out.
+  Task<absl::StatusOr<FollowUpResult>> Expire(const LedgerKey& order, Deadline deadline);
 
  private:
   Task<absl::StatusOr<FollowUpResult>> FollowUpOrder(FollowUpRequest request, Effect effect, LogTime after,
@@ -59,13 +56,9 @@ class OrderWriter {
   Task<absl::StatusOr<FollowUpResult>> Send(Expander expand, Effect effect, Deadline deadline);
   /// Replaces the transfers of `sent` with those that its outcome is about.
   Task<FollowUpResult> AsRecorded(FollowUpResult sent, Deadline deadline);
-  Task<void> ExpireOrder(LedgerKey order);
 
   NodeContext& node_;
   Parts parts_;
-  std::map<ShardId, ExpiryScan> expiry_scans_;
-  absl::flat_hash_set<LedgerKey> expiring_;  // being ended by this node
-  Counter& expired_;
 };
 
 }  // namespace paxledger

@@ -39,18 +39,16 @@ void Originals::Collect(FollowUpResult& result, std::vector<Wanted>* wanted) {
   Collect(result.transaction, result.originals, wanted);
 }
 
-void Originals::Collect(ListedTransfer& listed, std::vector<Wanted>* wanted) { Collect(listed.of, wanted); }
-
 void Originals::Collect(TransferPage& page, std::vector<Wanted>* wanted) {
-  for (ListedTransfer& listed : page.transfers) Collect(listed, wanted);
+  for (TransferRead* read : TransactionsOf(page.transfers)) Collect(*read, wanted);
 }
 
 void Originals::Collect(SearchPage& page, std::vector<Wanted>* wanted) {
-  for (ListedTransfer& listed : page.transfers) Collect(listed, wanted);
+  for (TransferRead* read : TransactionsOf(page.transfers)) Collect(*read, wanted);
 }
 
-void Originals::Collect(RelatedPage& page, std::vector<Wanted>* wanted) {
-  for (TransferRead& read : page.transactions) Collect(read, wanted);
+void Originals::Collect(std::vector<TransferRead>& reads, std::vector<Wanted>* wanted) {
+  for (TransferRead& read : reads) Collect(read, wanted);
 }
 
 void Originals::Collect(EventsPage& page, std::vector<Wanted>* wanted) {

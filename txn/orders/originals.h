@@ -47,10 +47,10 @@ class Originals {
                       std::vector<Wanted>* wanted);
   static void Collect(TransferRead& read, std::vector<Wanted>* wanted);
   static void Collect(FollowUpResult& result, std::vector<Wanted>* wanted);
-  static void Collect(ListedTransfer& listed, std::vector<Wanted>* wanted);
   static void Collect(TransferPage& page, std::vector<Wanted>* wanted);
   static void Collect(SearchPage& page, std::vector<Wanted>* wanted);
-  static void Collect(RelatedPage& page, std::vector<Wanted>* wanted);
+  static void Collect(std::vector<TransferRead>& reads, std::vector<Wanted>* wanted);
+  static void Collect(RelatedPage& page, std::vector<Wanted>* wanted) { Collect(page.transactions, wanted); }
   static void Collect(EventsPage& page, std::vector<Wanted>* wanted);
   static void Collect(StatementPage& page, std::vector<Wanted>* wanted);
   static void Collect(DayLinesPage& lines, std::vector<Wanted>* wanted) { Collect(lines.page, wanted); }

@@ -13,6 +13,7 @@
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/tables/closed_period.h"
+#include "txn/write/sandbox_names.h"
 
 namespace paxledger {
 namespace {
@@ -22,8 +23,6 @@ constexpr size_t kReadAheadMax = 64;
 constexpr size_t kEventsPerTurn = 16;
 // Of one shard, where all that was read is of other ledgers, which may go on for as long as these are busy.
 constexpr size_t kSkippedReadsMax = 1000;
-// How often outboxes on other nodes are looked at while somebody waits.
-constexpr int64_t kRemoteLookUs = 200'000;
 // Of spans, on one shard.
 constexpr size_t kReadAtOnce = 256;
 constexpr size_t kLookedAtMax = 2048;
@@ -37,7 +36,7 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 Deadline Soon(NodeContext& node) { return Deadline{node.now_us() + limits::kRequestTimeoutDefaultUs}; }
 
 std::vector<ShardId> ShardsThatTell(std::string_view ledger, const EventFilter& filter, uint32_t shards) {
-  std::vector<ShardId> telling = ShardsOfLedger(ledger, shards);
+  std::vector<ShardId> telling = ShardsOfLedger(filter.ledgers.empty() ? ledger : "", shards);
   const ShardId of_records = ShardOfAccount(kBookOfPeriods, "", shards);  // also of kBookOfAccess
   if ((filter.Has(EventType::kPeriodClosed) || filter.HasApprovals()) &&
       std::ranges::find(telling, of_records) == telling.end())
@@ -83,12 +82,6 @@ std::vector<CommittedEvent> InOrder(std::vector<OutboxPage>* parts, LogTime unti
   return events;
 }
 
-size_t RoughBytes(const Transaction& transaction) {
-  size_t bytes = 256;
-  for (const Transfer& transfer : transaction.transfers) bytes += 512 + transfer.metadata.size();
-  return bytes;
-}
-
 QueuePosition Behind(QueuePosition at) { return {at.batch, at.item + 1}; }
 
 /// Moves a position that has no event after it past the archived entries. Otherwise a reader that is up to date would need the archive to
@@ -99,15 +92,28 @@ QueuePosition PastArchive(ShardMachine& machine, QueuePosition from) {
   return std::max(from, QueuePosition{Next(archived), 0});
 }
 
+/// Empty if the question is about several ledgers.
+std::string OnlyLedger(const OutboxQuestion& question) {
+  return question.filter.ledgers.empty() ? question.ledger : "";
+}
+
+bool IsAbout(const OutboxQuestion& question, std::string_view ledger) {
+  if (question.filter.ledgers.empty()) return ledger == question.ledger;
+  if (ledger.starts_with('!') || IsSandboxName(ledger) != IsSandboxName(question.ledger)) return false;
+  return std::ranges::any_of(question.filter.ledgers, [name = ClientsName(ledger)](std::string_view pattern) {
+    return pattern.ends_with('*') ? name.starts_with(pattern.substr(0, pattern.size() - 1)) : name == pattern;
+  });
+}
+
 /// Whether it needs the body to say more.
 bool MayBeWanted(const OutboxEvent& event, const OutboxQuestion& question) {
-  if (event.ledger != question.ledger) return false;
+  if (!IsAbout(question, event.ledger)) return false;
   if (!event.notice.any()) return true;
   const Notice& notice = *event.notice;
   if (!question.filter.Has(notice.type)) return false;
   if (question.filter.account.empty() || notice.type == EventType::kRefused) return true;
   std::string key;
-  AppendLedgerKey(&key, question.ledger, question.filter.account);
+  AppendLedgerKey(&key, event.ledger, question.filter.account);
   return notice.debit_account == key || notice.credit_account == key;
 }
 
@@ -121,13 +127,6 @@ bool IsWanted(const OutboxEvent& event, const TransactionView& body, const Event
 
 }  // namespace
 
-bool EventReader::AnythingHereAfter(const std::vector<QueuePosition>& positions) {
-  for (ShardId shard : node_.HostedShards()) {
-    if (positions[shard.value] < node_.machine(shard).outbox().tail()) return true;
-  }
-  return false;
-}
-
 Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
   if (request.owed_after.has_value()) co_return Owe(*request.owed_after);
   if (const std::optional<EventSpan> span = request.span; span.has_value()) {
@@ -137,21 +136,20 @@ Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
   bool positions = request.start == EventsRequest::Start::kPositions;
   if (positions && request.from.size() != node_.shards())
     co_return absl::InvalidArgumentError("there must be a position for each shard");
-  Wakeup wakeup(node_.wakes());
-  VoteBoard::EntryWatch watch(node_.board(), wakeup);
+  std::optional<FeedWatch::Waiter> waiter;
+  if (!request.wait.Passed(node_.now_us())) waiter.emplace(watch_, request.ledger);
   while (true) {
     absl::StatusOr<EventsPage> page = co_await Merge(request);
-    if (!page.ok() || !page->events.empty() || request.wait.Passed(node_.now_us())) co_return page;
+    if (!page.ok() || !page->events.empty() || !waiter.has_value() || request.wait.Passed(node_.now_us()) ||
+        watch_.has_ended())
+      co_return page;
     // What was there is of other ledgers.
     request.start = EventsRequest::Start::kPositions;
     request.from = page->next;
-    bool all_here = node_.HostedShards().size() == node_.shards();
-    int64_t until_us = request.wait.monotonic_us;
-    if (!all_here) until_us = std::min(until_us, node_.now_us() + kRemoteLookUs);
-    while (!AnythingHereAfter(request.from) && node_.now_us() < until_us) {
-      bool applied = co_await wakeup.Wait(until_us);
-      (void)applied;
-    }
+    if (page->has_more) continue;
+    co_await waiter->Wait(request.wait);
+    // The event may be of a later generation, whose name only the caller can find.
+    if (IsSandboxName(request.ledger)) waiter.reset();
   }
 }
 
@@ -195,6 +193,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
         std::min(
             outbox.tail(),
             QueuePosition{Next(node_.machine(question.shard).PositionBefore(question.ledger).index), 0}));
+  page.next = outbox.Skip(question.ledger, page.next);
   if (page.next == outbox.tail()) co_return page;
   const auto read = [&] { return outbox.Read(page.next, question.limit); };
   absl::StatusOr<std::vector<OutboxEvent>> events =
@@ -221,6 +220,7 @@ Task<absl::StatusOr<size_t>> EventReader::Tell(const OutboxEvent* event, const O
                                                BodyReader* bodies, OutboxPage* page) {
   CommittedEvent told{question->shard, event->at, event->committed_at, {},
                       event->moved,    {},        event->notice,       event->ordered_at};
+  if (!question->filter.ledgers.empty()) told.ledger = event->ledger;
   if (event->body_at == LogIndex{}) {
     page->events.push_back(std::move(told));
     co_return size_t{0};
@@ -244,7 +244,7 @@ Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahea
   bool first = ahead->next.batch == LogIndex{0};
   for (size_t skipped = 0; ahead->empty() && !ahead->over; ++skipped) {
     if (skipped > 0) co_await LetOthersRun(*node_.ports().executor);
-    size_t even_part = 2 * request->limit / node_.shards();
+    size_t even_part = 2 * request->limit / ShardsOfLedger(request->ledger, node_.shards()).size();
     OutboxQuestion question;
     question.shard = ahead->shard;
     question.ledger = request->ledger;
@@ -283,8 +283,10 @@ Task<absl::StatusOr<EventsPage>> EventReader::Merge(EventsRequest request) {
   while (true) {
     Ahead* earliest = nullptr;
     for (Ahead& ahead : shards) {
-      absl::Status refilled = co_await Refill(&request, &ahead, &page);
-      if (!refilled.ok()) co_return refilled;
+      if (ahead.empty() && !ahead.over) {
+        absl::Status refilled = co_await Refill(&request, &ahead, &page);
+        if (!refilled.ok()) co_return refilled;
+      }
       if (ahead.empty()) continue;
       bool first = earliest == nullptr ||
                    ahead.events[ahead.taken].committed_at < earliest->events[earliest->taken].committed_at;
@@ -335,6 +337,8 @@ Task<void> EventReader::Complete(std::vector<CommittedEvent>* events) {
 
 EventsPage EventReader::Owe(LogTime after) {
   EventsPage page;
+  page.skips_others =
+      IsActive(Feature::kTenants, node_.level()) && node_.options().events_kept_for_tests == 0;
   for (ShardId shard : node_.HostedShards()) {
     node_.machine(shard).OweEventsAfter(after);
     page.kept_percent = std::max(page.kept_percent, node_.machine(shard).outbox().kept_percent());
@@ -381,7 +385,13 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
     if (MovesSpanEnd(shards[i], request, span, parts[i])) latest = std::max(latest, parts[i].until);
     if (parts[i].cut) question.until = std::min(question.until, parts[i].until);
   }
+  page.latest = latest;
   question.until = std::min(question.until, latest);
+  // Rule 19: the time of one ledger must not raise the shards of all others.
+  if (!request.filter.ledgers.empty() && node_.IsAhead(question.until)) {
+    question.until = LogTime{node_.wall_us()};
+    page.has_more = false;
+  }
   if (page.gone_until != LogTime{} || question.until <= span.after) co_return page;
   question.step = OutboxQuestion::Step::kTake;
   question.limit = static_cast<uint32_t>(kReadAtOnce);
@@ -402,7 +412,7 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
 // Rule 19: a time that is ahead raises the ledger's shards only if it is the time of an event on one of them, or they are ahead already.
 bool EventReader::MovesSpanEnd(ShardId shard, const EventsRequest& request, const EventSpan& span,
                                const OutboxPage& look) {
-  if (!node_.IsAhead(look.until)) return true;
+  if (!node_.IsAhead(look.until) || !request.filter.ledgers.empty()) return true;
   return look.passed < kLookedAtMax &&
          (node_.IsAhead(span.after) || HoldsLedger(shard, request, node_.shards()));
 }
@@ -483,6 +493,9 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
   size_t looked = 0;
   LogTime seen = question.after;
   for (QueuePosition from = page.from; from < outbox.tail() && !page.cut;) {
+    from = outbox.Skip(OnlyLedger(question), from);
+    if (wanted == 0) page.next = from;
+    if (from == outbox.tail()) break;
     const absl::StatusOr<Outbox::TimedEvents> read = outbox.ReadTimed(from, kReadAtOnce);
     if (!read.ok()) return read.status();
     if (read->events.empty()) break;
@@ -513,10 +526,10 @@ Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* quest
     absl::Status raised = co_await node_.RaiseClock(shard, question->until, deadline);
     if (!raised.ok()) co_return raised;
   }
-  const LogTime closed = node_.machine(shard).OutboxClosedUntil(question->ledger);
+  const LogTime closed = node_.machine(shard).OutboxClosedUntil(OnlyLedger(*question));
   if (closed >= question->until || closed.value + kLeftToGatewayUs > node_.wall_us()) co_return closed;
   // Its gateway may be dead, and recovery would wait for its deadline.
-  std::vector<InDoubt> doubts = node_.machine(shard).DoubtsAtHome(question->ledger);
+  std::vector<InDoubt> doubts = node_.machine(shard).DoubtsAtHome(OnlyLedger(*question));
   std::erase_if(doubts, [&](const InDoubt& doubt) {
     return doubt.vote.kind != VoteKind::kPrepared || doubt.vote.at > question->until;
   });
@@ -524,7 +537,7 @@ Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* quest
       co_await settler_.FinishDecided(shard, std::move(doubts), Deadline{node_.now_us() + kLeftToGatewayUs});
   (void)finished;  // the span ends before what is left
   if (!node_.Hosts(shard)) co_return MovedAway();
-  co_return node_.machine(shard).OutboxClosedUntil(question->ledger);
+  co_return node_.machine(shard).OutboxClosedUntil(OnlyLedger(*question));
 }
 
 Task<absl::StatusOr<OutboxPage>> EventReader::TakeNoticesHere(OutboxQuestion question, Deadline deadline) {
@@ -559,8 +572,9 @@ Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, 
   page.from = page.next = question.from;
   page.until = std::min(*closed, question.until);
   const Outbox& outbox = node_.machine(question.shard).outbox();
-  if (page.until <= question.after || page.from >= outbox.tail()) co_return page;
-  const auto read_timed = [&] { return outbox.ReadTimed(page.from, question.limit); };
+  page.next = outbox.Skip(OnlyLedger(question), page.from);
+  if (page.until <= question.after || page.next >= outbox.tail()) co_return page;
+  const auto read_timed = [&] { return outbox.ReadTimed(page.next, question.limit); };
   const absl::StatusOr<Outbox::TimedEvents> read =
       co_await node_.history().Read(question.shard, deadline, read_timed);
   if (!read.ok()) co_return read.status();

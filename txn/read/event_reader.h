@@ -10,6 +10,7 @@
 #include "txn/context/event_requests.h"
 #include "txn/context/node_context.h"
 #include "txn/context/node_messages.h"
+#include "txn/read/feed_watch.h"
 #include "txn/write/body_reader.h"
 #include "txn/write/settler.h"
 
@@ -23,6 +24,7 @@ class EventReader {
 
   /// See HistoryService::ReadEvents.
   Task<absl::StatusOr<EventsPage>> Read(EventsRequest request);
+  void EndWaits() { watch_.End(); }
   /// Of the outbox of one shard, which is hosted here; its events without participants and with those assets
   /// only that the client named.
   /// Errors: kOutOfRange, kUnavailable
@@ -40,7 +42,6 @@ class EventReader {
     bool empty() const { return taken == events.size(); }
   };
 
-  bool AnythingHereAfter(const std::vector<QueuePosition>& positions);
   Task<absl::StatusOr<EventsPage>> Merge(EventsRequest request);
   /// Reads on where everything was taken; says in `page` where the first reading began.
   Task<absl::Status> Refill(const EventsRequest* request, Ahead* ahead, EventsPage* page);
@@ -75,6 +76,7 @@ class EventReader {
 
   NodeContext& node_;
   Settler& settler_;
+  FeedWatch watch_{node_};
 };
 
 }  // namespace paxledger

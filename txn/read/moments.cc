@@ -89,13 +89,13 @@ Task<absl::Status> CloseShards(NodeContext& node, std::vector<ShardId> shards, S
   co_return closed.status();
 }
 
-Task<absl::StatusOr<TrialBalance>> CloseMoment(NodeContext& node, std::string ledger,
+Task<absl::StatusOr<TrialBalance>> CloseMoment(NodeContext& node, std::string ledger, ClosedShards which,
                                                std::optional<LogTime> at, Deadline deadline) {
-  const absl::StatusOr<SnapshotTime> time =
-      co_await ChooseSnapshotTime(node, ledger, AllShards(node), at, deadline);
-  if (!time.ok()) co_return time.status();
   std::vector<ShardId> shards =
-      node.IsAhead(time->at) ? ShardsOfLedger(ledger, node.shards()) : AllShards(node);
+      which == ClosedShards::kAll ? AllShards(node) : ShardsOfLedger(ledger, node.shards());
+  const absl::StatusOr<SnapshotTime> time = co_await ChooseSnapshotTime(node, ledger, shards, at, deadline);
+  if (!time.ok()) co_return time.status();
+  if (node.IsAhead(time->at)) shards = ShardsOfLedger(ledger, node.shards());
   const absl::Status closed = co_await CloseShards(node, std::move(shards), *time, deadline);
   if (!closed.ok()) co_return closed;
   co_return TrialBalance{time->at, {}};

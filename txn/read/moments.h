@@ -33,8 +33,9 @@ Task<absl::StatusOr<SnapshotTime>> ChooseSnapshotTime(NodeContext& node, std::st
 Task<absl::Status> CloseShards(NodeContext& node, std::vector<ShardId> shards, SnapshotTime time,
                                Deadline deadline);
 
-/// See HistoryService::ReadMoment.
-Task<absl::StatusOr<TrialBalance>> CloseMoment(NodeContext& node, std::string ledger,
+/// See HistoryService::ReadMoment and ReadFeedStart.
+enum class ClosedShards : uint8_t { kOfLedger, kAll };
+Task<absl::StatusOr<TrialBalance>> CloseMoment(NodeContext& node, std::string ledger, ClosedShards which,
                                                std::optional<LogTime> at, Deadline deadline);
 
 /// See HistoryService::AwaitTime.

@@ -102,9 +102,9 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     absl::StatusOr<const TransactionView*> body = bodies.Read(line.body_at, line.command);
     if (absl::IsUnavailable(body.status()) || absl::IsDataLoss(body.status())) {
       // The bodies of a quiet account lie in different blocks of the archive, which can be fetched at the same time.
-      constexpr size_t kBodiesAhead = 16;
-      for (size_t i = page->lines.size(); i < std::min(lines.size(), page->lines.size() + kBodiesAhead); ++i)
-        node_.history().PrefetchEntry(shard, lines[i].body_at);
+      std::vector<LogIndex> ahead;
+      for (size_t i = page->lines.size(); i < lines.size(); ++i) ahead.push_back(lines[i].body_at);
+      co_await node_.history().FetchAhead(shard, Series::kJournal, std::move(ahead), deadline);
       absl::Status fetched = co_await bodies.Fetch(line.body_at, deadline);
       if (!fetched.ok()) co_return fetched;
       body = bodies.Read(line.body_at, line.command);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/text/fields.h"
 #include "ledger/order_terms.h"
 #include "txn/shard/placement.h"
 
@@ -26,6 +28,14 @@ bool Fits(const TransferListRequest& request, const TransferRead& of, size_t i) 
          (request.code.empty() || transfer.code == request.code) &&
          (request.reference.empty() || transfer.reference == request.reference) &&
          (!request.status.has_value() || ListedStatus(of, i) == *request.status);
+}
+
+/// Unused standby legs are left out, so a leg can come earlier than its id says.
+size_t NumberOfLeg(const Transaction& transaction, const std::string& id) {
+  size_t n =
+      std::min<size_t>(ParseUint64(id.substr(id.find('~') + 1)).value_or(0), transaction.transfers.size());
+  while (n > 0 && (n == transaction.transfers.size() || LegId(transaction, n) != id)) --n;
+  return n;
 }
 
 bool OnlyOpenHolds(const TransferListRequest& request) {
@@ -60,20 +70,19 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   for (const LineKey& place : found->places)
     transactions.push_back(
         {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)});
-  absl::StatusOr<std::vector<TransferRead>> reads = co_await ReadAll(std::move(transactions), deadline);
+  const auto reads = co_await ReadListed(follow_ups_, std::move(transactions), deadline);
   if (!reads.ok()) co_return reads.status();
   TransferPage page;
-  page.has_more = found->has_more;
+  page.has_more = found->has_more || reads->size() < found->places.size();
+  found->places.resize(reads->size());
   if (!found->places.empty()) page.next = found->places.back();
   for (size_t i = 0; i < found->places.size(); ++i) {
-    TransferRead& read = (*reads)[i];
+    const TransferRead& read = *(*reads)[i];
     // Before level 7 the line may be of another ledger's transaction that has the same id.
     if (by_account && read.result.committed_at != found->places[i].committed_at) continue;
-    size_t transfer = found->places[i].transfer;
-    for (size_t n = 0; holds && n < read.transaction.transfers.size(); ++n) {
-      if (LegId(read.transaction, n) == found->places[i].transaction) transfer = n;
-    }
-    if (Fits(request, read, transfer)) page.transfers.push_back({std::move(read), transfer});
+    const size_t transfer =
+        holds ? NumberOfLeg(read.transaction, found->places[i].transaction) : found->places[i].transfer;
+    if (Fits(request, read, transfer)) page.transfers.push_back({(*reads)[i], transfer});
   }
   co_return page;
 }
@@ -99,7 +108,14 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnShards(Transfe
   question.range.limit = request.limit + 1;
   std::vector<LookupAnswer> answers(node_.shards());
   JoinAll all(node_.tasks(), *node_.ports().executor);
-  for (ShardId& shard = question.shard; shard.value < node_.shards(); ++shard.value)
+  uint32_t end = node_.shards();
+  if (OnlyOpenHolds(request) && !request.account.empty() && IsActive(Feature::kTenants, node_.level())) {
+    question.range.kind = LookupKind::kOpenHoldsOfAccount;
+    question.range.value = request.account;
+    question.shard = ShardOfAccount(request.ledger, request.account, node_.shards());
+    end = question.shard.value + 1;
+  }
+  for (ShardId& shard = question.shard; shard.value < end; ++shard.value)
     all.Spawn(AskShard(node_, shard, question, deadline, &answers[shard.value]));
   absl::Status failure = co_await all.Done();
   if (!failure.ok()) co_return failure;
@@ -155,23 +171,22 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(Transf
 
 // --- what they are --------------------------------------------------------------------------------------------------
 
-Task<absl::Status> TransferLister::ReadOne(LedgerKey key, Deadline deadline, TransferRead* read) {
-  absl::StatusOr<TransferRead> one = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
-  // Before level 7 a line does not say which ledger its transaction is of.
-  if (absl::IsNotFound(one.status())) co_return absl::OkStatus();
-  if (!one.ok()) co_return one.status();
-  *read = *std::move(one);
-  co_return absl::OkStatus();
-}
-
-Task<absl::StatusOr<std::vector<TransferRead>>> TransferLister::ReadAll(std::vector<LedgerKey> transactions,
-                                                                        Deadline deadline) {
-  std::vector<TransferRead> reads(transactions.size());
-  JoinAll all(node_.tasks(), *node_.ports().executor);
-  for (size_t i = 0; i < transactions.size(); ++i) all.Spawn(ReadOne(transactions[i], deadline, &reads[i]));
-  absl::Status failure = co_await all.Done();
-  if (!failure.ok()) co_return failure;
-  co_return reads;
+Task<absl::StatusOr<std::vector<std::shared_ptr<TransferRead>>>> ReadListed(FollowUps& reader,
+                                                                            std::vector<LedgerKey> keys,
+                                                                            Deadline deadline) {
+  std::map<LedgerKey, size_t> numbers;
+  std::vector<LedgerKey> distinct;
+  for (const LedgerKey& key : keys) {
+    if (numbers.try_emplace(key, distinct.size()).second) distinct.push_back(key);
+  }
+  absl::StatusOr<std::vector<TransferRead>> reads =
+      co_await reader.ReadMany(std::move(distinct), limits::kListPageBytesMax, deadline);
+  if (!reads.ok()) co_return reads.status();
+  const auto all = std::make_shared<std::vector<TransferRead>>(*std::move(reads));
+  std::vector<std::shared_ptr<TransferRead>> listed;
+  for (size_t i = 0; i < keys.size() && numbers[keys[i]] < all->size(); ++i)
+    listed.emplace_back(all, &(*all)[numbers[keys[i]]]);
+  co_return listed;
 }
 
 }  // namespace paxledger

@@ -20,6 +20,11 @@ namespace paxledger {
 /// Of a committed transfer, as lists are filtered by it: one that nobody followed up is posted, and so is one that was refunded.
 FollowUpStatus ListedStatus(const TransferRead& read, size_t transfer);
 
+/// The transaction of each key, shared where keys repeat. It ends early at limits::kListPageBytesMax.
+Task<absl::StatusOr<std::vector<std::shared_ptr<TransferRead>>>> ReadListed(FollowUps& reader,
+                                                                            std::vector<LedgerKey> keys,
+                                                                            Deadline deadline);
+
 /// Lists transfers by account, code, reference or status: the narrowest of these says where to look, and what is found is read and
 /// held against all of them.
 /// Threads: the node's strand.
@@ -42,9 +47,6 @@ class TransferLister {
   };
   Task<absl::StatusOr<Found>> FindOnShards(TransferListRequest request, Deadline deadline);
   Task<absl::StatusOr<Found>> FindOnAccount(TransferListRequest request, Deadline deadline);
-  Task<absl::Status> ReadOne(LedgerKey key, Deadline deadline, TransferRead* read);
-  Task<absl::StatusOr<std::vector<TransferRead>>> ReadAll(std::vector<LedgerKey> transactions,
-                                                          Deadline deadline);
 
   NodeContext& node_;
   Settler& settler_;

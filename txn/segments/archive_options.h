@@ -10,6 +10,7 @@
 namespace paxledger {
 
 class ArchiveWorkers;
+class DiskBlockCache;
 
 /// The secrets that encrypt segments, 32 bytes each. The first is used for new segments.
 using ArchiveKeys = std::vector<std::string>;
@@ -30,6 +31,7 @@ struct ArchiveOptions {
   std::optional<int64_t> keep_local_us = std::nullopt;  // instead of the cluster's setting
   /// How often the scrubber looks for segments that are due. 0: never.
   int64_t scrub_every_us = 30'000'000;
+  std::shared_ptr<DiskBlockCache> disk_cache = nullptr;
 };
 
 }  // namespace paxledger

@@ -6,6 +6,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "txn/segments/disk_cache.h"
 
 namespace paxledger {
 namespace {
@@ -13,6 +14,7 @@ namespace {
 constexpr char kMissPayload[] = "paxledger/archive-miss";
 constexpr size_t kFetchesMax = 256;
 constexpr size_t kBlocksAhead = 6;
+constexpr size_t kBlocksBehind = 32;
 constexpr size_t kItemOverheadBytes = 256;
 constexpr int64_t kMarginUsMin = 10'000;
 constexpr int64_t kSilentAfterUs = 4'000'000;  // a little less than a request waits by default
@@ -68,8 +70,31 @@ absl::StatusOr<std::shared_ptr<const HistoryBlock>> SegmentCache::Find(ShardId s
   const std::optional<size_t> block = index->index->Find(series, from);
   if (!block.has_value()) return std::shared_ptr<const HistoryBlock>();
   const Item* item = Touch({segment.name, *block});
-  if (item == nullptr) return Miss({shard, segment, *block});
-  return item->block;
+  if (item != nullptr) return item->block;
+  if (options_.disk_cache != nullptr) {
+    disk_used_at_us_ = clock_.MonotonicMicros();
+    if (std::shared_ptr<const HistoryBlock> part = options_.disk_cache->Find({segment.name, *block}, from))
+      return part;
+  }
+  return Miss({shard, segment, *block});
+}
+
+bool SegmentCache::Has(const Key& key) const {
+  return by_key_.contains(key) || (options_.disk_cache != nullptr && options_.disk_cache->Has(key));
+}
+
+size_t SegmentCache::blocks_ahead_max() const {
+  return options_.disk_cache != nullptr
+             ? kFetchesMax
+             : std::min(kFetchesMax, options_.cache_bytes / options_.block_bytes / 4);
+}
+
+void SegmentCache::FreeDisk(int64_t idle_us) {
+  if (!disk_used_at_us_.has_value() || clock_.MonotonicMicros() < *disk_used_at_us_ + idle_us) return;
+  disk_used_at_us_.reset();
+  options_.workers->Run(
+      ArchiveWorkers::Lane::kRead, [disk = options_.disk_cache](ObjectStore& /*store*/) { disk->Clear(); },
+      [] {});
 }
 
 Task<absl::Status> SegmentCache::Load(absl::Status miss, Deadline deadline) {
@@ -122,18 +147,20 @@ void SegmentCache::Prefetch(const absl::Status& miss) {
   if (wanted.has_value() && fetching_.size() < kFetchesMax / 2) Begin(*wanted, std::nullopt);
 }
 
-// Audits, exports and event feeds read one block after the other.
+// Audits and event feeds read one block after the other. A trial balance at a past time reads them backwards.
 void SegmentCache::ReadAhead(Wanted wanted) {
-  if (wanted.block == kIndex || wanted.block == 0 ||
-      !by_key_.contains({wanted.segment.name, wanted.block - 1}))
-    return;
+  if (wanted.block == kIndex) return;
+  const bool forwards = wanted.block > 0 && Has({wanted.segment.name, wanted.block - 1});
+  if (!forwards && !Has({wanted.segment.name, wanted.block + 1})) return;
   const Item* item = Touch({wanted.segment.name, kIndex});
   if (item == nullptr) return;
   const std::shared_ptr<const SegmentIndex> index = item->index;
   const Series series = index->blocks[wanted.block].series;
-  const size_t end = std::min(wanted.block + 1 + kBlocksAhead, index->blocks.size());
   size_t bytes = 0;
-  for (++wanted.block; wanted.block < end; ++wanted.block) {
+  for (size_t n = forwards ? std::min(kBlocksAhead, index->blocks.size() - 1 - wanted.block)
+                           : std::min(kBlocksBehind, wanted.block);
+       n > 0; --n) {
+    wanted.block = forwards ? wanted.block + 1 : wanted.block - 1;
     if (index->blocks[wanted.block].series != series || fetching_.size() >= kFetchesMax / 2) return;
     bytes += index->blocks[wanted.block].plain_bytes;
     if (bytes > options_.cache_bytes / 8) return;
@@ -144,7 +171,7 @@ void SegmentCache::ReadAhead(Wanted wanted) {
 void SegmentCache::Begin(const Wanted& wanted, std::optional<Waiter> waiter) {
   const Item* item = Touch({wanted.segment.name, kIndex});
   // Without its index a block cannot be fetched. The repeated read then asks for the index.
-  const bool pointless = by_key_.contains(wanted.key()) || (wanted.block != kIndex && item == nullptr);
+  const bool pointless = Has(wanted.key()) || (wanted.block != kIndex && item == nullptr);
   if (pointless) {
     if (waiter.has_value()) waiter->Set(absl::OkStatus());
     return;
@@ -158,10 +185,12 @@ void SegmentCache::Begin(const Wanted& wanted, std::optional<Waiter> waiter) {
   const auto result = std::make_shared<absl::StatusOr<Item>>();
   options_.workers->Run(
       ArchiveWorkers::Lane::kRead,
-      [result, wanted, index = item == nullptr ? nullptr : item->index,
-       keys = options_.keys](ObjectStore& store) {
+      [result, wanted, index = item == nullptr ? nullptr : item->index, keys = options_.keys,
+       disk = options_.disk_cache](ObjectStore& store) {
         *result = ReadOriginal(store, SegmentObjectName(wanted.shard, wanted.segment),
                                [&] { return FetchItem(store, wanted, index.get(), *keys); });
+        if (disk != nullptr && result->ok() && (*result)->block != nullptr)
+          disk->Add(wanted.key(), *(*result)->block);
       },
       [this, result, wanted] { OnFetched(wanted, std::move(*result)); });
 }

@@ -40,6 +40,10 @@ class SegmentCache : public SegmentSource {
   Task<absl::Status> Load(absl::Status miss, Deadline deadline);
   /// Begins that without waiting. Any other status is ignored.
   void Prefetch(const absl::Status& miss);
+  /// How many blocks a reader may fetch before it uses them.
+  size_t blocks_ahead_max() const;
+  /// Empties the cache on disk if nothing was read for `idle_us`.
+  void FreeDisk(int64_t idle_us);
   void set_capacity(size_t bytes) { options_.cache_bytes = bytes; }
   /// Why `Load` failed last, if that was at most `age_us` ago. Otherwise OK.
   absl::Status RecentFailure(int64_t age_us) const;
@@ -71,6 +75,7 @@ class SegmentCache : public SegmentSource {
   const Item* Touch(const Key& key);
   Task<absl::Status> Await(Wanted wanted, int64_t until_us);
   bool IsStoreSilent() const;
+  bool Has(const Key& key) const;
   void Begin(const Wanted& wanted, std::optional<Waiter> waiter);
   void ReadAhead(Wanted wanted);
   void OnFetched(const Wanted& wanted, absl::StatusOr<Item> item);
@@ -85,6 +90,7 @@ class SegmentCache : public SegmentSource {
   std::map<Key, std::vector<Waiter>> fetching_;
   std::optional<int64_t> unanswered_since_us_;  // when the first fetch after the store's last response began
   std::set<std::pair<ShardId, LogIndex>> failed_segments_;
+  std::optional<int64_t> disk_used_at_us_;
   absl::Status failure_;
   int64_t failed_at_us_ = 0;
 };

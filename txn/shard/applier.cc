@@ -275,7 +275,7 @@ ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& comm
   }
   // Holds that only pass through the account are in none of its totals.
   const bool passed_through =
-      command.settings.closed && !state_.follow_ups.HoldsOn(cached.key, "", 1).empty();
+      command.settings.closed && !state_.follow_ups.holds().On(cached.key, "", 1).empty();
   const Outcome refusal =
       passed_through ? Outcome::kAccountNotEmpty : JudgeSettings(account, command.settings);
   return {refusal == Outcome::kCommitted ? ChangeStatus::kDone : ChangeStatus::kRefused, refusal, {}};

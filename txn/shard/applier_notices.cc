@@ -28,6 +28,7 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
       state_.outbox.AddNotice(period->ledger, at_,
                               {.type = EventType::kPeriodClosed, .id = {}, .record = metadata});
   } else if (ledger == kBookOfAccess) {
+    state_.changes.NoteRow(std::string_view(key_).substr(ledger.size() + 1), index_);
     if (const std::optional<RowEvent> event = RowEventIn(metadata)) {
       state_.first_entries.Note(event->ledger, {state_.applied, state_.clock});
       state_.outbox.AddNotice(event->ledger, at_, {.type = event->type, .id = {}, .record = metadata});
@@ -37,7 +38,7 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
 
 void Applier::EndEntry(LogTime before, LogTime at) {
   if (!state_.fences.empty()) state_.fences.Forget(at);
-  for (const std::string& hold : state_.follow_ups.TakeNotices(before, at))
+  for (const std::string& hold : state_.follow_ups.holds().Notices(before, at))
     state_.outbox.AddNotice(LedgerOfKey(hold), at, NoticeOf(EventType::kHoldExpiring, hold));
 }
 

@@ -114,6 +114,7 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   if (verdict.kind != VoteKind::kRefused && first.extras->as_one) JudgeNets(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared) JudgeMaxAmount(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared && state_.strict()) JudgeLowBalances(command, &verdict);
+  if (state_.follow_ups.open_holds() != 0) JudgeOverdueHolds(command, &verdict);
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   if (command.body.derived.any() && command.body.transfers.size() > 1) {
     for (Claim& claim : verdict.claims) claim.terms.Edit().numbered = true;
@@ -356,6 +357,9 @@ Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) c
   const TransferExtras& extras = *transfer.extras;
   if (extras.as_one || !extras.payment.empty())
     claim.terms = Boxed(Claim::Terms{extras.as_one, extras.payment, extras.payment_amount, {}, 0, false});
+  // Rule 23: the other shard counts from the commit, which is not before the arbiter's vote.
+  if (!arbiter && transfer.timeout_us != 0 && state_.follow_ups.stores_indexes() && !Here(located_[i].debit))
+    claim.terms.Edit().timeout_us = transfer.timeout_us;
   if (!arbiter || transfer.timeout_us == 0) return claim;
   if (extras.as_one) {  // all legs expire at one time, which only the commit can give them
     claim.terms.Edit().timeout_us = transfer.timeout_us;

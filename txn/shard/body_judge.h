@@ -151,6 +151,13 @@ class BodyJudge {
   /// Gives `opened`, which has its netted legs, the changes of the pending totals.
   void ReserveNets(const Verdict& verdict, OpenTry* opened) const;
 
+  // overdue_judge.cc
+  /// Blocks a verdict that a hold may have caused which has timed out, and is still open (rule 23).
+  void JudgeOverdueHolds(const CommandView& command, Verdict* verdict);
+  /// The sides of accounts whose holds the verdict depends on.
+  std::vector<std::pair<const CachedAccount*, Side>> SidesThatCount(const CommandView& command,
+                                                                    const Verdict& verdict) const;
+
   // opening_judge.cc
   /// Gives the sides whose accounts are missing here those that the body opens. False: a try in doubt may open one of them.
   bool FindOpenings(const CommandView& command, Verdict* verdict);

@@ -52,7 +52,7 @@ void ReadChange(ByteReader& in, CommandView* view) {
 }
 
 void ReadAssets(ByteReader& in, std::vector<std::string_view>* assets) {
-  uint32_t count = ReadSmall(in, limits::kTransfersPerTransactionMax + 1);
+  uint32_t count = ReadSmall(in, limits::kDerivedTransfersMax + 1);
   for (uint32_t i = 0; i < count && in.ok(); ++i) {
     std::string_view asset = in.Bytes();
     if (asset.size() > limits::kIdBytesMax) in.Fail();
@@ -106,7 +106,7 @@ bool ReadHead(ByteReader& in, CommandView* view) {
   if (version == kVersionWithGateway)
     return view->gateway != ReplicaId{};  // else a second encoding of nobody
   view->decline.reason = OutcomeFromNumber(in.U8()).value_or(Outcome::kCommitted);
-  view->decline.transfer = ReadSmall(in, limits::kTransfersPerTransactionMax);
+  view->decline.transfer = ReadSmall(in, limits::kDerivedTransfersMax);
   return version == kVersionWithDecline && view->decline.any();
 }
 
@@ -218,7 +218,7 @@ Decision ReadDecision(ByteReader& in) {
     std::optional<Outcome> refusal = OutcomeFromNumber(in.U8());
     if (!refusal.has_value() || *refusal == Outcome::kCommitted) in.Fail();
     decision.refusal = refusal.value_or(Outcome::kCommitted);
-    decision.transfer = ReadSmall(in, limits::kTransfersPerTransactionMax);
+    decision.transfer = ReadSmall(in, limits::kDerivedTransfersMax);
     if (with_figures) decision.figures = Boxed(ReadRefusalFigures(in));
   }
   return decision;

@@ -112,7 +112,7 @@ Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   if (!IsActive(Feature::kOrderChecks, state.level)) return totals;
   const bool debits = SpendingSide(account.account) == Side::kDebit;
   WideAmount held;
-  for (const std::string& key : state.follow_ups.HoldsOn(account.key, "", SIZE_MAX)) {
+  for (const std::string& key : state.follow_ups.holds().On(account.key, "", SIZE_MAX)) {
     const FollowUp& hold = *state.follow_ups.Find(key);
     if ((debits ? hold.debit_account : hold.credit_account) == account.key) held.Add(hold.remaining);
   }

@@ -77,12 +77,12 @@ FollowUp ReopenedHold(const FollowUp* ended, const Claim& accounts, const Transf
 }
 
 /// Makes the claim of a capture or an adjustment open `hold` first.
-void ClaimReopened(const FollowUp& hold, const TransferExtras& extras, bool is_arbiter, Claim* claim) {
+void ClaimReopened(const FollowUp& hold, const TransferExtras& extras, bool knows_expiry, Claim* claim) {
   claim->terms.Edit().reopens = true;
   claim->terms.Edit().as_one = hold.as_one;
   claim->debit_account = hold.debit_account;
   claim->credit_account = hold.credit_account;
-  if (!is_arbiter || extras.new_timeout_us.has_value()) return;
+  if (!knows_expiry || extras.new_timeout_us.has_value()) return;
   claim->expires_at = std::min(hold.expires_at, LogTime{kLogTimeMaxUs});
   if (extras.notice_us != 0 && hold.expires_at.value > extras.notice_us)
     claim->notice_at = LogTime{claim->expires_at.value - extras.notice_us};
@@ -132,7 +132,8 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
     const bool has_ended =
         hold == nullptr || hold->status == FollowUpStatus::kPosted || hold->status == FollowUpStatus::kVoided;
     if (!has_ended || (hold != nullptr && hold->remaining != 0)) return blocked(nullptr);
-    hold = &reopened.emplace(ReopenedHold(hold, ClaimOfOwn(command, i), *transfer.extras, at_));
+    hold = &reopened.emplace(ReopenedHold(hold, ClaimOfOwn(command, i), *transfer.extras,
+                                          Here(located_[i].debit) ? at_ : LogTime{}));
   }
   const bool arbiter = located_[i].debit.account != nullptr;
   if (!arbiter && (hold == nullptr || RefusalOf(transfer, *hold, LogTime{}) != Outcome::kCommitted)) {
@@ -189,11 +190,13 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
               {}};
   if (Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest) claim.held = 0;
   if (transfer.kind == TransferKind::kAdjust) claim.held = hold->remaining + change.held - change.released;
-  if (arbiter && transfer.extras->new_timeout_us.has_value())
-    claim.terms =
-        Boxed(Claim::Terms{false, {}, 0, transfer.extras->new_timeout_us, transfer.extras->notice_us, false});
+  const bool knows_expiry = arbiter || state_.follow_ups.stores_indexes();
+  if (knows_expiry && transfer.extras->new_timeout_us.has_value())
+    claim.terms = Boxed(Claim::Terms{
+        false, {}, 0, transfer.extras->new_timeout_us, arbiter ? transfer.extras->notice_us : 0, false});
   if (transfer.extras->reopens.has_value()) {
-    ClaimReopened(*hold, *transfer.extras, arbiter, &claim);
+    ClaimReopened(*hold, *transfer.extras, knows_expiry, &claim);
+    if (!arbiter) claim.notice_at = LogTime{};
     if (Spends(transfer, at.debit.account, Side::kDebit) ||
         Spends(transfer, at.credit.account, Side::kCredit))
       claim.counted_at = at_;

@@ -29,6 +29,7 @@ inline constexpr size_t kVoteWatchesPerPeerMax = size_t{2} * 65'536;  // at one 
 inline constexpr size_t kPeerQuestionsMax = 4096;  // being answered by one host; of the rest another is asked
 inline constexpr size_t kTriesAskedMax = 1024;     // in one question
 inline constexpr size_t kAccountsAskedMax = 1024;  // in one question that opens them
+inline constexpr size_t kChangesKeptMax = 4096;    // ledgers, and rows of each system table, in a ChangeLog
 inline constexpr size_t kAssetsKnownMax = 65'536;  // of accounts on other nodes, remembered by a gateway
 
 // Questions that one node's API server asks another's (docs/internals/formats.md#neighbour-messages)
@@ -39,7 +40,9 @@ inline constexpr size_t kNeighbourQuestionBytesMax = 8 << 10;
 inline constexpr size_t kRelatedMax = 10'000;           // transactions that follow up those of one request
 inline constexpr size_t kSourcesMax = 16;               // of one transfer
 inline constexpr size_t kEventsPageBytesMax = 1 << 20;  // about; one more event may stand above it
-inline constexpr size_t kAuditPageBytesMax = 1 << 20;   // about; one more entry may stand above it
+inline constexpr size_t kListPageBytesMax =
+    16 << 20;  // about, of the whole transactions of the listed transfers
+inline constexpr size_t kAuditPageBytesMax = 1 << 20;  // about; one more entry may stand above it
 inline constexpr int64_t kRequestTimeoutDefaultUs = 5'000'000;
 inline constexpr int64_t kRequestTimeoutMaxUs = 60'000'000;
 

@@ -135,15 +135,15 @@ std::vector<BodyJudge::AccountFlow> BodyJudge::FlowsOf(const CommandView& comman
   }
   const TransferView& first = command.body.transfers.front();
   const bool changes = ChangesHold(first.kind);
-  for (const FollowUp* hold :
+  for (const FollowUp& hold :
        changes ? state_.follow_ups.OpenLegs(KeyOf(command.ledger, TransactionPart(first.of)))
-               : std::vector<const FollowUp*>()) {
+               : std::vector<FollowUp>()) {
     for (const Side side : {Side::kDebit, Side::kCredit}) {
-      const auto number = numbers.find(side == Side::kDebit ? hold->debit_account : hold->credit_account);
-      if (number == numbers.end() || !hold->as_one) continue;
+      const auto number = numbers.find(side == Side::kDebit ? hold.debit_account : hold.credit_account);
+      if (number == numbers.end() || !hold.as_one) continue;
       AccountFlow::OfSide& sums = flows[number->second].sides[IndexOf(side)];
-      sums.held_before.Add(hold->remaining);
-      sums.held_after.Add(hold->remaining);
+      sums.held_before.Add(hold.remaining);
+      sums.held_after.Add(hold.remaining);
     }
   }
   for (size_t i = 0; i < located_.size(); ++i) {

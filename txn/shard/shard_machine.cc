@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 
 #include "base/check.h"
@@ -41,16 +42,33 @@ std::string Key(const LedgerKey& key) {
 /// It asks for holds or plans, which the follow-up table has, and not the index.
 bool IsOfClaims(LookupKind kind) {
   return kind == LookupKind::kOpenHolds || kind == LookupKind::kAllOpenHolds ||
-         kind == LookupKind::kOpenPlans;
+         kind == LookupKind::kOpenHoldsOfAccount || kind == LookupKind::kOpenPlans;
 }
 
-std::vector<std::pair<LedgerKey, FollowUp>> RowsOf(FollowUpTable& table,
-                                                   const std::vector<std::string>& keys) {
-  std::vector<std::pair<LedgerKey, FollowUp>> rows;
-  for (const std::string& key : keys) {
-    if (const FollowUp* row = table.Find(key)) rows.emplace_back(SplitLedgerKey(key), *row);
+LineKey PlaceOfOpen(std::string_view key, std::string_view listed_ledger) {
+  LedgerKey open = SplitLedgerKey(key);
+  return {LogTime{}, std::move(open.id), 0, {}, open.ledger == listed_ledger ? "" : open.ledger};
+}
+
+/// The index has an account's holds by their own ledger, and a list has them by id.
+std::vector<LineKey> OpenHoldsOfAccount(const HoldIndex& index, const TransferIndex::Range& range) {
+  const std::string account = Key({range.ledger, range.value});
+  std::set<LineKey> holds;
+  for (std::vector<std::string> next = index.On(account, "", 1); !next.empty();) {
+    const std::string owner(LedgerOfKey(next.front()));
+    std::string after = Key({owner, range.after.transaction});
+    // Another ledger's hold with the same id may come after the cursor.
+    if (!range.after.transaction.empty()) {
+      --after.back();
+      after.push_back('\xff');
+    }
+    for (const std::string& key : index.On(account, after, range.limit + 1)) {
+      if (LineKey place = PlaceOfOpen(key, range.ledger); place > range.after) holds.insert(std::move(place));
+      if (holds.size() > range.limit) holds.erase(std::prev(holds.end()));
+    }
+    next = index.On(account, owner + '\1', 1);
   }
-  return rows;
+  return {holds.begin(), holds.end()};
 }
 
 /// An account with reservations is always in memory: in the cache, or in the try that opens it.
@@ -150,6 +168,11 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   LogTime at = Timestamp(entry, commands);
   shard.level = entry.level;
   if (IsActive(Feature::kIndexRuns, entry.level)) shard.first_entries.Start(shard.applied);
+  if (IsActive(Feature::kTenants, entry.level)) {
+    shard.follow_ups.StoreIndexes();
+    shard.outbox.IndexLedgers(shard.applied);
+  }
+  const size_t unwritten_before = shard.follow_ups.unwritten();
   if (IsActive(Feature::kStrictOrder, entry.level) && !shard.strict()) applier.BeginStrictOrder(at);
   for (size_t i = 0; i < commands; ++i) {
     if (i % kPrefetched == 0 && commands > 1)
@@ -160,6 +183,7 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   if (IsActive(Feature::kArchive, entry.level)) ApplyArchiveCommands(index, entry);
   shard.outbox.set_permanent(keeps_events_ && IsActive(Feature::kArchive, entry.level));
   shard.statements.EndEntry(index, shard.tree.size());
+  for (const std::string& ledger : shard.outbox.ledgers_of_entry()) shard.changes.NoteEvent(ledger, index);
   if (shard.outbox.EndEntry(index)) shard.outbox.NoteTime(index, at, ClosedAt(shard, at, {}));
   shard.accounts.EndEntry();
   shard.recent.EndEntry(at);
@@ -170,6 +194,9 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   ring.Add(Digests());
   if (decoded.size() > kDecodedKeptMax) decoded.resize(kDecodedKeptMax);
   observer.OnApplied(shard.shard, index, at);
+  // Each row of a hold takes about as much memory as a command.
+  if (shard.follow_ups.stores_indexes())
+    commands += std::max(shard.follow_ups.unwritten(), unwritten_before) - unwritten_before;
   checkpoints.AfterEntry(static_cast<uint32_t>(commands));
 }
 
@@ -192,6 +219,7 @@ absl::Status ShardMachine::Recover() {
   ShardState& shard = state_->shard;
   if (shard.outbox.lacks_times()) shard.outbox.NoteTime(shard.applied, shard.clock, OutboxClosedUntil({}));
   shard.outbox.Owe(events_owed_after_);
+  shard.changes.Start(shard.applied);
   return absl::OkStatus();
 }
 
@@ -427,39 +455,45 @@ std::vector<InDoubt> ShardMachine::Overdue(int64_t now_us) const {
 }
 
 ShardMachine::FollowUpNow ShardMachine::FindFollowUp(const LedgerKey& transfer) {
-  FollowUpNow now;
-  const std::string key = Key(transfer);
-  const TryTable& tries = state_->shard.tries;
-  if (const FollowUp* found = state_->shard.follow_ups.Find(key)) now.follow_up = *found;
-  if (const OpenTry* claimant = tries.Claimant(key)) now.doubts.push_back(claimant->AsInDoubt());
-  const TryTable::OfId* own = tries.Find(key.substr(0, key.find('~')));
-  if (own == nullptr) return now;
-  for (const OpenTry* t : *own) now.doubts.push_back(t->AsInDoubt());
+  FollowUpNow now{std::nullopt, DoubtsAbout(transfer)};
+  if (const FollowUp* found = state_->shard.follow_ups.Find(Key(transfer))) now.follow_up = *found;
   return now;
 }
 
+std::vector<InDoubt> ShardMachine::DoubtsAbout(const LedgerKey& transfer) const {
+  std::vector<InDoubt> doubts;
+  const std::string key = Key(transfer);
+  const TryTable& tries = state_->shard.tries;
+  if (const OpenTry* claimant = tries.Claimant(key)) doubts.push_back(claimant->AsInDoubt());
+  const TryTable::OfId* own = tries.Find(key.substr(0, key.find('~')));
+  if (own == nullptr) return doubts;
+  for (const OpenTry* t : *own) doubts.push_back(t->AsInDoubt());
+  return doubts;
+}
+
 std::vector<LineKey> ShardMachine::FindTransfers(const TransferIndex::Range& range) const {
+  FollowUpTable& table = state_->shard.follow_ups;
   if (range.kind == LookupKind::kOpenPlans) {
     std::vector<LineKey> plans;
-    for (const std::string& key :
-         state_->shard.follow_ups.PlansOn(Key({range.ledger, range.value}) + '\0', range.limit)) {
-      LedgerKey plan = SplitLedgerKey(key);
-      plans.push_back({LogTime{}, std::move(plan.id), 0, {}, plan.ledger == range.ledger ? "" : plan.ledger});
-    }
+    for (const std::string& key : table.PlansOn(Key({range.ledger, range.value}), range.limit))
+      plans.push_back(PlaceOfOpen(key, range.ledger));
     return plans;
   }
   if (!IsOfClaims(range.kind)) return state_->shard.lookups.Find(range, state_->shard.applied);
-  auto debited_here = [this](const FollowUp& hold) {
-    const LedgerKey debit = SplitLedgerKey(hold.debit_account);
-    return ShardOfAccount(debit.ledger, debit.id, options_.shards) == options_.shard;
-  };
+  if (range.kind == LookupKind::kOpenHoldsOfAccount) return OpenHoldsOfAccount(table.holds(), range);
   std::vector<LineKey> holds;
-  for (std::string& id :
-       state_->shard.follow_ups.OpenHolds(range.ledger, range.after.transaction, range.limit, debited_here))
-    holds.push_back({LogTime{}, std::move(id), 0});
+  table.ForEachHold(range.ledger + '\0', range.after.transaction,
+                    [&](std::string_view key, const FollowUp& hold) {
+                      // Skipping the holds that only credit an account here could take any time. From level 7, the caller drops duplicates.
+                      const LedgerKey debit = SplitLedgerKey(hold.debit_account);
+                      if (range.kind == LookupKind::kAllOpenHolds ||
+                          ShardOfAccount(debit.ledger, debit.id, options_.shards) == options_.shard)
+                        holds.push_back(PlaceOfOpen(key, range.ledger));
+                      return holds.size() < range.limit;
+                    });
   if (range.kind == LookupKind::kOpenHolds) return holds;
-  for (LedgerKey& hold : state_->shard.follow_ups.ForeignHolds(
-           range.ledger, {range.after.ledger, range.after.transaction}, range.limit))
+  for (LedgerKey& hold :
+       table.holds().Foreign(range.ledger, {range.after.ledger, range.after.transaction}, range.limit))
     holds.push_back({LogTime{}, std::move(hold.id), 0, {}, std::move(hold.ledger)});
   std::ranges::sort(holds);
   if (holds.size() > range.limit) holds.resize(range.limit);
@@ -505,18 +539,23 @@ std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) c
   return doubts;
 }
 
-std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::ExpiredHolds(
-    LogTime now, size_t limit, const std::pair<LogTime, std::string>& after) {
-  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.ExpiredHolds(now, limit, after));
-}
+HoldIndex& ShardMachine::holds() { return state_->shard.follow_ups.holds(); }
+DueQueue& ShardMachine::plans() { return state_->shard.follow_ups.plans(); }
+const ChangeLog& ShardMachine::changes() const { return state_->shard.changes; }
+size_t ShardMachine::open_holds() const { return state_->shard.follow_ups.open_holds(); }
 
-std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::DuePlans(LogTime now, size_t limit) {
-  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.DuePlans(now, limit));
+std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::FollowUpsOf(const std::vector<std::string>& keys) {
+  std::vector<std::pair<LedgerKey, FollowUp>> rows;
+  for (const std::string& key : keys) {
+    if (const FollowUp* row = state_->shard.follow_ups.Find(key))
+      rows.emplace_back(SplitLedgerKey(key), *row);
+  }
+  return rows;
 }
 
 std::vector<std::pair<LedgerKey, FollowUp>> ShardMachine::HoldsOn(const LedgerKey& account,
                                                                   const LedgerKey& after, size_t limit) {
-  return RowsOf(state_->shard.follow_ups, state_->shard.follow_ups.HoldsOn(Key(account), Key(after), limit));
+  return FollowUpsOf(holds().On(Key(account), Key(after), limit));
 }
 
 std::vector<InDoubt> ShardMachine::DoubtsAtHome(std::string_view ledger) const {
@@ -526,14 +565,14 @@ std::vector<InDoubt> ShardMachine::DoubtsAtHome(std::string_view ledger) const {
     const auto in_ledger = [ledger](const ReservedLeg& leg) {
       return LedgerOfKey(leg.account->key) == ledger;
     };
-    if (key.ledger == ledger ? ShardOfTransaction(key.ledger, key.id, options_.shards) == options_.shard
-                             : std::ranges::any_of(t.legs, in_ledger))
+    if (ledger.empty() ||
+        (key.ledger == ledger ? ShardOfTransaction(key.ledger, key.id, options_.shards) == options_.shard
+                              : std::ranges::any_of(t.legs, in_ledger)))
       doubts.push_back(t.AsInDoubt());
   }
   return doubts;
 }
 
-LogTime ShardMachine::NextNotice() const { return state_->shard.follow_ups.NextNotice(clock()); }
 const RulesTable& ShardMachine::rules() const { return state_->shard.rules; }
 
 std::optional<Vote> ShardMachine::TryOut(std::string_view command, LogTime now) {

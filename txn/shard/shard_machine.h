@@ -19,6 +19,7 @@
 #include "replication/store/engine.h"
 #include "txn/shard/archive/archive_catalog.h"
 #include "txn/shard/archive/line_sums.h"
+#include "txn/shard/changes/change_log.h"
 #include "txn/shard/command.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/state/entry_row.h"
@@ -205,6 +206,7 @@ class ShardMachine : public StateMachine {
     std::vector<InDoubt> doubts;
   };
   FollowUpNow FindFollowUp(const LedgerKey& transfer);
+  std::vector<InDoubt> DoubtsAbout(const LedgerKey& transfer) const;
   /// See TransferIndex::Find. Open holds and plans are in order of id, which stands as the transaction; their commit times are 0. A hold of
   /// another ledger is found by the shards of both its accounts.
   std::vector<LineKey> FindTransfers(const TransferIndex::Range& range) const;
@@ -223,15 +225,15 @@ class ShardMachine : public StateMachine {
   size_t AddMissingLookups(const std::vector<MissingLookups>& of_entry);
   /// Gives a command from before level 13 the lookups of its captures, if it committed. Returns the same.
   size_t AddMissingCaptures(const CommandView& command, LogIndex index);
-  /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here.
+  /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here. No ledger: all.
   std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
-  /// Open holds of accounts of this shard that expire at `now` or before.
-  std::vector<std::pair<LedgerKey, FollowUp>> ExpiredHolds(LogTime now, size_t limit,
-                                                           const std::pair<LogTime, std::string>& after = {});
-  /// Open plans of accounts of this shard whose next try is due at `now` or before, the earliest first.
-  std::vector<std::pair<LedgerKey, FollowUp>> DuePlans(LogTime now, size_t limit);
-  /// An entry of this time or later tells that a hold will expire; 0: none would.
-  LogTime NextNotice() const;
+  /// All three are replaced when `generation` changes.
+  HoldIndex& holds();
+  DueQueue& plans();
+  const ChangeLog& changes() const;
+  size_t open_holds() const;
+  /// The rows of the transfers that have these ledger keys.
+  std::vector<std::pair<LedgerKey, FollowUp>> FollowUpsOf(const std::vector<std::string>& keys);
   /// Open holds on either side of an account of this shard, in the order of their keys, behind `after`.
   std::vector<std::pair<LedgerKey, FollowUp>> HoldsOn(const LedgerKey& account, const LedgerKey& after,
                                                       size_t limit);

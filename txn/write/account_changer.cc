@@ -9,6 +9,9 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "base/status/cause.h"
+#include "ledger/checks.h"
+#include "ledger/encoding.h"
+#include "ledger/settings.h"
 #include "txn/shard/placement.h"
 #include "txn/write/fences.h"
 #include "txn/write/open_plans.h"
@@ -31,6 +34,20 @@ std::vector<Blocker> PlansInDoubt(const ShardMachine& machine, const LedgerKey& 
   return plans;
 }
 
+/// A hold that has timed out must not stop the account from closing or from getting a lower limit (rule 23).
+bool WaitsForExpiry(NodeContext& node, ShardId shard, const ChangeAccountRequest& request, LogTime began) {
+  if (!node.Hosts(shard) || node.timers_paused() || node.machine(shard).open_holds() == 0) return false;
+  ShardMachine& machine = node.machine(shard);
+  const Account* account = machine.FindAccount(request.key);
+  if (account == nullptr ||
+      (!request.settings.closed && JudgeSettings(*account, request.settings) == Outcome::kCommitted))
+    return false;
+  std::string key;
+  AppendLedgerKey(&key, request.key.ledger, request.key.id);
+  return machine.holds().RequestOverdue(key, Side::kDebit, began) ||
+         machine.holds().RequestOverdue(key, Side::kCredit, began);
+}
+
 }  // namespace
 
 AccountChanger::AccountChanger(NodeContext& node, Settler& settler)
@@ -39,6 +56,11 @@ AccountChanger::AccountChanger(NodeContext& node, Settler& settler)
 Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::Change(ChangeAccountRequest request,
                                                                  Deadline deadline) {
   const ShardId shard = ShardOfAccount(request.key.ledger, request.key.id, node_.shards());
+  for (const LogTime began{node_.wall_us()}; WaitsForExpiry(node_, shard, request, began);) {
+    if (deadline.Passed(node_.now_us()))
+      co_return absl::UnavailableError("holds on the account are still expiring");
+    co_await SleepFor(*node_.ports().executor, absl::Microseconds(kSubmitAgainUs));
+  }
   if (!node_.Hosts(shard)) {
     absl::StatusOr<ChangeAccountResult> elsewhere =
         co_await node_.remote().Ask(shard, std::move(request), deadline);

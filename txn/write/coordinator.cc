@@ -572,6 +572,7 @@ Task<bool> Coordinator::GiveWay(Run& run) {
   blocked_.Add();
   if (!run.alone()) SendFinish(run, Urgency::kNow, 0);  // an Execute that was blocked holds nothing
   std::vector<Blocker> blockers = run.tally().Blockers();
+  const bool may_wait_for_expiry = blockers.empty() || run.body.submission->overdue_until_us != 0;
   NoteStep(run, {.kind = TryTimes::Kind::kBlocked});
   if (run.times->began_us != 0 && run.times->blocker.empty() && !blockers.empty())
     run.times.Edit().blocker = blockers.front().of.key.id;
@@ -586,6 +587,9 @@ Task<bool> Coordinator::GiveWay(Run& run) {
     const bool may_run = co_await ExpandAgain(run);
     if (!may_run) co_return false;
   }
+  // Rule 23: holds that time out from now on must not keep it waiting.
+  if (const int64_t until_us = may_wait_for_expiry ? node_.OverdueUntil(run.began_us) : 0)
+    run.body.submission.Edit().overdue_until_us = until_us;
   // An account whose asset was not known may have been opened meanwhile.
   if (!run.alone()) {
     co_await FillAssets(run);

@@ -54,6 +54,8 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
   prepare.participants = Participants(transaction, node_.shards());
   const ShardId home = ShardOfTransaction(transaction.ledger, transaction.id, node_.shards());
   prepare.body = std::move(transaction);
+  if (const int64_t until_us = node_.OverdueUntil(node_.now_us()))
+    prepare.body.submission.Edit().overdue_until_us = until_us;
   TransactionResult result;
   if (const absl::Status valid = CheckTxnCommand(EncodeTxnCommand(prepare)); !valid.ok()) {
     result.state = TransactionState::kInvalid;

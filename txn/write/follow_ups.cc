@@ -1,14 +1,10 @@
 #include "txn/write/follow_ups.h"
 
 #include <algorithm>
-#include <iterator>
-#include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/mark.h"
 #include "base/status/cause.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
@@ -18,11 +14,6 @@
 
 namespace paxledger {
 namespace {
-
-constexpr int64_t kSweepEveryUs = 250'000;
-constexpr int64_t kExpiryTimeUs = 5'000'000;
-
-absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
 /// Whether `last`, which ended the hold `now`, moved what `asked` says; 0 says all that was held, as a number may do too.
 bool SameAmount(const TransferRead& last, Amount asked, const FollowUp& now) {
@@ -43,39 +34,11 @@ bool SameWords(const FollowUpRequest& request, const Transfer& before, const Tra
          *before.extras == extras && same_metadata;
 }
 
-/// The transaction that ends a hold whose time is over: the same whoever makes it, under an id that no client can name.
-Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, ShardId arbiter) {
-  const LedgerKey debit = SplitLedgerKey(follow_up.debit_account);
-  const LedgerKey credit = SplitLedgerKey(follow_up.credit_account);
-  Transaction transaction{hold.ledger, PlacedTransactionId(absl::StrCat("!", hold.id), arbiter), {}};
-  Transfer& expiry = transaction.transfers.emplace_back();
-  expiry.id = transaction.id;
-  expiry.kind = TransferKind::kExpire;
-  expiry.of = hold.id;
-  expiry.debit_account = debit.id;
-  expiry.credit_account = credit.id;
-  if (debit.ledger != hold.ledger) expiry.debit_ledger = debit.ledger;
-  if (credit.ledger != hold.ledger) expiry.credit_ledger = credit.ledger;
-  if (!follow_up.payment.empty()) {
-    expiry.extras.Edit().payment = follow_up.payment;
-    expiry.extras.Edit().payment_amount = follow_up.payment_amount;
-  }
-  return transaction;
-}
-
 }  // namespace
 
 FollowUps::FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinator, TransactionReader& reader,
                      DryRun& dry_run)
-    : node_(node),
-      settler_(settler),
-      coordinator_(coordinator),
-      reader_(reader),
-      dry_run_(dry_run),
-      stop_(node.wakes()),
-      expired_(node.counter("paxledger_holds_expired_total")) {}
-
-// --- for clients ----------------------------------------------------------------------------------------------------
+    : node_(node), settler_(settler), coordinator_(coordinator), reader_(reader), dry_run_(dry_run) {}
 
 bool IsLasting(Outcome reason) {
   return reason == Outcome::kAlreadyResolved || reason == Outcome::kAlreadyReversed ||
@@ -94,18 +57,22 @@ absl::Status CheckDecided(const TransferRead& original) {
   return absl::OkStatus();
 }
 
-absl::Status CheckSize(const Transaction& follow_up) {
+absl::Status CheckSize(const Transaction& follow_up, uint32_t level) {
+  const bool is_of_order = !follow_up.derived->order.empty() && IsActive(Feature::kTenants, level);
+  const size_t transfers_max =
+      is_of_order ? limits::kDerivedTransfersMax : limits::kTransfersPerTransactionMax;
   const bool refunds = follow_up.derived->action == TransferKind::kReverse;
   const char* advice =
       refunds ? "refund a smaller amount first, or refund each capture by its own id" : "split it";
-  if (follow_up.transfers.size() > limits::kTransfersPerTransactionMax)
-    return InvalidField("transfers", absl::StrCat("the request would book ", follow_up.transfers.size(),
-                                                  " transfers, which is more than ",
-                                                  limits::kTransfersPerTransactionMax, ": ", advice));
+  if (follow_up.transfers.size() > transfers_max)
+    return InvalidField("transfers",
+                        absl::StrCat("the request would book ", follow_up.transfers.size(),
+                                     " transfers, which is more than ", transfers_max, ": ", advice));
   std::string bytes;
   ByteWriter out(&bytes);
   WriteTransaction(out, follow_up);
-  if (bytes.size() <= limits::kTransactionBytesMax) return absl::OkStatus();
+  if (bytes.size() <= (is_of_order ? limits::kDerivedBytesMax : limits::kTransactionBytesMax))
+    return absl::OkStatus();
   const auto has_notes = [](const Transfer& leg) { return !leg.reference.empty() || !leg.metadata.empty(); };
   if (std::ranges::any_of(follow_up.transfers, has_notes))
     advice = "each leg repeats the reference and metadata, so shorten them";
@@ -149,7 +116,8 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   if (!dating.ok()) co_return dating.status();
   absl::StatusOr<FollowUpBody> body = ComposeFollowUp(request, *original, *dating, node_.shards());
   if (!body.ok()) co_return body;
-  absl::Status sound = request.of_transaction ? CheckSize(body->transaction) : absl::OkStatus();
+  absl::Status sound =
+      request.of_transaction ? CheckSize(body->transaction, node_.level()) : absl::OkStatus();
   const Transfer& first = body->transaction.transfers.front();
   if (first.kind == TransferKind::kReverse && !IsPart(first) && !body->decline.any() &&
       dating->undoes_refunds)
@@ -308,128 +276,6 @@ Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUp
     co_return std::nullopt;
   last->result.replayed = true;
   co_return FollowUpResult{std::move(last->transaction), std::move(last->result)};
-}
-
-// --- what became of transfers ---------------------------------------------------------------------------------------
-
-Task<absl::StatusOr<TransferRead>> FollowUps::ReadTransaction(LedgerKey key, std::string recovery_token,
-                                                              Deadline deadline) {
-  absl::StatusOr<TransferRead> read =
-      co_await reader_.Read(std::move(key), std::move(recovery_token), deadline);
-  if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
-  absl::Status added = co_await AddFollowUps(&*read, deadline);
-  if (!added.ok()) co_return added;
-  co_return read;
-}
-
-Task<absl::StatusOr<TransferRead>> FollowUps::Cancel(LedgerKey key, Deadline deadline) {
-  absl::StatusOr<TransferRead> read = co_await reader_.Cancel(std::move(key), deadline);
-  if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
-  const absl::Status added = co_await AddFollowUps(&*read, deadline);
-  if (!added.ok()) co_return added;
-  co_return read;
-}
-
-Task<absl::Status> FollowUps::AddFollowUps(TransferRead* read, Deadline deadline) {
-  const Transaction& transaction = read->transaction;
-  AddStandbyLegs(read);
-  read->follow_ups.assign(transaction.transfers.size(), std::nullopt);
-  std::map<ShardId, std::vector<size_t>> by_shard;
-  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
-    const LedgerKey debit = DebitKey(transaction, transaction.transfers[i]);
-    by_shard[ShardOfAccount(debit.ledger, debit.id, node_.shards())].push_back(i);
-  }
-  for (const auto& [shard, transfers] : by_shard) {
-    FollowUpsQuestion question{shard, {}};
-    for (size_t i : transfers) {
-      question.transfers.push_back({transaction.ledger, LegId(transaction, i)});
-    }
-    absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
-    if (!answer.ok()) co_return answer.status();
-    if (answer->follow_ups.size() != transfers.size())
-      co_return absl::UnavailableError("another node sent a response that does not match the request");
-    for (size_t k = 0; k < transfers.size(); ++k)
-      read->follow_ups[transfers[k]] = std::move(answer->follow_ups[k]);
-  }
-  DropUnusedStandbyLegs(read);
-  const absl::Status named = co_await NameRefunds(read, deadline);
-  co_return named;
-}
-
-Task<absl::Status> FollowUps::NameRefunds(TransferRead* read, Deadline deadline) {
-  const std::vector<Transfer>& payments = read->transaction.transfers;
-  if (payments.size() < 2) co_return absl::OkStatus();
-  std::set<std::string> transactions;
-  for (const std::optional<FollowUp>& row : read->follow_ups) {
-    if (row.has_value() && row->status == FollowUpStatus::kReversed &&
-        row->last == TransactionPart(row->last))
-      transactions.insert(row->last);
-  }
-  std::map<std::pair<std::string, std::string>, std::string> refunds;  // by transaction and payment
-  for (const std::string& id : transactions) {
-    const absl::StatusOr<TransferRead> refund =
-        co_await reader_.Read({read->transaction.ledger, id}, {}, deadline);
-    if (!refund.ok()) co_return AsUnavailable(refund.status());
-    for (const Transfer& one : refund->transaction.transfers)
-      refunds[{id, std::string(FollowedId(one))}] = one.id;
-  }
-  for (size_t i = 0; i < payments.size(); ++i) {
-    std::optional<FollowUp>& row = read->follow_ups[i];
-    if (!row.has_value()) continue;
-    if (const auto refund = refunds.find({row->last, payments[i].id}); refund != refunds.end())
-      row->last = refund->second;
-  }
-  co_return absl::OkStatus();
-}
-
-Task<absl::StatusOr<FollowUpsAnswer>> FollowUps::ReadHere(FollowUpsQuestion question, Deadline deadline) {
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
-  FollowUpsAnswer answer;
-  // What was acknowledged has its votes, and may lack its Finish. Whoever follows a transfer up from here on is not waited for.
-  std::vector<InDoubt> doubts;
-  if (!node_.Hosts(question.shard)) co_return MovedAway();
-  for (const LedgerKey& transfer : question.transfers) {
-    ShardMachine::FollowUpNow now = node_.machine(question.shard).FindFollowUp(transfer);
-    std::move(now.doubts.begin(), now.doubts.end(), std::back_inserter(doubts));
-  }
-  absl::Status finished = co_await settler_.FinishDecided(question.shard, std::move(doubts), deadline);
-  if (!finished.ok()) co_return finished;
-  if (!node_.Hosts(question.shard)) co_return MovedAway();
-  for (const LedgerKey& transfer : question.transfers)
-    answer.follow_ups.push_back(node_.machine(question.shard).FindFollowUp(transfer).follow_up);
-  co_return answer;
-}
-
-// --- expiry ---------------------------------------------------------------------------------------------------------
-
-Task<void> FollowUps::Sweep(std::function<void(ShardId)> besides) {
-  for (;;) {
-    bool stopped = co_await stop_.Wait(node_.now_us() + kSweepEveryUs);
-    if (stopped) co_return;
-    for (ShardId shard : node_.HostedShards()) {
-      Expire(shard);
-      besides(shard);
-    }
-  }
-}
-
-void FollowUps::Stop() { stop_.Set(); }
-
-void FollowUps::Expire(ShardId shard) {
-  if (node_.timers_paused()) return;
-  const LogTime until{node_.wall_us() - settler_.StaggerMicros(shard)};
-  for (const auto& [hold, follow_up] : expiry_scans_[shard].Next(node_.machine(shard), until)) {
-    if (follow_up.as_one || !expiring_.insert(hold).second) continue;  // OrderWriter ends those held as one
-    Mark("txn.hold_expired");
-    std::vector<Transaction> expiry;
-    expiry.push_back(ExpiryOf(hold, follow_up, shard));
-    coordinator_.Execute(std::move(expiry), LogTime{}, Deadline{node_.now_us() + kExpiryTimeUs},
-                         [this, sent = hold](const std::vector<TransactionResult>& results) {
-                           expiring_.erase(sent);
-                           if (results.front().state == TransactionState::kCommitted) expired_.Add();
-                         });
-  }
 }
 
 }  // namespace paxledger

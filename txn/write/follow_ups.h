@@ -1,20 +1,17 @@
 #pragma once
 
-#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
-#include "absl/container/flat_hash_set.h"
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/clock.h"
-#include "base/metrics/metrics.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
-#include "txn/write/expiry_scan.h"
 #include "txn/write/follow_up_bodies.h"
 #include "txn/write/settler.h"
 #include "txn/write/transaction_reader.h"
@@ -24,7 +21,7 @@ namespace paxledger {
 enum class Effect : uint8_t { kReal, kDryRun };
 
 /// Follow-ups of transfers (transactions.md rules 12 and 13): posts and voids holds and reverses transfers for clients, each as a
-/// transaction of its own; lets holds expire, whoever opened them; and says what became of a transfer.
+/// transaction of its own, and says what became of a transfer.
 /// Threads: the node's strand.
 class FollowUps {
  public:
@@ -42,16 +39,14 @@ class FollowUps {
   /// See PaymentService::ReadTransaction.
   Task<absl::StatusOr<TransferRead>> ReadTransaction(LedgerKey key, std::string recovery_token,
                                                      Deadline deadline);
+  /// The first of `keys`, until they take about `bytes_max`. One that is not found has no transfers.
+  Task<absl::StatusOr<std::vector<TransferRead>>> ReadMany(std::vector<LedgerKey> keys, size_t bytes_max,
+                                                           Deadline deadline);
   /// See PaymentService::CancelTransaction.
   Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
   /// What became of transfers whose debit accounts live on a shard that is hosted here, with all that was acknowledged before
   /// the call.
   Task<absl::StatusOr<FollowUpsAnswer>> ReadHere(FollowUpsQuestion question, Deadline deadline);
-
-  /// Sends the expirations of holds on the shards that are hosted here, until `Stop`. The members of a shard are staggered.
-  /// `besides` is called of each shard as often.
-  Task<void> Sweep(std::function<void(ShardId)> besides);
-  void Stop();
 
  private:
   /// A full refund of a payment whose earlier refunds were all given back must be a part, which the shards of both accounts count.
@@ -71,18 +66,13 @@ class FollowUps {
                                                              Effect effect, LogTime after, Deadline deadline);
   /// A row names the transaction that refunded its payment; this names the transfer in it.
   Task<absl::Status> NameRefunds(TransferRead* read, Deadline deadline);
-  Task<absl::Status> AddFollowUps(TransferRead* read, Deadline deadline);
-  void Expire(ShardId shard);
+  Task<absl::Status> AddFollowUps(std::span<TransferRead> reads, Deadline deadline);
 
   NodeContext& node_;
   Settler& settler_;
   Coordinator& coordinator_;
   TransactionReader& reader_;
   DryRun& dry_run_;
-  std::map<ShardId, ExpiryScan> expiry_scans_;
-  absl::flat_hash_set<LedgerKey> expiring_;  // being sent by this node
-  Wakeup stop_;
-  Counter& expired_;
 };
 
 /// Errors: kUnavailable  the outcome of the original is not known yet
@@ -91,6 +81,6 @@ absl::Status CheckDecided(const TransferRead& original);
 /// Whether what is declined for this reason can never be booked, under any id.
 bool IsLasting(Outcome reason);
 /// Errors: kInvalidArgument  the transaction is too large
-absl::Status CheckSize(const Transaction& follow_up);
+absl::Status CheckSize(const Transaction& follow_up, uint32_t level);
 
 }  // namespace paxledger

@@ -46,19 +46,16 @@ void Planner::Look(ShardId shard) {
   if (node_.timers_paused()) return;
   ShardMachine& machine = node_.machine(shard);
   const int64_t stagger_us = settler_.StaggerMicros(shard);
-  const LogTime notice_at = machine.NextNotice();
+  const LogTime notice_at = machine.holds().NextNotice(machine.clock(), LogTime{node_.wall_us()});
   if (notice_at != LogTime{} && notice_at.value + stagger_us <= node_.wall_us()) {
     const absl::Status sent =
         node_.Submit(shard, EncodeTxnCommand(CloseCommand{notice_at}), Urgency::kLazy, 0);
     (void)sent;  // or the next time
   }
-  const auto due = machine.DuePlans(LogTime{node_.wall_us()}, 1);
-  if (due.empty()) return;
   Work& work = work_[shard];
-  if (due.front().first != work.first) work.since_us = node_.now_us();
-  work.first = due.front().first;
-  // While a member before this one gets on with them, it is left to that one.
-  if (stopped_ || work.running || node_.now_us() < work.since_us + stagger_us) return;
+  if (stopped_ || work.running ||
+      !work.scan.ShouldStart(machine.plans().FindHead(LogTime{node_.wall_us()}), node_.now_us(), stagger_us))
+    return;
   work.running = true;
   node_.tasks().Spawn(Fire(shard));
 }
@@ -66,7 +63,10 @@ void Planner::Look(ShardId shard) {
 Task<void> Planner::Fire(ShardId shard) {
   Work& work = work_[shard];
   for (bool more = true; more && !stopped_ && !node_.timers_paused() && node_.Hosts(shard);) {
-    const std::vector<Transaction> payments = co_await Payments(shard);
+    std::vector<std::string> due =
+        work.scan.Next(node_.machine(shard).plans(), LogTime{node_.wall_us()}, node_.now_us(), kPlansAtOnce);
+    const bool is_full = due.size() == kPlansAtOnce;
+    const std::vector<Transaction> payments = co_await Payments(shard, std::move(due));
     const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
     coordinator_.Execute(payments, LogTime{}, Deadline{node_.now_us() + kPayUs},
                          [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
@@ -83,28 +83,24 @@ Task<void> Planner::Fire(ShardId shard) {
       work.spent[{payments[i].ledger, extras.plan}] = extras.plan_try;
       ++ended;
     }
-    more = ended > kPlansAtOnce / 2;
+    more = is_full && ended >= payments.size() / 2;
   }
   work.running = false;
 }
 
-Task<std::vector<Transaction>> Planner::Payments(ShardId shard) {
+Task<std::vector<Transaction>> Planner::Payments(ShardId shard, std::vector<std::string> due) {
   Work& work = work_[shard];
   const LogTime now{node_.wall_us()};
   std::vector<Transaction> payments;
-  // The last batch may not be finished here yet.
-  const auto due = node_.machine(shard).DuePlans(now, 2 * kPlansAtOnce + std::exchange(work.stalled, 0));
-  for (const auto& [key, row] : due) {
+  const auto rows = node_.machine(shard).FollowUpsOf(due);
+  for (const auto& [key, row] : rows) {
     const uint32_t number = TryAt(row.plan, now);
     const auto spent = work.spent.find(key);
     if (spent != work.spent.end() && spent->second >= number) continue;
     if (payments.size() % kPlansPerTurn == kPlansPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
     const absl::Status fetched = co_await FetchBodies(node_, shard, key, Deadline{node_.now_us() + kPayUs});
-    if (IsArchiveUnavailable(fetched) && node_.Hosts(shard)) {  // newer ones may not need the archive
-      ++work.stalled;
-      continue;
-    }
-    if (!fetched.ok() || !node_.Hosts(shard) || payments.size() == kPlansAtOnce) break;
+    if (IsArchiveUnavailable(fetched) && node_.Hosts(shard)) continue;  // newer ones may not need the archive
+    if (!fetched.ok() || !node_.Hosts(shard)) break;
     for (const TransactionRecord& record : node_.machine(shard).FindTransaction(key)) {
       if (!record.decision.has_value() || record.decision->kind != DecisionKind::kCommitted) continue;
       absl::StatusOr<RecordedBody> body = ReadBody(node_, shard, record);

@@ -9,6 +9,7 @@
 #include "base/async/task.h"
 #include "txn/context/node_context.h"
 #include "txn/write/coordinator.h"
+#include "txn/write/due_scan.h"
 #include "txn/write/settler.h"
 
 namespace paxledger {
@@ -31,16 +32,14 @@ class Planner {
  private:
   struct Work {
     bool running = false;
-    LedgerKey first;       // that was due when it was looked at last...
-    int64_t since_us = 0;  // ...and since when
+    DueScan scan;
     /// Tries that came to an end which the plan's row does not show; the next is made when its hour has come.
     absl::flat_hash_map<LedgerKey, uint32_t> spent;
-    size_t stalled = 0;  // scheduled transfers that waited for the archive in the last round
   };
 
   Task<void> Fire(ShardId shard);
-  /// Of the plans that are due.
-  Task<std::vector<Transaction>> Payments(ShardId shard);
+  /// Of the plans that have these ledger keys.
+  Task<std::vector<Transaction>> Payments(ShardId shard, std::vector<std::string> due);
 
   NodeContext& node_;
   Settler& settler_;

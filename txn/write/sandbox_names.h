@@ -35,6 +35,7 @@ inline uint64_t GenerationOf(const Account& entry) {
 inline std::string SandboxName(std::string_view ledger, uint64_t generation, ShardId shard) {
   return NameOnShard(ledger, shard).insert(ledger.size(), "!" + std::to_string(generation));
 }
+inline bool IsSandboxName(std::string_view stored) { return stored.find('!') != stored.rfind('!'); }
 /// Whether `stored` is the name of that generation of a sandbox, on whichever shard.
 inline bool IsOfGeneration(std::string_view stored, uint64_t generation) {
   return stored.substr(ClientsName(stored).size()).starts_with("!" + std::to_string(generation) + "!");

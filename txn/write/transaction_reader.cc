@@ -99,6 +99,15 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::Read(LedgerKey key, std::s
   co_return read;
 }
 
+std::optional<TransferRead> TransactionReader::ReadCommitted(const LedgerKey& key) {
+  if (!node_.Hosts(ShardOfTransaction(key.ledger, key.id, node_.shards()))) return std::nullopt;
+  const std::optional<TransactionRecord> record = RecordAtHome(key);
+  if (!record.has_value() || StateOf(record->decision) != TransactionState::kCommitted) return std::nullopt;
+  absl::StatusOr<TransferRead> read = Describe(key, std::nullopt, record, record->decision);
+  if (!read.ok() || !UnknownAssets(node_, read->transaction).empty()) return std::nullopt;
+  return *std::move(read);
+}
+
 Task<absl::StatusOr<TransferRead>> TransactionReader::Cancel(LedgerKey key, Deadline deadline) {
   const ShardId home = ShardOfTransaction(key.ledger, key.id, node_.shards());
   absl::StatusOr<TransferRead> read = co_await Read(key, {}, deadline);

@@ -30,6 +30,9 @@ class TransactionReader {
   /// See PaymentService::CancelTransaction (transactions.md rule 22). What became of the transfers is left out.
   Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
 
+  /// The same as `Read`, if this node knows that the transaction is committed. That is final, so it needs no barrier.
+  std::optional<TransferRead> ReadCommitted(const LedgerKey& key);
+
  private:
   /// A token that `key` may have; whatever it says may still be forged.
   absl::StatusOr<RecoveryToken> Decode(const LedgerKey& key, const std::string& text) const;

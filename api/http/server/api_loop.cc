@@ -56,6 +56,9 @@ ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
   shared_.requests_in_flight_max = std::max<size_t>(1, options.requests_in_flight_max / options.threads);
   shared_.body_bytes_in_flight_max =
       std::max(options.body_bytes_in_flight_max / options.threads, limits::kBodyBytesMax);
+  // A quarter of the connections stays for other requests.
+  shared_.api.event_streams.set_max(std::max<size_t>(
+      1, std::min(options.event_streams_max, options.connections_max / 4 * 3) / options.threads));
   shared_.date = HttpDate(parts.api.clock.WallMicros());
   shared_.api.aside = std::make_unique<WorkThread>();
   shared_.api.background = this;

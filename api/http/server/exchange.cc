@@ -51,8 +51,14 @@ std::optional<HttpResponse> Exchange::Judge(const Call& call, uint64_t body_byte
 }
 
 size_t* Exchange::FindRoom(const Call& call) {
-  size_t* usual = IsPoll(call) ? &shared_.polls_in_flight : &shared_.requests_in_flight;
-  if (*usual < shared_.requests_in_flight_max) return usual;
+  if (IsPoll(call) || (call.route == RouteId::kListEvents && call.wants_event_stream)) {
+    const Slots& streams = shared_.api.event_streams;
+    // If the streams alone are at their limit, the handler rejects the next one, and ends an old one for it.
+    const bool has_room = shared_.polls_in_flight + streams.taken() < streams.max() ||
+                          (call.wants_event_stream && streams.taken() == streams.max());
+    return has_room ? &shared_.polls_in_flight : nullptr;
+  }
+  if (shared_.requests_in_flight < shared_.requests_in_flight_max) return &shared_.requests_in_flight;
   const bool has_slot = pass_.work == WorkClass::kVital && shared_.vital_in_flight < kVitalSlots;
   return has_slot ? &shared_.vital_in_flight : nullptr;
 }

@@ -201,11 +201,13 @@ class ApiServer::State {
     running_ = true;
   }
 
-  void AnnounceStop() { draining_ = true; }
+  void AnnounceStop() {
+    if (!draining_.exchange(true)) service_.EndEventWaits();
+  }
 
   absl::Status Drain(absl::Duration timeout) {
     if (!running_) return absl::OkStatus();
-    draining_ = true;
+    AnnounceStop();
     CloseAcceptor();
     for (auto& loop : loops_) loop->Drain();
     const int64_t until_us = clock_.MonotonicMicros() + absl::ToInt64Microseconds(timeout);

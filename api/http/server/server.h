@@ -46,6 +46,7 @@ struct ApiServerOptions {
   size_t connections_max = limits::kConnectionsMax;
   size_t refusals_max = 64;  // clients beyond those who are being told so; past it they are closed at once
   size_t requests_in_flight_max = limits::kRequestsInFlightMax;
+  size_t event_streams_max = limits::kEventStreamsMax;
   size_t body_bytes_in_flight_max = limits::kBodyBytesInFlightMax;
   absl::Duration handshake_deadline = absl::Seconds(10);
   absl::Duration header_deadline = absl::Seconds(10);  // from the first byte of a request

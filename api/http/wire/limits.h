@@ -18,7 +18,7 @@ inline constexpr size_t kNeighbourPieceBytes = 512 << 10;  // of a long answer, 
 // HTTPS
 inline constexpr size_t kPageItemsDefault = 100;
 inline constexpr size_t kBodyBytesMax = 8 << 20;
-inline constexpr size_t kEventStreamsMax = 64;  // of one API thread of the HTTPS API server
+inline constexpr size_t kEventStreamsMax = 12'288;  // of a node, together with its long polls
 inline constexpr int64_t kEventsWaitMaxUs = 30'000'000;
 inline constexpr size_t kHeaderBytesMax = 64 << 10;  // room for 1,000 account ids in a query
 inline constexpr size_t kFieldErrorsMax = 16;        // named of one object; the rest are left out

@@ -40,6 +40,10 @@ class Slots {
     if (Slot free = Take()) return ready(std::move(free));
     waiting_.push_back(std::move(ready));
   }
+  /// Before any is taken.
+  void set_max(size_t max) { max_ = max; }
+  size_t max() const { return max_; }
+  size_t taken() const { return taken_; }
   /// Somebody waits for a slot, and whoever has one should let him, now and then.
   bool is_awaited() const { return !waiting_.empty(); }
   /// Somebody was refused one since the last came back.
@@ -57,7 +61,7 @@ class Slots {
     next(Slot(this));
   }
 
-  const size_t max_;
+  size_t max_;
   size_t taken_ = 0;
   bool is_wanted_ = false;
   std::deque<absl::AnyInvocable<void(Slot)>> waiting_;

@@ -177,23 +177,27 @@ std::optional<HttpResponse> RefuseProof(const ApiContext& context, const Call& c
   if (proof.kind != ProofKind::kSecret && !call.permit.covers_all())
     return ProblemAt(ApiCode::kForbidden, call.path,
                      "only an admin of all ledgers can register a certificate");
-  const Digest digest = proof.digest();
-  bool is_taken = context.authenticator.keyring().FileHas(digest);
-  for (const auto& [name, key] : list.keys) {
-    for (const KeyProof& other : key.proofs) is_taken = is_taken || other.digest() == digest;
-  }
-  if (!is_taken) return std::nullopt;
+  // The keyring may be newer than the list, and have this very request from a retry.
+  const Keyring& keyring = context.authenticator.keyring();
+  const auto has_it = [digest = proof.digest()](const auto& named) {
+    return std::ranges::count(named.second.proofs, digest, &KeyProof::digest) != 0;
+  };
+  if (!keyring.FileHas(proof.digest()) &&
+      (!keyring.ClusterHas(proof.digest()) || std::ranges::none_of(list.keys, has_it)))
+    return std::nullopt;
   return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                    "this secret or certificate is already registered for a key: use a new one");
 }
 
-std::optional<HttpResponse> RefuseOneMore(const Call& call, const AccessList& list, int64_t now_us) {
+std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call& call, const AccessList& list,
+                                          int64_t now_us) {
+  const size_t most = context.node.IsActive(Feature::kTenants) ? kKeysMax : kKeysMaxBeforeLevel13;
+  if (list.keys.size() < most) return std::nullopt;
   const auto count = std::ranges::count_if(
       list.keys, [now_us](const auto& named) { return !named.second.HasEnded(now_us); });
-  if (std::cmp_less(count, kKeysMax)) return std::nullopt;
-  return ProblemAt(
-      ApiCode::kLimitReached, call.path,
-      absl::StrCat("a cluster can have at most ", kKeysMax, " active API keys: revoke one first"));
+  if (std::cmp_less(count, most)) return std::nullopt;
+  return ProblemAt(ApiCode::kLimitReached, call.path,
+                   absl::StrCat("a cluster can have at most ", most, " active API keys: revoke one first"));
 }
 
 AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyRecord key,
@@ -209,7 +213,7 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
                       "another key has or had this name, and names cannot be reused: choose a new name")};
   if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "must be in the future")};
   std::optional<HttpResponse> refused = RefuseProof(context, call, list, key.proofs.front());
-  if (!refused.has_value()) refused = RefuseOneMore(call, list, now_us);
+  if (!refused.has_value()) refused = RefuseOneMore(context, call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
   HttpResponse made = RenderKey(key, now_us);
   made.status = 201;
@@ -231,7 +235,7 @@ AccessDecision DecideRotation(const ApiContext& context, const Call& call, const
   if (next.HasEnded(now_us))
     return {WrongField(call, "/expires_at", "must be set to null or to a time in the future")};
   if (next.proofs.front() != key->proofs.front()) refused = RefuseProof(context, call, list, rotation.proof);
-  if (!refused.has_value() && key->HasEnded(now_us)) refused = RefuseOneMore(call, list, now_us);
+  if (!refused.has_value() && key->HasEnded(now_us)) refused = RefuseOneMore(context, call, list, now_us);
   if (refused.has_value()) return {*std::move(refused)};
   return {RenderKey(next, now_us), next, "key rotated"};
 }
@@ -278,14 +282,18 @@ std::string_view ProofName(const Principal& principal) {
 Task<HttpResponse> GetKeys(ApiContext& context, Call call) {
   const ListRead list = co_await context.access.Read(call.deadline);
   if (!list.ok()) co_return ReadProblem(list.status(), ApiCode::kKeyNotFound, call.path);
-  absl::StatusOr<std::map<std::string, LastUses>> uses = co_await context.access.ListLastUses(call.deadline);
+  const auto is_shown = [&](const KeyRecord& key) { return Sees(call, key); };
+  // A first pass finds the keys of the page.
+  std::vector<std::string> names;
+  RenderPage(call, list->list->keys, is_shown,
+             [&names](const KeyRecord& key, std::string* /*out*/) { names.push_back(key.name); });
+  absl::StatusOr<std::map<std::string, LastUses>> uses =
+      co_await context.access.ListLastUses(std::move(names), call.deadline);
   if (!uses.ok()) co_return ReadProblem(uses.status(), ApiCode::kKeyNotFound, call.path);
   const int64_t now_us = context.clock.WallMicros();
-  co_return RenderPage(
-      call, list->list->keys, [&](const KeyRecord& key) { return Sees(call, key); },
-      [&](const KeyRecord& key, std::string* out) {
-        AppendKey(out, key, (*uses)[AccessStore::RowOfUses(key.name)], now_us);
-      });
+  co_return RenderPage(call, list->list->keys, is_shown, [&](const KeyRecord& key, std::string* out) {
+    AppendKey(out, key, (*uses)[key.name], now_us);
+  });
 }
 
 Task<HttpResponse> GetKey(ApiContext& context, Call call) {

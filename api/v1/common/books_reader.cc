@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "api/middleware/overload/background.h"
-#include "services/runtime/gather.h"
 #include "txn/index/index_head.h"
 #include "txn/shard/archive/history_block.h"
 #include "txn/shard/limits.h"
@@ -87,19 +86,9 @@ Task<absl::StatusOr<audit::PostedSums>> BooksReader::ReadSums(std::string accoun
 Task<absl::StatusOr<std::vector<TransferRead>>> BooksReader::ReadTransactions(std::vector<LedgerKey> keys) {
   co_await GiveWay();
   for (int attempt = 1;; ++attempt) {
-    const auto ask = [&](size_t i, auto done) {
-      context_.service.ReadTransaction(keys[i], {}, NextDeadline(context_), std::move(done));
-    };
-    auto answers = co_await Gather<absl::StatusOr<TransferRead>>(context_.queue, keys.size(), ask);
-    if (!answers.ok()) co_return answers.status();
-    absl::Status failure;
-    std::vector<TransferRead> reads;
-    for (absl::StatusOr<TransferRead>& answer : *answers) {
-      failure.Update(answer.status());
-      if (answer.ok()) reads.push_back(*std::move(answer));
-    }
-    if (failure.ok()) co_return reads;
-    if (attempt == kAttemptsMax || !MayTryAgain(failure)) co_return failure;
+    absl::StatusOr<std::vector<TransferRead>> reads =
+        co_await context_.node.Ask(&HistoryService::ReadTransactions, keys, NextDeadline(context_));
+    if (reads.ok() || attempt == kAttemptsMax || !MayTryAgain(reads.status())) co_return reads;
   }
 }
 

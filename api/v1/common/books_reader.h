@@ -38,7 +38,7 @@ class BooksReader {
                                                 std::optional<LineKey> after);
   /// What had been posted at `until`, which is not later than `at`.
   Task<absl::StatusOr<audit::PostedSums>> ReadSums(std::string account, LogTime until);
-  /// As they are now, in the order of `keys`. All are asked for at once.
+  /// The first of `keys`, at least one, as they are now.
   Task<absl::StatusOr<std::vector<TransferRead>>> ReadTransactions(std::vector<LedgerKey> keys);
 
   // By business day. Both fill in the ledger, the moment and the page size.

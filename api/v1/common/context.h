@@ -21,6 +21,7 @@
 #include "services/approvals/approval_policy.h"
 #include "services/auth/auth.h"
 #include "services/auth/console_sign_in.h"
+#include "services/ledgers/shard_choice.h"
 #include "services/ledgers/tzdata_guard.h"
 #include "services/webhooks/options.h"
 #include "services/webhooks/webhook_store.h"
@@ -79,6 +80,7 @@ struct ApiContext : ApiDependencies {
   NodeClient node{service, clock, queue};
   SystemRows system_rows{node};
   LedgerCatalog ledgers{node};
+  ShardChooser shard_chooser{node};
   TzdataGuard tzdata{node, system_rows};
   AccessStore access{system_rows, authenticator.keyring(), clock};
   AccessLog access_log{node, refusals, origin, ids};

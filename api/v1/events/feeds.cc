@@ -20,10 +20,11 @@ namespace paxledger {
 
 namespace {
 
-// A wait is asked for in slices, so that a server that goes out of service does not stand in it.
-constexpr int64_t kWaitSliceUs = 500'000;
 constexpr int64_t kHeartbeatUs = 10'000'000;
 constexpr size_t kStreamPageEvents = 200;
+// A slow reader keeps its page in memory, so many streams get shorter pages.
+constexpr size_t kStreamPageEventsMin = 16;
+constexpr size_t kEventsInAllStreams = 64 * kStreamPageEvents;
 // A stream may be left by whoever opened it, unseen: a program that stands still takes heartbeats for hours. So where another is refused
 // for want of a slot, one that ran this long ends; who still reads it comes back and goes on where it was.
 constexpr int64_t kStreamLeaseUs = 300'000'000;
@@ -91,8 +92,7 @@ Task<std::optional<absl::StatusOr<EventsPage>>> AwaitEvents(ApiContext& context,
                                                             int64_t wait_us) {
   const int64_t until_us = context.clock.MonotonicMicros() + wait_us;
   while (true) {
-    const int64_t now_us = context.clock.MonotonicMicros();
-    request.wait = Deadline{std::min(until_us, now_us + kWaitSliceUs)};
+    request.wait = Deadline{until_us};
     Answer<absl::StatusOr<EventsPage>> answer(context.queue);
     context.service.ReadEvents(request, answer.Callback());
     std::optional<absl::StatusOr<EventsPage>> page = co_await answer;
@@ -211,7 +211,9 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
   std::optional<absl::StatusOr<EventsPage>> probe = co_await AwaitEvents(context, std::move(first), 0);
   if (!probe.has_value()) co_return AbandonedProblem(call.path);
   if (!probe->ok()) co_return EventsProblem(probe->status(), call.path);
-  query.request.limit = std::min(query.request.limit, kStreamPageEvents);
+  query.request.limit =
+      std::min(query.request.limit, std::clamp(kEventsInAllStreams / context.event_streams.taken(),
+                                               kStreamPageEventsMin, kStreamPageEvents));
   query.request.start = EventsRequest::Start::kPositions;
   query.request.from = std::move((*probe)->from);
   HttpResponse response;

@@ -195,6 +195,7 @@ Task<absl::Status> TransferRowsExport::WriteRows(std::string* out) {
     ShowIn(books_.ledger(), &read.transaction);
   }
   for (const size_t key : key_of_line) {
+    if (key >= reads->size()) break;
     if (absl::Status written = WriteRow((*reads)[key], lines_.front().line.key.transfer, out); !written.ok())
       co_return written;
     lines_.pop_front();

@@ -149,7 +149,7 @@ Task<std::optional<HttpResponse>> AssignShard(ApiContext& context, const Call& c
       !context.node.IsActive(Feature::kArchive))
     co_return std::nullopt;
   const absl::StatusOr<ShardId> shard =
-      co_await ChooseShard(context.node, parsed->entry.key.id, call.deadline);
+      co_await context.shard_chooser.Choose(parsed->entry.key.id, call.deadline);
   if (!shard.ok()) co_return ReadProblem(shard.status(), ApiCode::kUnavailable, call.path);
   entry.asset = EntryAssetOnShard(entry.asset, *shard);
   co_return std::nullopt;

@@ -97,7 +97,7 @@ std::optional<StatementCursor> DecodeStatementCursor(std::string_view text) {
   cursor.after.transaction = ReadId(in);
   cursor.after.set_rank(in.U32());
   ReadStrictPlace(in, &cursor.after);
-  if (cursor.after.transfer >= limits::kTransfersPerTransactionMax) in.Fail();
+  if (cursor.after.transfer >= limits::kDerivedTransfersMax) in.Fail();
   if (!in.AtEnd()) return std::nullopt;
   return cursor;
 }
@@ -133,7 +133,7 @@ std::optional<TransferListRequest> DecodeTransfersCursor(std::string_view text) 
   request.after.set_rank(in.U32());
   ReadStrictPlace(in, &request.after);
   if (request.after.transaction.size() > limits::kTransferIdBytesMax ||
-      request.after.transfer >= limits::kTransfersPerTransactionMax) {
+      request.after.transfer >= limits::kDerivedTransfersMax) {
     in.Fail();
   }
   if (!in.AtEnd()) return std::nullopt;

@@ -53,7 +53,9 @@ void AppendEvent(const CommittedEvent& event, std::string_view ledger, const Eve
                  std::string* out) {
   JsonFields to(out);
   to.Text("id", EventId(event.shard, event.at, form.restores));
-  to.Text("type", TypeOf(event, ledger, form.filter)).Number("shard", event.shard.value);
+  to.Text("type", TypeOf(event, ledger, form.filter))
+      .Number("shard", event.shard.value)
+      .TextIfAny("ledger", event.ledger);
   AddTime(to, form.filter.types == 0 ? "committed_at" : "at", event.committed_at.value);
   if (event.transaction.transfers.empty()) return AddNotice(to, *event.notice, ledger);
   TransferRead record;

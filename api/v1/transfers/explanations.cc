@@ -40,7 +40,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   const absl::StatusOr<SearchPage> found =
       co_await context.node.Ask(&HistoryService::Search, follow_ups, deadline);
   for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
-    if (std::string id = capture_in(found->transfers[i].of.transaction); !id.empty()) co_return id;
+    if (std::string id = capture_in(found->transfers[i].of->transaction); !id.empty()) co_return id;
   }
   co_return "";
 }

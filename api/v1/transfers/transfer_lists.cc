@@ -80,7 +80,7 @@ Task<absl::StatusOr<SearchPage>> ListFollowers(ApiContext& context, const Call& 
     if (page.has_more) break;
     page.next.below = {i};
     page.searched_to = read.result.committed_at;
-    page.transfers.emplace_back(std::move(read), 0);
+    page.transfers.emplace_back(std::make_shared<TransferRead>(std::move(read)), 0);
   }
   co_return page;
 }
@@ -145,7 +145,7 @@ void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
   std::vector<ListedTransfer> kept;
   std::set<std::string> seen = {form->last};
   for (ListedTransfer& listed : *transfers) {
-    std::string name = absl::StrCat(listed.of.transaction.ledger, " ", listed.of.transaction.id);
+    std::string name = absl::StrCat(listed.of->transaction.ledger, " ", listed.of->transaction.id);
     if (seen.insert(name).second) kept.push_back(std::move(listed));
     form->last = std::move(name);
   }
@@ -156,7 +156,7 @@ void KeepTransactions(ListForm* form, std::vector<ListedTransfer>* transfers) {
 void AppendStandbyLegs(std::string_view owner, std::vector<ListedTransfer>* page) {
   std::vector<ListedTransfer> standby;
   for (const ListedTransfer& listed : *page) {
-    const Transaction& order = listed.of.transaction;
+    const Transaction& order = listed.of->transaction;
     if (order.ledger != owner || !IsStandby(order.transfers.back())) continue;
     const OrderTerms terms = TermsOfOrder(order);
     const auto share = std::ranges::find(terms.shares, listed.transfer, &OrderTerms::Share::booked_leg);
@@ -181,34 +181,36 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
   if (!whole && !lists_open_holds) AppendStandbyLegs(owner, &page->transfers);
   std::set<std::string, std::less<>> reached;
   const auto reach = [&](const ListedTransfer& listed) {
-    for (size_t n = 0; n < listed.of.transaction.transfers.size(); ++n) {
-      const Transfer& leg = listed.of.transaction.transfers[n];
-      if ((whole || n == listed.transfer) && IsVisibleIn(call.ledger, owner, leg)) reached.insert(leg.id);
+    const size_t end = whole ? listed.of->transaction.transfers.size() : listed.transfer + 1;
+    for (size_t n = whole ? 0 : listed.transfer; n < end; ++n) {
+      const Transfer& leg = listed.of->transaction.transfers[n];
+      if (IsVisibleIn(call.ledger, owner, leg)) reached.insert(leg.id);
     }
   };
   std::set<std::string> ids;
   for (const ListedTransfer& listed : page->transfers) {
-    if (listed.of.transaction.ledger != owner || listed.of.result.state != TransactionState::kCommitted)
+    if (listed.of->transaction.ledger != owner || listed.of->result.state != TransactionState::kCommitted)
       continue;
-    ids.insert(listed.of.transaction.id);
+    ids.insert(listed.of->transaction.id);
     reach(listed);
   }
   if (ids.empty()) co_return absl::OkStatus();
   page->query.ledger = call.ledger;
   const RelatedRequest request{owner, {ids.begin(), ids.end()}, page->query};
-  const absl::StatusOr<RelatedPage> related =
+  absl::StatusOr<RelatedPage> related =
       co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   if (!related.ok()) co_return related.status();
   const auto matches = [&](const Transfer& one) {
     return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one);
   };
-  for (const TransferRead& read : related->transactions) {
-    const std::vector<Transfer>& transfers = read.transaction.transfers;
+  for (TransferRead& found : related->transactions) {
+    const auto read = std::make_shared<TransferRead>(std::move(found));
+    const std::vector<Transfer>& transfers = read->transaction.transfers;
     const SearchFilters& filters = page->query.filters;
     const bool follows_order = !filters.follows.empty() || !filters.follows_legs_of.empty();
     if (whole && (std::ranges::any_of(transfers, matches) ||
                   (follows_order &&
-                   FollowedTransaction(read.transaction) == filters.follows + filters.follows_legs_of)))
+                   FollowedTransaction(read->transaction) == filters.follows + filters.follows_legs_of)))
       continue;
     for (size_t n = 0; n < transfers.size(); ++n) {
       const Transfer& one = transfers[n];
@@ -223,8 +225,9 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
 Task<absl::Status> ReadTotals(ApiContext& context, const Call& call, std::vector<ListedTransfer>* entries) {
   std::vector<TransferRead*> own;
   for (ListedTransfer& listed : *entries) {
-    if (listed.of.transaction.ledger == call.ledger && listed.of.result.state == TransactionState::kCommitted)
-      own.push_back(&listed.of);
+    if (listed.of->transaction.ledger == call.ledger &&
+        listed.of->result.state == TransactionState::kCommitted)
+      own.push_back(listed.of.get());
   }
   for (size_t first = 0; first < own.size(); first += limits::kBegunPerTurn) {
     const auto ask = [&](size_t i, auto done) {
@@ -242,24 +245,25 @@ Task<absl::Status> ReadTotals(ApiContext& context, const Call& call, std::vector
   co_return absl::OkStatus();
 }
 
-void AppendEntry(const Call& call, ListedTransfer& listed, std::string* out) {
-  TransferRead& read = listed.of;
-  NameAssets(read.result, &read.transaction);
-  const bool whole = call.route == RouteId::kListTransactions;
-  if (whole) KeepVisible(call.ledger, &read);
-  ShowIn(call.ledger, &read.transaction);
-  if (!whole) return AppendTransfer(out, read, listed.transfer, call.permit.scopes());
+void AppendEntry(const Call& call, const ListedTransfer& listed, std::string* out) {
+  const TransferRead& read = *listed.of;
+  if (call.route != RouteId::kListTransactions)
+    return AppendTransfer(out, read, listed.transfer, call.permit.scopes());
   AppendTransaction(out, read.transaction.id, read, call.permit.scopes());
   AddOrderFields(out, read);
 }
 
 HttpResponse RenderFound(const Call& call, const ListForm& form, FoundPage page) {
+  for (TransferRead* read : TransactionsOf(page.transfers)) {
+    NameAssets(read->result, &read->transaction);
+    if (call.route == RouteId::kListTransactions) KeepVisible(call.ledger, read);
+    ShowIn(call.ledger, &read->transaction);
+  }
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    size_t next = 0;
     to.List("data", page.transfers,
-            [&](const ListedTransfer&, std::string* out) { AppendEntry(call, page.transfers[next++], out); });
+            [&](const ListedTransfer& listed, std::string* out) { AppendEntry(call, listed, out); });
     to.Flag("has_more", !page.next_cursor.empty()).TextOrNull("next_cursor", form.Wrap(page.next_cursor));
     if (page.searched_to.has_value()) AddTime(to, "searched_to", page.searched_to->value);
   }
@@ -284,7 +288,7 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
   if (whole) KeepTransactions(&form, &page.transfers);
   absl::Status read;
   std::set<std::string> owners;
-  for (const ListedTransfer& listed : page.transfers) owners.insert(listed.of.transaction.ledger);
+  for (const ListedTransfer& listed : page.transfers) owners.insert(listed.of->transaction.ledger);
   for (const std::string& owner : owners) {
     if (form.related && read.ok()) read = co_await AppendRelated(context, call, owner, &page);
   }

@@ -36,6 +36,9 @@ Subscription ReadNewWebhook(JsonValue body, std::vector<FieldError>* errors) {
       made.types |= 1U << type;
   }
   ApplySettings(given, &made);
+  // The reader gives an empty list for `*`.
+  if (given.ledgers.has_value())
+    made.ledgers = given.ledgers->empty() ? std::vector<std::string>{"*"} : *given.ledgers;
   return made;
 }
 
@@ -60,6 +63,7 @@ void AppendWebhook(const WebhookView& view, std::string* out) {
       .TextOrNull("account", subscription.account)
       .Flag("cross_ledger", subscription.cross_ledger.value_or(false))
       .TextList("unordered", subscription.unordered);
+  if (!subscription.ledgers.empty()) to.TextList("ledgers", subscription.ledgers);
   to.Number("max_events", subscription.max_events).Number("hold_for_seconds", subscription.hold_for_s);
   to.Text("status", NameOf(subscription.status));
   AddTime(to, "created_at", subscription.created_us);
@@ -88,10 +92,11 @@ OwedEvent Owed(const Subscription& subscription, const CommittedEvent& event,
                std::span<const BooksCut> restores) {
   const EventsForm form{
       {subscription.types, subscription.account}, Scopes::OfBits(subscription.may), restores};
+  const std::string& ledger = event.ledger.empty() ? subscription.ledger : event.ledger;
   std::string json;
-  AppendEvent(event, subscription.ledger, form, &json);
+  AppendEvent(event, ledger, form, &json);
   Schedule::Event order{KeyOf(event), OrderedAccounts(subscription, event), json.size()};
-  return {std::move(order), std::move(json), std::string(TypeOf(event, subscription.ledger, form.filter)),
+  return {std::move(order), std::move(json), std::string(TypeOf(event, ledger, form.filter)),
           event.transaction.id};
 }
 

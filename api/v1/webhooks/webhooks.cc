@@ -15,6 +15,8 @@
 #include "base/level.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
+#include "ledger/limits.h"
+#include "replication/core/limits.h"
 #include "services/webhooks/messages.h"
 
 namespace paxledger {
@@ -22,7 +24,7 @@ namespace {
 
 constexpr int64_t kSecondUs = 1'000'000;
 constexpr int64_t kShownAgainUs = 600 * kSecondUs;  // a secret, to a request whose answer was lost
-constexpr size_t kRowsMax = 1000;  // they cannot be removed, and every node reads them each second
+constexpr size_t kWebhooksMaxBeforeLevel13 = 256;   // older releases read all of them each second
 constexpr uint64_t kOverlapDefaultS = 86'400;
 constexpr int kRoundsMax = 8;
 constexpr size_t kDeadLetterIdDigits = 32;
@@ -62,11 +64,28 @@ std::optional<HttpResponse> RefuseUrl(const ApiContext& context, const Call& cal
       call.path);
 }
 
+/// A webhook shows the events of all its ledgers to whoever can change it.
+bool CoversLedgersOf(const Call& call, const Subscription& subscription) {
+  return std::ranges::all_of(subscription.ledgers,
+                             [&call](const std::string& pattern) { return call.permit.Covers(pattern); });
+}
+
+std::optional<HttpResponse> RefuseLongPatterns(const Call& call, const Subscription& subscription) {
+  constexpr size_t kLaterBytes = 256;  // for the times and counts that the row gets
+  if (subscription.ledgers.empty() ||
+      EncodeRow(subscription).size() + kLaterBytes <= limits::kMetadataBytesMax)
+    return std::nullopt;
+  return RenderFieldErrors({FieldError{ApiCode::kInvalidField, FieldPlace::kBody, "/unordered",
+                                       "is too long together with url and ledgers: shorten one of them"}},
+                           call.path);
+}
+
 Task<OrProblem<Hook>> ReadHook(ApiContext& context, const Call& call) {
   absl::StatusOr<Hook> row =
       co_await context.webhooks.subscriptions.Get(HookRowId(call.ledger, call.id), call.deadline);
   if (!row.ok()) co_return ReadProblem(row.status(), ApiCode::kWebhookNotFound, call.path);
-  if (!row->value.has_value()) co_return ProblemAt(ApiCode::kWebhookNotFound, call.path);
+  if (!row->value.has_value() || !CoversLedgersOf(call, *row->value))
+    co_return ProblemAt(ApiCode::kWebhookNotFound, call.path);
   co_return *std::move(row);
 }
 
@@ -141,38 +160,30 @@ bool IsSameRequest(const Subscription& a, const Subscription& b) {
            (~one.types & ((1U << static_cast<int>(EventType::kHoldAdjusted)) - 1)) == 0;
   };
   return a.url == b.url && (a.types == b.types || (has_all(a) && has_all(b))) && a.account == b.account &&
-         a.unordered == b.unordered && a.max_events == b.max_events && a.hold_for_s == b.hold_for_s;
+         a.unordered == b.unordered && a.ledgers == b.ledgers && a.max_events == b.max_events &&
+         a.hold_for_s == b.hold_for_s;
 }
 
-std::optional<HttpResponse> RefuseOneMore(const ApiContext& context, const Call& call,
-                                          const std::vector<Hook>& rows, const Hook& its) {
+Task<std::optional<HttpResponse>> RefuseOneMore(ApiContext& context, const Call& call) {
   const WebhookOptions& options = context.webhook_options;
-  size_t of_cluster = 0;
-  size_t of_ledger = 0;
-  for (const Hook& row : rows) {
-    const std::optional<Subscription>& one = row.value;
-    if (!one.has_value() || one->has_ended()) continue;
-    ++of_cluster;
-    if (one->ledger == call.ledger) ++of_ledger;
-  }
-  if (of_ledger >= options.of_ledger_max || of_cluster >= options.of_cluster_max) {
-    return ProblemAt(ApiCode::kLimitReached, call.path,
-                     absl::StrCat("a ledger can have at most ", options.of_ledger_max,
-                                  " webhooks, and the cluster at most ", options.of_cluster_max,
-                                  ". Delete a webhook first"));
-  }
-  if (its.version != 0 || rows.size() < kRowsMax) return std::nullopt;
-  return ProblemAt(ApiCode::kLimitReached, call.path,
-                   "too many webhook ids have been used. Reuse the id of a webhook that has ended");
+  const size_t of_cluster_max =
+      context.node.IsActive(Feature::kTenants) ? options.of_cluster_max : kWebhooksMaxBeforeLevel13;
+  const absl::StatusOr<WebhookStore::Counts> open =
+      co_await context.webhooks.CountOpen(call.ledger, call.deadline);
+  if (!open.ok()) co_return ReadProblem(open.status(), ApiCode::kWebhookNotFound, call.path);
+  if (open->of_ledger < options.of_ledger_max && open->of_cluster < of_cluster_max) co_return std::nullopt;
+  co_return ProblemAt(
+      ApiCode::kLimitReached, call.path,
+      absl::StrCat("a ledger can have at most ", options.of_ledger_max, " webhooks, and the cluster at most ",
+                   of_cluster_max, ". Delete a webhook first"));
 }
 
 /// nullopt: somebody else was first.
 Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, Subscription made) {
-  const absl::StatusOr<std::vector<Hook>> rows =
-      co_await context.webhooks.subscriptions.ListAll(std::string(kHookRows), call.deadline);
-  if (!rows.ok()) co_return ReadProblem(rows.status(), ApiCode::kWebhookNotFound, call.path);
-  Hook row{HookRowId(made.ledger, made.id)};
-  if (const auto found = std::ranges::find(*rows, row.id, &Hook::id); found != rows->end()) row = *found;
+  absl::StatusOr<Hook> read =
+      co_await context.webhooks.subscriptions.Get(HookRowId(made.ledger, made.id), call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kWebhookNotFound, call.path);
+  Hook& row = *read;
   if (std::optional<Subscription> there = row.value; there.has_value() && !there->has_ended()) {
     if (!IsSameRequest(*there, made))
       co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
@@ -181,16 +192,20 @@ Task<std::optional<HttpResponse>> Create(ApiContext& context, const Call& call, 
     HttpResponse again = co_await Show(context, call, *std::move(there), secret);
     co_return again;
   }
-  if (std::optional<HttpResponse> refused = RefuseOneMore(context, call, *rows, row)) co_return refused;
+  std::optional<HttpResponse> refused = co_await RefuseOneMore(context, call);
+  if (refused.has_value()) co_return refused;
   made.cross_ledger = made.cross_ledger.value_or(context.node.IsActive(Feature::kStrictOrder));
   if (*made.cross_ledger && !context.node.IsActive(Feature::kStrictOrder))
     co_return RequireFeature(Feature::kStrictOrder, context, call);
   // The ledger's shards have closed their past up to here: what is committed from now on is later, whatever their clocks say.
-  const absl::StatusOr<TrialBalance> moment = co_await context.node.Ask(
-      &HistoryService::ReadMoment, call.ledger, std::optional<LogTime>(), call.deadline);
+  const absl::StatusOr<TrialBalance> moment =
+      co_await context.node.Ask(&HistoryService::ReadFeedStart, call.ledger, call.deadline);
   if (!moment.ok()) co_return ReadProblem(moment.status(), ApiCode::kWebhookNotFound, call.path);
   made.start_us = moment->at.value;
   made.created_us = context.clock.WallMicros();
+  // The other ledgers do not share a time that is ahead.
+  if (!made.ledgers.empty() && made.start_us > made.created_us + limits::kClockSkewMaxUs)
+    made.start_us = made.created_us;
   made.restores = static_cast<uint32_t>(context.origin.cuts.size());
   row.value = made;
   const absl::StatusOr<bool> written = co_await Write(context.webhooks.subscriptions, call, row);
@@ -210,6 +225,7 @@ std::optional<HttpResponse> Patch(ApiContext& context, const Call& call, Subscri
   std::vector<FieldError> errors;
   ReadWebhookChange(context.json.root(), subscription, &errors);
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), call.path);
+  if (std::optional<HttpResponse> refused = RefuseLongPatterns(call, *subscription)) return refused;
   if (subscription->url == url) return std::nullopt;
   subscription->may &= call.permit.scopes().bits();
   return RefuseUrl(context, call, subscription->url);
@@ -233,11 +249,11 @@ std::optional<HttpResponse> Rotate(ApiContext& context, const Call& call, Subscr
 }
 
 /// nullopt: events of that time are kept.
-Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call& call, uint32_t types,
+Task<std::optional<HttpResponse>> RefuseTrimmed(ApiContext& context, const Call& call, EventFilter filter,
                                                 int64_t from_us) {
   const LogTime before{from_us - 1};
-  EventsRequest request{call.ledger, EventsRequest::Start::kPositions, {}, 1, call.deadline,
-                        {types, ""}, EventSpan{before, before}};
+  EventsRequest request{call.ledger,       EventsRequest::Start::kPositions, {}, 1, call.deadline,
+                        std::move(filter), EventSpan{before, before}};
   const absl::StatusOr<EventsPage> page =
       co_await context.node.Ask(&HistoryService::ReadEvents, std::move(request));
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kWebhookNotFound, call.path);
@@ -270,7 +286,7 @@ Task<std::optional<HttpResponse>> Revive(ApiContext& context, const Call& call, 
   }
   if (rows.empty()) co_return std::nullopt;
   std::optional<HttpResponse> trimmed =
-      co_await RefuseTrimmed(context, call, subscription.types, earliest_us);
+      co_await RefuseTrimmed(context, call, subscription.filter(), earliest_us);
   if (trimmed.has_value()) co_return trimmed;
   for (size_t i = 0; i < rows.size(); ++i) {
     const absl::StatusOr<bool> written = co_await Write(context.webhooks.dead_letters, call, rows[i]);
@@ -315,7 +331,7 @@ Task<HttpResponse> GetWebhooks(ApiContext& context, Call call) {
   if (auto* problem = std::get_if<HttpResponse>(&page)) co_return std::move(*problem);
   std::vector<WebhookView> views;
   for (const Hook& row : std::get<SystemPage<Subscription>>(page).rows) {
-    if (!row.value.has_value()) continue;
+    if (!row.value.has_value() || !CoversLedgersOf(call, *row.value)) continue;
     absl::StatusOr<WebhookView> view = co_await ViewOf(context, *row.value, call.deadline);
     if (!view.ok()) co_return ReadProblem(view.status(), ApiCode::kWebhookNotFound, call.path);
     views.push_back(*std::move(view));
@@ -344,6 +360,12 @@ Task<HttpResponse> PostWebhook(ApiContext& context, Call call) {
   made.ledger = call.ledger;
   made.may = call.permit.scopes().bits();
   made.door_key = context.door_key->id();
+  if (!made.ledgers.empty()) {
+    if (!CoversLedgersOf(call, made)) co_return RefuseOtherLedgers(call.path);
+    if (std::optional<HttpResponse> refused = RequireFeature(Feature::kTenants, context, call))
+      co_return *std::move(refused);
+    if (std::optional<HttpResponse> refused = RefuseLongPatterns(call, made)) co_return *std::move(refused);
+  }
   for (int round = 0; round < kRoundsMax; ++round) {
     std::optional<HttpResponse> response = co_await Create(context, call, made);
     if (response.has_value()) co_return *std::move(response);
@@ -394,7 +416,7 @@ Task<HttpResponse> ReplayWebhook(ApiContext& context, Call call) {
   const int64_t from_us = body.from.value_or(0);
   std::optional<HttpResponse> refused;
   if (from_us != 0) {
-    refused = co_await RefuseTrimmed(context, call, before.types, from_us);
+    refused = co_await RefuseTrimmed(context, call, before.filter(), from_us);
   } else if (!before.has_ended()) {
     refused = co_await Revive(context, call, before, std::move(dead_letters));
   }

@@ -39,6 +39,7 @@ std::vector<Flag> WebhookFlags() {
   return WithConnectionFlags({
       {"url", "URL", "", "the URL that receives the events"},
       {"types", "A,B", "", "the event types to send, such as payment,refund (default: all except approvals)"},
+      {"ledgers", "A,B*", "", "send the events of these ledgers; a final * matches any suffix"},
       {"account", "ID", "", "only events of this account"},
       {"unordered", "A,B", "", "accounts whose events may arrive in any order"},
       {"max-events", "N", "", "the most events in one message, up to 256 (initially 1)"},
@@ -67,7 +68,7 @@ absl::Status AddSeconds(const Arguments& arguments, std::string_view flag, std::
 
 absl::Status AddSettings(const Arguments& arguments, JsonFields& to) {
   to.TextIfAny("url", arguments.Get("url")).TextIfAny("account", arguments.Get("account"));
-  for (const char* list : {"types", "unordered"}) {
+  for (const char* list : {"types", "ledgers", "unordered"}) {
     const std::vector<std::string> names = absl::StrSplit(arguments.Get(list), ',', absl::SkipEmpty());
     if (arguments.Given(list)) to.TextList(list, names);
   }
@@ -120,7 +121,7 @@ ExitCode Print(const Arguments& arguments, const ClientAnswer& answer) {
   };
   for (const char* name : {"status", "url", "account", "secret", "old_secret_until", "events_gone_until"})
     add(name, JsonText(*webhook, name));
-  for (const char* name : {"types", "unordered"}) add(name, Joined(*webhook, name));
+  for (const char* name : {"types", "ledgers", "unordered"}) add(name, Joined(*webhook, name));
   for (const char* name : {"max_events", "hold_for_seconds"})
     add(name, std::to_string(JsonInteger(*webhook, name)));
   const boost::json::object& delivery = JsonObject(*webhook, "delivery");
@@ -211,7 +212,7 @@ CliCommand WebhookCommand() {
           WebhookFlags(),
           kExitCodes,
           {
-              {"create ID", "url types account unordered max-events hold-for", Create},
+              {"create ID", "url types ledgers account unordered max-events hold-for", Create},
               {"list", "max all", List, {kAllOrMax}},
               {"get|show ID", "", Send},
               {"change ID", "url unordered max-events hold-for", Send},

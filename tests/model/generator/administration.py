@@ -84,6 +84,8 @@ def create_webhook(choose: Chooser, ledger: Ledger | None = None) -> Iterator[Re
     body |= {"types": choose.random.sample(OLD_TYPES if choose.old_release else TYPES, 6)} if choose.chance(0.3) else {}
     body |= {"account": choose.pick(list(ledger.accounts) or ACCOUNT_IDS)} if choose.chance(0.25) else {}
     body |= {"cross_ledger": False} if choose.chance(0.3) and not choose.old_release else {}
+    others = [other.id for other in choose.world.ledgers.values() if not other.is_sandbox]
+    body |= {"ledgers": others[-2:]} if choose.chance(0.4) and not (choose.old_release or ledger.is_sandbox) else {}
     if sum(len(other.webhooks) for other in choose.world.ledgers.values()) < 3:
         yield Request("POST", f"/{ledger.id}/webhooks", body)
 

@@ -68,7 +68,7 @@ def _run(deployment: Deployment, seed: int, script: Script, views: Iterable[str]
                 for view in views:
                     _check_view(session, view)
                 result.finished = True
-            for ledger, webhook in session.webhook_secrets:  # A cluster has room for 256.
+            for ledger, webhook in session.webhook_secrets:  # An earlier release has room for 256.
                 session.send("DELETE", f"/{ledger}/webhooks/{webhook}")
         except OSError as error:
             session.report("connection failed", repr(error))

@@ -15,9 +15,10 @@ from views.events import await_events
 def check_webhooks(session: Session, ledger: Ledger) -> None:
     for name, webhook in ledger.webhooks.items():
         fields, context = webhook.fields, f"webhook {name} of {ledger.id}"
-        selection = Selection(ledger.id, tuple(fields.get("types", TYPES)), fields.get("account"), fields.get("cross_ledger", True), webhook.step)
-        found = await_events(session, "delivery", context, selection, functools.partial(_first_arrivals, session, ledger, name))
-        _check_order(session, context, ledger, found)
+        for source in fields.get("ledgers", [ledger.id]):
+            selection = Selection(source, tuple(fields.get("types", TYPES)), fields.get("account"), fields.get("cross_ledger", True), webhook.step)
+            found = await_events(session, "delivery", context, selection, functools.partial(_first_arrivals, session, ledger, name, source))
+            _check_order(session, context, session.world.ledgers[source], found)
         for delivery, _ in _messages(session, ledger, name):
             if not _is_signed(delivery, session.webhook_secrets[ledger.id, name]):
                 session.report("signature", f"{context}: {delivery.headers}")
@@ -29,8 +30,9 @@ def _messages(session: Session, ledger: Ledger, name: str) -> list[tuple[Deliver
     return [(delivery, message) for delivery, message in messages if (message["ledger"], message["webhook"]) == (ledger.id, name)]
 
 
-def _first_arrivals(session: Session, ledger: Ledger, name: str) -> list[Json]:
-    return list({event["id"]: event for _, message in _messages(session, ledger, name) for event in message["data"]}.values())
+def _first_arrivals(session: Session, ledger: Ledger, name: str, source: str) -> list[Json]:
+    events = [event for _, message in _messages(session, ledger, name) for event in message["data"]]
+    return list({event["id"]: event for event in events if event.pop("ledger", ledger.id) == source}.values())
 
 
 def _check_order(session: Session, context: str, ledger: Ledger, found: list[Json]) -> None:

@@ -57,6 +57,11 @@ class LedgerModel {
     return {"committed", 0, moved};
   }
 
+  bool IsOverdue(const std::string& hold, int64_t now) const {
+    const Past& past = past_.at(hold);
+    return past.state == "held" && past.expires != 0 && now >= past.expires;
+  }
+
  private:
   struct Past {
     std::string kind, state;  // of a hold: "held", "ended", "expired"

@@ -39,9 +39,13 @@ class Drawer {
   std::string Account() {
     return "a" + std::to_string(random_.Below(kAccounts + 1));
   }  // the last one is never opened
-  std::vector<LedgerModel::Step> Steps() {
+  std::vector<LedgerModel::Step> Steps(const LedgerModel& model, int64_t now) {
     const uint64_t what = random_.Below(10);
     if (what < 4 && !holds_.empty()) return {FollowUp(holds_, {"post", "post", "void", "expire"})};
+    // As a node does for a transfer that an overdue hold blocks (transactions.md rule 23).
+    for (const Named& hold : holds_) {
+      if (hold.step.timeout != 0 && model.IsOverdue(hold.id, now)) return {FollowUp({hold}, {"expire"})};
+    }
     if (what == 4 && !moves_.empty()) return {FollowUp(moves_, {"reverse"})};
     std::vector<LedgerModel::Step> steps;
     const uint64_t count = random_.Chance(1, 3) ? 2 + random_.Below(3) : 1;
@@ -200,7 +204,7 @@ void CompareRandomSteps(uint64_t seed, std::map<std::string, int64_t>* seen) {
       shard.Replay();
       ASSERT_EQ(shard.machine->digests().state, before);
     }
-    const std::vector<LedgerModel::Step> wish = drawer.Steps();
+    const std::vector<LedgerModel::Step> wish = drawer.Steps(model, now);
     const std::string id = "t" + std::to_string(i);
     const LedgerModel::Answer expected = model.Run(id, wish, now);
     const LedgerModel::Answer answer = RunOn(shards, BodyOf(id, wish), now);

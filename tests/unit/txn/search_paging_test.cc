@@ -46,7 +46,7 @@ std::vector<std::string> PagesOfTwoNodes(ShellCluster& cluster) {
   std::vector<std::string> ids;
   for (const uint32_t via : {1U, 2U}) {
     const SearchPage page = search(via);
-    for (const ListedTransfer& found : page.transfers) ids.push_back(found.of.transaction.id);
+    for (const ListedTransfer& found : page.transfers) ids.push_back(found.of->transaction.id);
     request.place = page.next;
   }
   return ids;

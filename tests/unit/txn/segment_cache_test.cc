@@ -10,6 +10,7 @@
 
 #include "tests/sim/scheduler.h"
 #include "tests/sim/write_once_store.h"
+#include "txn/segments/disk_cache.h"
 
 namespace paxledger {
 namespace {
@@ -100,6 +101,24 @@ TEST_F(SegmentCacheTest, FailsAtOnceWhileTheStoreIsSilentAndRecoversByItself) {
   tasks_.Spawn(Read(300));
   RunFor(absl::Seconds(5));
   EXPECT_EQ(results_.back(), "OK");
+}
+
+TEST(DiskBlockCache, ReturnsEachRowAndDropsTheOldestBlocks) {
+  DiskBlockCache cache(testing::TempDir(), 1 << 20);
+  HistoryBlock block;
+  for (uint64_t row = 1; row <= 100; ++row)
+    AppendHistoryRow(&block.bytes, {2 * row, std::string(10 * row, 'x')});
+  for (ByteReader in(block.bytes); in.remaining() > 0;) block.rows.push_back({in.Varint(), in.Bytes()});
+  for (size_t number = 0; number < 100; ++number) cache.Add({Digest{}, number}, block);
+  EXPECT_EQ(cache.Find({Digest{}, 0}, 1), nullptr);
+  for (const auto& [number, bytes] : block.rows) {
+    const std::shared_ptr<const HistoryBlock> part = cache.Find({Digest{}, 99}, number - 1);
+    ASSERT_NE(part, nullptr);
+    const auto& [found_number, found_bytes] = *part->From(number - 1);
+    EXPECT_EQ(std::pair(found_number, found_bytes), std::pair(number, bytes));
+  }
+  cache.Clear();
+  EXPECT_FALSE(cache.Has({Digest{}, 99}));
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ class TransferList : public testing::TestWithParam<uint32_t> {
       EXPECT_TRUE(page.ok()) << page.status();
       if (!page.ok()) return ids;
       for (const ListedTransfer& one : page->transfers)
-        ids.push_back(one.of.transaction.transfers[one.transfer].id);
+        ids.push_back(one.of->transaction.transfers[one.transfer].id);
       if (!page->has_more) return ids;
       request.after = page->next;
     }

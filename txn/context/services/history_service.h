@@ -39,6 +39,15 @@ class HistoryService {
   ///         kInvalidArgument  the positions are not one per shard
   ///         kUnavailable
   virtual void ReadEvents(EventsRequest request, DoneOr<EventsPage> done) = 0;
+  /// A time that is before every future event of the ledger. Other shards than the ledger's own can have some.
+  virtual void ReadFeedStart(std::string ledger, Deadline deadline, DoneOr<TrialBalance> done) = 0;
+  /// `ReadEvents` waits no more, because the server is stopping.
+  virtual void EndEventWaits() = 0;
+  /// Rows are read strongly. Ledgers are as the replicas have applied them, and those of a shard that does not respond come later.
+  virtual void ReadChanges(ChangesRequest request, Deadline deadline, DoneOr<ChangesPage> done) = 0;
+  /// As PaymentService::ReadTransaction, for as many of the first keys as fit in a page. One that is not found has no transfers.
+  virtual void ReadTransactions(std::vector<LedgerKey> keys, Deadline deadline,
+                                DoneOr<std::vector<TransferRead>> done) = 0;
   /// Only the time of a trial balance: everything of the ledger up to then is posted, and nothing will be added.
   virtual void ReadMoment(std::string ledger, std::optional<LogTime> at, Deadline deadline,
                           DoneOr<TrialBalance> done) = 0;

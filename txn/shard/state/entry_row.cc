@@ -17,7 +17,7 @@ constexpr uint64_t kLateFlag = 2;  // an older line was committed at its time or
 
 // From level 13 on, this is added to the lateness of a deferred line, which is -1 if it is not late. Older tools ignore that field.
 constexpr int64_t kDeferredMark = (int64_t{1} << 57) + 1;  // over 4,000 years
-static_assert(LineKey::kDeferredRank >= limits::kTransfersPerTransactionMax);
+static_assert(LineKey::kDeferredRank >= limits::kDerivedTransfersMax);
 
 void WritePlaceBefore(ByteWriter& out, LogIndex index, PostingPlace place) {
   if (place.index.value == 0) return out.Varint(0);
@@ -50,7 +50,7 @@ void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const P
 Posting ReadPosting(ByteReader& in, LogIndex index, LogTime committed_at) {
   Posting posting;
   uint64_t head = in.Varint();
-  if (head >> 2 >= limits::kTransfersPerTransactionMax) in.Fail();
+  if (head >> 2 >= limits::kDerivedTransfersMax) in.Fail();
   posting.transfer = static_cast<uint32_t>(head >> 2);
   posting.side = (head & kCreditFlag) != 0 ? Side::kCredit : Side::kDebit;
   int64_t late_us = (head & kLateFlag) != 0 ? ReadTime(in) : -1;

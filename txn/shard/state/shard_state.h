@@ -35,8 +35,8 @@ struct ShardState {
         digest(options.cluster_id),
         accounts(options.shard, options.cached_accounts_max, engine, books, digest, options.memory.get()),
         tries(options.shard, digest),
-        follow_ups(options.shard, engine, digest),
         rules(options.shard, options.shards, digest),
+        follow_ups(options.shard, options.shards, engine, digest, rules),
         ids(options.shard, engine, digest, options.memory.get()),
         archive(options.shard, digest, options.segments),
         line_sums(options.shard, digest),
@@ -63,8 +63,8 @@ struct ShardState {
   Books books;
   AccountCache accounts;
   TryTable tries;
-  FollowUpTable follow_ups;
   RulesTable rules;
+  FollowUpTable follow_ups;
   IdIndex ids;
   ArchiveCatalog archive;
   LineSums line_sums;
@@ -74,6 +74,7 @@ struct ShardState {
   Outbox outbox;
   FirstEntries first_entries;
   RecentChanges recent;
+  ChangeLog changes;
 };
 
 }  // namespace paxledger

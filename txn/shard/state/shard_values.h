@@ -91,7 +91,8 @@ struct FollowUp {
   Amount held = 0;       // at first
   Amount remaining = 0;  // held now
   Amount posted = 0;     // of what was held
-  LogTime expires_at;    // of a hold, on its debit account's shard; 0: never
+  LogTime
+      expires_at;  // of a hold; 0: never. The credit account's shard has 0, or from level 13 a time that is not earlier
   // Of a hold, as ledger keys.
   std::string debit_account;
   std::string credit_account;
@@ -142,7 +143,7 @@ struct LineKey {
   bool deferred = false;  // see Posting
 
   /// `transfer` and `deferred` as one number that sorts as they do.
-  static constexpr uint32_t kDeferredRank = 1024;
+  static constexpr uint32_t kDeferredRank = 4096;
   uint32_t rank() const { return transfer | (deferred ? kDeferredRank : 0); }
   void set_rank(uint32_t rank) {
     transfer = rank & ~kDeferredRank;

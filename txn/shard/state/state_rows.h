@@ -33,7 +33,14 @@ enum class StateRow : uint8_t {
   // Of no checkpoint.
   kPruned = 15,  // nothing more: one row
   // Of the checkpoint.
-  kFirstEntry = 16,  // ledger
+  kFirstEntry = 16,    // ledger
+  kHoldCount = 17,     // nothing more: one row, which also says that the next three kinds are stored
+  kHoldIndex = 18,     // see HoldIndex
+  kHoldDue = 19,       // see DueQueue
+  kPlanByDay = 20,     // likewise
+  kEventEntries = 21,  // ledger, a zero byte, and the last entry that the row lists
+  // Of no checkpoint.
+  kLineLinks = 22,  // the last entry that the row covers, 64 bits big-endian
 };
 
 /// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.

@@ -67,6 +67,12 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
       return absl::OkStatus();
     case StateRow::kPruned:
     case StateRow::kFirstEntry:
+    case StateRow::kHoldCount:
+    case StateRow::kHoldIndex:
+    case StateRow::kHoldDue:
+    case StateRow::kPlanByDay:
+    case StateRow::kEventEntries:
+    case StateRow::kLineLinks:
     case StateRow::kTree:
     case StateRow::kPlanDue:
     case StateRow::kPlanByAccount:

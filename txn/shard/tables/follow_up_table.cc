@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/level.h"
 #include "base/mark.h"
 #include "ledger/encoding.h"
 #include "txn/shard/command_view.h"
@@ -75,14 +76,14 @@ void Restore(const Claim& claim, FollowUp* payment) {
   payment->undone = Boxed(UndoneRefund{std::max(payment->undone->at, claim.terms->undone.at), room});
 }
 
-/// The entries of `FollowUpTable::foreign_` that a hold has: none unless it crosses ledgers.
-std::vector<std::array<std::string_view, 3>> ForeignEntries(std::string_view key, const FollowUp& hold) {
-  std::vector<std::array<std::string_view, 3>> entries;
-  const std::string_view own = LedgerOfKey(key);
-  for (const std::string_view ledger : {LedgerOfKey(hold.debit_account), LedgerOfKey(hold.credit_account)}) {
-    if (ledger != own) entries.push_back({ledger, key.substr(own.size() + 1), own});
-  }
-  return entries;
+FollowUp StoredFollowUp(std::string_view bytes) {
+  absl::StatusOr<FollowUp> row = DecodeFollowUp(bytes);
+  if (!row.ok()) StopOnDamage(row.status());
+  return *std::move(row);
+}
+
+StateRow RowKindOf(const FollowUp& row) {
+  return row.status == FollowUpStatus::kHeld ? StateRow::kHold : StateRow::kFollowUp;
 }
 
 /// Of a hold of which nothing is held any more.
@@ -93,32 +94,50 @@ FollowUpStatus EndedBy(const Claim& claim, Amount posted) {
 
 }  // namespace
 
-const FollowUp* FollowUpTable::Find(std::string_view key) {
-  if (auto open = open_.find(key); open != open_.end()) return &open->second;
-  for (const auto* ended : {&ended_, &writing_}) {
-    auto found = ended->find(key);
-    if (found != ended->end()) return &found->second;
+const FollowUp* FollowUpTable::FindStored(std::string_view key) {
+  for (const auto* changed : {&changes_.recent, &changes_.writing}) {
+    if (const auto found = changed->find(key); found != changed->end()) return &found->second.row;
   }
-  absl::StatusOr<std::optional<std::string>> row =
-      engine_.Get(Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key));
-  if (!row.ok()) StopOnDamage(row.status());
-  if (!row->has_value()) return nullptr;
-  absl::StatusOr<FollowUp> follow_up = DecodeFollowUp(**row);
-  if (!follow_up.ok()) StopOnDamage(follow_up.status());
-  loaded_ = *std::move(follow_up);
-  return &loaded_;
+  if (key != loaded_key_) {
+    loaded_key_ = key;
+    loaded_.reset();
+    for (const StateRow kind : {StateRow::kHold, StateRow::kFollowUp}) {
+      if (loaded_.has_value() || (kind == StateRow::kHold && open_holds_ == 0)) continue;
+      const absl::StatusOr<std::optional<std::string>> read =
+          engine_.Get(Table::kState, StateRowKey(shard_, kind, loaded_key_));
+      if (!read.ok()) StopOnDamage(read.status());
+      if (const std::optional<std::string>& row = *read) loaded_ = StoredFollowUp(*row);
+    }
+  }
+  return loaded_.has_value() ? &*loaded_ : nullptr;
+}
+
+const FollowUp* FollowUpTable::Find(std::string_view key) {
+  const FollowUp* row = FindStored(key);
+  if (row == nullptr || row->status != FollowUpStatus::kPlanned || !row->plan.days.has_value() ||
+      !stores_indexes_)
+    return row;
+  const Calendar& calendar = rules_.Of(LedgerOfKey(row->debit_account)).rules.calendar;
+  const PlanTries current = Rescheduled(row->plan, calendar, calendar);
+  if (current.due_at == row->plan.due_at && current.until == row->plan.until) return row;
+  Mark("plan.rescheduled");
+  rescheduled_ = *row;
+  rescheduled_.plan = current;
+  return &rescheduled_;
 }
 
 bool FollowUpTable::HasRowOf(std::string_view ledger) const {
   const std::string prefix = std::string(ledger) + '\0';
-  for (const auto* rows : {&open_, &ended_, &writing_}) {
-    const auto first = rows->lower_bound(prefix);
-    if (first != rows->end() && first->first.starts_with(prefix)) return true;
+  bool found = false;
+  for (const StateRow kind : {StateRow::kFollowUp, StateRow::kHold}) {
+    changes_.Merge(engine_, StateRowKey(shard_, kind, {}), prefix, PrefixEnd(prefix),
+                   [&found](auto... /*row*/) {
+                     found = true;
+                     return false;
+                   });
+    if (found || open_holds_ == 0) break;
   }
-  const std::string begin = StateRowKey(shard_, StateRow::kFollowUp, prefix);
-  const std::unique_ptr<EngineCursor> stored = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
-  if (!stored->status().ok()) StopOnDamage(stored->status());
-  return stored->valid();
+  return found;
 }
 
 void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
@@ -128,6 +147,7 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
   const FollowUp before = now;
   if (claim.terms->reopens) {
     Check(before.remaining == 0, "a leg is reopened only while it holds nothing");
+    if (found != nullptr) Mark("order.leg_reopened");
     now = Opened(claim, at);
     now.held = now.posted = before.posted;
     now.remaining = 0;
@@ -170,154 +190,103 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
       Adjust(claim, at, &now);
       break;
   }
-  Put(claim.key, found == nullptr ? nullptr : &before, std::move(now));
+  Put(claim.key, std::move(now));
 }
 
 bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse) {
   const FollowUp* found = Find(claim.key);
   if (found == nullptr || found->status != FollowUpStatus::kPlanned || claim.plan.tries <= found->plan.tries)
     return false;
-  const FollowUp before = *found;
-  FollowUp now = before;
+  FollowUp now = *found;
   now.plan.tries = claim.plan.tries;
   now.plan.refusal = refusal;
   now.plan.next_at = now.plan.TimeOfTry(claim.plan.tries + 1);
   if (refusal == Outcome::kDayIsOver) now.plan.next_at = now.plan.until;
   const bool lapses = now.plan.next_at >= now.plan.until && lapse == Lapse::kMayLapse;
   if (lapses) now.status = FollowUpStatus::kLapsed;
-  Put(claim.key, &before, std::move(now));
+  Put(claim.key, std::move(now));
   return lapses;
 }
 
-void FollowUpTable::Put(std::string_view key, const FollowUp* before, FollowUp now) {
-  if (before != nullptr) digest_.Remove(ElementOf(key, *before));
+void FollowUpTable::Put(std::string_view key, FollowUp now) {
+  const FollowUp* before = FindStored(key);
+  std::optional<StateRow> replaces;
+  if (before != nullptr) {
+    digest_.Remove(ElementOf(key, *before));
+    Index(StoredKeySet::Change::kRemove, key, *before);
+    replaces = RowKindOf(*before);
+  }
   digest_.Add(ElementOf(key, now));
-  if (before != nullptr && before->status == FollowUpStatus::kPlanned)
-    plans_.Remove(before->plan.next_at, key);
-  if (now.status == FollowUpStatus::kPlanned) plans_.Add(now.plan.next_at, key);
+  Index(StoredKeySet::Change::kAdd, key, now);
   if (keeps_plans_by_account_ && now.plan.due_at != LogTime{} &&
       (before == nullptr || before->status != now.status))
     IndexPlan(key, now);
-  const std::string name(key);
-  const auto open = open_.find(name);
-  if (now.status == FollowUpStatus::kHeld) {
-    changed_.insert(name);
-    if (open == open_.end()) {
-      if (before != nullptr) {
-        Mark("order.leg_reopened");
-        ended_.erase(name);
-        closed_.erase(name);
-        reopened_.insert(name);
-      }
-      const auto opened = open_.emplace(name, std::move(now)).first;
-      return Enter(opened->first, opened->second);
-    }
-    Leave(open->first, open->second);
-    open->second = std::move(now);
-    return Enter(open->first, open->second);
-  }
-  if (open != open_.end()) {
-    Leave(open->first, open->second);
-    open_.erase(open);
-    closed_.insert(name);
-  }
-  changed_.erase(name);
-  reopened_.erase(name);
-  ended_[name] = std::move(now);
+  changes_.recent.try_emplace(std::string(key), ChangedRow{{}, replaces}).first->second.row = std::move(now);
+  loaded_key_.clear();
 }
 
-void FollowUpTable::Enter(const std::string& key, const FollowUp& hold) {
-  if (hold.expires_at != LogTime{}) expirations_.emplace(hold.expires_at, key);
-  if (hold.notice_at != LogTime{}) notices_.emplace(hold.notice_at, key);
-  by_account_.emplace(hold.debit_account, key);
-  by_account_.emplace(hold.credit_account, key);
-  for (const auto& entry : ForeignEntries(key, hold)) foreign_.insert(entry);
-}
-
-void FollowUpTable::Leave(const std::string& key, const FollowUp& hold) {
-  if (hold.expires_at != LogTime{}) expirations_.erase({hold.expires_at, key});
-  if (hold.notice_at != LogTime{}) notices_.erase({hold.notice_at, key});
-  by_account_.erase({hold.debit_account, key});
-  by_account_.erase({hold.credit_account, key});
-  for (const auto& entry : ForeignEntries(key, hold)) foreign_.erase(entry);
+void FollowUpTable::Index(StoredKeySet::Change change, std::string_view key, const FollowUp& row) {
+  if (row.status == FollowUpStatus::kHeld) {
+    holds_.Apply(change, key, row);
+    open_holds_ = change == StoredKeySet::Change::kAdd ? open_holds_ + 1 : open_holds_ - 1;
+  }
+  if (row.status != FollowUpStatus::kPlanned) return;
+  plans_.Apply(change, key, row);
+  if (stores_indexes_) return;
+  std::string place;
+  AppendBigEndian64(&place, static_cast<uint64_t>(row.plan.next_at.value));
+  plans_by_time_.Apply(change, place.append(key));
 }
 
 void FollowUpTable::IndexPlan(std::string_view key, const FollowUp& plan) {
-  for (const std::string* account : {&plan.debit_account, &plan.credit_account}) {
-    std::string row = (*account + '\0').append(key);
-    if (plan.status == FollowUpStatus::kPlanned) {
-      plans_by_account_.Add(std::move(row));
-    } else {
-      plans_by_account_.Remove(std::move(row));
+  using enum StoredKeySet::Change;
+  for (const std::string* account : {&plan.debit_account, &plan.credit_account})
+    plans_by_account_.Apply(plan.status == FollowUpStatus::kPlanned ? kAdd : kRemove,
+                            (*account + '\0').append(key));
+}
+
+void FollowUpTable::IndexPlans() {
+  for (const std::string& ledger : plans_.DueLedgers(LogTime{INT64_MAX})) {
+    for (const std::string& key : plans_.List(ledger, DueQueue::Which::kAll)) {
+      if (const FollowUp* plan = Find(key)) IndexPlan(key, *plan);
     }
   }
 }
 
-void FollowUpTable::IndexPlans() {
-  for (const std::string& key : plans_.Due(LogTime{kLogTimeMaxUs}, SIZE_MAX)) {
-    if (const FollowUp* plan = Find(key)) IndexPlan(key, *plan);
-  }
-}
-
-std::vector<std::string> FollowUpTable::PlansOn(std::string_view prefix, size_t limit) const {
-  std::vector<std::string> plans;
-  for (const std::string& row : plans_by_account_.Scan(prefix, PrefixEnd(prefix), limit)) {
-    if (row.starts_with(prefix)) plans.push_back(row.substr(row.find('\0', row.find('\0') + 1) + 1));
-  }
-  return plans;
+std::vector<std::string> FollowUpTable::PlansOn(std::string_view account, size_t limit) const {
+  return plans_by_account_.Suffixes(std::string(account) + '\0', "", limit);
 }
 
 void FollowUpTable::Reschedule(std::string_view ledger, const Calendar& before, const Calendar& now) {
-  for (const std::string& key : PlansOn(std::string(ledger) + '\0', SIZE_MAX)) {
-    const FollowUp* found = Find(key);
-    Check(found != nullptr && found->status == FollowUpStatus::kPlanned,
-          "only open plans are kept by account");
-    if (LedgerOfKey(found->debit_account) != ledger) continue;
-    const FollowUp plan = *found;
-    FollowUp moved = plan;
-    moved.plan = Rescheduled(plan.plan, before, now);
-    if (moved == plan) continue;
+  plans_.NoteNewCalendar(ledger);
+  for (const std::string& key :
+       plans_.List(ledger, stores_indexes_ ? DueQueue::Which::kWithoutDay : DueQueue::Which::kAll)) {
+    const FollowUp* plan = FindStored(key);
+    Check(plan != nullptr && plan->status == FollowUpStatus::kPlanned, "only open plans are queued");
+    FollowUp moved = *plan;
+    moved.plan = Rescheduled(plan->plan, before, now);
+    if (moved == *plan) continue;
     Mark("plan.rescheduled");
-    Put(key, &plan, std::move(moved));
+    Put(key, std::move(moved));
   }
 }
 
-std::vector<LedgerKey> FollowUpTable::ForeignHolds(std::string_view ledger, const LedgerKey& after,
-                                                   size_t limit) const {
-  std::vector<LedgerKey> holds;
-  for (auto at = foreign_.upper_bound({ledger, after.id, after.ledger});
-       at != foreign_.end() && (*at)[0] == ledger && holds.size() < limit; ++at)
-    holds.push_back({std::string((*at)[2]), std::string((*at)[1])});
-  return holds;
+void FollowUpTable::ForEachHold(const std::string& prefix, std::string_view after,
+                                absl::FunctionRef<bool(std::string_view, const FollowUp&)> visit) const {
+  changes_.Merge(engine_, StateRowKey(shard_, StateRow::kHold, {}), prefix + std::string(after) + '\0',
+                 PrefixEnd(prefix),
+                 [visit](std::string_view key, const ChangedRow* changed, std::string_view stored) {
+                   if (changed == nullptr) return visit(key, StoredFollowUp(stored));
+                   return changed->row.status != FollowUpStatus::kHeld || visit(key, changed->row);
+                 });
 }
 
-std::vector<std::string> FollowUpTable::TakeNotices(LogTime before, LogTime now) {
-  std::vector<std::string> holds;
-  for (auto at = notices_.begin(); at != notices_.end() && at->first <= now; at = notices_.erase(at)) {
-    if (at->first > before) holds.push_back(at->second);
-  }
-  return holds;
-}
-
-LogTime FollowUpTable::NextNotice(LogTime now) const {
-  const auto next = notices_.lower_bound({LogTime{now.value + 1}, {}});
-  return next == notices_.end() ? LogTime{} : next->first;
-}
-
-std::vector<std::string> FollowUpTable::HoldsOn(std::string_view account, std::string_view after,
-                                                size_t limit) const {
-  std::vector<std::string> holds;
-  for (auto at = by_account_.upper_bound({account, after});
-       at != by_account_.end() && at->first == account && holds.size() < limit; ++at)
-    holds.emplace_back(at->second);
-  return holds;
-}
-
-std::vector<const FollowUp*> FollowUpTable::OpenLegs(std::string_view transaction) const {
-  const std::string prefix = std::string(transaction) + '~';
-  std::vector<const FollowUp*> legs;
-  for (auto at = open_.lower_bound(prefix); at != open_.end() && at->first.starts_with(prefix); ++at)
-    legs.push_back(&at->second);
+std::vector<FollowUp> FollowUpTable::OpenLegs(std::string_view transaction) const {
+  std::vector<FollowUp> legs;
+  ForEachHold(std::string(transaction) + '~', "", [&legs](std::string_view /*key*/, const FollowUp& leg) {
+    legs.push_back(leg);
+    return true;
+  });
   return legs;
 }
 
@@ -329,63 +298,66 @@ void FollowUpTable::AddRow(std::string_view key, std::string_view value, Multise
   digest->Add(digest->Element(ElementBytes(key, value)));
 }
 
-std::vector<std::string> FollowUpTable::ExpiredHolds(LogTime now, size_t limit,
-                                                     const std::pair<LogTime, std::string>& after) const {
-  std::vector<std::string> expired;
-  for (auto hold = expirations_.upper_bound(after); hold != expirations_.end(); ++hold) {
-    const auto& [at, key] = *hold;
-    if (at > now || expired.size() == limit) break;
-    expired.push_back(key);
-  }
-  return expired;
-}
-
-std::vector<std::string> FollowUpTable::OpenHolds(std::string_view ledger, std::string_view after,
-                                                  size_t limit,
-                                                  const std::function<bool(const FollowUp&)>& wanted) const {
-  std::string from;
-  AppendLedgerKey(&from, ledger, after);
-  std::vector<std::string> holds;
-  for (auto at = open_.upper_bound(from); at != open_.end() && holds.size() < limit; ++at) {
-    LedgerKey key = SplitLedgerKey(at->first);
-    if (key.ledger != ledger) break;
-    if (wanted(at->second)) holds.push_back(std::move(key.id));
-  }
-  return holds;
+size_t FollowUpTable::unwritten() {
+  return changes_.recent.size() + holds_.keys().unwritten() + holds_.expiries().keys().unwritten() +
+         plans_.keys().unwritten() + plans_by_account_.unwritten();
 }
 
 void FollowUpTable::AppendRows(EngineBatch* batch) {
-  Check(writing_.empty(), "one checkpoint at a time");
-  for (const std::string& key : closed_) {
-    batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, StateRow::kHold, key)});
+  Check(changes_.writing.empty(), "one checkpoint at a time");
+  changes_.writing.swap(changes_.recent);
+  for (const auto& [key, changed] : changes_.writing) {
+    const StateRow kind = RowKindOf(changed.row);
+    if (const StateRow earlier = changed.replaces.value_or(kind); earlier != kind)
+      batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, earlier, key)});
+    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, kind, key), EncodeFollowUp(changed.row)});
   }
-  for (const std::string& key : std::exchange(reopened_, {})) {
-    batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key)});
-  }
-  for (const std::string& key : changed_) {
-    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kHold, key),
-                                EncodeFollowUp(open_.find(key)->second)});
-  }
-  writing_.swap(ended_);
-  for (const auto& [key, ended] : writing_) {
-    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key),
-                                EncodeFollowUp(ended)});
-  }
-  plans_.AppendRows(batch);
   plans_by_account_.AppendRows(batch);
-  closed_.clear();
-  changed_.clear();
+  if (!stores_indexes_) return plans_by_time_.AppendRows(batch);
+  if (std::exchange(has_stored_indexes_, true) && changes_.writing.empty()) return;
+  for (StoredKeySet* keys : {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys()})
+    keys->AppendRows(batch);
+  std::string count;
+  ByteWriter(&count).Varint(open_holds_);
+  batch->Need(LevelOf(Feature::kTenants));
+  batch->Add(
+      EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kHoldCount, {}), std::move(count)});
+}
+
+void FollowUpTable::RowsWritten() {
+  changes_.writing.clear();
+  for (StoredKeySet* keys :
+       {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys(), &plans_by_time_, &plans_by_account_})
+    keys->RowsWritten();
 }
 
 absl::Status FollowUpTable::Recover() {
-  std::string begin = StateRowKey(shard_, StateRow::kHold, {});
-  std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
+  const absl::StatusOr<std::optional<std::string>> read =
+      engine_.Get(Table::kState, StateRowKey(shard_, StateRow::kHoldCount, {}));
+  if (!read.ok()) return read.status();
+  const std::optional<std::string>& count = *read;
+  if (!count.has_value()) return RebuildIndexes();
+  ByteReader in(*count);
+  open_holds_ = in.Varint();
+  if (!in.AtEnd()) return absl::DataLossError("the count of open holds is damaged");
+  stores_indexes_ = has_stored_indexes_ = true;
+  holds_.expiries().Recover();
+  plans_.Recover();
+  return absl::OkStatus();
+}
+
+absl::Status FollowUpTable::RebuildIndexes() {
+  plans_by_time_.ForEach("", "\xff", [this](std::string_view place) {
+    const std::string_view key = place.substr(std::min(place.size(), sizeof(LogTime)));
+    if (const FollowUp* plan = FindStored(key)) plans_.Apply(StoredKeySet::Change::kAdd, key, *plan);
+    return true;
+  });
+  const std::string begin = StateRowKey(shard_, StateRow::kHold, {});
+  const std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
   for (; rows->valid(); rows->Next()) {
-    absl::StatusOr<FollowUp> hold = DecodeFollowUp(rows->value());
+    const absl::StatusOr<FollowUp> hold = DecodeFollowUp(rows->value());
     if (!hold.ok()) return hold.status();
-    std::string key(rows->key().substr(kRowPrefixBytes));
-    const auto open = open_.emplace(std::move(key), *std::move(hold)).first;
-    Enter(open->first, open->second);
+    Index(StoredKeySet::Change::kAdd, rows->key().substr(kRowPrefixBytes), *hold);
   }
   return rows->status();
 }

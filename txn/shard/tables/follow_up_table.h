@@ -1,12 +1,8 @@
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,9 +16,9 @@
 #include "ledger/account.h"
 #include "ledger/transfer.h"
 #include "replication/store/engine.h"
+#include "txn/shard/pending/hold_index.h"
+#include "txn/shard/pending/key_set.h"
 #include "txn/shard/state/shard_values.h"
-#include "txn/shard/tables/key_set.h"
-#include "txn/shard/tables/plan_queue.h"
 
 namespace paxledger {
 
@@ -61,19 +57,27 @@ struct Claim {
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
-/// The follow-ups of one shard, by the ledger key of the transfer that was followed up. Open holds are in memory, the others on
-/// disk, for ever: a hold is resolved once, and a transfer reversed once.
+/// The follow-ups of one shard, by the ledger key of the transfer that was followed up. They are on disk, behind the engine's cache, for ever: a
+/// hold is resolved once, and a transfer reversed once.
 /// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#shard-state, #state-digest
 class FollowUpTable {
  public:
-  FollowUpTable(ShardId shard, Engine& engine, MultisetDigest& digest)
+  FollowUpTable(ShardId shard, uint32_t shards, Engine& engine, MultisetDigest& digest,
+                const RulesTable& rules)
       : shard_(shard),
         engine_(engine),
         digest_(digest),
-        plans_(shard, engine),
+        rules_(rules),
+        holds_(shard, shards, engine, rules),
+        plans_(shard, StateRow::kPlanByDay, engine, rules),
+        plans_by_time_(shard, StateRow::kPlanDue, engine),
         plans_by_account_(shard, StateRow::kPlanByAccount, engine) {}
+
+  /// The shard has applied an entry of level 13. Before that, `holds` and `plans` are only in memory, and are rebuilt at each start.
+  bool stores_indexes() const { return stores_indexes_; }
+  void StoreIndexes() { stores_indexes_ = true; }
 
   /// nullptr: none. Good until the next call. A damaged row stops the process.
   const FollowUp* Find(std::string_view key);
@@ -84,52 +88,43 @@ class FollowUpTable {
   /// The try of a plan that `claim` is of was refused. kMayLapse: no other is in doubt. True: it was the last.
   enum class Lapse : uint8_t { kMayLapse, kStaysOpen };
   bool RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse);
-  /// Open plans whose next try is due at `now` or before, the earliest first.
-  std::vector<std::string> DuePlans(LogTime now, size_t limit) { return plans_.Due(now, limit); }
+  DueQueue& plans() { return plans_; }
+  HoldIndex& holds() { return holds_; }
   /// From now on open plans are also kept by their accounts, as level 7 needs. `IndexPlans` adds those that are there already.
   void KeepPlansByAccount() { keeps_plans_by_account_ = true; }
   void IndexPlans();
-  /// The ledger keys of open plans with an account whose ledger key, followed by a zero byte, begins with `prefix`.
-  std::vector<std::string> PlansOn(std::string_view prefix, size_t limit) const;
-  /// Gives the open plans that debit accounts of `ledger` the times of its new calendar. Takes time in proportion to their number.
+  /// The ledger keys of the open plans that debit or credit the account with this ledger key.
+  std::vector<std::string> PlansOn(std::string_view account, size_t limit) const;
+  /// Gives the open plans that debit accounts of `ledger` the times of its new calendar. From level 13, that changes only
+  /// rows from before level 7: `Find` derives the times of the others.
   void Reschedule(std::string_view ledger, const Calendar& before, const Calendar& now);
-  /// Takes the open holds whose notices are due at `now` or before; gives those that were not yet at `before`.
-  std::vector<std::string> TakeNotices(LogTime before, LogTime now);
-  /// The earliest after `now`; 0: none.
-  LogTime NextNotice(LogTime now) const;
-  /// Open holds on either side of an account, by ledger key above `after`.
-  std::vector<std::string> HoldsOn(std::string_view account, std::string_view after, size_t limit) const;
 
-  /// The open holds of the transaction that has this ledger key and several transfers. Good until the next change.
-  std::vector<const FollowUp*> OpenLegs(std::string_view transaction) const;
+  /// Visits the open holds whose ledger keys begin with `prefix` and are above `prefix + after`, until `visit` returns false.
+  void ForEachHold(const std::string& prefix, std::string_view after,
+                   absl::FunctionRef<bool(std::string_view, const FollowUp&)> visit) const;
+  /// The open holds of the transaction that has this ledger key and several transfers.
+  std::vector<FollowUp> OpenLegs(std::string_view transaction) const;
+  size_t open_holds() const { return open_holds_; }
 
-  /// Open holds that expire at `now` or before, the earliest first.
-  std::vector<std::string> ExpiredHolds(LogTime now, size_t limit,
-                                        const std::pair<LogTime, std::string>& after = {}) const;
-  /// Ids of open holds of `ledger` that are wanted, above `after`, in order.
-  std::vector<std::string> OpenHolds(std::string_view ledger, std::string_view after, size_t limit,
-                                     const std::function<bool(const FollowUp&)>& wanted) const;
-  /// Open holds of other ledgers on accounts of `ledger`, by id and then by their own ledger, above `after`.
-  std::vector<LedgerKey> ForeignHolds(std::string_view ledger, const LedgerKey& after, size_t limit) const;
-  size_t open_holds() const { return open_.size(); }
-
+  /// The rows that the next checkpoint will write.
+  size_t unwritten();
   /// Adds the rows of all that changed since the last call. They stay in memory until `RowsWritten`.
   void AppendRows(EngineBatch* batch);
-  void RowsWritten() {
-    writing_.clear();
-    plans_.RowsWritten();
-    plans_by_account_.RowsWritten();
-  }
-  /// Loads the open holds.
+  void RowsWritten();
   [[nodiscard]] absl::Status Recover();
   /// Adds what a row, of an open hold or not, is of the state digest.
   static void AddRow(std::string_view key, std::string_view value, MultisetDigest* digest);
 
  private:
-  void Put(std::string_view key, const FollowUp* before, FollowUp now);
-  /// A hold of `open_` enters the orders that it is found in, or leaves them.
-  void Enter(const std::string& key, const FollowUp& hold);
-  void Leave(const std::string& key, const FollowUp& hold);
+  struct ChangedRow {
+    FollowUp row;
+    std::optional<StateRow> replaces;  // the kind of the transfer's earlier row
+  };
+
+  const FollowUp* FindStored(std::string_view key);
+  void Put(std::string_view key, FollowUp now);
+  void Index(StoredKeySet::Change change, std::string_view key, const FollowUp& row);
+  absl::Status RebuildIndexes();
   /// Adds the rows of an open plan to `plans_by_account_`, or removes those of one that has ended.
   void IndexPlan(std::string_view key, const FollowUp& plan);
   Digest ElementOf(std::string_view key, const FollowUp& follow_up) const;
@@ -137,21 +132,19 @@ class FollowUpTable {
   ShardId shard_;
   Engine& engine_;
   MultisetDigest& digest_;
-  std::map<std::string, FollowUp, std::less<>> open_;
-  std::set<std::pair<LogTime, std::string>> expirations_;
-  std::set<std::pair<LogTime, std::string>> notices_;
-  std::set<std::pair<std::string_view, std::string_view>> by_account_;  // point into `open_`
-  PlanQueue plans_;
+  const RulesTable& rules_;
+  RowChanges<ChangedRow> changes_;
+  size_t open_holds_ = 0;
+  HoldIndex holds_;
+  DueQueue plans_;
+  StoredKeySet plans_by_time_;  // for releases before level 13
   StoredKeySet plans_by_account_;
   bool keeps_plans_by_account_ = false;
-  std::set<std::array<std::string_view, 3>>
-      foreign_;                     // the account's ledger, id, the hold's ledger; point into `open_`
-  std::set<std::string> changed_;   // open holds whose row is older
-  std::set<std::string> closed_;    // holds that may have a row as open ones
-  std::set<std::string> reopened_;  // open again, and may still have the row of an ended hold
-  std::map<std::string, FollowUp, std::less<>> ended_;    // since the last checkpoint
-  std::map<std::string, FollowUp, std::less<>> writing_;  // by the checkpoint under way
-  FollowUp loaded_;                                       // the answer of `Find` where it came from disk
+  bool stores_indexes_ = false;
+  bool has_stored_indexes_ = false;
+  std::string loaded_key_;  // of the last read from disk
+  std::optional<FollowUp> loaded_;
+  FollowUp rescheduled_;  // the last plan whose times `Find` derived
 };
 
 void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up);

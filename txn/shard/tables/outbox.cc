@@ -29,6 +29,7 @@ Outbox::Outbox(ShardId shard, uint64_t kept_min, Engine& engine, const ArchiveCa
     : archive_(archive),
       queue_(Prefix(shard, QueueRow::kOutbox), kept_min, engine),
       times_(Prefix(shard, QueueRow::kOutboxTimes), kTimesKeptMin, engine),
+      entries_(shard, engine),
       kept_min_(kept_min) {}
 
 std::string Outbox::RowKey(ShardId shard, LogIndex index) {
@@ -42,7 +43,14 @@ QueuePosition Outbox::head() const {
 
 absl::Status Outbox::Recover() {
   if (absl::Status status = queue_.Recover(); !status.ok()) return status;
+  if (absl::Status status = entries_.Recover(); !status.ok()) return status;
   return times_.Recover();
+}
+
+QueuePosition Outbox::Skip(const std::string& ledger, QueuePosition from) const {
+  if (ledger.empty() || !queue_.permanent() || from < head() || from >= tail()) return from;
+  const std::optional<LogIndex> next = entries_.Find(ledger, from.batch);
+  return next.has_value() ? std::max(from, QueuePosition{*next, 0}) : tail();
 }
 
 void Outbox::Add(std::string_view ledger, LogTime committed_at, LogIndex body_at, uint32_t command,
@@ -64,6 +72,7 @@ void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice
 }
 
 void Outbox::BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command) {
+  if (ledgers_of_entry_.empty() || ledgers_of_entry_.back() != ledger) ledgers_of_entry_.emplace_back(ledger);
   event_.Clear();
   ByteWriter out(&event_);
   out.Bytes(ledger);
@@ -79,6 +88,8 @@ void Outbox::EndEvent() {
 
 bool Outbox::EndEntry(LogIndex index) {
   if (entry_.size() == 0) return false;
+  for (const std::string& ledger : ledgers_of_entry_) entries_.Note(ledger, index);
+  ledgers_of_entry_.clear();
   const uint64_t before = queue_.appended();
   queue_.AppendEncoded(index, std::exchange(events_in_entry_, 0), entry_.view());
   entry_.Clear();
@@ -156,11 +167,13 @@ void Outbox::AppendRows(EngineBatch* batch) {
   queue_.AppendRows(batch);
   times_.Spare(LogIndex{head().batch.value - 1}, UINT64_MAX);
   times_.AppendRows(batch);
+  entries_.AppendRows(batch);
 }
 
 void Outbox::RowsWritten() {
   queue_.RowsWritten();
   times_.RowsWritten();
+  entries_.RowsWritten();
 }
 
 absl::StatusOr<std::vector<QueueItem>> Outbox::ReadItems(QueuePosition from, size_t limit) const {

@@ -11,6 +11,7 @@
 #include "ledger/account.h"
 #include "replication/store/fifo_queue.h"
 #include "txn/shard/archive/archive_catalog.h"
+#include "txn/shard/changes/event_entries.h"
 #include "txn/shard/notice.h"
 
 namespace paxledger {
@@ -56,6 +57,8 @@ class Outbox {
   /// It did something else that is told.
   void AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at = {},
                  uint32_t command = 0);
+  /// The ledgers of its events so far.
+  const std::vector<std::string>& ledgers_of_entry() const { return ledgers_of_entry_; }
   /// True: `NoteTime` is due for it.
   [[nodiscard]] bool EndEntry(LogIndex index);
   /// After the entry at `index` the shard's clock stood at `clock`, and all events of later entries have times above `closed`.
@@ -68,6 +71,10 @@ class Outbox {
   bool was_trimmed() const { return queue_.kept() != queue_.appended() || head() != queue_.head(); }
   QueuePosition tail() const { return queue_.tail(); }
   uint64_t appended() const { return queue_.appended(); }
+  /// From the entry after `applied` on, `Skip` knows the ledgers of each entry.
+  void IndexLedgers(LogIndex applied) { entries_.Start(applied); }
+  /// Moves `from` past entries that have no event of the ledger. An empty ledger skips nothing.
+  QueuePosition Skip(const std::string& ledger, QueuePosition from) const;
   /// See FifoQueue::Read.
   absl::StatusOr<std::vector<OutboxEvent>> Read(QueuePosition from, size_t limit) const;
 
@@ -110,6 +117,8 @@ class Outbox {
   const ArchiveCatalog* archive_;
   FifoQueue queue_;
   FifoQueue times_;  // of every few hundred events, and of each entry that tells a refusal
+  EventEntries entries_;
+  std::vector<std::string> ledgers_of_entry_;
   uint64_t kept_min_;
   uint64_t owed_max_ = kOwedMax;
   LogTime owed_after_;

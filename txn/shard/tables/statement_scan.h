@@ -44,6 +44,13 @@ class StatementScan {
   /// The entry whose row the next step reads, or the largest index if it reads none.
   LogIndex next_entry() const { return walking_ ? place_.index : LogIndex{UINT64_MAX}; }
 
+  /// The line that the walk reads next, and about how many it will read from there.
+  PostingPlace next_line() const { return place_; }
+  size_t lines_ahead() const {
+    return StatementTable::kLinesPerCell +
+           (range_.order == LineOrder::kNewestFirst ? room() - kept_.size() : 1);
+  }
+
   // Once done.
   const std::vector<LedgerLine>& lines() const { return lines_; }
   std::vector<LedgerLine> TakeLines() { return std::move(lines_); }

@@ -111,7 +111,7 @@ Lookup ReadLookup(ByteReader& in) {
     in.Fail();
   lookup.value = in.Bytes();
   const uint64_t transfer = in.Varint();
-  if (transfer >= limits::kTransfersPerTransactionMax) in.Fail();
+  if (transfer >= limits::kDerivedTransfersMax) in.Fail();
   lookup.transfer = static_cast<uint32_t>(transfer);
   if ((head & kLedgerFollows) != 0) lookup.ledger = ReadLedger(in);
   return lookup;

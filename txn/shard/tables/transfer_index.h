@@ -30,6 +30,7 @@ enum class LookupKind : uint8_t {
   kOpenPlans = 7,     // only to ask for: those that debit or credit the account that the value names
   // From level 13 on.
   kCaptures = 8,  // of the transaction that the value names, on each shard that has one of its holds
+  kOpenHoldsOfAccount = 9,  // only to ask for: those on the account that the value names
 };
 
 /// A transfer of a transaction, under one of its words.

@@ -72,7 +72,7 @@ void WriteOpenings(ByteWriter& out, const OpenTry& t) {
 
 void ReadOpenings(ByteReader& in, OpenTry* t) {
   const uint64_t count = in.Varint();
-  if (count == 0 || count > limits::kTransfersPerTransactionMax) in.Fail();
+  if (count == 0 || count > limits::kDerivedTransfersMax) in.Fail();
   while (t->openings.size() < count && in.ok()) {
     std::string key(ReadLedgerKey(in));
     t->openings.emplace_back(std::move(key), ReadAccountSpec(in));
@@ -145,7 +145,7 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   if (leg.leg.netted) leg.leg.covered = ReadAmount(in);
   leg.leg.side = static_cast<Side>(flags & 1);
   if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
-  if (counterpart >= limits::kShardsMax || transfer >= limits::kTransfersPerTransactionMax ||
+  if (counterpart >= limits::kShardsMax || transfer >= limits::kDerivedTransfersMax ||
       flags >= 2 * kLegIsNetted)
     in.Fail();
   if (!in.ok()) return;

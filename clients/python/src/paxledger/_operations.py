@@ -4343,6 +4343,7 @@ class LedgerOperations(SyncCaller):
         unordered: Sequence[Text] | None = None,
         max_events: int | None = None,
         hold_for_seconds: int | None = None,
+        ledgers: Sequence[Text] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Webhook:
@@ -4360,6 +4361,8 @@ class LedgerOperations(SyncCaller):
             unordered: Accounts whose events can be delivered out of order, such as a fee account.
             max_events: The maximum number of events in one message. Defaults to 1.
             hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+            ledgers: Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your
+            key must cover them.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Webhook = self._call(
@@ -4377,6 +4380,7 @@ class LedgerOperations(SyncCaller):
                 "unordered": given(unordered),
                 "max_events": given(max_events),
                 "hold_for_seconds": given(hold_for_seconds),
+                "ledgers": given(ledgers),
             },
         )
         return result

@@ -1303,6 +1303,8 @@ class LedgerEvent(Model):
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
     approval: ApprovalSummary | None = None
     """An approval as it was when its event was emitted."""
+    ledger: str | None = None
+    """The ledger of the event. Only a webhook with `ledgers` includes it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2584,6 +2586,8 @@ class Webhook(Model):
     events_gone_until: dt.datetime | None = None
     """If the webhook has expired, events between `delivered_until` and this time may be missing."""
     delivery: WebhookDelivery
+    ledgers: list[str] | None = None
+    """The ledgers whose events it delivers, if you named any."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2625,6 +2629,8 @@ class TypedEvent(Model):
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
     approval: ApprovalSummary | None = None
     """An approval as it was when its event was emitted."""
+    ledger: str | None = None
+    """The ledger of the event. Only a webhook with `ledgers` includes it."""
 
 
 @dataclass(frozen=True, kw_only=True)

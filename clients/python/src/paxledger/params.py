@@ -517,6 +517,10 @@ class NewWebhook(TypedDict, total=False):
     """The maximum number of events in one message. Defaults to 1."""
     hold_for_seconds: int
     """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""
+    ledgers: Sequence[Text]
+    """Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your key must cover
+    them.
+    """
 
 
 class NodeReplacement(TypedDict, total=False):

@@ -29,6 +29,7 @@ import java.time.Instant;
  * @param refusal May be null.
  * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
  * @param approval An approval as it was when its event was emitted. May be null.
+ * @param ledger The ledger of the event. Only a webhook with <code>ledgers</code> includes it. May be null.
  */
 public record LedgerEvent(
     @JsonProperty("id") String id,
@@ -52,7 +53,8 @@ public record LedgerEvent(
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("refusal") String refusal,
     @JsonProperty("period") Period period,
-    @JsonProperty("approval") ApprovalSummary approval) {
+    @JsonProperty("approval") ApprovalSummary approval,
+    @JsonProperty("ledger") String ledger) {
   /** Leaves the newer fields null. */
   public LedgerEvent(
       String id,
@@ -77,6 +79,6 @@ public record LedgerEvent(
       String refusal,
       Period period) {
     this(id, type, shard, committedAt, transaction, at, account, accountLedger, asset, threshold, balance, transactionId,
-    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null);
+    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null, null);
   }
 }

@@ -55,4 +55,13 @@ public final class NewWebhook extends RequestObject {
     set("hold_for_seconds", value);
     return this;
   }
+
+  /**
+   * Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your key must cover
+   * them.
+   */
+  public NewWebhook ledgers(List<String> value) {
+    set("ledgers", value);
+    return this;
+  }
 }

@@ -31,6 +31,7 @@ import java.time.Instant;
  * @param refusal May be null.
  * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
  * @param approval An approval as it was when its event was emitted. May be null.
+ * @param ledger The ledger of the event. Only a webhook with <code>ledgers</code> includes it. May be null.
  */
 public record TypedEvent(
     @JsonProperty("id") String id,
@@ -53,7 +54,8 @@ public record TypedEvent(
     @JsonProperty("expires_at") Instant expiresAt,
     @JsonProperty("refusal") String refusal,
     @JsonProperty("period") Period period,
-    @JsonProperty("approval") ApprovalSummary approval) {
+    @JsonProperty("approval") ApprovalSummary approval,
+    @JsonProperty("ledger") String ledger) {
   /** Leaves the newer fields null. */
   public TypedEvent(
       String id,
@@ -77,6 +79,6 @@ public record TypedEvent(
       String refusal,
       Period period) {
     this(id, type, shard, at, transaction, account, accountLedger, asset, threshold, balance, transactionId, transferId,
-    debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null);
+    debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null, null);
   }
 }

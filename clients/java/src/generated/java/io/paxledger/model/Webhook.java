@@ -21,6 +21,7 @@ import java.util.List;
  * @param oldSecretUntil Messages are also signed with the previous secret until this time. May be null.
  * @param eventsGoneUntil If the webhook has expired, events between <code>delivered_until</code> and this time may be missing.
  * May be null.
+ * @param ledgers The ledgers whose events it delivers, if you named any. May be null.
  */
 public record Webhook(
     @JsonProperty("dry_run") Boolean dryRun,
@@ -38,7 +39,29 @@ public record Webhook(
     @JsonProperty("secret") String secret,
     @JsonProperty("old_secret_until") Instant oldSecretUntil,
     @JsonProperty("events_gone_until") Instant eventsGoneUntil,
-    @JsonProperty("delivery") WebhookDelivery delivery) {
+    @JsonProperty("delivery") WebhookDelivery delivery,
+    @JsonProperty("ledgers") List<String> ledgers) {
+  /** Leaves the newer fields null. */
+  public Webhook(
+      Boolean dryRun,
+      String id,
+      String ledger,
+      String url,
+      List<String> types,
+      String account,
+      Boolean crossLedger,
+      List<String> unordered,
+      long maxEvents,
+      long holdForSeconds,
+      String status,
+      Instant createdAt,
+      String secret,
+      Instant oldSecretUntil,
+      Instant eventsGoneUntil,
+      WebhookDelivery delivery) {
+    this(dryRun, id, ledger, url, types, account, crossLedger, unordered, maxEvents, holdForSeconds, status, createdAt, secret,
+    oldSecretUntil, eventsGoneUntil, delivery, null);
+  }
   /** Leaves out the fields, because one is a secret. */
   @Override
   public String toString() {

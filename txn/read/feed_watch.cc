@@ -1,0 +1,74 @@
+#include "txn/read/feed_watch.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "txn/read/change_reader.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+
+namespace {
+constexpr int64_t kPollEveryUs = 100'000;
+}  // namespace
+
+FeedWatch::Waiter::Waiter(FeedWatch& watch, std::string_view ledger)
+    : watch_(watch),
+      wakeup_(watch.node_.wakes()),
+      place_(watch.waiters_.emplace(ClientsName(ledger), &wakeup_)) {
+  if (!std::exchange(watch.running_, true)) watch.node_.tasks().Spawn(watch.Run());
+}
+
+Task<void> FeedWatch::Waiter::Wait(Deadline deadline) {
+  for (bool woken = watch_.has_ended_; !woken && !deadline.Passed(watch_.node_.now_us());)
+    woken = co_await wakeup_.Wait(deadline.monotonic_us);
+}
+
+void FeedWatch::End() {
+  has_ended_ = true;
+  WakeAll();
+}
+
+void FeedWatch::WakeAll() {
+  for (const auto& [ledger, wakeup] : waiters_) wakeup->Set();
+}
+
+void FeedWatch::Wake(const std::vector<std::string>& ledgers) {
+  for (const std::string& ledger : ledgers) {
+    for (auto [at, end] = waiters_.equal_range(ledger); at != end; ++at) at->second->Set();
+  }
+}
+
+Task<void> FeedWatch::Run() {
+  Wakeup applied(node_.wakes());
+  const VoteBoard::EntryWatch watch(node_.board(), applied);
+  next_.resize(node_.shards());
+  while (!waiters_.empty()) {
+    for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
+      if (!node_.Hosts(shard)) {
+        if (node_.now_us() >= poll_at_us_) node_.tasks().Spawn(PollRemote());
+      } else if (next_[shard.value] <= node_.machine(shard).applied()) {
+        const ChangesAnswer changes = AppliedChanges(node_.machine(shard), {shard, "", next_[shard.value]});
+        next_[shard.value] = changes.next;
+        changes.is_complete ? Wake(changes.ledgers) : WakeAll();
+      }
+    }
+    const bool woken = co_await applied.Wait(node_.now_us() + kPollEveryUs);
+    (void)woken;
+  }
+  running_ = false;
+}
+
+Task<void> FeedWatch::PollRemote() {
+  poll_at_us_ = INT64_MAX;
+  const ChangesRequest request{"", next_};
+  const absl::StatusOr<ChangesPage> changes =
+      co_await ReadChanges(node_, request, Deadline{node_.now_us() + 10 * kPollEveryUs});
+  poll_at_us_ = node_.now_us() + kPollEveryUs;
+  if (!changes.ok()) co_return;
+  for (size_t shard = 0; shard < next_.size(); ++shard)
+    next_[shard] = std::max(next_[shard], changes->next[shard]);
+  changes->is_complete ? Wake(changes->ledgers) : WakeAll();
+}
+
+}  // namespace paxledger

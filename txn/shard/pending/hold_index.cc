@@ -1,0 +1,122 @@
+#include "txn/shard/pending/hold_index.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "base/bytes.h"
+#include "ledger/encoding.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+
+namespace {
+
+// The first byte of a key.
+constexpr char kByAccount = 'a';
+constexpr char kByCreditExpiry = 'c';
+constexpr char kByDebitExpiry = 'd';
+constexpr char kByForeignLedger = 'f';
+constexpr char kByNotice = 'n';
+
+std::string Tagged(char tag, std::string_view name = {}) { return std::string(1, tag).append(name) + '\0'; }
+std::string ExpiryPrefix(std::string_view account, Side side) {
+  return Tagged(side == Side::kDebit ? kByDebitExpiry : kByCreditExpiry, account);
+}
+
+std::string WithTime(std::string prefix, LogTime at) {
+  AppendBigEndian64(&prefix, static_cast<uint64_t>(at.value));
+  return prefix;
+}
+
+}  // namespace
+
+void HoldIndex::Apply(StoredKeySet::Change change, std::string_view key, const FollowUp& hold) {
+  const std::string_view owner = LedgerOfKey(key);
+  for (const Side side : {Side::kDebit, Side::kCredit}) {
+    const std::string_view account = side == Side::kDebit ? hold.debit_account : hold.credit_account;
+    const std::string_view ledger = LedgerOfKey(account);
+    if (ledger != owner && (side == Side::kDebit || ledger != LedgerOfKey(hold.debit_account)))
+      keys_.Apply(
+          change,
+          (Tagged(kByForeignLedger, ledger).append(key.substr(owner.size() + 1)) + '\0').append(owner));
+    if (ShardOfAccount(ledger, account.substr(ledger.size() + 1), shards_) != shard_) continue;
+    keys_.Apply(change, Tagged(kByAccount, account).append(key));
+    if (hold.expires_at == LogTime{}) continue;
+    keys_.Apply(change, WithTime(ExpiryPrefix(account, side), hold.expires_at).append(key));
+    if (side == Side::kDebit) expiries_.Apply(change, key, hold);
+  }
+  if (hold.notice_at == LogTime{}) return;
+  keys_.Apply(change, WithTime(Tagged(kByNotice), hold.notice_at).append(key));
+  if (change == StoredKeySet::Change::kAdd) next_notice_ = std::min(next_notice_, hold.notice_at);
+}
+
+std::vector<std::string> HoldIndex::On(std::string_view account, std::string_view after, size_t limit) const {
+  return keys_.Suffixes(Tagged(kByAccount, account), after, limit);
+}
+
+std::vector<LedgerKey> HoldIndex::Foreign(std::string_view ledger, const LedgerKey& after,
+                                          size_t limit) const {
+  std::vector<LedgerKey> holds;
+  for (const std::string& rest :
+       keys_.Suffixes(Tagged(kByForeignLedger, ledger), after.id + '\0' + after.ledger, limit)) {
+    LedgerKey& hold = holds.emplace_back(SplitLedgerKey(rest));
+    std::swap(hold.ledger, hold.id);
+  }
+  return holds;
+}
+
+std::vector<std::string> HoldIndex::Between(const std::string& prefix, LogTime from, LogTime until,
+                                            size_t limit) const {
+  std::vector<std::string> holds;
+  const std::string begin = WithTime(prefix, from);
+  keys_.ForEach(begin, WithTime(prefix, LogTime{until.value + 1}), [&](std::string_view key) {
+    holds.emplace_back(key.substr(begin.size()));
+    return holds.size() < limit;
+  });
+  return holds;
+}
+
+LogTime HoldIndex::NextNotice(LogTime before, LogTime now) {
+  constexpr LogTime kNever{INT64_MAX};
+  if (next_notice_ <= std::max(before, now)) {
+    const std::string prefix = Tagged(kByNotice);
+    next_notice_ = kNever;
+    keys_.ForEach(WithTime(prefix, LogTime{before.value + 1}), PrefixEnd(prefix), [&](std::string_view key) {
+      next_notice_ = LogTime{static_cast<int64_t>(ReadBigEndian64(key.substr(prefix.size())))};
+      return false;
+    });
+  }
+  return next_notice_ == kNever ? LogTime{} : next_notice_;
+}
+
+std::vector<std::string> HoldIndex::Notices(LogTime before, LogTime now) {
+  const LogTime next = NextNotice(before, now);
+  if (next == LogTime{} || next > now) return {};
+  return Between(Tagged(kByNotice), next, now, SIZE_MAX);
+}
+
+std::vector<std::string> HoldIndex::Overdue(std::string_view account, Side side, LogTime at,
+                                            size_t limit) const {
+  const LogTime from = side == Side::kDebit ? expiries_.Earliest(LedgerOfKey(account)) : LogTime{};
+  if (from > at) return {};
+  return Between(ExpiryPrefix(account, side), from, at, limit);
+}
+
+bool HoldIndex::RequestOverdue(std::string_view account, Side side, LogTime at) {
+  constexpr size_t kUrgentAccountsMax = 512;
+  if (Overdue(account, side, at, 1).empty()) return false;
+  if (urgent_.size() < kUrgentAccountsMax) urgent_[{std::string(account), side}] = at;
+  return true;
+}
+
+std::vector<std::string> HoldIndex::TakeUrgent() {
+  constexpr size_t kUrgentHoldsMax = 512;
+  std::vector<std::string> holds;
+  for (const auto& [wanted, at] : urgent_)
+    std::ranges::move(Overdue(wanted.first, wanted.second, at, kUrgentHoldsMax / urgent_.size()),
+                      std::back_inserter(holds));
+  urgent_.clear();
+  return holds;
+}
+
+}  // namespace paxledger

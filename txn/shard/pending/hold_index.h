@@ -1,0 +1,61 @@
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "txn/shard/pending/due_queue.h"
+
+namespace paxledger {
+
+/// Finds the open holds of a shard by account and by time. Holds and accounts are named by their ledger keys. The index is derived from
+/// the holds' rows, and is in no digest.
+/// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine and the rules.
+/// Threads: the event loop.
+/// Format:  docs/internals/formats.md#shard-state
+class HoldIndex {
+ public:
+  HoldIndex(ShardId shard, uint32_t shards, Engine& engine, const RulesTable& rules)
+      : shard_(shard),
+        shards_(shards),
+        keys_(shard, StateRow::kHoldIndex, engine),
+        expiries_(shard, StateRow::kHoldDue, engine, rules) {}
+
+  void Apply(StoredKeySet::Change change, std::string_view key, const FollowUp& hold);
+
+  /// The holds on either side of an account of this shard, above `after`.
+  std::vector<std::string> On(std::string_view account, std::string_view after, size_t limit) const;
+  /// The holds of other ledgers on accounts of `ledger`, by id and then by their own ledger, above `after`.
+  std::vector<LedgerKey> Foreign(std::string_view ledger, const LedgerKey& after, size_t limit) const;
+
+  /// The holds whose notices are due after `before`, and at `now` at the latest. `before` never decreases, here or in `NextNotice`.
+  std::vector<std::string> Notices(LogTime before, LogTime now);
+  /// The time of the first notice after `before`, or a time after `now` that is not later. 0: there is none.
+  LogTime NextNotice(LogTime before, LogTime now);
+
+  /// The holds that debit an account of this shard and have a timeout.
+  DueQueue& expiries() { return expiries_; }
+  /// Whether a hold on that side of the account had timed out at `at`. If so, `TakeUrgent` will return it.
+  bool RequestOverdue(std::string_view account, Side side, LogTime at);
+  /// Some overdue holds that requests wait for.
+  std::vector<std::string> TakeUrgent();
+
+  StoredKeySet& keys() { return keys_; }
+
+ private:
+  /// The holds under `prefix` whose time is from `from` to `until`.
+  std::vector<std::string> Between(const std::string& prefix, LogTime from, LogTime until,
+                                   size_t limit) const;
+  std::vector<std::string> Overdue(std::string_view account, Side side, LogTime at, size_t limit) const;
+
+  ShardId shard_;
+  uint32_t shards_;
+  StoredKeySet keys_;
+  DueQueue expiries_;
+  LogTime next_notice_;                                     // a lower bound
+  std::map<std::pair<std::string, Side>, LogTime> urgent_;  // not replicated: no vote depends on it
+};
+
+}  // namespace paxledger
