@@ -20,7 +20,7 @@ class SharedMap {
   static constexpr size_t kChunkItemsMax = 256;
 
  public:
-  struct const_iterator {
+  struct Iterator {
     using value_type = Item;
     using difference_type = std::ptrdiff_t;
 
@@ -29,37 +29,36 @@ class SharedMap {
 
     const Item& operator*() const { return *(**chunk)[item]; }
     const Item* operator->() const { return &**this; }
-    const_iterator& operator++() {
-      return *this =
-                 item + 1 < (*chunk)->size() ? const_iterator{chunk, item + 1} : const_iterator{chunk + 1, 0};
+    Iterator& operator++() {
+      return *this = item + 1 < (*chunk)->size() ? Iterator{chunk, item + 1} : Iterator{chunk + 1, 0};
     }
-    const_iterator operator++(int) { return std::exchange(*this, ++const_iterator(*this)); }
-    friend bool operator==(const_iterator, const_iterator) = default;
+    Iterator operator++(int) { return std::exchange(*this, ++Iterator(*this)); }
+    friend bool operator==(Iterator, Iterator) = default;
   };
 
-  const_iterator begin() const { return {chunks_.data(), 0}; }
-  const_iterator end() const { return {chunks_.data() + chunks_.size(), 0}; }
+  Iterator begin() const { return {chunks_.data(), 0}; }
+  Iterator end() const { return {chunks_.data() + chunks_.size(), 0}; }
   size_t size() const { return size_; }
   bool empty() const { return size_ == 0; }
 
-  const_iterator find(const auto& key) const {
-    const const_iterator found = LowerBound(key);
+  Iterator find(const auto& key) const {
+    const Iterator found = LowerBound(key);
     return found != end() && found->first == key ? found : end();
   }
-  const_iterator upper_bound(const auto& key) const {
-    const_iterator found = LowerBound(key);
+  Iterator upper_bound(const auto& key) const {
+    Iterator found = LowerBound(key);
     return found != end() && found->first == key ? ++found : found;
   }
   bool contains(const auto& key) const { return find(key) != end(); }
   const Value& at(const auto& key) const {
-    const const_iterator found = find(key);
+    const Iterator found = find(key);
     Check(found != end(), "the map has the key");
     return found->second;
   }
 
   void Set(Key key, Value value) {
     Erase(key);
-    const_iterator place = LowerBound(key);
+    Iterator place = LowerBound(key);
     auto item = std::make_shared<const Item>(std::move(key), std::move(value));
     if (++size_ == 1) return chunks_.push_back(std::make_shared<Chunk>(1, std::move(item)));
     if (place == end()) place = {&chunks_.back(), chunks_.back()->size()};
@@ -72,7 +71,7 @@ class SharedMap {
   }
 
   void Erase(const Key& key) {
-    const const_iterator place = find(key);
+    const Iterator place = find(key);
     if (place == end()) return;
     const auto chunk = Unshared(place);
     (*chunk)->erase((*chunk)->begin() + static_cast<std::ptrdiff_t>(place.item));
@@ -85,7 +84,7 @@ class SharedMap {
     std::vector<const Value*> values;
     for (const std::shared_ptr<Chunk>& chunk : chunks_) {
       for (const std::shared_ptr<const Item>& item : *chunk) {
-        const const_iterator same = other.find(item->first);
+        const Iterator same = other.find(item->first);
         if (same != other.end() && *same.chunk == chunk) break;
         if (same == other.end() || &*same != item.get()) values.push_back(&item->second);
       }
@@ -94,7 +93,7 @@ class SharedMap {
   }
 
  private:
-  const_iterator LowerBound(const auto& key) const {
+  Iterator LowerBound(const auto& key) const {
     const auto chunk =
         std::ranges::partition_point(chunks_, [&key](const auto& one) { return one->back()->first < key; });
     if (chunk == chunks_.end()) return end();
@@ -103,7 +102,7 @@ class SharedMap {
     return {&*chunk, static_cast<size_t>(item - (*chunk)->begin())};
   }
 
-  std::vector<std::shared_ptr<Chunk>>::iterator Unshared(const_iterator place) {
+  std::vector<std::shared_ptr<Chunk>>::iterator Unshared(Iterator place) {
     const auto chunk = chunks_.begin() + (place.chunk - chunks_.data());
     if (chunk->use_count() > 1) *chunk = std::make_shared<Chunk>(**chunk);
     return chunk;

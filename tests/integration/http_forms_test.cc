@@ -171,6 +171,7 @@ TEST_F(HttpFormsTest, WhoSpeaksWithoutTlsIsToldSo) {
 
 TEST_F(HttpFormsTest, WhoWaitsForEventsKeepsNobodyFromPaying) {
   ApiServerOptions options = Options();
+  options.event_streams_max = 1;
   options.requests_in_flight_max = 1;
   StartWith(options);
   HttpClient waiting(server_->port());

@@ -69,7 +69,7 @@ void HoldExpirer::Look() {
 }
 
 Task<void> HoldExpirer::Run(ShardId shard) {
-  constexpr size_t kHoldsPerTurn = 128;
+  constexpr size_t kHoldsPerTurn = 512;  // more than clients can begin in a turn
   constexpr size_t kHoldsInFlightMax = 8192;
   constexpr size_t kOrdersInFlightMax = 512;
   Work& work = work_[shard];

@@ -16,6 +16,7 @@ namespace {
 // Between two turns of the strand: some 100 microseconds of work.
 constexpr size_t kLinesPerTurn = 256;
 constexpr size_t kEntriesPerTurn = 8;
+constexpr size_t kCommandsPerEntry = 128;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 /// The accounts of a transfer, seen from one of them.
@@ -97,6 +98,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
                                                Deadline deadline, LineMetadata metadata) {
   BodyReader bodies(node_, shard);
   size_t entries = 0;
+  size_t work = 0;
   page->lines.reserve(lines.size());
   for (LedgerLine& line : lines) {
     absl::StatusOr<const TransactionView*> body = bodies.Read(line.body_at, line.command);
@@ -132,8 +134,11 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     if (metadata == LineMetadata::kIncluded) out.metadata = std::string(transfer.metadata);
     out.follows = std::string(transfer.of);
     out.line = std::move(line);
-    if (bodies.entries_read() < entries + kEntriesPerTurn) continue;
-    entries = bodies.entries_read();
+    // The number of the command shows how large its entry is at least.
+    if (std::exchange(entries, bodies.entries_read()) != bodies.entries_read())
+      work += 1 + out.line.command / kCommandsPerEntry;
+    if (work < kEntriesPerTurn) continue;
+    work = 0;
     if (deadline.Passed(node_.now_us())) co_return TooLate();
     co_await LetOthersRun(*node_.ports().executor);
   }

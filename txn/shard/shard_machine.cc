@@ -194,9 +194,9 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
   ring.Add(Digests());
   if (decoded.size() > kDecodedKeptMax) decoded.resize(kDecodedKeptMax);
   observer.OnApplied(shard.shard, index, at);
-  // Each row of a hold takes about as much memory as a command.
+  // Two rows of a hold take about as much memory as a command.
   if (shard.follow_ups.stores_indexes())
-    commands += std::max(shard.follow_ups.unwritten(), unwritten_before) - unwritten_before;
+    commands += (std::max(shard.follow_ups.unwritten(), unwritten_before) - unwritten_before) / 2;
   checkpoints.AfterEntry(static_cast<uint32_t>(commands));
 }
 

@@ -105,7 +105,7 @@ HttpResponse RenderPage(const Call& call, const Records& records, Shown shown, A
   if (cursor != nullptr && !absl::WebSafeBase64Unescape(*cursor, &after))
     errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page of this list"));
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), call.path);
-  std::vector<typename Records::const_iterator> page;
+  std::vector<typename Records::Iterator> page;
   for (auto at = records.upper_bound(after); at != records.end() && page.size() <= limit; ++at) {
     if (shown(at->second)) page.push_back(at);
   }

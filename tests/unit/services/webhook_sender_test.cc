@@ -264,6 +264,7 @@ TEST(WebhookSenders, SayUntilWhenEventsAreGone) {
 }
 
 // Its position holds back the trimming of all outboxes, but it sees the events of others only on its ledger's shards.
+// From level 13 nothing is trimmed and reads skip other ledgers, so an idle webhook writes nothing.
 TEST(WebhookSenders, WithNothingToSendMoveOnEachHourIfTheirLedgerIsNotOnAllShards) {
   for (const LedgerPlacement main : {LedgerPlacement::kTogether, LedgerPlacement::kSpread}) {
     World world(1, main, 360);
@@ -272,7 +273,8 @@ TEST(WebhookSenders, WithNothingToSendMoveOnEachHourIfTheirLedgerIsNotOnAllShard
     world.RunFor(absl::Seconds(8));
     EXPECT_EQ(world.Shown("delivered_until"), begun);
     world.RunFor(absl::Seconds(8));
-    EXPECT_EQ(world.Shown("delivered_until") > begun, main == LedgerPlacement::kTogether);
+    EXPECT_EQ(world.Shown("delivered_until") > begun,
+              main == LedgerPlacement::kTogether && !IsActive(Feature::kTenants, TestLevel()));
   }
 }
 

@@ -124,7 +124,7 @@ TEST_P(FollowUpShell, PostVoidAndExpiryRaceAndOneWins) {
 }
 
 TEST(HoldsPage, DoesNotShowTheReservationOfADeclinedTransfer) {
-  ShellCluster cluster;
+  ShellCluster cluster = ShellCluster::Newest();
   cluster.Fund(kAlice, 1000);
   const Transaction body = Payment(IdAt(ShardId{0}, "t"), kAlice, kBob, 300);  // Bob has no account
   HandTo(cluster, {ShardId{0}, ShardId{1}}, PrepareOf(body, 1, cluster.clock(1).WallMicros() + 60'000'000));

@@ -141,7 +141,8 @@ bool IndexSet::KeepOldEdition(LedgerIndex& index, const Wanted& wanted) {
 
 void IndexSet::Start(ShardMachine& machine, const IndexName& name, const Wanted& wanted) {
   const std::string prefix = name.Prefix(shard_);
-  if (!obsolete_.contains(name) && !rows_.Scan(Table::kState, prefix, PrefixEnd(prefix))->exhausted())
+  if (emptied_.erase(name) == 0 && !obsolete_.contains(name) &&
+      !rows_.Scan(Table::kState, prefix, PrefixEnd(prefix))->exhausted())
     obsolete_.emplace(name, prefix);
   if (obsolete_.contains(name)) return;  // `NoteDeleted` brings the ledger back
   const JournalPosition start = !IsSearchIndex(name.kind) && HasNoLines(machine, name.ledger)
@@ -190,6 +191,7 @@ void IndexSet::Remove(const IndexName& name) {
 void IndexSet::NoteDeleted(const IndexName& name) {
   outdated_.insert(name.ledger);
   obsolete_.erase(name);
+  emptied_.insert(name);
 }
 
 void IndexSet::NoteChange(LedgerIndex& index) {

@@ -114,6 +114,7 @@ class IndexSet {
   std::set<IndexName> discarded_;
   std::set<std::string> outdated_;  // ledgers that the next update looks at
   std::map<IndexName, std::string> obsolete_;
+  std::set<IndexName> emptied_;  // a scan for their rows would step over every deleted one
   std::set<IndexName> changed_;  // the next run writes their heads
   size_t tail_bytes_ = 0;
   bool has_moved_ = false;

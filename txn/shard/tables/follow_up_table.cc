@@ -141,6 +141,11 @@ bool FollowUpTable::HasRowOf(std::string_view ledger) const {
 }
 
 void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
+  // An id commits only once (rule 5), so a new hold has no row to look for on disk.
+  if (claim.kind == TransferKind::kHold && !claim.terms->reopens) {
+    loaded_key_ = claim.key;
+    loaded_.reset();
+  }
   const FollowUp* found = Find(claim.key);
   FollowUp now;
   if (found != nullptr) now = *found;

@@ -37,8 +37,12 @@ absl::StatusOr<StatementScan::Progress> StatementScan::Step(StatementTable& tabl
       if (!*next) Finish();
       continue;
     }
+    const LogIndex entry = place_.index;
     absl::Status walked = WalkOne(table);
     if (!walked.ok()) return walked;
+    // A line of a large batch costs the decoding of that whole batch.
+    constexpr size_t kPostingsPerLine = 8;
+    if (place_.index != entry) looked += table.Row(entry).value()->postings.size() / kPostingsPerLine;
   }
   return done_ ? Progress::kDone : Progress::kMore;
 }
