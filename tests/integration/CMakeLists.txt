@@ -25,10 +25,11 @@ paxledger_test_tool(tamper tamper.cc LIBS replication_driver txn_core RocksDB::r
 paxledger_test_tool(client_example ${PROJECT_SOURCE_DIR}/clients/cpp/pay.cc LIBS client_core Boost::json absl::str_format)
 paxledger_test_tool(client_driver client_drivers/driver.cc LIBS client_core Boost::json)
 
-# Libraries that tests preload into ledgerd for a wrong clock or a failing disk. The tests look for them beside the programs.
+# Libraries that tests preload into ledgerd for a wrong clock, a failing disk or allocation counts. The tests look for them beside the programs.
+add_library(paxledger_allocation_shim MODULE allocation_shim.c)
 add_library(paxledger_clock_shim MODULE clock_shim.c)
 add_library(paxledger_disk_shim MODULE disk_shim.c)
-foreach(shim paxledger_clock_shim paxledger_disk_shim)
+foreach(shim paxledger_allocation_shim paxledger_clock_shim paxledger_disk_shim)
   set_target_properties(${shim} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   target_compile_options(${shim} PRIVATE -Wall -Wextra)
   target_link_libraries(${shim} PRIVATE ${CMAKE_DL_LIBS})
@@ -61,6 +62,7 @@ paxledger_process_test(personal_test.py FULL EXCEPT nothing_that_is_left)
 paxledger_process_test(planted_faults_test.py NEEDS tamper)
 paxledger_process_test(proofs_test.py FULL EXCEPT "every_transfer|what_was_changed")
 paxledger_process_test(rights_test.py)
+paxledger_process_test(growth_test.py NEEDS paxledger_allocation_shim)
 paxledger_process_test(serializability_test.py)
 
 # Output that once misled its reader.
@@ -142,4 +144,4 @@ paxledger_process_test(traces_test.py FULL)
 paxledger_process_test(upload_retention_test.py FULL SANITIZED)
 paxledger_process_test(warehouse_operations_test.py NEEDS paxledger_clock_shim)
 paxledger_process_test(warehouse_test.py NEEDS paxledger_clock_shim)
-paxledger_process_test(webhooks_test.py FULL SANITIZED)
+paxledger_process_test(webhooks_test.py FULL EXCEPT a_pattern SANITIZED)

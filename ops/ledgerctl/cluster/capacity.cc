@@ -19,6 +19,9 @@ constexpr double kFilterBytes = 2.5;  // of an id
 // Of the cache memory, which is three quarters of a machine that does nothing else (cluster/memory_shares.h).
 constexpr double kAccountsShare = 0.75 * 3 / 8;
 constexpr double kFiltersShare = 0.75 / 8;
+// From docs/reference/benchmarks.md, "Tenants".
+constexpr double kLedgerMemoryBytes = 44'000;  // on every node
+constexpr double kOpenHoldDiskBytes = 815;
 constexpr double kMemoryGibMin = 2;
 constexpr uint64_t kShardsPerNode = 12;
 
@@ -41,7 +44,9 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
       demand.archive ? std::min(kept, demand.transfers * demand.keep_local_days * kDayS) : kept;
   const double history_bytes = local * costs.disk_bytes + (kept - local) * costs.archived_disk_bytes +
                                kept * indexed * costs.index_bytes;
-  const double disk_tb = (history_bytes + demand.accounts * costs.account_bytes) / kDiskUsed / kTb;
+  const double disk_tb =
+      (history_bytes + demand.accounts * costs.account_bytes + demand.open_holds * kOpenHoldDiskBytes) /
+      kDiskUsed / kTb;
   const double memory_gib =
       std::max(demand.accounts * costs.account_bytes / kAccountsShare, kept * kFilterBytes / kFiltersShare) /
       kGib;
@@ -59,7 +64,8 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   plan.nodes = Whole(per_data_centre * demand.data_centres);
   plan.shards = kShardsPerNode * plan.nodes_per_data_centre;
   plan.disk_tb_per_node = disk_tb / per_data_centre;
-  plan.memory_gib_per_node = std::max(memory_gib / per_data_centre, kMemoryGibMin);
+  plan.memory_gib_per_node = std::max(memory_gib / per_data_centre, kMemoryGibMin) +
+                             demand.ledgers * kLedgerMemoryBytes / static_cast<double>(plan.clusters) / kGib;
   plan.backup_tb = kept * costs.backup_bytes / kTb;
   plan.archive_tb = demand.archive ? kept * costs.archive_bytes / kTb : 0;
   // An entry goes to each other replica, and each vote too: batches are mostly entries, single transfers mostly votes.

@@ -17,6 +17,8 @@ struct Demand {
   bool archive = false;
   double keep_local_days = 30;
   double indexed_percent = 0;
+  double ledgers = 0;
+  double open_holds = 0;
 };
 
 /// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/operating/sizing.md, "Capacity".

@@ -49,6 +49,8 @@ std::vector<Input> InputsOf(Demand& demand, UnitCosts& costs, Offer& offer) {
       {"indexed", &demand.indexed_percent, 0, 100,
        "the percentage of transfers in ledgers with a time zone and search"},
       {"accounts", &demand.accounts, 1, 1e12, "the number of accounts in all ledgers"},
+      {"ledgers", &demand.ledgers, 0, 1e7, "the number of tenants with their own ledger, key and webhook"},
+      {"open-holds", &demand.open_holds, 0, 1e12, "the number of holds that are open at one time"},
       {"years", &demand.years, 0.001, 100, "the years of history to store"},
       {"data-centres", &demand.data_centres, 3, 7, "the number of data centres; each stores all data"},
       {"keep-local-days", &demand.keep_local_days, 0, 36500,

@@ -1,0 +1,134 @@
+#!/usr/bin/env python3
+"""The cost of every operation of the API, and of an idle node, with N and with 10 N of each thing that a platform accumulates.
+
+The costs are counts, not times: rows read, bytes allocated, and bytes allocated in the largest turn of the event loop.
+"""
+import collections
+import os
+import statistics
+import struct
+import tempfile
+import time
+import unittest
+
+from cluster import program, until
+from route_samples import CHART, MAIN, Caller, RouteSamples, sha256, time_in
+
+SIZES = {"ledgers": 100, "accounts": 500, "transfers of others": 1000, "legs": 100, "open holds": 300, "scheduled transfers": 300, "shards": 4}
+# An operation may grow only with what it is listed under, and then at most linearly.
+MAY_GROW = {
+    "ledgers": "readAuditReport readAuditIndexes",
+    "accounts": "readTrialBalance readPeriodReport readBalances exportBooks setChart closePeriod",
+    "transfers of others": "",
+    "legs": "listPostings listEvents listTransactions listTransfers exportBooks readTransferProof",
+    "open holds": "",
+    "scheduled transfers": "",
+    # Events, rules, scheduled transfers and stored records can be on any shard. The last line describes each shard.
+    "shards": """idle listEvents createWebhook replayWebhook listTransfers changeAccount listLedgers createLedger changeLedger setChart
+                 listImports listImportMarks keepImport keepImportMark listMappings keepMapping decide decideInLedger readReconciliation
+                 listReconciliations readLedgerReconciliation listAccountReconciliations readTransferReconciliation
+                 readAuditStatus readTreeHeads readCluster listNodes readNodeStatus""",
+}
+Cost = collections.namedtuple("Cost", "rows bytes largest_turn")
+SLACK = Cost(30, 48 << 10, 48 << 10)  # a few more files or blocks of the storage engine
+FLAT, LINEAR = 2, 15
+TURN_BYTES_MAX = 16 << 20
+IDLE_BYTES_MAX = 2 << 20
+SAMPLES = 3
+
+
+def transfer(debit, credit, **fields):
+    return {"debit_account": debit, "credit_account": credit, "amount": "1", **fields}
+
+
+class Growth(RouteSamples):
+    def batches(self, ledger, kind, items):
+        for at in range(0, len(items), 1000):
+            results = self.do("POST", f"{ledger}/{kind}/batch", {kind: items[at:at + 1000]})["data"]
+            self.assertLessEqual({result["status"] for result in results}, {"opened", "posted", "pending", "planned"}, results[0])
+
+    def sign_up(self, name, **fields):
+        self.do("POST", "/v1/ledgers", {"id": name, "time_zone": "Asia/Tokyo", "search": {"reference": True}, **fields})
+        path = "/v1/ledgers/" + name
+        self.do("PUT", path + "/chart", CHART)
+        self.batches(path, "accounts", [{"id": account, "asset": "USD/2"} for account in ("ann", "bob")])
+        self.do("POST", path + "/transfers", transfer("ann", "bob"))
+        self.key(ledgers=[name])
+        self.do("POST", path + "/webhooks", {"id": "hook", "url": f"http://127.0.0.1:{self.receiver.server_port}/", "types": ["refund"]})
+        return path
+
+    def populate(self, sizes):
+        self.do("POST", MAIN + "/transactions", {"id": "payroll", "transfers": [transfer("alice", "bob")] * sizes["legs"]})
+        for n in range(sizes["ledgers"]):
+            self.sign_up(f"tenant-{n}")
+        neighbour = self.sign_up("neighbour", shard=self.do("GET", MAIN + "/transfers/paid")["shards"][0])
+        self.batches(neighbour, "transfers", [transfer("ann", "bob", reference="mark-transfer")] * sizes["transfers of others"])
+        self.batches(MAIN, "accounts", [{"id": f"user:{n}", "asset": "USD/2"} for n in range(sizes["accounts"])])
+        self.batches(MAIN, "transfers", [transfer("bank", f"user:{n}") for n in range(sizes["accounts"])])
+        self.batches(MAIN, "transfers", [transfer("alice", "bob", pending=True, timeout_seconds=86400)] * sizes["open holds"])
+        self.batches(MAIN, "transfers", [transfer("alice", "bob", execute_on=time_in(7 * 86400)[:10])] * sizes["scheduled transfers"])
+        self.do("POST", MAIN + "/transactions", {"id": "newest", "transfers": [transfer("alice", "bob")] * sizes["legs"]})
+
+    def rows_read(self):
+        return int(self.ask(self.root, "GET", "/metrics")[2].partition("\npaxledger_engine_rows_read_total ")[2].partition("\n")[0])
+
+    def measure(self, work, *arguments):
+        rows = self.rows_read()
+        os.pwrite(self.allocations.fileno(), bytes(16), 0)
+        result = work(*arguments)
+        allocated = struct.unpack("QQ", os.pread(self.allocations.fileno(), 16, 0))
+        return Cost(self.rows_read() - rows, *allocated), result
+
+    def cost_of(self, row):
+        path, body = row.request()
+        path = path.replace("?limit=1000", "")
+        if row.operation in ("listLedgers", "listEvents"):  # so that each shard can fill a page at both sizes
+            path += ("&" if "?" in path else "?") + "limit=10"
+        cost, (status, headers, text) = self.measure(self.ask, self.caller, self.operations[row.operation][0], path, body)
+        self.assertEqual(status, row.status, f"{path}: {text}")
+        if status == 202:
+            self.finished(headers.lower().partition("location: ")[2].split()[0])
+        return cost
+
+    def costs(self, sizes):
+        """Samples by the number and the operation of each request."""
+        try:
+            self.setUp()
+            self.allocations = self.enterContext(tempfile.NamedTemporaryFile())
+            self.allocations.truncate(16)
+            self.start(sizes["shards"], environment={"LD_PRELOAD": program("paxledger_allocation_shim.so"),
+                                                     "PAXLEDGER_ALLOCATIONS_FILE": self.allocations.name})
+            self.key(scopes=["*"], sha256=sha256("approver"))  # the requests that it approves must be another person's
+            self.caller = Caller(("admin",), "secret", "all", "approver", self.root.connection)
+            self.fill()
+            self.populate(sizes)
+            until(lambda: self.measure(time.sleep, 1)[0].bytes < IDLE_BYTES_MAX, 120, "the continuous audit has caught up")
+            samples = collections.defaultdict(list, {(-1, "idle"): [self.measure(time.sleep, 1)[0] for _ in range(SAMPLES)]})
+            rows = [*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers()]
+            for _ in range(SAMPLES):
+                for number, row in enumerate([*rows, *self.rows_of_own_ledgers(self.caller)]):
+                    samples[number, row.operation].append(self.cost_of(row))
+            self.assertEqual({operation for _, operation in samples} - {"idle"}, set(self.operations), "each operation needs a sample")
+            return samples
+        finally:
+            self.doCleanups()
+
+    def test_operations_grow_only_with_what_they_declare(self):
+        # Background work can only add to a sample. So the least of the large ones is compared with a typical small one.
+        small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in self.costs(SIZES).items()}
+        faults, grown = [], set()
+        for thing, size in SIZES.items():
+            for request, samples in self.costs(SIZES | {thing: 10 * size}).items():
+                large = Cost(*map(min, zip(*samples)))
+                factor = LINEAR if request[1] in MAY_GROW[thing].split() else FLAT
+                for count, before, after, slack in zip(Cost._fields, small[request], large, SLACK):
+                    if after > FLAT * before + slack:
+                        grown.add(count)
+                    if after > factor * before + slack or (count == "largest_turn" and after > TURN_BYTES_MAX):
+                        faults.append(f"10 times the {thing}: {count} of {request} went from {before:,} to {after:,}")
+        self.assertEqual(len(faults), 0, "\n" + "\n".join(faults))
+        self.assertEqual(grown, set(Cost._fields), "a count that nothing raises is not being measured")
+
+
+if __name__ == "__main__":
+    unittest.main()
