@@ -192,7 +192,9 @@ absl::Status Exporter::CatchUp(Look look) {
 }
 
 absl::Status Exporter::WriteWindows(LogTime until) {
-  while (until > window_.head.position.until || window_.head.number == 0) {
+  // An export of an earlier release lacks the calendar, even if the ledger's time has not moved since.
+  while (until > window_.head.position.until || window_.head.number == 0 ||
+         (until == window_.head.position.until && NewCalendar() != nullptr)) {
     std::optional<LogTime> first;
     for (const std::unique_ptr<ShardFollower>& shard : shards_) {
       if (const std::optional<LogTime> time = shard->FirstRowTime())
