@@ -68,7 +68,7 @@ def decline_details(transaction: Transaction) -> Json:
     decline = transaction.decline
     if decline and decline.code == "not_posted":  # It names the capture that is the latest now.
         hold = transaction.transfers[decline.leg].follows
-        return decline.details | {"posted_by": hold.last_capture.id if hold and hold.last_capture else None}
+        return decline.details | {"posted_by": hold.posted_by if hold else None}
     return decline.details if decline and transaction.keeps_details else {}
 
 

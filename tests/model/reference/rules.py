@@ -372,4 +372,4 @@ def _wrong_target(world: World, transfer: Transfer) -> Decline | None:
         return None
     if not transfer.is_refund:
         return Decline("not_pending")
-    return Decline("not_posted", {"posted_by": target.last_capture.id if target.last_capture else None})
+    return Decline("not_posted", {"posted_by": target.posted_by})

@@ -137,6 +137,12 @@ class Transfer:
         return min(more, self.source.max - self.captured - held) if self.source and self.source.max is not None else more
 
     @property
+    def posted_by(self) -> str | None:
+        """The latest capture of a hold, or the payment of a scheduled transfer."""
+        payment = self.resolved_by if self.status == "executed" else self.last_capture
+        return payment.id if payment else None
+
+    @property
     def last_capture(self) -> "Transfer | None":
         return self.captures[-1] if self.captures else None
 
