@@ -34,7 +34,8 @@ SLACK = Cost(30, 48 << 10, 48 << 10)  # a few more files or blocks of the storag
 FLAT, LINEAR = 2, 15
 TURN_BYTES_MAX = 16 << 20
 IDLE_BYTES_MAX = 2 << 20
-SAMPLES = 3
+SAMPLES_MAX, IDLE_SECONDS_MAX = 8, 90
+IDLE = (-1, "idle")
 
 
 def transfer(debit, credit, **fields):
@@ -90,7 +91,7 @@ class Growth(RouteSamples):
             self.finished(headers.lower().partition("location: ")[2].split()[0])
         return cost
 
-    def costs(self, sizes):
+    def costs(self, sizes, needs_sample):
         """Samples by the number and the operation of each request."""
         try:
             self.setUp()
@@ -103,29 +104,38 @@ class Growth(RouteSamples):
             self.fill()
             self.populate(sizes)
             until(lambda: self.measure(time.sleep, 1)[0].bytes < IDLE_BYTES_MAX, 120, "the continuous audit has caught up")
-            samples = collections.defaultdict(list, {(-1, "idle"): [self.measure(time.sleep, 1)[0] for _ in range(SAMPLES)]})
+            samples = collections.defaultdict(list)
+            while len(samples[IDLE]) < IDLE_SECONDS_MAX and needs_sample(IDLE, samples[IDLE]):
+                samples[IDLE].append(self.measure(time.sleep, 1)[0])
             rows = [*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers()]
-            for _ in range(SAMPLES):
+            for _ in range(SAMPLES_MAX):
                 for number, row in enumerate([*rows, *self.rows_of_own_ledgers(self.caller)]):
-                    samples[number, row.operation].append(self.cost_of(row))
+                    if needs_sample(request := (number, row.operation), samples[request]):
+                        samples[request].append(self.cost_of(row))
+                time.sleep(0.3)  # so that one spell of background work does not cover all samples
             self.assertEqual({operation for _, operation in samples} - {"idle"}, set(self.operations), "each operation needs a sample")
             return samples
         finally:
             self.doCleanups()
 
+    def excess(self, may_grow, request, samples):
+        """Background work can only add to a sample, so the least one counts. Once that is within the bound, more would change nothing."""
+        small, large = self.small[request], Cost(*map(min, zip(*samples)))
+        factor = LINEAR if request[1] in may_grow.split() else FLAT
+        return {count: (before, after) for count, before, after, slack in zip(Cost._fields, small, large, SLACK)
+                if after > factor * before + slack or (count == "largest_turn" and after > TURN_BYTES_MAX)}
+
     def test_operations_grow_only_with_what_they_declare(self):
-        # Background work can only add to a sample. So the least of the large ones is compared with a typical small one.
-        small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in self.costs(SIZES).items()}
+        baseline = self.costs(SIZES, lambda request, samples: len(samples) < (9 if request == IDLE else 3))
+        self.small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in baseline.items()}
         faults, grown = [], set()
-        for thing, size in SIZES.items():
-            for request, samples in self.costs(SIZES | {thing: 10 * size}).items():
-                large = Cost(*map(min, zip(*samples)))
-                factor = LINEAR if request[1] in MAY_GROW[thing].split() else FLAT
-                for count, before, after, slack in zip(Cost._fields, small[request], large, SLACK):
-                    if after > FLAT * before + slack:
-                        grown.add(count)
-                    if after > factor * before + slack or (count == "largest_turn" and after > TURN_BYTES_MAX):
-                        faults.append(f"10 times the {thing}: {count} of {request} went from {before:,} to {after:,}")
+        for thing, may_grow in MAY_GROW.items():
+            def needs_sample(request, samples, may_grow=may_grow):
+                return not samples or self.excess(may_grow, request, samples)
+            for request, samples in self.costs(SIZES | {thing: 10 * SIZES[thing]}, needs_sample).items():
+                grown.update(self.excess("", request, samples))
+                if excess := self.excess(may_grow, request, samples):
+                    faults.append(f"{request} with 10 times the {thing}: {excess}")
         self.assertEqual(len(faults), 0, "\n" + "\n".join(faults))
         self.assertEqual(grown, set(Cost._fields), "a count that nothing raises is not being measured")
 
