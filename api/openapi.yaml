@@ -98,6 +98,7 @@ x-limits:
   page_items_max: {value: 1000, description: Largest value of `limit` (400)}
   page_items_default: {value: 100, description: Page size if you omit `limit`}
   events_page_bytes_max: {value: 1048576, description: A page of events ends with the event that takes it past this size}
+  list_page_bytes_max: {value: 16777216, description: A list of transfers ends early when their transactions pass this size}
   audit_page_bytes_max: {value: 1048576, description: A journal page ends with the entry that takes it past this size}
   events_wait_max_us: {value: 30000000, description: Longest `wait` for events (400)}
   event_streams_max: {value: 12288, description: "Open event streams and long polls per node. At most three quarters of its connections (429)"}

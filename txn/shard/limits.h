@@ -40,9 +40,8 @@ inline constexpr size_t kNeighbourQuestionBytesMax = 8 << 10;
 inline constexpr size_t kRelatedMax = 10'000;           // transactions that follow up those of one request
 inline constexpr size_t kSourcesMax = 16;               // of one transfer
 inline constexpr size_t kEventsPageBytesMax = 1 << 20;  // about; one more event may stand above it
-inline constexpr size_t kListPageBytesMax =
-    16 << 20;  // about, of the whole transactions of the listed transfers
-inline constexpr size_t kAuditPageBytesMax = 1 << 20;  // about; one more entry may stand above it
+inline constexpr size_t kListPageBytesMax = 16 << 20;   // about, of the transfers' whole transactions
+inline constexpr size_t kAuditPageBytesMax = 1 << 20;   // about; one more entry may stand above it
 inline constexpr int64_t kRequestTimeoutDefaultUs = 5'000'000;
 inline constexpr int64_t kRequestTimeoutMaxUs = 60'000'000;
 
