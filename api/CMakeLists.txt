@@ -58,7 +58,7 @@ target_link_libraries(api_embedded PRIVATE base_core)
 # What each route does, without sockets.
 paxledger_library(api_handlers
   GROUP # what every payment runs through
-    v1/common/batches.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/common/sealing.cc v1/transfers/transfers.cc
+    v1/common/batches.cc v1/common/large_pages.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/common/sealing.cc v1/transfers/transfers.cc
     v1/transfers/outcomes.cc v1/transfers/hold_batches.cc
     middleware/overload/gate.cc middleware/pipeline.cc
   GROUP COLD

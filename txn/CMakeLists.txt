@@ -19,7 +19,7 @@ paxledger_library(txn_core
     shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc
     shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc shard/tables/first_entries.cc
     shard/archive/line_links.cc shard/changes/change_log.cc shard/changes/event_entries.cc shard/overdue_judge.cc
-    shard/pending/due_queue.cc shard/pending/hold_index.cc shard/pending/key_set.cc)
+    shard/pending/due_queue.cc shard/pending/held_totals.cc shard/pending/hold_index.cc shard/pending/key_set.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
@@ -70,7 +70,7 @@ paxledger_library(txn_shell
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
     orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP
-    orders/hold_expirer.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
+    orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
     index/index_audit.cc index/index_probes.cc index/posted_lines.cc

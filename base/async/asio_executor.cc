@@ -6,6 +6,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -22,6 +23,9 @@ constexpr int64_t kTickMicros = 1000;
 constexpr int64_t kNotArmed = INT64_MAX;
 // A burst longer than this would keep its capacity for good.
 constexpr size_t kKeptCapacity = 16384;
+// How long other work may keep low-priority work from running.
+constexpr int64_t kOvertakenUs = 1000;
+constexpr int64_t kSliceUs = 250;
 
 using Work = absl::AnyInvocable<void()>;
 
@@ -31,23 +35,47 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
   explicit State(boost::asio::io_context& c)
       : context(c), timer(c), wheel(clock.MonotonicMicros(), kTickMicros) {}
 
+  int64_t BeginSlice() { return slice_began_us = clock.MonotonicMicros(); }
+
   void Drain() {
     if (next_running == running.size()) TakePosted();
-    const int64_t until_us = clock.MonotonicMicros() + limits::kPostedPerTurnUs;
+    const int64_t until_us = BeginSlice() + limits::kPostedPerTurnUs;
     while (next_running < running.size() && !closed) {
       running[next_running++]();
-      if (clock.MonotonicMicros() >= until_us) break;
+      if (BeginSlice() >= until_us) break;
     }
     if (next_running == running.size() || closed) {
       running.clear();
       next_running = 0;
       if (running.capacity() > kKeptCapacity) running.shrink_to_fit();
+    }
+    if (!low_priority.empty()) RunLowPriority();
+    if (running.empty()) {
       std::lock_guard lock(mutex);
-      drain_posted = !queue.empty() && !closed;
+      drain_posted = (!queue.empty() || !low_priority.empty()) && !closed;
       if (!drain_posted) return;
     }
     // The rest, and what was posted meanwhile, wait behind the sockets' handlers, so that neither starves the other.
     PostDrain();
+  }
+
+  bool HasPosted() {
+    std::lock_guard lock(mutex);
+    return !running.empty() || !queue.empty();
+  }
+
+  /// Runs one slice when nothing else is ready. On a busy loop, the slices get up to a third of the time.
+  void RunLowPriority() {
+    const int64_t now_us = slice_began_us;
+    const int64_t waited_us = now_us - overtaken_since_us;
+    if (waited_us < kOvertakenUs && HasPosted()) return;
+    const int64_t until_us = now_us + std::min(waited_us / 2, limits::kPostedPerTurnUs);
+    do {
+      if (closed) return;
+      low_priority.front()();
+      low_priority.pop_front();
+      overtaken_since_us = BeginSlice();
+    } while (!low_priority.empty() && overtaken_since_us < until_us);
   }
 
   void TakePosted() {
@@ -91,6 +119,9 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
   // The strand's own.
   std::vector<Work> running;
   size_t next_running = 0;
+  std::deque<Work> low_priority;
+  int64_t overtaken_since_us = 0;
+  int64_t slice_began_us = 0;
   boost::asio::steady_timer timer;
   TimerWheel wheel;
   absl::btree_set<int64_t> ticks;
@@ -119,6 +150,21 @@ void AsioExecutor::Post(Work work) {
     if (std::exchange(state.drain_posted, true)) return;
   }
   state.PostDrain();
+}
+
+void AsioExecutor::PostLowPriority(Work work) {
+  State& state = *state_;
+  if (state.low_priority.empty()) state.overtaken_since_us = state.clock.MonotonicMicros();
+  state.low_priority.push_back(std::move(work));
+  {
+    std::lock_guard lock(state.mutex);
+    if (std::exchange(state.drain_posted, true)) return;
+  }
+  state.PostDrain();
+}
+
+bool AsioExecutor::IsSliceOver() {
+  return state_->clock.MonotonicMicros() - state_->slice_began_us >= kSliceUs;
 }
 
 TimerId AsioExecutor::After(absl::Duration delay, Work work) {

@@ -24,6 +24,8 @@ class AsioExecutor : public Executor {
   AsioExecutor& operator=(const AsioExecutor&) = delete;
 
   void Post(absl::AnyInvocable<void()> work) override;
+  void PostLowPriority(absl::AnyInvocable<void()> work) override;
+  bool IsSliceOver() override;
   TimerId After(absl::Duration delay, absl::AnyInvocable<void()> work) override;
   void Cancel(TimerId timer) override;
 

@@ -30,7 +30,6 @@ OTHER_LIMITS = {
     "Webhooks per ledger": ("services/webhooks/options.h", "of_ledger_max"),
     "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
     "Transfers of a refund": ("ledger/limits.h", "kDerivedTransfersMax"),
-    "List page size": ("txn/shard/limits.h", "kListPageBytesMax"),
     "Webhook URL": ("api/v1/requests/field_readers.cc", "kUrlBytesMax"),
     "Retention time": ("api/v1/reconciliations/reconciliation_request.cc", "kRetentionSecondsMax"),
     "File rows": ("files/cells/bounds.h", "kRowsMax"),

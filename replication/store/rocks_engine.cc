@@ -529,7 +529,8 @@ class RocksEngine::State {
   rocksdb::SstFileWriter FileWriter(Table table) {
     // It is read soon: by a machine that finds out what it holds, or by a compaction.
     constexpr bool kForgetPages = false;
-    return {rocksdb::EnvOptions(),
+    // With `bytes_per_sync`: one sync of a whole file would delay those of the journal.
+    return {rocksdb::EnvOptions(setup_.database),
             rocksdb::Options(setup_.database, setup_.families[FamilyOf(table)].options), family(table),
             kForgetPages};
   }

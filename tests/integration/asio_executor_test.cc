@@ -6,6 +6,7 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <ctime>
+#include <functional>
 #include <memory>
 #include <string>
 #include <thread>
@@ -44,6 +45,27 @@ TEST(AsioExecutor, RunsWhatManyThreadsPostOneAtATimeAndInOrderOfEach) {
   for (std::thread& thread : threads) thread.join();
   EXPECT_EQ(total, kThreads * kPosts);
   for (const std::vector<int>& each : ran) EXPECT_TRUE(std::is_sorted(each.begin(), each.end()));
+}
+
+TEST(AsioExecutor, LowPriorityWorkIsOvertakenButNotStarved) {
+  boost::asio::io_context context{1};
+  AsioExecutor executor(context);
+  int hops = 0;
+  int slices = 0;
+  const std::function<void()> hop = [&] {
+    ++hops;
+    if (slices < 20) executor.Post(hop);
+  };
+  const std::function<void()> slice = [&] {
+    while (!executor.IsSliceOver()) {
+    }
+    if (++slices < 20) executor.PostLowPriority(slice);
+  };
+  executor.PostLowPriority(slice);
+  executor.Post(hop);
+  context.run_for(std::chrono::seconds(30));
+  EXPECT_EQ(slices, 20);
+  EXPECT_GT(hops, 2 * slices);
 }
 
 TEST(AsioExecutor, DoesNotWakeForEachCancelledTimer) {

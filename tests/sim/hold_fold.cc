@@ -1,12 +1,14 @@
 #include "tests/sim/hold_fold.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_cat.h"
 #include "tests/sim/amounts.h"
 
 namespace paxledger::sim {
 
 void HoldFold::Open(const Place& place, const std::string& id, const Transfer& hold) {
-  Hold opened{hold.amount, {}, hold.timeout_us, {}};
+  Hold opened{hold.amount, {}, hold.timeout_us, {}, hold.debit_account};
   if (place.arbiter && hold.timeout_us != 0)
     opened.expires_at = LogTime{place.voted_at.value + hold.timeout_us};
   if (!holds_.try_emplace({id, place.shard}, opened).second)
@@ -52,6 +54,14 @@ void HoldFold::Reverse(const std::string& by, const std::string& of) {
 const HoldFold::Hold* HoldFold::Find(ShardId shard, const std::string& id) const {
   auto found = holds_.find({id, shard});
   return found == holds_.end() ? nullptr : &found->second;
+}
+
+bool HoldFold::IsOverdue(const std::string& account, LogTime at) const {
+  return std::ranges::any_of(holds_, [&](const auto& one) {
+    const Hold& hold = one.second;
+    return !hold.ended.has_value() && hold.expires_at != LogTime{} && hold.expires_at <= at &&
+           hold.debit_account == account;
+  });
 }
 
 std::string HoldFold::AnyOpen(int64_t timeout_us) const {

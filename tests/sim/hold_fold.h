@@ -35,6 +35,7 @@ class HoldFold {
     LogTime expires_at;                   // on the arbiter's shard; 0: never
     int64_t timeout_us = 0;               // as its body says
     std::optional<TransferKind> ended{};  // once nothing is held
+    std::string debit_account{};
   };
   /// Where the votes on a follow-up are about: the arbiter's shard, and its clock at the vote.
   struct Place {
@@ -53,6 +54,8 @@ class HoldFold {
   const Hold* Find(ShardId shard, const std::string& id) const;
   /// A hold whose timeout is at most `timeout_us` and that is open somewhere; empty: there is none.
   std::string AnyOpen(int64_t timeout_us) const;
+  /// Whether an open hold that debits the account had timed out at that time.
+  bool IsOverdue(const std::string& account, LogTime at) const;
 
  private:
   Fail fail_;

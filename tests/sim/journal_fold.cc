@@ -211,6 +211,12 @@ void JournalFold::Begin(ShardId shard, const Try& of, const Transaction& body) {
   // An earlier attempt of the same body ends by it (transactions.md rule 3).
   if (of.attempt > 1) Leave(shard, {number.first, of.attempt - 1});
   const Transfer& first = body.transfers.front();
+  const int64_t began_us = body.submission->overdue_until_us;
+  if (IsActive(Feature::kTenants, books.level) && !body.submission->ignores_expiry &&
+      ShardOf(first.debit_account) == shard &&
+      holds_.IsOverdue(first.debit_account,
+                       began_us == 0 ? books.clock : std::min(books.clock, LogTime{began_us})))
+    met_overdue_hold_.insert(number);
   if (ResolvesHold(first.kind) && ShardOf(first.debit_account) == shard) {
     const HoldFold::Hold* hold = holds_.Find(shard, first.of);
     follow_up_sights_[number] = {hold == nullptr ? std::nullopt : std::optional(*hold), books.clock};

@@ -242,6 +242,7 @@ class JournalFold {
   std::map<TryNo, Decision> decisions_;
   std::map<std::pair<TryNo, std::string>, Sight> sights_;  // by try and account
   std::map<TryNo, FollowUpSight> follow_up_sights_;
+  std::set<TryNo> met_overdue_hold_;  // on the debit account of their first transfer
   std::map<std::string, std::vector<Effect>> effects_;
   std::map<BodyNo, Committed> committed_;
   std::map<std::pair<BodyNo, size_t>, Moved> moved_;  // by transfer

@@ -101,6 +101,11 @@ void JournalFold::CheckRefusal(TryNo number, const Decision& decision) const {
     fail_("a transaction was refused that no log holds");
     return;
   }
+  // With `up_to`, the credit account can be the cause.
+  if (decision.refusal == Outcome::kInsufficientFunds && decision.transfer == 0 &&
+      met_overdue_hold_.contains(number) && known->second.transfers.front().amount_mode != AmountMode::kUpTo)
+    fail_(absl::StrCat("transaction ", known->second.id,
+                       " was declined while a hold on its account was overdue"));
   if (RefusalHolds(number, decision)) return;
   fail_(absl::StrCat("transaction ", known->second.id, " was refused (",
                      ToAbsl(OutcomeCode(decision.refusal)), ", transfer ", decision.transfer,

@@ -141,6 +141,11 @@ void SimExecutor::Post(absl::AnyInvocable<void()> work) {
   scheduler_.After(0, EventKind::kWork, this, std::move(work));
 }
 
+// Work takes no time here, so the shortest delay puts it behind everything that the ready work posts.
+void SimExecutor::PostLowPriority(absl::AnyInvocable<void()> work) {
+  scheduler_.After(1, EventKind::kWork, this, std::move(work));
+}
+
 TimerId SimExecutor::After(absl::Duration delay, absl::AnyInvocable<void()> work) {
   int64_t delay_us =
       std::max<int64_t>(0, absl::ToInt64Microseconds(absl::Ceil(delay, absl::Microseconds(1))));

@@ -121,6 +121,10 @@ class SimExecutor : public Executor {
   SimExecutor(Scheduler& scheduler, uint32_t node) : scheduler_(scheduler), node_(node) {}
 
   void Post(absl::AnyInvocable<void()> work) override;
+  void PostLowPriority(absl::AnyInvocable<void()> work) override;
+  /// True so often that the small jobs of a simulation pause at every place where they can.
+  bool IsSliceOver() override { return ++slice_checks_ % checks_per_slice_ == 0; }
+  void set_checks_per_slice(uint64_t checks) { checks_per_slice_ = checks; }
   TimerId After(absl::Duration delay, absl::AnyInvocable<void()> work) override;
   void Cancel(TimerId timer) override;
 
@@ -142,6 +146,8 @@ class SimExecutor : public Executor {
   uint32_t node_;
   bool paused_ = false;
   bool dead_ = false;
+  uint64_t slice_checks_ = 0;
+  uint64_t checks_per_slice_ = 7;
   std::deque<Scheduler::Work> waiting_;
   Scheduler::Work after_work_;
 };

@@ -24,7 +24,10 @@ class SimCursor : public EngineCursor {
   bool valid() const override { return at_ != rows_->end() && (end_.empty() || at_->first < end_); }
   std::string_view key() const override { return at_->first; }
   std::string_view value() const override { return at_->second; }
-  void Next() override { ++at_; }
+  void Next() override {
+    ++disk_.rows_read();
+    ++at_;
+  }
   absl::Status status() const override { return absl::OkStatus(); }
 
   /// Keeps the rows that are left as they stand now.
@@ -172,6 +175,7 @@ class SimSnapshot : public EngineSnapshot {
   SimSnapshot(SimEngine& engine, SimDisk& disk)
       : engine_(engine), disk_(disk), view_(std::make_shared<SimView>(disk)) {}
   absl::StatusOr<std::optional<std::string>> Get(Table table, std::string_view key) override {
+    ++disk_.rows_read();
     return view_->Get(table, key);
   }
   std::unique_ptr<EngineCursor> Scan(Table table, std::string_view begin, std::string_view end) override {
@@ -470,6 +474,7 @@ void SimEngine::Read(std::shared_ptr<SimView> view, Table table, std::string beg
 }
 
 absl::StatusOr<std::optional<std::string>> SimEngine::Get(Table table, std::string_view key) {
+  ++disk_.rows_read();
   const Rows& rows = disk_.rows(table);
   auto at = rows.find(ToAbsl(key));
   if (at == rows.end()) return std::optional<std::string>();

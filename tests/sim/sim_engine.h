@@ -81,6 +81,8 @@ class SimDisk {
   uint64_t syncs() const { return syncs_; }
   /// Counts the scans of snapshots, which is how indexes are read.
   uint64_t& scans() { return scans_; }
+  /// Counts lookups, and the steps of other scans.
+  uint64_t& rows_read() { return rows_read_; }
   uint64_t batches_lost() const { return batches_lost_; }
 
  private:
@@ -110,6 +112,7 @@ class SimDisk {
   uint32_t level_ = 1;
   uint64_t syncs_ = 0;
   uint64_t scans_ = 0;
+  uint64_t rows_read_ = 0;
   uint64_t batches_lost_ = 0;
 };
 

@@ -15,7 +15,6 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kScannedPerTurn = 256;
-constexpr size_t kTurnedBackPerTurn = 32;
 
 bool IsSelected(const BalancesRequest& request, const AccountRow& row) {
   const std::string& id = row.key.id;
@@ -88,7 +87,6 @@ std::vector<AccountRow> FindAccounts(ShardMachine& machine, const std::string& l
 
 Task<absl::Status> ShardBalances::TurnBack(Reading* reading, DayReader* days, std::vector<AccountRow>* rows) {
   const BalancesRequest& request = reading->request;
-  size_t looked_up = 0;
   for (AccountRow& row : *rows) {
     Totals& totals = row.account.totals;
     if (request.time == BalancesTime::kNow) {
@@ -97,7 +95,7 @@ Task<absl::Status> ShardBalances::TurnBack(Reading* reading, DayReader* days, st
     }
     totals.debits_pending = totals.credits_pending = 0;
     if (row.chain.latest == LogTime{} || (days == nullptr && row.chain.latest <= request.at)) continue;
-    if (++looked_up % kTurnedBackPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+    co_await YieldIfDue(*node_.ports().executor);
     if (days != nullptr) {
       const absl::StatusOr<PostedSums> sums = days->Through(row.key.id, request.through);
       if (!sums.ok()) co_return sums.status();

@@ -14,7 +14,6 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kClassesPerTurn = 8;
 constexpr size_t kClassRowsPerTurn = 256;
 
 absl::Status ShardMoved() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
@@ -101,9 +100,8 @@ Task<absl::Status> ShardBalances::ReadClassDays(Reading* reading, GroupSums* sum
   if (!view.ok()) co_return view.status();
   if (view->head.edition != EditionOf(IndexKind::kClasses, reading->rules)) co_return RulesChanged();
   ClassDayReader days(*view->rows, view->prefix);
-  size_t read = 0;
   for (auto& [key, sum] : *sums) {
-    if (++read % kClassesPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+    co_await YieldIfDue(*node_.ports().executor);
     const absl::StatusOr<GroupTotals> before = days.Through(key, Date{request.from.value - 1});
     const absl::StatusOr<GroupTotals> through = days.Through(key, request.through);
     if (!before.ok() || !through.ok()) co_return before.ok() ? through.status() : before.status();

@@ -103,12 +103,20 @@ class Wakeup {
   Wakeup* after_ = nullptr;
 };
 
-/// Lets the rest of the strand's work go on, and resumes behind it.
-inline Task<void> LetOthersRun(Executor& executor) {
-  Completion<bool> done(executor);
-  executor.Post([done] { done.Set(true); });
-  bool resumed = co_await done;
-  (void)resumed;
-}
+struct [[nodiscard]] SliceEnd : std::suspend_always {
+  Executor& executor;
+  bool is_skipped;
+
+  bool await_ready() const noexcept { return is_skipped; }
+  void await_suspend(std::coroutine_handle<> task) const {
+    executor.PostLowPriority([task] { task.resume(); });
+  }
+};
+
+/// Ends a slice of a long job, which resumes at low priority. A payment passes the event loop several times, and would otherwise wait for a
+/// slice of every job each time.
+inline SliceEnd LetOthersRun(Executor& executor) { return {{}, executor, false}; }
+/// The same, but only if the slice has had its time. It is cheap enough for each item of a loop.
+inline SliceEnd YieldIfDue(Executor& executor) { return {{}, executor, !executor.IsSliceOver()}; }
 
 }  // namespace paxledger

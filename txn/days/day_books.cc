@@ -9,49 +9,52 @@
 #include "base/async/join.h"
 #include "base/log.h"
 #include "ledger/spending.h"
+#include "txn/read/account_slices.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
 
-constexpr size_t kAccountsListed = 1000;
-constexpr size_t kAccountsPerTurn = 64;
-
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
 /// `ids` ascend. Those of a page are neighbours, so one scan finds them.
-std::vector<AccountRow> RowsOfAccounts(ShardMachine& machine, const std::string& ledger,
-                                       const std::vector<std::string>& ids) {
-  std::vector<AccountRow> listed;
-  if (ids.size() > 1) listed = machine.ListAccounts(ledger, "", ids.front(), ids.size() - 1);
+Task<absl::StatusOr<std::vector<AccountRow>>> RowsOfAccounts(NodeContext& node, const DaysQuestion& question,
+                                                             const std::vector<std::string>& ids) {
   std::vector<AccountRow> rows;
+  if (ids.empty()) co_return rows;
+  const AccountSlices::Range range{question.ledger, "", ids.front()};
+  absl::StatusOr<std::vector<AccountRow>> listed =
+      co_await MergeAccounts(node, {question.shard}, range, ids.size() - 1);
+  if (!listed.ok()) co_return listed;
   rows.reserve(ids.size());
-  auto next = listed.begin();
+  auto next = listed->begin();
   for (const std::string& id : ids) {
-    while (next != listed.end() && next->key.id < id) ++next;
-    if (next != listed.end() && next->key.id == id) {
+    co_await YieldIfDue(*node.ports().executor);
+    if (!node.Hosts(question.shard)) co_return MovedAway();
+    while (next != listed->end() && next->key.id < id) ++next;
+    if (next != listed->end() && next->key.id == id) {
       rows.push_back(std::move(*next++));
-    } else if (const Account* account = machine.FindAccount({ledger, id})) {
-      rows.push_back({{ledger, id}, *account});
+    } else if (const Account* account = node.machine(question.shard).FindAccount({question.ledger, id})) {
+      rows.push_back({{question.ledger, id}, *account});
     }
   }
-  return rows;
+  co_return rows;
 }
 
-absl::StatusOr<std::vector<AccountRow>> AccountsAskedFor(ShardMachine& machine, const DaysQuestion& question,
-                                                         DayReader& days) {
-  if (question.moved_limit == 0) return RowsOfAccounts(machine, question.ledger, question.accounts);
+Task<absl::StatusOr<std::vector<AccountRow>>> MovedAccounts(NodeContext& node, const DaysQuestion& question,
+                                                            DayReader& days) {
   const auto moved = days.Moved(question.from, question.through, question.after, question.moved_limit);
-  if (!moved.ok()) return moved.status();
+  if (!moved.ok()) co_return moved.status();
   const std::optional<std::vector<std::string>>& ids = *moved;
-  std::vector<AccountRow> rows =
-      ids.has_value() ? RowsOfAccounts(machine, question.ledger, *ids)
-                      : machine.ListAccounts(question.ledger, "", question.after, question.moved_limit);
+  auto reading = ids.has_value() ? RowsOfAccounts(node, question, *ids)
+                                 : MergeAccounts(node, {question.shard},
+                                                 {question.ledger, "", question.after}, question.moved_limit);
+  absl::StatusOr<std::vector<AccountRow>> rows = co_await std::move(reading);
   // A short page would end the list.
-  if (ids.has_value() && rows.size() != ids->size())
-    return absl::UnavailableError("this replica has not applied all that its index has");
-  return rows;
+  if (rows.ok() && ids.has_value() && rows->size() != ids->size())
+    co_return absl::UnavailableError("this replica has not applied all that its index has");
+  co_return rows;
 }
 
 absl::Status OtherCalendar() {
@@ -123,7 +126,10 @@ Task<absl::StatusOr<std::vector<DaysQuestion>>> DayBooks::QuestionsOf(DaysReques
     const absl::StatusOr<AccountPage> listed = co_await parts_.reader.ListAccounts(
         request.ledger, request.account, request.after, request.limit, ReadMode::kSnapshot, deadline);
     if (!listed.ok()) co_return listed.status();
-    for (const AccountRow& row : listed->accounts) add(row.key.id);
+    for (const AccountRow& row : listed->accounts) {
+      co_await YieldIfDue(*node_.ports().executor);
+      add(row.key.id);
+    }
     page->has_more = listed->has_more;
     if (!listed->accounts.empty()) page->next = listed->accounts.back().key.id;
   }
@@ -280,21 +286,20 @@ Task<absl::StatusOr<DaysAnswer>> DayBooks::SumHere(DaysQuestion question, Deadli
   if (!view.ok()) co_return view.status();
   DayReader days(*view, question.cut);
   DaysAnswer answer{view->head.edition, question.cut, {}, {}};
-  absl::StatusOr<std::vector<AccountRow>> asked = AccountsAskedFor(node_.machine(shard), question, days);
+  auto reading = question.moved_limit == 0 ? RowsOfAccounts(node_, question, question.accounts)
+                                           : MovedAccounts(node_, question, days);
+  absl::StatusOr<std::vector<AccountRow>> asked = co_await std::move(reading);
   if (!asked.ok()) co_return asked.status();
   absl::Status status = co_await SumSome(&question, *std::move(asked), &days, &answer.accounts);
   AssetSums sums;
-  std::string after;
-  for (bool more = question.accounts.empty() && question.moved_limit == 0; more && status.ok();) {
-    if (!node_.Hosts(shard)) co_return MovedAway();
+  AccountSlices slices(node_, shard, {question.ledger});
+  while (question.accounts.empty() && question.moved_limit == 0 && slices.has_more() && status.ok()) {
     if (deadline.Passed(node_.now_us()))
       co_return absl::DeadlineExceededError("not all accounts were read in time");
-    std::vector<AccountRow> rows =
-        node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsListed);
-    more = rows.size() == kAccountsListed;
-    if (more) after = rows.back().key.id;
+    absl::StatusOr<std::vector<AccountRow>> rows = co_await slices.Next();
+    if (!rows.ok()) co_return rows.status();
     std::vector<DatedAccount> dated;
-    status = co_await SumSome(&question, std::move(rows), &days, &dated);
+    status = co_await SumSome(&question, *std::move(rows), &days, &dated);
     for (const DatedAccount& account : dated)
       AddBalances(BalancesOf(account.asset, {account.through.debits, account.through.credits, 0, 0}), &sums);
   }
@@ -305,9 +310,8 @@ Task<absl::StatusOr<DaysAnswer>> DayBooks::SumHere(DaysQuestion question, Deadli
 
 Task<absl::Status> DayBooks::SumSome(const DaysQuestion* question, std::vector<AccountRow> rows,
                                      DayReader* days, std::vector<DatedAccount>* dated) {
-  for (size_t i = 0; i < rows.size(); ++i) {
-    if (i % kAccountsPerTurn == kAccountsPerTurn - 1) co_await LetOthersRun(*node_.ports().executor);
-    const auto& [key, account, chain] = rows[i];
+  for (const auto& [key, account, chain] : rows) {
+    co_await YieldIfDue(*node_.ports().executor);
     if (account.opened_at > question->cut && question->moved_limit == 0) continue;
     const absl::StatusOr<PostedSums> before = days->Through(key.id, Date{question->from.value - 1});
     const absl::StatusOr<PostedSums> through = days->Through(key.id, question->through);

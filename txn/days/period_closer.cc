@@ -196,7 +196,10 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
   for (bool more = true; more;) {
     const absl::StatusOr<DaysPage> page = co_await days_.ReadDays(request, Soon(), confirmation);
     if (!page.ok()) co_return page.status();
-    hash.Add(report.Lines(page->accounts));
+    for (const DatedAccount& account : page->accounts) {
+      co_await YieldIfDue(*node_.ports().executor);
+      hash.Add(report.Lines({&account, 1}));
+    }
     more = page->has_more;
     request.after = page->next;
   }

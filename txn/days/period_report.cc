@@ -48,7 +48,7 @@ std::string PeriodReport::Head(const ClosedPeriod& period) {
   return head;
 }
 
-std::string PeriodReport::Lines(const std::vector<DatedAccount>& accounts) {
+std::string PeriodReport::Lines(std::span<const DatedAccount> accounts) {
   std::string lines;
   for (const DatedAccount& account : accounts) {
     if (account.through == PostedSums{}) continue;

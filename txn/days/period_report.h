@@ -1,5 +1,6 @@
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ class PeriodReport {
 
   static std::string Head(const ClosedPeriod& period);
   /// Of the next page.
-  std::string Lines(const std::vector<DatedAccount>& accounts);
+  std::string Lines(std::span<const DatedAccount> accounts);
   static std::string Tail() { return "\n]}\n"; }
 
  private:

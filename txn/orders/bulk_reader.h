@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -15,17 +16,26 @@ namespace paxledger {
 /// Threads: the node's strand.
 class BulkReader {
  public:
-  using Reads = std::map<LedgerKey, absl::StatusOr<TransferRead>>;
+  /// Gets the position of a key, and its result as from TransactionReader::Read. Equal keys share one result. The assets may be left out.
+  using Visit = std::function<void(size_t, absl::StatusOr<TransferRead>&)>;
 
   BulkReader(NodeContext& node, TransactionReader& reader) : node_(node), reader_(reader) {}
 
-  /// One result for each key, as from TransactionReader::Read. The assets may be left out.
-  Task<Reads> Read(std::vector<LedgerKey> keys, Deadline deadline);
+  /// Visits each key once, in any order. It keeps only a few transactions in memory, since each can have a thousand legs.
+  Task<void> ForEach(std::vector<LedgerKey> keys, Deadline deadline, Visit visit);
 
  private:
-  /// Fills in those of `records` whose bodies the entry has.
-  void ReadEntry(ShardId shard, LogIndex index, const std::vector<TransactionRecord>& records, Reads* reads);
-  Task<absl::Status> ReadOne(LedgerKey key, Deadline deadline, absl::StatusOr<TransferRead>* read);
+  struct Job {
+    std::map<LedgerKey, std::vector<size_t>> unread;  // with their positions
+    Deadline deadline;
+    Visit visit;
+  };
+
+  /// Visits those of `records` whose bodies the entry has.
+  Task<void> ReadEntry(ShardId shard, LogIndex index, std::vector<TransactionRecord> records, Job* job);
+  /// Visits unread keys one after another, until none is left.
+  Task<absl::Status> ReadRest(Job* job);
+  Task<void> VisitAll(std::vector<size_t> positions, absl::StatusOr<TransferRead> read, Job* job);
 
   NodeContext& node_;
   TransactionReader& reader_;

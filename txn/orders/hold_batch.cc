@@ -41,16 +41,12 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
     item.timers_paused = node_.timers_paused();
     keys.push_back({request.ledger, std::string(TransactionPart(item.of))});
   }
-  const BulkReader::Reads holds = co_await reader_.Read(keys, deadline);
   HoldBatchResult batch;
   batch.items.resize(keys.size());
-  std::vector<Transaction> transactions;
   std::vector<size_t> sent;
   std::vector<size_t> alone;  // a batch cannot carry a decline, date a refund, or expand an order
-  for (size_t i = 0; i < keys.size(); ++i) {
-    if ((i + 1) % limits::kBegunPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+  const auto compose = [&](size_t i, const absl::StatusOr<TransferRead>& hold) {
     FollowUpRequest& item = request.items[i];
-    const absl::StatusOr<TransferRead>& hold = holds.at(keys[i]);
     item.of_transaction = hold.ok() && item.of == keys[i].id && HasSeveralLegs(hold->transaction, item.level);
     const bool is_order = item.of_transaction || (hold.ok() && HasSources(hold->transaction));
     absl::StatusOr<FollowUpBody> body = is_order ? FollowUpBody{} : ComposeItem(item, hold, node_.shards());
@@ -63,15 +59,20 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
     } else {
       after = std::max(after, body->after);
       sent.push_back(i);
-      transactions.push_back(std::move(body->transaction));
+      batch.items[i] = FollowUpResult{std::move(body->transaction), {}};
     }
-  }
+  };
+  co_await reader_.ForEach(keys, deadline, compose);
+  std::ranges::sort(sent);
+  std::ranges::sort(alone);
+  std::vector<Transaction> transactions;
+  transactions.reserve(sent.size());
+  for (const size_t i : sent) transactions.push_back(batch.items[i]->transaction);
   const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
-  coordinator_.Execute(transactions, after, deadline,
+  coordinator_.Execute(std::move(transactions), after, deadline,
                        [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
   std::vector<TransactionResult> results = co_await done;
-  for (size_t k = 0; k < sent.size(); ++k)
-    batch.items[sent[k]] = FollowUpResult{std::move(transactions[k]), std::move(results[k])};
+  for (size_t k = 0; k < sent.size(); ++k) batch.items[sent[k]]->result = std::move(results[k]);
   for (size_t first = 0; first < alone.size(); first += limits::kBegunPerTurn) {
     JoinAll all(node_.tasks(), *node_.ports().executor);
     for (size_t k = first; k < std::min(alone.size(), first + limits::kBegunPerTurn); ++k)

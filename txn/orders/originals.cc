@@ -1,6 +1,7 @@
 #include "txn/orders/originals.h"
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "base/text/fields.h"
@@ -68,23 +69,24 @@ Task<absl::Status> Originals::Find(std::vector<Wanted> wanted, Deadline deadline
     keys.reserve(wanted.size());
     for (const Wanted& one : wanted)
       keys.push_back({one.followed.ledger, std::string(TransactionPart(one.followed.id))});
-    BulkReader::Reads reads = co_await reader_.Read(keys, deadline);
-    for (auto& [key, read] : reads) {
-      if (read.ok()) AddStandbyLegs(&*read);
-    }
     std::vector<Wanted> further;
-    for (size_t i = 0; i < wanted.size(); ++i) {
-      const absl::StatusOr<TransferRead>& read = reads.at(keys[i]);
-      if (!read.ok() && !absl::IsNotFound(read.status())) co_return read.status();
-      const Transfer* transfer = read.ok() ? FindTransfer(read->transaction, wanted[i].followed.id) : nullptr;
-      if (transfer == nullptr) continue;
+    std::set<LedgerKey> seen;
+    absl::Status failure;
+    const auto visit = [&](size_t i, absl::StatusOr<TransferRead>& read) {
+      if (!absl::IsNotFound(read.status())) failure.Update(read.status());
+      if (!read.ok()) return;
+      if (seen.insert(keys[i]).second) AddStandbyLegs(&*read);
+      const Transfer* transfer = FindTransfer(read->transaction, wanted[i].followed.id);
+      if (transfer == nullptr) return;
       if (wanted[i].type != nullptr) *wanted[i].type = TypeOfPostingAfter(*transfer);
       if (FollowedId(*transfer).empty()) {
         *wanted[i].original = {transfer->id, transfer->reference, transfer->code, transfer->metadata};
       } else {
         further.push_back({{keys[i].ledger, std::string(FollowedId(*transfer))}, wanted[i].original});
       }
-    }
+    };
+    co_await reader_.ForEach(keys, deadline, visit);
+    if (!failure.ok()) co_return failure;
     wanted = std::move(further);
   }
   co_return absl::OkStatus();

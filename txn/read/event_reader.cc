@@ -20,7 +20,6 @@ namespace {
 
 constexpr size_t kReadAheadMin = 4;
 constexpr size_t kReadAheadMax = 64;
-constexpr size_t kEventsPerTurn = 16;
 // Of one shard, where all that was read is of other ledgers, which may go on for as long as these are busy.
 constexpr size_t kSkippedReadsMax = 1000;
 // Of spans, on one shard.
@@ -236,7 +235,7 @@ Task<absl::StatusOr<size_t>> EventReader::Tell(const OutboxEvent* event, const O
   told.transaction = (*body)->Own();
   const size_t bytes = RoughBytes(told.transaction);
   page->events.push_back(std::move(told));
-  if (page->events.size() % kEventsPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+  co_await YieldIfDue(*node_.ports().executor);
   co_return bytes;
 }
 

@@ -10,10 +10,6 @@
 namespace paxledger {
 namespace {
 
-// A turn of the strand.
-constexpr size_t kEntriesPerTurn = 16;
-constexpr size_t kBytesPerTurn = 128 << 10;
-
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
 }  // namespace
@@ -72,7 +68,6 @@ Task<absl::StatusOr<AuditPage>> JournalReader::ReadHere(AuditPageRequest request
   const LogIndex last = node_.machine(shard).applied();
   LogIndex index{request.from.value == 0 ? 1 : request.from.value};
   AppendJournalHead(OriginOf(shard), node_.machine(shard), index, &page.bytes);
-  size_t turn_begins = page.bytes.size();
   for (size_t n = 0; n < request.limit && index <= last; ++n, index = Next(index)) {
     if (page.bytes.size() >= limits::kAuditPageBytesMax) break;
     absl::StatusOr<SharedBytes> value = node_.replica().ReadEntry(shard, index);
@@ -84,9 +79,7 @@ Task<absl::StatusOr<AuditPage>> JournalReader::ReadHere(AuditPageRequest request
     absl::StatusOr<std::string> row = co_await node_.history().ReadEntryRow(shard, index, deadline);
     if (!row.ok()) co_return row.status();
     AppendJournalEntry(**value, *row, &page.bytes);
-    if ((n + 1) % kEntriesPerTurn != 0 && page.bytes.size() - turn_begins < kBytesPerTurn) continue;
-    turn_begins = page.bytes.size();
-    co_await LetOthersRun(*node_.ports().executor);
+    co_await YieldIfDue(*node_.ports().executor);
     if (!node_.HasState(shard)) co_return MovedAway();
   }
   co_return page;

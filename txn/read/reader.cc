@@ -7,6 +7,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "replication/core/limits.h"
+#include "txn/read/account_slices.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -368,6 +369,14 @@ void Reader::Count(const std::vector<Doubt>& doubts, AccountRead* read) {
   }
 }
 
+Task<absl::Status> Reader::ReleaseDeclined(LedgerKey key, AccountRead* read, Deadline deadline) {
+  std::vector<Doubt> doubts = DoubtsOn(key, ShardOfAccount(key.ledger, key.id, node_.shards()));
+  absl::Status learned = co_await LearnVotes(&doubts, deadline);
+  std::erase_if(doubts, [](const Doubt& doubt) { return doubt.committed(); });
+  Count(doubts, read);
+  co_return learned;
+}
+
 Task<absl::StatusOr<AccountPage>> Reader::ListAccounts(std::string ledger, std::string prefix,
                                                        std::string after, size_t limit, ReadMode mode,
                                                        Deadline deadline) {
@@ -441,6 +450,8 @@ Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadli
   const auto moved = [&] {
     return std::ranges::any_of(question.shards, [this](ShardId shard) { return !node_.Hosts(shard); });
   };
+  const auto is_in_doubt = [](const AccountRow& row) { return AnythingInDoubt(row.account); };
+  if (std::ranges::none_of(page.accounts, is_in_doubt)) co_return page;
   if (question.mode == ReadMode::kStrong && node_.strict()) {
     JoinAll all(node_.tasks(), *node_.ports().executor);
     for (AccountRow& row : page.accounts) {
@@ -477,32 +488,30 @@ Task<absl::StatusOr<AccountPage>> Reader::ListHere(ListQuestion question, Deadli
 }
 
 Task<absl::Status> Reader::ReadPage(const ListQuestion* question, Deadline deadline, AccountPage* page) {
-  const auto merge = [&] { return MergeShards(*question); };
-  const ShardId any = question->shards.empty() ? ShardId{} : question->shards.front();
-  absl::StatusOr<AccountPage> merged = co_await node_.history().Read(any, deadline, merge);
-  if (!merged.ok()) co_return merged.status();
-  *page = *std::move(merged);
-  co_return absl::OkStatus();
-}
-
-absl::StatusOr<AccountPage> Reader::MergeShards(const ListQuestion& question) {
-  AccountPage page;
-  for (ShardId shard : question.shards) {
-    if (!node_.Hosts(shard)) continue;
-    ShardMachine& machine = node_.machine(shard);
-    AccountPage part;
-    part.accounts =
-        machine.ListAccounts(question.ledger, question.prefix, question.after, question.limit + 1);
-    part.staleness_us = node_.wall_us() - machine.clock().value;
-    Append(std::move(part), &page);
-  }
-  Finish(question.limit, &page);
-  for (AccountRow& row : page.accounts) {
+  const auto hosts = [this](ShardId shard) { return node_.Hosts(shard); };
+  if (!std::ranges::all_of(question->shards, hosts)) co_return MovedAway();
+  *page = {};
+  for (ShardId shard : question->shards)
+    page->staleness_us = std::max(page->staleness_us, node_.wall_us() - node_.machine(shard).clock().value);
+  const AccountSlices::Range range{question->ledger, question->prefix, question->after};
+  absl::StatusOr<std::vector<AccountRow>> rows =
+      co_await MergeAccounts(node_, question->shards, range, size_t{question->limit} + 1);
+  if (!rows.ok()) co_return rows.status();
+  page->accounts = *std::move(rows);
+  page->has_more = page->accounts.size() > question->limit;
+  if (page->has_more) page->accounts.pop_back();
+  for (AccountRow& row : page->accounts) {
     if (!row.account.windows.any()) continue;
+    co_await YieldIfDue(*node_.ports().executor);
     const ShardId shard = ShardOfAccount(row.key.ledger, row.key.id, node_.shards());
-    if (absl::Status shown = ShowWindows(row.key, shard, &row.account); !shown.ok()) return shown;
+    if (!hosts(shard)) co_return MovedAway();
+    absl::Status loaded;
+    if (MayNeedArchive(row.key, shard)) loaded = co_await LoadWindows(row.key, shard, deadline);
+    if (!loaded.ok()) co_return loaded;
+    // Its totals and its windows must be of one state.
+    row.account = ReadHere(row.key, shard).account.value_or(row.account);
   }
-  return page;
+  co_return std::ranges::all_of(question->shards, hosts) ? absl::OkStatus() : MovedAway();
 }
 
 }  // namespace paxledger

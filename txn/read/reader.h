@@ -40,6 +40,9 @@ class Reader {
   /// account at an instant of the call, with nothing left to count. From level 7 on.
   /// Errors: as ReadAccount
   Task<absl::Status> CopySettled(LedgerKey key, std::function<void()> copy, Deadline deadline);
+  /// Takes the reservations of declined transfers out of an account that was read from a hosted shard in this turn.
+  /// Errors: as ReadAccount
+  Task<absl::Status> ReleaseDeclined(LedgerKey key, AccountRead* read, Deadline deadline);
   /// Gives an account that was just read from `shard` the spending windows of now.
   /// Errors: kUnavailable  they need archived lines that have to be fetched first
   absl::Status ShowWindows(const LedgerKey& key, ShardId shard, Account* account);
@@ -126,8 +129,6 @@ class Reader {
   Task<absl::Status> ListElsewhere(ListQuestion question, Deadline deadline, AccountPage* page);
   Task<absl::Status> ListAt(ReplicaId host, ListQuestion question, Deadline deadline, AccountPage* page,
                             std::vector<ShardId>* unanswered);
-  absl::StatusOr<AccountPage> MergeShards(const ListQuestion& question);
-  /// The same, and it fetches what the spending windows need.
   Task<absl::Status> ReadPage(const ListQuestion* question, Deadline deadline, AccountPage* page);
 
   NodeContext& node_;

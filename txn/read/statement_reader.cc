@@ -13,10 +13,7 @@
 namespace paxledger {
 namespace {
 
-// Between two turns of the strand: some 100 microseconds of work.
-constexpr size_t kLinesPerTurn = 256;
-constexpr size_t kEntriesPerTurn = 8;
-constexpr size_t kCommandsPerEntry = 128;
+constexpr size_t kLinesPerStep = 32;
 
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 /// The accounts of a transfer, seen from one of them.
@@ -79,11 +76,11 @@ Task<absl::StatusOr<StatementPage>> StatementReader::ReadHere(ShardId shard, Sta
   while (true) {
     if (!node_.Hosts(shard)) co_return MovedAway();
     absl::StatusOr<StatementScan::Progress> progress =
-        co_await node_.history().StepStatement(shard, &*scan, kLinesPerTurn, deadline);
+        co_await node_.history().StepStatement(shard, &*scan, kLinesPerStep, deadline);
     if (!progress.ok()) co_return progress.status();
     if (*progress == StatementScan::Progress::kDone) break;
     if (deadline.Passed(node_.now_us())) co_return TooLate();
-    co_await LetOthersRun(*node_.ports().executor);
+    co_await YieldIfDue(*node_.ports().executor);
   }
   page.has_more = scan->has_more();
   absl::Status bodies =
@@ -97,8 +94,6 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
                                                std::vector<LedgerLine> lines, StatementPage* page,
                                                Deadline deadline, LineMetadata metadata) {
   BodyReader bodies(node_, shard);
-  size_t entries = 0;
-  size_t work = 0;
   page->lines.reserve(lines.size());
   for (LedgerLine& line : lines) {
     absl::StatusOr<const TransactionView*> body = bodies.Read(line.body_at, line.command);
@@ -134,11 +129,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     if (metadata == LineMetadata::kIncluded) out.metadata = std::string(transfer.metadata);
     out.follows = std::string(transfer.of);
     out.line = std::move(line);
-    // The number of the command shows how large its entry is at least.
-    if (std::exchange(entries, bodies.entries_read()) != bodies.entries_read())
-      work += 1 + out.line.command / kCommandsPerEntry;
-    if (work < kEntriesPerTurn) continue;
-    work = 0;
+    if (!node_.ports().executor->IsSliceOver()) continue;
     if (deadline.Passed(node_.now_us())) co_return TooLate();
     co_await LetOthersRun(*node_.ports().executor);
   }
@@ -156,7 +147,11 @@ Task<absl::StatusOr<HoldsPage>> StatementReader::HoldsHere(HoldsRequest request,
   } else {
     const absl::StatusOr<LogTime> closed = co_await reader_.CloseAccount(key, LogTime{}, deadline);
     if (!closed.ok()) co_return closed.status();
-    if (node_.Hosts(shard)) copy();
+    if (!node_.Hosts(shard)) co_return MovedAway();
+    copy();
+    if (!page.ok()) co_return page;
+    const absl::Status released = co_await reader_.ReleaseDeclined(key, &page->account, deadline);
+    if (!released.ok()) co_return released;
   }
   if (!node_.Hosts(shard)) co_return MovedAway();
   if (!page.ok()) co_return page;

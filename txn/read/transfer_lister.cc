@@ -66,7 +66,9 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   }
   if (!found.ok()) co_return found.status();
 
+  co_await YieldIfDue(*node_.ports().executor);
   std::vector<LedgerKey> transactions;
+  transactions.reserve(found->places.size());
   for (const LineKey& place : found->places)
     transactions.push_back(
         {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)});
@@ -77,6 +79,7 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   found->places.resize(reads->size());
   if (!found->places.empty()) page.next = found->places.back();
   for (size_t i = 0; i < found->places.size(); ++i) {
+    co_await YieldIfDue(*node_.ports().executor);
     const TransferRead& read = *(*reads)[i];
     // Before level 7 the line may be of another ledger's transaction that has the same id.
     if (by_account && read.result.committed_at != found->places[i].committed_at) continue;
@@ -90,7 +93,7 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
 // --- where they are -------------------------------------------------------------------------------------------------
 
 void TransferLister::Found::KeepFirst(size_t limit) {
-  std::ranges::sort(places);
+  if (!std::ranges::is_sorted(places)) std::ranges::sort(places);
   places.erase(std::unique(places.begin(), places.end()), places.end());
   has_more = has_more || places.size() > limit;
   if (places.size() > limit) places.resize(limit);
@@ -150,8 +153,9 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(Transf
   if (!page.ok()) co_return page.status();
   Found found;
   found.has_more = page->has_more;
-  for (const StatementLine& line : page->lines) {
-    LineKey& place = found.places.emplace_back(line.line.key);
+  found.places.reserve(page->lines.size());
+  for (StatementLine& line : page->lines) {
+    LineKey& place = found.places.emplace_back(std::move(line.line.key));
     if (node_.strict() && line.ledger != request.ledger) place.ledger = line.ledger;
   }
   if (!node_.strict()) co_return found;

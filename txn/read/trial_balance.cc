@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "txn/read/account_slices.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
 
@@ -13,9 +14,6 @@ namespace paxledger {
 namespace {
 
 // Of the strand.
-constexpr size_t kAccountsPerTurn = 1000;
-constexpr size_t kStepsPerTurn = 2048;
-constexpr size_t kStepsPerRow = 16;  // what it costs to decode the row of an entry
 constexpr size_t kLinesPerTurn = 256;
 
 constexpr size_t kScansTogether = 32'768;
@@ -95,17 +93,14 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
   if (!closed.ok()) co_return closed.status();
   if (question.ledger.empty()) co_return TrialBalance{*closed, {}};
   std::map<std::string, AssetBalances> sums;
-  std::string after;
   LogTime last_change;
   std::vector<MovedSince> moved;
-  for (bool more = true; more;) {
-    if (!node_.Hosts(shard)) co_return MovedAway();
+  for (AccountSlices slices(node_, shard, {question.ledger}); slices.has_more();) {
     if (deadline.Passed(node_.now_us()))
       co_return absl::DeadlineExceededError("not all accounts were read in time");
-    std::vector<AccountRow> rows =
-        node_.machine(shard).ListAccounts(question.ledger, "", after, kAccountsPerTurn);
-    more = rows.size() == kAccountsPerTurn;
-    if (more) after = rows.back().key.id;
+    const absl::StatusOr<std::vector<AccountRow>> listed = co_await slices.Next();
+    if (!listed.ok()) co_return listed.status();
+    const std::vector<AccountRow>& rows = *listed;
     if (question.wants_last_change) {
       for (const AccountRow& row : rows) {
         last_change = std::max({last_change, row.account.opened_at, row.chain.latest});
@@ -115,11 +110,10 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
     } else {
       std::ranges::move(AddUnmoved(shard, rows, question.at, &sums), std::back_inserter(moved));
     }
-    if (!more || moved.size() >= kScansTogether) {
+    if (!slices.has_more() || moved.size() >= kScansTogether) {
       absl::Status added = co_await AddMoved(shard, std::exchange(moved, {}), deadline, &sums);
       if (!added.ok()) co_return added;
     }
-    if (more) co_await LetOthersRun(*node_.ports().executor);
   }
   co_return Balance(question.wants_last_change ? last_change : *closed, std::move(sums));
 }
@@ -146,13 +140,10 @@ Task<absl::Status> TrialBalancer::AddMoved(ShardId shard, std::vector<MovedSince
                                            Sums* sums) {
   std::priority_queue<std::pair<LogIndex, size_t>> next;
   for (size_t i = 0; i < moved.size(); ++i) next.emplace(moved[i].scan.next_entry(), i);
-  LogIndex last_entry;
-  for (size_t steps = 0; !next.empty();) {
+  while (!next.empty()) {
     const auto [entry, i] = next.top();
     next.pop();
-    steps += std::exchange(last_entry, entry) == entry ? 1 : kStepsPerRow;
-    if (steps >= kStepsPerTurn) {
-      steps = 0;
+    if (node_.ports().executor->IsSliceOver()) {
       if (deadline.Passed(node_.now_us()))
         co_return absl::DeadlineExceededError("not all accounts were read in time");
       co_await LetOthersRun(*node_.ports().executor);

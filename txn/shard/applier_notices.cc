@@ -38,7 +38,9 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
 
 void Applier::EndEntry(LogTime before, LogTime at) {
   if (!state_.fences.empty()) state_.fences.Forget(at);
-  for (const std::string& hold : state_.follow_ups.holds().Notices(before, at))
+  constexpr size_t kNoticesPerEntry = 1024;
+  const size_t limit = state_.follow_ups.stores_indexes() ? kNoticesPerEntry : SIZE_MAX;
+  for (const std::string& hold : state_.follow_ups.holds().Notices(before, at, limit))
     state_.outbox.AddNotice(LedgerOfKey(hold), at, NoticeOf(EventType::kHoldExpiring, hold));
 }
 

@@ -90,7 +90,7 @@ absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAcco
   if (!state.strict()) return WindowsAt(kept, calendar, at);
   SpendingWindows windows = WindowsAt({}, calendar, at);
   absl::Status status;
-  for (SpendingWindow SpendingWindows::* which : {&SpendingWindows::day, &SpendingWindows::month}) {
+  for (SpendingWindow SpendingWindows::*which : {&SpendingWindows::day, &SpendingWindows::month}) {
     const SpendingWindow& last = kept.*which;
     SpendingWindow& window = windows.*which;
     if (last.until <= window.since) continue;  // nothing was spent in the current one
@@ -111,11 +111,7 @@ Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   Totals totals = account.account.totals;
   if (!IsActive(Feature::kOrderChecks, state.level)) return totals;
   const bool debits = SpendingSide(account.account) == Side::kDebit;
-  WideAmount held;
-  for (const std::string& key : state.follow_ups.holds().On(account.key, "", SIZE_MAX)) {
-    const FollowUp& hold = *state.follow_ups.Find(key);
-    if ((debits ? hold.debit_account : hold.credit_account) == account.key) held.Add(hold.remaining);
-  }
+  const WideAmount held = state.follow_ups.holds().totals().Of(account.key, SpendingSide(account.account));
   const WideAmount room = ~Amount{0} - (debits ? totals.debits_posted : totals.credits_posted);
   (debits ? totals.debits_pending : totals.credits_pending) = std::min(held, room).low;
   return totals;

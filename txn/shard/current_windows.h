@@ -18,7 +18,7 @@ absl::StatusOr<SpendingWindows> ReadWindows(ShardState& state, const CachedAccou
 absl::StatusOr<LineSum> SumLines(ShardState& state, const LineRange& range);
 
 /// The totals from which a window is counted. From level 10, the pending total of the spending side has every open hold in full, and not
-/// the net of legs that are held as one (orders.md rule 8). Time: linear in the account's open holds.
+/// the net of legs that are held as one (orders.md rule 8).
 Totals TotalsForSpending(ShardState& state, const CachedAccount& account);
 
 }  // namespace paxledger

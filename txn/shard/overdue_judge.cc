@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/mark.h"
+#include "base/planted.h"
 #include "ledger/checks.h"
 #include "txn/shard/body_judge.h"
 
@@ -47,7 +48,7 @@ void BodyJudge::JudgeOverdueHolds(const CommandView& command, Verdict* verdict) 
     if (account != nullptr && state_.follow_ups.holds().RequestOverdue(account->key, side, until))
       waits = true;
   }
-  if (!waits) return;
+  if (!waits || Bug("txn.overdue_hold_declines")) return;
   Mark("txn.blocked_by_overdue_hold");
   verdict->Block(nullptr);
   verdict->refusal = Outcome::kCommitted;

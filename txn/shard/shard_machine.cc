@@ -8,6 +8,8 @@
 #include "base/check.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "base/mark.h"
+#include "base/planted.h"
 #include "ledger/encoding.h"
 #include "txn/shard/applier.h"
 #include "txn/shard/command_view.h"
@@ -372,6 +374,11 @@ std::vector<AccountRow> ShardMachine::ListAccounts(std::string_view ledger, std:
                                  after, limit);
 }
 
+bool ShardMachine::PrepareListing() {
+  constexpr size_t kSortedPerTurn = 256;
+  return state_->shard.accounts.SortChanged(kSortedPerTurn);
+}
+
 AccountSnapshot ShardMachine::SnapshotAccounts(const AccountSnapshot::Range& range) const {
   return {state_->shard.shard, state_->engine, state_->shard.accounts, range};
 }
@@ -458,6 +465,24 @@ ShardMachine::FollowUpNow ShardMachine::FindFollowUp(const LedgerKey& transfer) 
   FollowUpNow now{std::nullopt, DoubtsAbout(transfer)};
   if (const FollowUp* found = state_->shard.follow_ups.Find(Key(transfer))) now.follow_up = *found;
   return now;
+}
+
+void ShardMachine::AppendFollowUps(std::span<const LedgerKey> legs,
+                                   std::vector<std::optional<FollowUp>>* rows) {
+  constexpr size_t kLookedUpMax = 16;
+  FollowUpTable& table = state_->shard.follow_ups;
+  const bool scans = legs.size() > kLookedUpMax || (legs.size() > 1 && Fault("txn.few_legs_scanned"));
+  absl::flat_hash_map<std::string, FollowUp> scanned;
+  if (scans)
+    scanned = table.AllLegs(Key({legs.front().ledger, std::string(TransactionPart(legs.front().id))}));
+  for (const LedgerKey& leg : legs) {
+    std::optional<FollowUp>& row = rows->emplace_back();
+    if (scans && leg.id != TransactionPart(leg.id)) {
+      if (const auto found = scanned.find(Key(leg)); found != scanned.end()) row = found->second;
+    } else if (const FollowUp* found = table.Find(Key(leg))) {
+      row = *found;
+    }
+  }
 }
 
 std::vector<InDoubt> ShardMachine::DoubtsAbout(const LedgerKey& transfer) const {

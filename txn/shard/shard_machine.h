@@ -164,6 +164,8 @@ class ShardMachine : public StateMachine {
   /// Accounts of `ledger` whose id is above `after` and starts with `prefix`, in order of id, without clearing accounts.
   std::vector<AccountRow> ListAccounts(std::string_view ledger, std::string_view prefix,
                                        std::string_view after, size_t limit);
+  /// The first list after many changes has to sort the changed accounts. This does a slice of that work. True: none is left.
+  bool PrepareListing();
   AccountSnapshot SnapshotAccounts(const AccountSnapshot::Range& range) const;
   /// Both are replaced when `generation` changes.
   ClassTotals& class_totals();
@@ -206,6 +208,8 @@ class ShardMachine : public StateMachine {
     std::vector<InDoubt> doubts;
   };
   FollowUpNow FindFollowUp(const LedgerKey& transfer);
+  /// Appends what became of each of these transfers, which belong to one transaction.
+  void AppendFollowUps(std::span<const LedgerKey> legs, std::vector<std::optional<FollowUp>>* rows);
   std::vector<InDoubt> DoubtsAbout(const LedgerKey& transfer) const;
   /// See TransferIndex::Find. Open holds and plans are in order of id, which stands as the transaction; their commit times are 0. A hold of
   /// another ledger is found by the shards of both its accounts.

@@ -29,8 +29,6 @@ class BodyReader {
   /// After an error of `Read`: gets the entry from a peer where it cannot be read here, so that the next `Read` of it finds it.
   /// Errors: kUnavailable  nobody had it in time
   Task<absl::Status> Fetch(LogIndex index, Deadline deadline);
-  /// Entries that were read from the journal.
-  size_t entries_read() const { return lookup_.entries_added(); }
 
  private:
   NodeContext& node_;

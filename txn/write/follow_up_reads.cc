@@ -17,8 +17,6 @@ namespace paxledger {
 
 namespace {
 
-constexpr size_t kLegsPerTurn = 128;
-
 absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
 
 /// One question to a shard, and where its results go.
@@ -69,22 +67,16 @@ Task<absl::StatusOr<TransferRead>> FollowUps::Cancel(LedgerKey key, Deadline dea
 Task<absl::StatusOr<std::vector<TransferRead>>> FollowUps::ReadMany(std::vector<LedgerKey> keys,
                                                                     size_t bytes_max, Deadline deadline) {
   constexpr size_t kAskedAtOnce = 64;
-  constexpr size_t kLegsPerBody = 16;  // that cost about as much
   std::vector<TransferRead> reads(keys.size());
   size_t done = 0;
-  size_t work = 0;
   for (size_t bytes = 0; done < keys.size() && bytes < bytes_max;) {
     std::vector<size_t> asked;
     JoinAll all(node_.tasks(), *node_.ports().executor);
     for (; done < keys.size() && bytes < bytes_max && asked.size() < kAskedAtOnce; ++done) {
-      if (work >= kLegsPerTurn) {
-        work = 0;
-        co_await LetOthersRun(*node_.ports().executor);
-      }
+      co_await YieldIfDue(*node_.ports().executor);
       if (std::optional<TransferRead> here = reader_.ReadCommitted(keys[done])) {
         reads[done] = *std::move(here);
         bytes += RoughBytes(reads[done].transaction);
-        work += kLegsPerBody + reads[done].transaction.transfers.size();
       } else {
         asked.push_back(done);
         all.Spawn(ReadIfFound(reader_, keys[done], deadline, &reads[done]));
@@ -117,10 +109,8 @@ Task<absl::Status> FollowUps::AddFollowUps(std::span<TransferRead> reads, Deadli
     AddStandbyLegs(&read);
     const Transaction& transaction = read.transaction;
     // A shard reads the legs of one transaction at one time, so they stay in one question.
-    if (legs != 0 && legs + transaction.transfers.size() > limits::kTransfersPerTransactionMax) {
-      ask();
-      co_await LetOthersRun(*node_.ports().executor);
-    }
+    if (legs != 0 && legs + transaction.transfers.size() > limits::kTransfersPerTransactionMax) ask();
+    co_await YieldIfDue(*node_.ports().executor);
     legs += transaction.transfers.size();
     read.follow_ups.assign(transaction.transfers.size(), std::nullopt);
     for (size_t i = 0; i < transaction.transfers.size(); ++i) {
@@ -138,6 +128,7 @@ Task<absl::Status> FollowUps::AddFollowUps(std::span<TransferRead> reads, Deadli
   JoinAll names(node_.tasks(), *node_.ports().executor);
   for (TransferRead& read : reads) {
     if (!is_committed(read)) continue;
+    co_await YieldIfDue(*node_.ports().executor);
     DropUnusedStandbyLegs(&read);
     names.Spawn(NameRefunds(&read, deadline));
   }
@@ -178,19 +169,22 @@ Task<absl::StatusOr<FollowUpsAnswer>> FollowUps::ReadHere(FollowUpsQuestion ques
   // What was acknowledged has its votes, and may lack its Finish. Whoever follows a transfer up from here on is not waited for.
   std::vector<InDoubt> doubts;
   if (!node_.Hosts(question.shard)) co_return MovedAway();
-  for (const LedgerKey& transfer : question.transfers)
+  for (const LedgerKey& transfer : question.transfers) {
+    co_await YieldIfDue(*node_.ports().executor);
+    if (!node_.Hosts(question.shard)) co_return MovedAway();
     std::ranges::move(node_.machine(question.shard).DoubtsAbout(transfer), std::back_inserter(doubts));
+  }
   absl::Status finished = co_await settler_.FinishDecided(question.shard, std::move(doubts), deadline);
   if (!finished.ok()) co_return finished;
-  const std::vector<LedgerKey>& transfers = question.transfers;
-  for (size_t i = 0, paused_at = 0; i < transfers.size(); ++i) {
-    if (i >= paused_at + kLegsPerTurn &&
-        TransactionPart(transfers[i].id) != TransactionPart(transfers[i - 1].id)) {
-      paused_at = i;
-      co_await LetOthersRun(*node_.ports().executor);
-    }
+  answer.follow_ups.reserve(question.transfers.size());
+  // The legs of one transaction are read at one time.
+  for (auto first = question.transfers.begin(); first != question.transfers.end();) {
+    const auto end = std::find_if(first, question.transfers.end(), [&](const LedgerKey& leg) {
+      return leg.ledger != first->ledger || TransactionPart(leg.id) != TransactionPart(first->id);
+    });
+    co_await YieldIfDue(*node_.ports().executor);
     if (!node_.Hosts(question.shard)) co_return MovedAway();
-    answer.follow_ups.push_back(node_.machine(question.shard).FindFollowUp(transfers[i]).follow_up);
+    node_.machine(question.shard).AppendFollowUps({std::exchange(first, end), end}, &answer.follow_ups);
   }
   co_return answer;
 }

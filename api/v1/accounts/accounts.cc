@@ -10,6 +10,7 @@
 #include "api/v1/accounts/days.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
+#include "api/v1/common/large_pages.h"
 #include "api/v1/common/query.h"
 #include "api/v1/common/sealing.h"
 #include "api/v1/requests/parse.h"
@@ -217,8 +218,13 @@ Task<HttpResponse> GetAccounts(ApiContext& context, Call call) {
   const AccountPage& page = *read;
   AccountCursor next{call.ledger, query.prefix, ""};
   if (!page.accounts.empty()) next.after = page.accounts.back().key.id;
-  HttpResponse response = RenderAccountPage(page, EncodeCursor(next));
-  AddStaleness(mode, page.staleness_us, &response);
+  const size_t items = page.accounts.size();
+  auto render = [mode, next, owned = *std::move(read)] {
+    HttpResponse rendered = RenderAccountPage(owned, EncodeCursor(next));
+    AddStaleness(mode, owned.staleness_us, &rendered);
+    return rendered;
+  };
+  HttpResponse response = co_await RenderLargePage(context, call, items, std::move(render));
   co_return response;
 }
 

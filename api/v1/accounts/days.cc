@@ -7,6 +7,7 @@
 
 #include "api/http/routing/tokens.h"
 #include "api/v1/common/kept_query.h"
+#include "api/v1/common/large_pages.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
@@ -174,12 +175,18 @@ Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const DayLinesRequest request = ReadDayLinesQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  const absl::StatusOr<DayLinesPage> lines =
+  absl::StatusOr<DayLinesPage> lines =
       co_await context.node.Ask(&AccountingService::ReadDayLines, request, call.deadline);
   if (!lines.ok()) co_return DaysProblem(lines.status(), call);
-  HttpResponse response = RenderStatement(call.id, lines->page, CursorBehind(context, call, *lines));
-  AddDay(&response, std::nullopt, lines->is_final);
-  AddToken(lines->page.closed_until, &response);
+  const size_t items = lines->page.lines.size();
+  const std::string cursor = CursorBehind(context, call, *lines);
+  auto render = [account = call.id, cursor, days = *std::move(lines)] {
+    HttpResponse rendered = RenderStatement(account, days.page, cursor);
+    AddDay(&rendered, std::nullopt, days.is_final);
+    AddToken(days.page.closed_until, &rendered);
+    return rendered;
+  };
+  HttpResponse response = co_await RenderLargePage(context, call, items, std::move(render));
   co_return response;
 }
 

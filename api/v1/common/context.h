@@ -74,7 +74,7 @@ struct ApiContext : ApiDependencies {
   Slots event_streams{limits::kEventStreamsMax};
   Slots exports{limits::kExportsMax};
   Intake intake;
-  std::unique_ptr<WorkThread> aside;     // reads long batches; null: this thread does
+  std::unique_ptr<WorkThread> aside;  // parses long batches and renders large pages; null: this thread does
   BackgroundPace* background = nullptr;  // null: exports give way to nobody
 
   NodeClient node{service, clock, queue};

@@ -9,6 +9,7 @@
 #include "api/v1/accounts/days.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
+#include "api/v1/common/large_pages.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
@@ -165,11 +166,15 @@ Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
   absl::StatusOr<StatementPage> page = co_await context.node.Ask(
       &HistoryService::ReadStatement, query.request, call.mode, call.after, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);
-  HttpResponse response = RenderStatement(query.request, *page);
-  if (page->closed_until.value > 0)
-    response.AddHeader("Consistency-Token", EncodeConsistencyToken(page->closed_until));
-  if (call.mode == ReadMode::kLocal)
-    response.AddHeader("Staleness-Ms", absl::StrCat((page->staleness_us + 999) / 1000));
+  const size_t items = page->lines.size();
+  auto render = [mode = call.mode, request = std::move(query.request), lines = *std::move(page)] {
+    HttpResponse rendered = RenderStatement(request, lines);
+    if (lines.closed_until.value > 0)
+      rendered.AddHeader("Consistency-Token", EncodeConsistencyToken(lines.closed_until));
+    AddStaleness(mode, lines.staleness_us, &rendered);
+    return rendered;
+  };
+  HttpResponse response = co_await RenderLargePage(context, call, items, std::move(render));
   co_return response;
 }
 
@@ -199,7 +204,14 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
         co_await AwaitEvents(context, std::move(query.request), query.wait_us);
     if (!page.has_value()) co_return AbandonedProblem(call.path);
     if (!page->ok()) co_return EventsProblem(page->status(), call.path);
-    co_return RenderEvents(call.ledger, **page, form);
+    size_t items = 0;
+    for (const CommittedEvent& event : (*page)->events)
+      items += std::max<size_t>(event.transaction.transfers.size(), 1);
+    auto render = [ledger = call.ledger, form, events = **std::move(page)] {
+      return RenderEvents(ledger, events, form);
+    };
+    HttpResponse rendered = co_await RenderLargePage(context, call, items, std::move(render));
+    co_return rendered;
   }
   Slots::Slot slot = context.event_streams.Take();
   if (slot == nullptr)

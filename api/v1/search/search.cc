@@ -8,6 +8,7 @@
 #include "api/v1/accounts/days.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
+#include "api/v1/common/large_pages.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
@@ -32,6 +33,19 @@ void AppendHold(const Call& call, const OpenHold& open, std::string* out) {
   AddTime(to, "expires_at", hold.expires_at.value);
 }
 
+HttpResponse RenderFoundAccounts(const Call& call, const SearchPage& page) {
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    to.List("data", page.accounts,
+            [](const AccountRow& row, std::string* out) { AppendAccount(out, row.key.id, row.account); });
+    to.Flag("has_more", page.has_more)
+        .TextOrNull("next_cursor", page.has_more ? SearchCursor(call, page.next) : std::string());
+    AddTime(to, "searched_to", page.has_more ? page.searched_to.value : 0);
+  }
+  return response;
+}
+
 }  // namespace
 
 HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
@@ -52,15 +66,9 @@ Task<HttpResponse> Search(ApiContext& context, Call call) {
   absl::StatusOr<SearchPage> page =
       co_await context.node.Ask(&HistoryService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
-  HttpResponse response;
-  {
-    JsonFields to(&response.body);
-    to.List("data", page->accounts,
-            [](const AccountRow& row, std::string* out) { AppendAccount(out, row.key.id, row.account); });
-    to.Flag("has_more", page->has_more)
-        .TextOrNull("next_cursor", page->has_more ? SearchCursor(call, page->next) : std::string());
-    AddTime(to, "searched_to", page->has_more ? page->searched_to.value : 0);
-  }
+  const size_t items = page->accounts.size();
+  auto render = [call, found = *std::move(page)] { return RenderFoundAccounts(call, found); };
+  HttpResponse response = co_await RenderLargePage(context, call, items, std::move(render));
   co_return response;
 }
 

@@ -11,6 +11,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/v1/accounts/days.h"
 #include "api/v1/common/kept_query.h"
+#include "api/v1/common/large_pages.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
@@ -293,7 +294,14 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
     if (form.related && read.ok()) read = co_await AppendRelated(context, call, owner, &page);
   }
   if (whole && read.ok()) read = co_await ReadTotals(context, call, &page.transfers);
-  co_return read.ok() ? RenderFound(call, form, std::move(page)) : SearchProblem(read, call);
+  if (!read.ok()) co_return SearchProblem(read, call);
+  size_t legs = 0;
+  for (const ListedTransfer& listed : page.transfers) legs += listed.of->transaction.transfers.size();
+  auto render = [call, form, page = std::move(page)]() mutable {
+    return RenderFound(call, form, std::move(page));
+  };
+  HttpResponse response = co_await RenderLargePage(context, call, legs, std::move(render));
+  co_return response;
 }
 
 }  // namespace paxledger

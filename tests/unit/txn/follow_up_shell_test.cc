@@ -124,15 +124,18 @@ TEST_P(FollowUpShell, PostVoidAndExpiryRaceAndOneWins) {
 }
 
 TEST(HoldsPage, DoesNotShowTheReservationOfADeclinedTransfer) {
-  ShellCluster cluster = ShellCluster::Newest();
-  cluster.Fund(kAlice, 1000);
-  const Transaction body = Payment(IdAt(ShardId{0}, "t"), kAlice, kBob, 300);  // Bob has no account
-  HandTo(cluster, {ShardId{0}, ShardId{1}}, PrepareOf(body, 1, cluster.clock(1).WallMicros() + 60'000'000));
-  ASSERT_GT(cluster.InDoubt(), 0U);
-  const absl::StatusOr<HoldsPage> page = cluster.Await<HoldsPage>(
-      [&](auto done) { cluster.node(1).ReadHolds({"main", kAlice}, cluster.In(1, absl::Seconds(5)), done); });
-  EXPECT_EQ(page.value().account.account.value().totals, (Totals{0, 1000, 0, 0}));
-  EXPECT_TRUE(page->account.account->debits_in_doubt == 0);
+  for (const ReadMode mode : {ReadMode::kStrong, ReadMode::kSnapshot}) {
+    ShellCluster cluster;
+    cluster.Fund(kAlice, 1000);
+    const Transaction body = Payment(IdAt(ShardId{0}, "t"), kAlice, kBob, 300);  // Bob has no account
+    HandTo(cluster, {ShardId{0}, ShardId{1}}, PrepareOf(body, 1, cluster.clock(1).WallMicros() + 60'000'000));
+    ASSERT_GT(cluster.InDoubt(), 0U);
+    const absl::StatusOr<HoldsPage> page = cluster.Await<HoldsPage>([&](auto done) {
+      cluster.node(1).ReadHolds({"main", kAlice, {}, 1, mode}, cluster.In(1, absl::Seconds(5)), done);
+    });
+    EXPECT_EQ(page.value().account.account.value().totals, (Totals{0, 1000, 0, 0}));
+    EXPECT_TRUE(page->account.account->debits_in_doubt == 0);
+  }
 }
 
 TEST_P(FollowUpShell, AHoldExpiresByItselfAndNotBefore) {

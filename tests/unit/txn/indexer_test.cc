@@ -73,6 +73,21 @@ TEST_F(Indexes, ANewLedgerStartsAfterItsNeighboursHistory) {
   EXPECT_EQ(Count("new"), 0U);
 }
 
+TEST_F(Indexes, TheFirstSearchOfANewLedgerReadsNoEntryOfItsNeighbour) {
+  Pay(600);
+  cluster_.node(1).machine(kShard).Checkpoint([] {});
+  cluster_.RunFor(absl::Seconds(1));
+  Restart();
+  const auto rows_for_first_search = [&](const std::string& ledger, size_t found) {
+    const uint64_t before = cluster_.disk(1).rows_read();
+    SetSearch(ledger, {{}, true});
+    EXPECT_EQ(Count(ledger), found);
+    return cluster_.disk(1).rows_read() - before;
+  };
+  EXPECT_LT(rows_for_first_search("new", 0), 100U);
+  EXPECT_GT(rows_for_first_search("main", 10), 300U);
+}
+
 TEST_F(Indexes, SumsAreRightHoweverTheRunsAreCut) {
   const DaysRequest request{.ledger = "main", .through = kDateMax, .account = AccountOn(kShard, 1)};
   Marks::installed()->set_faults_per_thousand(300);

@@ -13,8 +13,7 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kEntriesPerStep = 1024;
-constexpr size_t kCallsPerTurn = 128;
-constexpr size_t kDeletedPerBatch = 4096;
+constexpr size_t kDeletedPerBatch = 256;  // the writes of payments wait behind a batch
 constexpr int64_t kFetchEntryUs = 5'000'000;
 constexpr int64_t kFillSliceUs = 100'000;      // so that a slow archive does not hold up the other passes
 constexpr size_t kIngestedBytesMin = 1 << 20;  // more would delay the writes of payments
@@ -94,7 +93,7 @@ Task<void> IndexBuilder::Offload(absl::AnyInvocable<void()> work) {
 }
 
 Task<absl::Status> IndexBuilder::Pause() {
-  if (++calls_ % kCallsPerTurn == 0) co_await LetOthersRun(*node_.ports().executor);
+  co_await YieldIfDue(*node_.ports().executor);
   co_return CheckValid();
 }
 

@@ -49,7 +49,6 @@ class IndexBuilder {
   const std::shared_ptr<IndexSet> indexes_;
   /// While a run is being written, reads must not see both it and the tails.
   std::shared_ptr<EngineReader> rows_before_run_;
-  size_t calls_ = 0;
 };
 
 }  // namespace paxledger

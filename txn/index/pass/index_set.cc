@@ -25,10 +25,13 @@ bool RulesCallFor(IndexKind kind, const LedgerRules& rules) {
 
 /// True only if the ledger has no line on the shard.
 bool HasNoLines(ShardMachine& machine, std::string_view ledger) {
-  constexpr size_t kAccountsLookedAt = 1000;
-  const std::vector<AccountRow> rows = machine.ListAccounts(ledger, "", "", kAccountsLookedAt);
-  return rows.size() < kAccountsLookedAt &&
-         std::ranges::all_of(rows, [](const AccountRow& row) { return row.chain.lines == 0; });
+  // The first few accounts of a ledger that is in use usually decide it.
+  for (const size_t limit : {size_t{16}, size_t{1000}}) {
+    const std::vector<AccountRow> rows = machine.ListAccounts(ledger, "", "", limit);
+    if (std::ranges::any_of(rows, [](const AccountRow& row) { return row.chain.lines != 0; })) return false;
+    if (rows.size() < limit) return true;
+  }
+  return false;
 }
 
 }  // namespace

@@ -4,19 +4,10 @@
 
 namespace paxledger {
 
-namespace {
-
-bool PointsInto(std::string_view part, std::string_view whole) {
-  return !std::less()(part.data(), whole.data()) && std::less()(part.data(), whole.data() + whole.size());
-}
-
-}  // namespace
-
 absl::StatusOr<const DecodedEntry*> CommandLookup::Add(LogIndex index, absl::StatusOr<SharedBytes> read) {
   absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(std::move(read));
   if (!entry.ok()) return entry.status();
-  ++entries_added_;
-  command_.ledger = {};  // it may point into an entry that is dropped here
+  decoded_at_.reset();  // the command may point into an entry that is dropped here
   const auto [added, is_new] = entries_.try_emplace(index, *std::move(entry));
   if (!is_new) return &added->second;
   oldest_first_.push_back(index);
@@ -35,10 +26,10 @@ absl::StatusOr<const CommandView*> CommandLookup::Find(LogIndex index, uint32_t 
       kept == entries_.end() ? Add(index, read_(index)) : &kept->second;
   if (!entry.ok()) return entry.status();
   // Each leg of a large transaction asks for the same command.
-  const bool is_decoded = command_.position == position && PointsInto(command_.ledger, *(*entry)->bytes());
-  if ((is_decoded || (*entry)->Read(position, &command_)) && command_.kind >= first && command_.kind <= last)
-    return &command_;
-  command_.ledger = {};
+  const std::pair place(index, position);
+  if (decoded_at_ != place)
+    decoded_at_ = (*entry)->Read(position, &command_) ? std::optional(place) : std::nullopt;
+  if (decoded_at_.has_value() && command_.kind >= first && command_.kind <= last) return &command_;
   return absl::DataLossError(
       absl::StrCat("journal entry ", index.value, " does not contain the command that a row refers to"));
 }

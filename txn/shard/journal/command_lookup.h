@@ -5,6 +5,7 @@
 #include <functional>
 #include <list>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "absl/status/statusor.h"
@@ -34,8 +35,6 @@ class CommandLookup {
   /// Adds an entry that the caller has got in another way.
   absl::StatusOr<const DecodedEntry*> Add(LogIndex index, absl::StatusOr<SharedBytes> read);
 
-  size_t entries_added() const { return entries_added_; }
-
  private:
   absl::StatusOr<const CommandView*> Find(LogIndex index, uint32_t position, CommandKind first,
                                           CommandKind last);
@@ -45,8 +44,8 @@ class CommandLookup {
   std::map<LogIndex, DecodedEntry> entries_;
   std::list<LogIndex> oldest_first_;
   size_t bytes_ = 0;
-  size_t entries_added_ = 0;
   CommandView command_;
+  std::optional<std::pair<LogIndex, uint32_t>> decoded_at_;  // the place of `command_`
 };
 
 }  // namespace paxledger

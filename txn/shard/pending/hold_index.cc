@@ -41,6 +41,7 @@ void HoldIndex::Apply(StoredKeySet::Change change, std::string_view key, const F
           (Tagged(kByForeignLedger, ledger).append(key.substr(owner.size() + 1)) + '\0').append(owner));
     if (ShardOfAccount(ledger, account.substr(ledger.size() + 1), shards_) != shard_) continue;
     keys_.Apply(change, Tagged(kByAccount, account).append(key));
+    totals_.Apply(change, account, side, hold.remaining);
     if (hold.expires_at == LogTime{}) continue;
     keys_.Apply(change, WithTime(ExpiryPrefix(account, side), hold.expires_at).append(key));
     if (side == Side::kDebit) expiries_.Apply(change, key, hold);
@@ -65,19 +66,9 @@ std::vector<LedgerKey> HoldIndex::Foreign(std::string_view ledger, const LedgerK
   return holds;
 }
 
-std::vector<std::string> HoldIndex::Between(const std::string& prefix, LogTime from, LogTime until,
-                                            size_t limit) const {
-  std::vector<std::string> holds;
-  const std::string begin = WithTime(prefix, from);
-  keys_.ForEach(begin, WithTime(prefix, LogTime{until.value + 1}), [&](std::string_view key) {
-    holds.emplace_back(key.substr(begin.size()));
-    return holds.size() < limit;
-  });
-  return holds;
-}
-
 LogTime HoldIndex::NextNotice(LogTime before, LogTime now) {
   constexpr LogTime kNever{INT64_MAX};
+  if (!notice_backlog_.empty()) return before;
   if (next_notice_ <= std::max(before, now)) {
     const std::string prefix = Tagged(kByNotice);
     next_notice_ = kNever;
@@ -89,17 +80,36 @@ LogTime HoldIndex::NextNotice(LogTime before, LogTime now) {
   return next_notice_ == kNever ? LogTime{} : next_notice_;
 }
 
-std::vector<std::string> HoldIndex::Notices(LogTime before, LogTime now) {
+std::vector<std::string> HoldIndex::Notices(LogTime before, LogTime now, size_t limit) {
   const LogTime next = NextNotice(before, now);
   if (next == LogTime{} || next > now) return {};
-  return Between(Tagged(kByNotice), next, now, SIZE_MAX);
+  const std::string begin =
+      notice_backlog_.empty() ? WithTime(Tagged(kByNotice), next) : std::exchange(notice_backlog_, {});
+  const std::string end = WithTime(Tagged(kByNotice), LogTime{now.value + 1});
+  std::vector<std::string> holds;
+  keys_.ForEach(begin, end, [&](std::string_view key) {
+    if (holds.size() < limit) {
+      holds.emplace_back(key.substr(end.size()));
+    } else {
+      notice_backlog_ = key;
+    }
+    return notice_backlog_.empty();
+  });
+  return holds;
 }
 
 std::vector<std::string> HoldIndex::Overdue(std::string_view account, Side side, LogTime at,
                                             size_t limit) const {
   const LogTime from = side == Side::kDebit ? expiries_.Earliest(LedgerOfKey(account)) : LogTime{};
   if (from > at) return {};
-  return Between(ExpiryPrefix(account, side), from, at, limit);
+  const std::string prefix = ExpiryPrefix(account, side);
+  const std::string begin = WithTime(prefix, from);
+  std::vector<std::string> holds;
+  keys_.ForEach(begin, WithTime(prefix, LogTime{at.value + 1}), [&](std::string_view key) {
+    holds.emplace_back(key.substr(begin.size()));
+    return holds.size() < limit;
+  });
+  return holds;
 }
 
 bool HoldIndex::RequestOverdue(std::string_view account, Side side, LogTime at) {

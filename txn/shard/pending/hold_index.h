@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "txn/shard/pending/due_queue.h"
+#include "txn/shard/pending/held_totals.h"
 
 namespace paxledger {
 
@@ -21,7 +22,8 @@ class HoldIndex {
       : shard_(shard),
         shards_(shards),
         keys_(shard, StateRow::kHoldIndex, engine),
-        expiries_(shard, StateRow::kHoldDue, engine, rules) {}
+        expiries_(shard, StateRow::kHoldDue, engine, rules),
+        totals_(shard, engine) {}
 
   void Apply(StoredKeySet::Change change, std::string_view key, const FollowUp& hold);
 
@@ -31,7 +33,10 @@ class HoldIndex {
   std::vector<LedgerKey> Foreign(std::string_view ledger, const LedgerKey& after, size_t limit) const;
 
   /// The holds whose notices are due after `before`, and at `now` at the latest. `before` never decreases, here or in `NextNotice`.
-  std::vector<std::string> Notices(LogTime before, LogTime now);
+  /// Those beyond `limit` are left for the next call.
+  std::vector<std::string> Notices(LogTime before, LogTime now, size_t limit);
+  /// The key of the first notice that was left, or nothing. It is replicated state.
+  std::string& notice_backlog() { return notice_backlog_; }
   /// The time of the first notice after `before`, or a time after `now` that is not later. 0: there is none.
   LogTime NextNotice(LogTime before, LogTime now);
 
@@ -42,18 +47,18 @@ class HoldIndex {
   /// Some overdue holds that requests wait for.
   std::vector<std::string> TakeUrgent();
 
+  HeldTotals& totals() { return totals_; }
   StoredKeySet& keys() { return keys_; }
 
  private:
-  /// The holds under `prefix` whose time is from `from` to `until`.
-  std::vector<std::string> Between(const std::string& prefix, LogTime from, LogTime until,
-                                   size_t limit) const;
   std::vector<std::string> Overdue(std::string_view account, Side side, LogTime at, size_t limit) const;
 
   ShardId shard_;
   uint32_t shards_;
   StoredKeySet keys_;
   DueQueue expiries_;
+  HeldTotals totals_;
+  std::string notice_backlog_;
   LogTime next_notice_;                                     // a lower bound
   std::map<std::pair<std::string, Side>, LogTime> urgent_;  // not replicated: no vote depends on it
 };

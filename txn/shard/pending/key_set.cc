@@ -1,7 +1,5 @@
 #include "txn/shard/pending/key_set.h"
 
-#include "base/check.h"
-
 namespace paxledger {
 
 void StoredKeySet::Apply(Change change, std::string key) {
@@ -27,16 +25,14 @@ std::vector<std::string> StoredKeySet::Suffixes(const std::string& prefix, std::
   return suffixes;
 }
 
-void StoredKeySet::AppendRows(EngineBatch* batch) {
-  Check(changes_.writing.empty(), "one checkpoint at a time");
-  changes_.writing.swap(changes_.recent);
-  for (const auto& [key, change] : changes_.writing) {
+void StoredKeySet::AddRows(size_t* budget, EngineBatch* batch) {
+  changes_.AddRows(budget, [&](const std::string& key, Change change) {
     if (change == Change::kAdd) {
       batch->Add(EngineBatch::Put{Table::kState, prefix_ + key, {}});
     } else {
       batch->Add(EngineBatch::Delete{Table::kState, prefix_ + key});
     }
-  }
+  });
 }
 
 }  // namespace paxledger

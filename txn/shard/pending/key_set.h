@@ -29,8 +29,10 @@ class StoredKeySet {
   std::vector<std::string> Suffixes(const std::string& prefix, std::string_view after, size_t limit) const;
 
   size_t unwritten() const { return changes_.recent.size(); }
-  void AppendRows(EngineBatch* batch);
-  void RowsWritten() { changes_.writing.clear(); }
+  /// See RowChanges.
+  void BeginRows() { changes_.BeginRows(); }
+  void AddRows(size_t* budget, EngineBatch* batch);
+  void RowsWritten() { changes_.RowsWritten(engine_); }
 
  private:
   std::string prefix_;

@@ -6,7 +6,9 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
+#include "base/check.h"
 #include "replication/store/engine.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -15,8 +17,31 @@ namespace paxledger {
 /// The changes to rows of kState that are not on disk yet.
 template <class Change>
 struct RowChanges {
-  std::map<std::string, Change, std::less<>> recent;   // since the last checkpoint began
-  std::map<std::string, Change, std::less<>> writing;  // by the checkpoint in progress
+  using Map = std::map<std::string, Change, std::less<>>;
+  Map recent;   // since the last checkpoint began
+  Map writing;  // by the checkpoint in progress
+  typename Map::const_iterator next_row{};
+  size_t rows_left = 0;
+
+  /// A checkpoint begins. Its changes stay in memory until `RowsWritten`.
+  void BeginRows() {
+    Check(writing.empty(), "one checkpoint at a time");
+    writing.swap(recent);
+    next_row = writing.begin();
+    rows_left = writing.size();
+  }
+  /// Calls `add(key, change)` for the checkpoint's next changes, and takes each off `budget`. If some budget is left, all were added.
+  template <class Add>
+  void AddRows(size_t* budget, Add add) {
+    for (; rows_left > 0 && *budget > 0; --rows_left, --*budget, ++next_row)
+      add(next_row->first, next_row->second);
+  }
+  void RowsWritten(Engine& engine) {
+    constexpr size_t kFreedPerTurn = 1000;
+    Check(rows_left == 0, "a checkpoint has all its rows");
+    if (writing.size() > kFreedPerTurn) engine.Offload([freed = std::exchange(writing, {})] {}, [] {});
+    writing.clear();
+  }
 
   /// Calls `visit(key, change, value)` for each key from `begin` and below `end`, in order, until it returns false. It gets the key's newest
   /// change, or else null and the value of the row `prefix + key`. A read error stops the process.

@@ -166,7 +166,12 @@ void Checkpoints::AfterEntry(uint32_t commands) {
   SetCommands(commands_ + std::max(commands, 1u));
   ++entries_;
   if (IsActive(Feature::kHistory, state_.level)) history_allowed_ = true;
-  if (running_) MakeRows();
+  if (running_) {
+    MakeRows();
+    // Faster than entries change rows, or each checkpoint would be larger than the one before.
+    constexpr size_t kRowsPerCommand = 8;
+    state_.follow_ups.AddRows(kRowsPerCommand * commands, &batch_);
+  }
   BeginIfDue();
 }
 
@@ -224,7 +229,7 @@ void Checkpoints::Begin() {
   batch_ = EngineBatch();
   state_.accounts.BeginRows(&batch_);
   state_.tries.AppendRows(&batch_);
-  state_.follow_ups.AppendRows(&batch_);
+  state_.follow_ups.BeginRows(&batch_);
   state_.rules.AppendRows(&batch_);
   state_.first_entries.AppendRows(&batch_);
   state_.archive.AppendRows(&batch_);
@@ -272,7 +277,8 @@ void Checkpoints::IngestRows() {
 
 bool Checkpoints::MakeRows() {
   constexpr size_t kRowsPerTurn = 1000;  // half a millisecond, about
-  return state_.accounts.AddRows(Fault("txn.rows_made_slowly") ? 1 : kRowsPerTurn);
+  const size_t rows = Fault("txn.rows_made_slowly") ? 1 : kRowsPerTurn;
+  return state_.accounts.AddRows(rows) && state_.follow_ups.AddRows(rows, &batch_);
 }
 
 absl::AnyInvocable<void()> Checkpoints::Then(void (Checkpoints::*step)()) {

@@ -108,6 +108,9 @@ absl::StatusOr<EntryRow> DecodeEntryRow(LogIndex index, std::string_view bytes) 
   EntryRow row;
   if (in.U8() != kVersion) in.Fail();
   uint64_t transactions = in.Varint();
+  constexpr size_t kUsualBytesMin = 16;
+  row.transactions.reserve(std::min<uint64_t>(transactions, bytes.size() / kUsualBytesMin));
+  row.postings.reserve(2 * row.transactions.capacity());
   for (uint32_t n = 0; n < transactions && in.ok(); ++n) {
     PostedTransaction& transaction = row.transactions.emplace_back();
     transaction.id = std::string(in.Bytes());

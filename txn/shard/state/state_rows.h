@@ -41,6 +41,7 @@ enum class StateRow : uint8_t {
   kEventEntries = 21,  // ledger, a zero byte, and the last entry that the row lists
   // Of no checkpoint.
   kLineLinks = 22,  // the last entry that the row covers, 64 bits big-endian
+  kHeldTotal = 23,  // see HeldTotals
 };
 
 /// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.

@@ -73,6 +73,7 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
     case StateRow::kPlanByDay:
     case StateRow::kEventEntries:
     case StateRow::kLineLinks:
+    case StateRow::kHeldTotal:
     case StateRow::kTree:
     case StateRow::kPlanDue:
     case StateRow::kPlanByAccount:

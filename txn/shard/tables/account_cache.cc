@@ -327,17 +327,28 @@ absl::Status AccountCache::Recover() {
   return rows->status();
 }
 
+bool AccountCache::SortChanged(size_t limit) const {
+  for (const auto& [from, ordered] :
+       {std::tie(dirty_, ordered_dirty_), std::tie(writing_, ordered_writing_)}) {
+    for (size_t i = ordered.size(); i < from.size(); ++i) {
+      if (limit-- == 0) return false;
+      ordered.emplace(from[i]->key, from[i]);
+    }
+  }
+  return true;
+}
+
 std::vector<CachedAccount*> AccountCache::NewerThanRows(std::string_view begin, std::string_view end,
                                                         size_t limit) const {
   std::vector<CachedAccount*> newer;
-  auto take = [&](const std::vector<CachedAccount*>& from, auto& ordered) {
-    for (size_t i = ordered.size(); i < from.size(); ++i) ordered.emplace(from[i]->key, from[i]);
+  SortChanged(SIZE_MAX);
+  auto take = [&](const auto& ordered) {
     auto at = ordered.lower_bound(begin);
     for (size_t n = 0; n < limit && at != ordered.end() && (end.empty() || at->first < end); ++n, ++at)
       newer.push_back(at->second);
   };
-  take(dirty_, ordered_dirty_);
-  take(writing_, ordered_writing_);
+  take(ordered_dirty_);
+  take(ordered_writing_);
   std::sort(newer.begin(), newer.end(),
             [](const CachedAccount* a, const CachedAccount* b) { return a->key < b->key; });
   newer.erase(std::unique(newer.begin(), newer.end()), newer.end());

@@ -129,6 +129,8 @@ class AccountCache {
   /// Accounts that are newer than their rows and whose key is in [begin, end), in order of key.
   std::vector<CachedAccount*> NewerThanRows(std::string_view begin, std::string_view end,
                                             size_t limit = SIZE_MAX) const;
+  /// Sorts up to `limit` of those accounts ahead of that call. True: all are sorted.
+  bool SortChanged(size_t limit) const;
   /// kDataLoss: not the row of an account.
   static absl::StatusOr<StoredAccount> DecodeRow(std::string_view value);
   /// Adds what a row is of the state digest.

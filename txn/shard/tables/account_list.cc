@@ -20,6 +20,7 @@ std::vector<AccountRow> ListRange(ShardId shard, Engine& engine, const AccountCa
       engine.Scan(Table::kState, StateRowKey(shard, StateRow::kAccount, begin),
                   end.empty() ? PrefixEnd(StateRowKey(shard, StateRow::kAccount, {}))
                               : StateRowKey(shard, StateRow::kAccount, end));
+  found.reserve(newer.size());
   auto next = newer.begin();
   while (found.size() < limit && (rows->valid() || next != newer.end())) {
     std::string_view row_key = rows->valid() ? rows->key().substr(kRowPrefixBytes) : std::string_view();

@@ -295,6 +295,20 @@ std::vector<FollowUp> FollowUpTable::OpenLegs(std::string_view transaction) cons
   return legs;
 }
 
+absl::flat_hash_map<std::string, FollowUp> FollowUpTable::AllLegs(std::string_view transaction) const {
+  const std::string prefix = std::string(transaction) + '~';
+  absl::flat_hash_map<std::string, FollowUp> legs;
+  for (const StateRow kind : {StateRow::kHold, StateRow::kFollowUp}) {
+    changes_.Merge(engine_, StateRowKey(shard_, kind, {}), prefix, PrefixEnd(prefix),
+                   [&](std::string_view key, const ChangedRow* changed, std::string_view stored) {
+                     if (changed == nullptr || RowKindOf(changed->row) == kind)
+                       legs.emplace(key, changed == nullptr ? StoredFollowUp(stored) : changed->row);
+                     return true;
+                   });
+  }
+  return legs;
+}
+
 Digest FollowUpTable::ElementOf(std::string_view key, const FollowUp& follow_up) const {
   return digest_.Element(ElementBytes(key, EncodeFollowUp(follow_up)));
 }
@@ -308,32 +322,41 @@ size_t FollowUpTable::unwritten() {
          plans_.keys().unwritten() + plans_by_account_.unwritten();
 }
 
-void FollowUpTable::AppendRows(EngineBatch* batch) {
-  Check(changes_.writing.empty(), "one checkpoint at a time");
-  changes_.writing.swap(changes_.recent);
-  for (const auto& [key, changed] : changes_.writing) {
+std::array<StoredKeySet*, 5> FollowUpTable::KeySets() {
+  return {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys(), &plans_by_time_, &plans_by_account_};
+}
+
+void FollowUpTable::BeginRows(EngineBatch* batch) {
+  changes_.BeginRows();
+  plans_by_account_.BeginRows();
+  if (!stores_indexes_) return plans_by_time_.BeginRows();
+  for (StoredKeySet* keys : {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys()}) keys->BeginRows();
+  holds_.totals().BeginRows();
+  batch->Need(LevelOf(Feature::kTenants));
+  std::string count;
+  ByteWriter(&count).Varint(open_holds_);
+  count.append(holds_.notice_backlog());
+  if (std::exchange(count_row_, count) != count)
+    batch->Add(
+        EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kHoldCount, {}), std::move(count)});
+}
+
+bool FollowUpTable::AddRows(size_t budget, EngineBatch* batch) {
+  changes_.AddRows(&budget, [&](const std::string& key, const ChangedRow& changed) {
     const StateRow kind = RowKindOf(changed.row);
     if (const StateRow earlier = changed.replaces.value_or(kind); earlier != kind)
       batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, earlier, key)});
     batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, kind, key), EncodeFollowUp(changed.row)});
-  }
-  plans_by_account_.AppendRows(batch);
-  if (!stores_indexes_) return plans_by_time_.AppendRows(batch);
-  if (std::exchange(has_stored_indexes_, true) && changes_.writing.empty()) return;
-  for (StoredKeySet* keys : {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys()})
-    keys->AppendRows(batch);
-  std::string count;
-  ByteWriter(&count).Varint(open_holds_);
-  batch->Need(LevelOf(Feature::kTenants));
-  batch->Add(
-      EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kHoldCount, {}), std::move(count)});
+  });
+  for (StoredKeySet* keys : KeySets()) keys->AddRows(&budget, batch);
+  holds_.totals().AddRows(&budget, batch);
+  return budget > 0;
 }
 
 void FollowUpTable::RowsWritten() {
-  changes_.writing.clear();
-  for (StoredKeySet* keys :
-       {&holds_.keys(), &holds_.expiries().keys(), &plans_.keys(), &plans_by_time_, &plans_by_account_})
-    keys->RowsWritten();
+  changes_.RowsWritten(engine_);
+  for (StoredKeySet* keys : KeySets()) keys->RowsWritten();
+  holds_.totals().RowsWritten();
 }
 
 absl::Status FollowUpTable::Recover() {
@@ -344,8 +367,10 @@ absl::Status FollowUpTable::Recover() {
   if (!count.has_value()) return RebuildIndexes();
   ByteReader in(*count);
   open_holds_ = in.Varint();
+  holds_.notice_backlog() = in.Raw(in.remaining());
   if (!in.AtEnd()) return absl::DataLossError("the count of open holds is damaged");
-  stores_indexes_ = has_stored_indexes_ = true;
+  stores_indexes_ = true;
+  count_row_ = *count;
   holds_.expiries().Recover();
   plans_.Recover();
   return absl::OkStatus();

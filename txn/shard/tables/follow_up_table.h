@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -8,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/container/flat_hash_map.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "base/bytes.h"
@@ -104,12 +106,16 @@ class FollowUpTable {
                    absl::FunctionRef<bool(std::string_view, const FollowUp&)> visit) const;
   /// The open holds of the transaction that has this ledger key and several transfers.
   std::vector<FollowUp> OpenLegs(std::string_view transaction) const;
+  /// The rows of such a transaction's legs, by ledger key. With many legs, that is cheaper than `Find` for each.
+  absl::flat_hash_map<std::string, FollowUp> AllLegs(std::string_view transaction) const;
   size_t open_holds() const { return open_holds_; }
 
   /// The rows that the next checkpoint will write.
   size_t unwritten();
-  /// Adds the rows of all that changed since the last call. They stay in memory until `RowsWritten`.
-  void AppendRows(EngineBatch* batch);
+  /// Begins a checkpoint of all that changed since the last call. It stays in memory until `RowsWritten`.
+  void BeginRows(EngineBatch* batch);
+  /// Adds up to `budget` of its rows. True: the batch has them all.
+  bool AddRows(size_t budget, EngineBatch* batch);
   void RowsWritten();
   [[nodiscard]] absl::Status Recover();
   /// Adds what a row, of an open hold or not, is of the state digest.
@@ -124,6 +130,7 @@ class FollowUpTable {
   const FollowUp* FindStored(std::string_view key);
   void Put(std::string_view key, FollowUp now);
   void Index(StoredKeySet::Change change, std::string_view key, const FollowUp& row);
+  std::array<StoredKeySet*, 5> KeySets();
   absl::Status RebuildIndexes();
   /// Adds the rows of an open plan to `plans_by_account_`, or removes those of one that has ended.
   void IndexPlan(std::string_view key, const FollowUp& plan);
@@ -141,7 +148,7 @@ class FollowUpTable {
   StoredKeySet plans_by_account_;
   bool keeps_plans_by_account_ = false;
   bool stores_indexes_ = false;
-  bool has_stored_indexes_ = false;
+  std::string count_row_;   // as it was last written
   std::string loaded_key_;  // of the last read from disk
   std::optional<FollowUp> loaded_;
   FollowUp rescheduled_;  // the last plan whose times `Find` derived

@@ -47,7 +47,9 @@ TEST(JournalReading, AKnownLevelSkipsWhatTheShardSkips) {
 TEST(JournalReading, ANewerLevelIsCopiedButNotRead) {
   const std::string newer = EntryAtLevel(kLevelMax + 1, Open("a", Unlimited()));
   ExpectUpgradeAdvice(DecodedEntry::View(newer).status());
-  EXPECT_EQ(DecodedEntry::SkimAnyLevel(newer, [](const CommandView&) {}, LogTime{7}), LogTime{50});
+  EXPECT_EQ(DecodedEntry::SkimAnyLevel(
+                newer, [](const CommandView&) {}, LogTime{7}),
+            LogTime{50});
   EXPECT_TRUE(absl::IsDataLoss(DecodedEntry::View(newer.substr(0, 30)).status()));
 }
 
@@ -75,6 +77,14 @@ TEST(JournalReading, ALookupChecksThePlaceAndKeepsTheLastEntries) {
   EXPECT_TRUE(absl::IsDataLoss(lookup.FindBody(LogIndex{9}, 0).status()));
   EXPECT_TRUE(absl::IsDataLoss(lookup.FindBody(LogIndex{9}, 2).status()));
   EXPECT_TRUE(absl::IsDataLoss(lookup.FindRules(LogIndex{9}, 1).status()));
+}
+
+TEST(CommandLookup, DecodesACommandOnceForAllItsLegs) {
+  const auto entry = std::make_shared<std::string>(EntryAtLevel(1, Execute(Pay("t", "a", "b", 5))));
+  CommandLookup lookup([&](LogIndex /*index*/) -> absl::StatusOr<SharedBytes> { return entry; });
+  ASSERT_TRUE(lookup.FindBody(LogIndex{1}, 1).ok());
+  std::ranges::fill(*entry, '\xff');  // it could not be decoded again
+  EXPECT_TRUE(lookup.FindBody(LogIndex{1}, 1).ok());
 }
 
 }  // namespace
