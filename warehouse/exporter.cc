@@ -183,7 +183,10 @@ absl::Status Exporter::CatchUp(Look look) {
         **std::ranges::min_element(shards_, {}, [](const auto& shard) { return shard->closed_until(); });
     const LogTime closed = slowest.closed_until();
     if (closed >= *moment) return WriteWindows(*moment);
-    absl::Status done = added_ >= options_.window_size ? WriteWindows(closed) : absl::OkStatus();
+    // Until then, a shard may not have been read as far as its recorded position, and a window would move that back.
+    const bool has_advanced = closed > window_.head.position.until;
+    absl::Status done =
+        has_advanced && added_ >= options_.window_size ? WriteWindows(closed) : absl::OkStatus();
     if (done.ok()) done = Advance(slowest, *moment, &waited);
     // What a restored cluster sends does not fit to what was read before.
     if (absl::IsDataLoss(done) && absl::IsAborted(CheckOrigin())) return CheckOrigin();

@@ -78,6 +78,13 @@ TEST_F(ExporterTest, ARestartAfterEveryWindowLosesAndDoublesNothing) {
   EXPECT_EQ(destination_.Verify(source_), absl::OkStatus());
 }
 
+TEST_F(ExporterTest, NoWindowIsWrittenBeforeEveryShardIsRead) {
+  for (uint64_t amount = 1; amount <= 20; ++amount) Apply(0, {Execute(Payment(a_, b_, amount))});
+  ASSERT_EQ(CatchUp(1), absl::OkStatus());
+  for (const ShardPosition& shard : destination_.windows.at(0).head.position.shards)
+    EXPECT_GT(shard.through.value, 0U);
+}
+
 TEST_F(ExporterTest, AWindowWaitsForBothHalvesOfATransfer) {
   const Transaction body = Payment(a_, far_, 7);
   Apply(0, {Prepare(body, 2)});
