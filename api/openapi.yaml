@@ -7118,6 +7118,7 @@ components:
         status: {type: string, enum: [dead, replaying, received]}
         trouble: {description: The receiver's last response, type: [string, "null"]}
         given_up_at: {type: string, format: date-time}
+        ledger: {description: "The ledger of the event, if the webhook has `ledgers`", type: string}
     DeadLetterPage:
       type: object
       required: [data, has_more, next_cursor]

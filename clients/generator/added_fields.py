@@ -7,6 +7,7 @@ ADDED_FIELDS = {
     "ApprovalRules": "approval_needed",
     "AuditReport": "asked_options",
     "Chart": "approval_needed",
+    "DeadLetter": "ledger",
     "ImportPreview": "asked_options",
     "Job": "asked_options",
     "LedgerEvent": "approval ledger",

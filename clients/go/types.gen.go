@@ -1179,6 +1179,9 @@ type DeadLetter struct {
 	Trouble string `json:"trouble"`
 
 	GivenUpAt time.Time `json:"given_up_at"`
+
+	// The ledger of the event, if the webhook has `ledgers`.
+	Ledger string `json:"ledger,omitempty"`
 }
 
 // DeadLetterPage is part of a response.

@@ -20,6 +20,7 @@ struct OwedEvent {
   std::string json;
   std::string type;
   std::string transaction;
+  std::string ledger{};  // see DeadLetter
 };
 
 EventKey KeyOf(const CommittedEvent& event);

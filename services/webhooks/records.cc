@@ -245,7 +245,10 @@ std::string EncodeRow(const Lease& lease) {
   });
 }
 std::string EncodeRow(const DeadLetter& letter) {
-  return Encoded([&](RowWriter& writer) { LetterMembers(writer, letter); });
+  return Encoded([&](RowWriter& writer) {
+    LetterMembers(writer, letter);
+    if (!letter.ledger.empty()) writer("ledger", letter.ledger);
+  });
 }
 
 std::optional<Subscription> DecodeSubscription(std::string_view json) {
@@ -272,6 +275,7 @@ std::optional<DeadLetter> DecodeDeadLetter(std::string_view json) {
   RowReader reader(json);
   DeadLetter letter;
   LetterMembers(reader, letter);
+  if (reader.Has("ledger")) reader("ledger", letter.ledger);
   if (!reader.ok()) return std::nullopt;
   return letter;
 }

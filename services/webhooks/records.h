@@ -78,6 +78,7 @@ struct DeadLetter {
   std::string trouble{};
   int64_t given_up_us = 0;
   std::vector<uint32_t> accounts{};  // see Schedule::Event; the first kAccountsMax
+  std::string ledger{};              // of the event, if the webhook covers several
 
   friend bool operator==(const DeadLetter&, const DeadLetter&) = default;
 };

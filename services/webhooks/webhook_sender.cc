@@ -455,7 +455,8 @@ Task<absl::Status> WebhookSender::WriteLetters() {
                       owed.transaction,
                       refusals_[key],
                       context_.node.clock().WallMicros(),
-                      owed.order.accounts};
+                      owed.order.accounts,
+                      owed.ledger};
     letter.accounts.resize(std::min(letter.accounts.size(), DeadLetter::kAccountsMax));
     absl::Status written = co_await WriteLetter(std::move(letter));
     if (!written.ok()) co_return written;

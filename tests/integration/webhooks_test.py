@@ -228,6 +228,17 @@ class Webhooks(unittest.TestCase):
                                            {"id": "all", "url": receiver.url, "ledgers": ["shop-*"]}, headers={"Authorization": "Bearer tenant"})
         self.assertEqual(status, 403, answer)
 
+    def test_the_dead_letters_of_a_pattern_name_their_ledgers(self):
+        self.begin(faster=200_000)
+        self.create("shops", self.enterContext(Receiver(lambda _: 400)), ledgers=["shop-*"], types=["payment"])
+        for ledger in ("shop-1", "shop-2"):
+            self.call("POST", "/v1/ledgers", {"id": ledger}, 201)
+            self.call("POST", f"/v1/ledgers/{ledger}/accounts/batch", {"accounts": [{"id": name, "asset": "USD/2"} for name in "ab"]})
+            self.call("POST", f"/v1/ledgers/{ledger}/transfers", {"id": "p", "debit_account": "a", "credit_account": "b", "amount": "1"}, 201)
+        until(lambda: self.delivery("shops")["dead_letters"] == 2, 30, "both are given up")
+        letters = self.call("GET", f"{HOOKS}/shops/dead-letters")["data"]
+        self.assertEqual({(letter["ledger"], letter["transaction_id"]) for letter in letters}, {("shop-1", "p"), ("shop-2", "p")})
+
     def test_dead_letters_replays_rotation_and_the_end(self):
         self.begin(faster=200_000)  # three days of tries in little more than a second
         self.pay("before")

@@ -81,7 +81,8 @@ void AppendDeadLetter(const DeadLetter& letter, std::string* out, std::span<cons
   JsonFields to(out);
   to.Text("id", DeadLetterId(letter.key))
       .Text("event_id", EventId(letter.key, restores))
-      .Text("type", letter.type);
+      .Text("type", letter.type)
+      .TextIfAny("ledger", letter.ledger);
   AddTime(to, "at", letter.key.at_us);
   to.TextOrNull("transaction_id", letter.transaction).Text("status", NameOf(letter.status));
   to.TextOrNull("trouble", letter.trouble);
@@ -97,7 +98,7 @@ OwedEvent Owed(const Subscription& subscription, const CommittedEvent& event,
   AppendEvent(event, ledger, form, &json);
   Schedule::Event order{KeyOf(event), OrderedAccounts(subscription, event), json.size()};
   return {std::move(order), std::move(json), std::string(TypeOf(event, ledger, form.filter)),
-          event.transaction.id};
+          event.transaction.id, event.ledger};
 }
 
 }  // namespace paxledger

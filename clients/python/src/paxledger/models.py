@@ -871,6 +871,8 @@ class DeadLetter(Model):
     trouble: str | None = None
     """The receiver's last response."""
     given_up_at: dt.datetime
+    ledger: str | None = None
+    """The ledger of the event, if the webhook has `ledgers`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,6 +15,7 @@ import java.time.Instant;
  * @param transactionId May be null.
  * @param status One of: dead, replaying, received.
  * @param trouble The receiver's last response. May be null.
+ * @param ledger The ledger of the event, if the webhook has <code>ledgers</code>. May be null.
  */
 public record DeadLetter(
     @JsonProperty("id") String id,
@@ -24,5 +25,18 @@ public record DeadLetter(
     @JsonProperty("transaction_id") String transactionId,
     @JsonProperty("status") String status,
     @JsonProperty("trouble") String trouble,
-    @JsonProperty("given_up_at") Instant givenUpAt) {
+    @JsonProperty("given_up_at") Instant givenUpAt,
+    @JsonProperty("ledger") String ledger) {
+  /** Leaves the newer fields null. */
+  public DeadLetter(
+      String id,
+      String eventId,
+      String type,
+      Instant at,
+      String transactionId,
+      String status,
+      String trouble,
+      Instant givenUpAt) {
+    this(id, eventId, type, at, transactionId, status, trouble, givenUpAt, null);
+  }
 }
