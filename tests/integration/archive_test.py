@@ -8,6 +8,7 @@ import shutil
 import signal
 import tempfile
 import threading
+import time
 import unittest
 
 from backups import Backup
@@ -181,6 +182,25 @@ class InAFolder(Archived):
         spend(201, "the-rest", "30")
         self.settle()
         self.cluster.ledgerctl("audit", "run")
+
+    def test_a_payment_that_waits_for_the_expiry_of_an_archived_order_names_the_archive(self):
+        self.begin(spread=False)
+        self.cluster.ledgerctl("cluster", "set", "timers.paused=on", "--at-once")
+        self.ask(201, "POST", "/v1/ledgers", {"id": "bank"})
+        self.ask(201, "POST", BANK + "/accounts", {"id": "card", "asset": "USD/2", "spending": {"day": "100"}})
+        self.ask(201, "POST", BANK + "/accounts", {"id": "shop", "asset": "USD/2"})
+        payment = {"debit_account": "card", "credit_account": "shop", "amount": "50"}
+        self.ask(201, "POST", BANK + "/transactions", {"pending": True, "timeout_seconds": 2, "transfers": [payment] * 2})
+        time.sleep(2)
+        self.archive_all()
+        self.restart()
+        self.objects.rename(self.objects.with_name("away"))
+        self.cluster.ledgerctl("cluster", "set", "timers.paused=", "--at-once")
+        until(lambda: not self.cluster.metric("dc1", "paxledger_timers_paused"), 10, "timers run again")
+        self.assertEqual(self.ask(503, "POST", BANK + "/transfers", payment | {"id": "late"})["code"], "archive_unavailable")
+        self.objects.with_name("away").rename(self.objects)
+        until(lambda: self.ask(200, "GET", BANK + "/accounts/card")["spent"]["day"] == "0", 30, "the order expires")
+        self.ask(201, "POST", BANK + "/transfers", payment | {"id": "late"})
 
     def test_a_node_that_was_away_and_a_new_disk_catch_up(self):
         self.begin()

@@ -64,15 +64,28 @@ absl::StatusOr<SharedBytes> HistoryReader::ReadEntry(ShardId shard, LogIndex ind
   return std::make_shared<const std::string>(**std::move(value));
 }
 
+namespace {
+
+/// The expiry of an order reads its request, which may be archived.
+bool WaitsForOverdueOrder(ShardMachine& machine, std::string_view prepare) {
+  machine.holds().TakeUrgent();  // those of other requests, which ask again at their next attempt
+  (void)machine.TryOut(prepare);
+  return std::ranges::any_of(machine.FollowUpsOf(machine.holds().TakeUrgent()),
+                             [](const auto& hold) { return hold.second.as_one; });
+}
+
+}  // namespace
+
 absl::Status HistoryReader::CheckCanVote(std::span<const ShardId> shards, std::string_view prepare) {
   constexpr int64_t kRecentUs = 10'000'000;
   for (const ShardId shard : shards) {
     if (!node_.Hosts(shard) || node_.machine(shard).archive().archived_through() == LogIndex{}) continue;
     ShardMachine& machine = node_.machine(shard);
     const uint64_t misses = machine.line_sums().misses();
+    const absl::Status failure = cache_.RecentFailure(kRecentUs);
+    if (!failure.ok() && WaitsForOverdueOrder(machine, prepare)) return failure;
     (void)machine.TryOut(prepare);
     if (machine.line_sums().misses() == misses) continue;
-    const absl::Status failure = cache_.RecentFailure(kRecentUs);
     return failure.ok() ? ArchiveUnavailable("the account's earlier spending could not be read in time")
                         : failure;
   }
