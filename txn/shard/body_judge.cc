@@ -114,7 +114,8 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   if (verdict.kind != VoteKind::kRefused && first.extras->as_one) JudgeNets(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared) JudgeMaxAmount(command, &verdict);
   if (verdict.kind == VoteKind::kPrepared && state_.strict()) JudgeLowBalances(command, &verdict);
-  if (state_.follow_ups.open_holds() != 0) JudgeOverdueHolds(command, &verdict);
+  if (state_.follow_ups.open_holds() != 0 && !Bug("txn.overdue_hold_declines"))
+    JudgeOverdueHolds(command, &verdict);
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   if (command.body.derived.any() && command.body.transfers.size() > 1) {
     for (Claim& claim : verdict.claims) claim.terms.Edit().numbered = true;
@@ -287,6 +288,10 @@ Leg BodyJudge::LegOf(const CommandView& command, size_t i, const Verdict& verdic
   return leg;
 }
 
+bool BodyJudge::CountsForLaterLimit(const TransferView& hold) const {
+  return IsActive(Feature::kTenants, state_.level) && hold.extras->payment.empty();
+}
+
 LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg,
                          LogTime at) {
   if (side.account == nullptr) return {};
@@ -328,7 +333,7 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     if (transfer.kind == TransferKind::kHold &&
         (located.debit.account != nullptr || located.credit.account != nullptr))
       opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at =
-          std::max(debit_counts_at, leg.counts_at);
+          CountsForLaterLimit(transfer) ? at : std::max(debit_counts_at, leg.counts_at);
   }
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);

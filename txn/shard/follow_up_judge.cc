@@ -197,7 +197,7 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   if (transfer.extras->reopens.has_value()) {
     ClaimReopened(*hold, *transfer.extras, knows_expiry, &claim);
     if (!arbiter) claim.notice_at = LogTime{};
-    if (Spends(transfer, at.debit.account, Side::kDebit) ||
+    if (CountsForLaterLimit(transfer) || Spends(transfer, at.debit.account, Side::kDebit) ||
         Spends(transfer, at.credit.account, Side::kCredit))
       claim.counted_at = at_;
   }

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "base/mark.h"
-#include "base/planted.h"
 #include "ledger/checks.h"
 #include "txn/shard/body_judge.h"
 
@@ -48,7 +47,7 @@ void BodyJudge::JudgeOverdueHolds(const CommandView& command, Verdict* verdict) 
     if (account != nullptr && state_.follow_ups.holds().RequestOverdue(account->key, side, until))
       waits = true;
   }
-  if (!waits || Bug("txn.overdue_hold_declines")) return;
+  if (!waits) return;
   Mark("txn.blocked_by_overdue_hold");
   verdict->Block(nullptr);
   verdict->refusal = Outcome::kCommitted;

@@ -48,6 +48,16 @@ TEST_P(OverdueHolds, CauseNoDecline) {
   EXPECT_TRUE(cluster_.RunUntil([&] { return OpenHolds() == 0; }, absl::Seconds(2)));
 }
 
+TEST_P(OverdueHolds, FreeASpendingLimitThatWasSetAfterThem) {
+  Hold(fans_, 1, absl::Seconds(2));
+  const auto limit = [](AccountSettings& settings) { settings.extras.Edit().spending.day = 150; };
+  ASSERT_TRUE(cluster_.Change(2, fans_, limit).ok());
+  EXPECT_EQ(cluster_.Pay(2, "early", fans_, till_, 51).refusal, Outcome::kSpendingLimitExceeded);
+  cluster_.RunFor(absl::Seconds(2));
+  EXPECT_EQ(cluster_.Pay(2, "late", fans_, till_, 150).state, TransactionState::kCommitted);
+  EXPECT_EQ(cluster_.Pay(2, "more", fans_, till_, 1).refusal, Outcome::kSpendingLimitExceeded);
+}
+
 TEST_P(OverdueHolds, DoNotKeepAnAccountOpen) {
   Hold(card_, 1, absl::Seconds(1));
   cluster_.RunFor(absl::Seconds(1));
