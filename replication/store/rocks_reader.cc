@@ -2,8 +2,10 @@
 
 #include <pthread.h>
 
+#include <chrono>
 #include <utility>
 
+#include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "replication/store/checked_rows.h"
@@ -152,7 +154,7 @@ RocksReader::~RocksReader() {
     std::lock_guard lock(mutex_);
     closed_ = true;
   }
-  wake_.notify_one();
+  wake_.notify_all();
   thread_.join();
 }
 
@@ -195,8 +197,26 @@ void RocksReader::GetAhead(Table table, std::vector<std::string> keys,
   });
 }
 
+// Indexes can add files faster than they are compacted. RocksDB would then stop all writes, including those of payments.
+void RocksReader::AwaitCompaction() {
+  constexpr uint64_t kFilesMax = 20;  // writes stop at 36, and checkpoints go on adding files
+  const auto number = [this](const std::string& property) {
+    std::string text;
+    uint64_t value = 0;
+    return db_.GetProperty(family(Table::kState), property, &text) && absl::SimpleAtoi(text, &value) ? value
+                                                                                                     : 0;
+  };
+  using Properties = rocksdb::DB::Properties;
+  while (number(Properties::kNumFilesAtLevelPrefix + "0") >= kFilesMax &&
+         number(Properties::kNumRunningCompactions) > 0) {
+    std::unique_lock lock(mutex_);
+    if (wake_.wait_for(lock, std::chrono::milliseconds(20), [this] { return closed_; })) return;
+  }
+}
+
 void RocksReader::Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
   worker_.Post([this, work = std::move(work), done = std::move(done)]() mutable {
+    AwaitCompaction();
     std::exchange(work, nullptr)();
     executor_.Post(std::move(done));
   });
@@ -207,7 +227,7 @@ void RocksReader::Add(Request request) {
     std::lock_guard lock(mutex_);
     requests_.push_back(std::move(request));
   }
-  wake_.notify_one();
+  wake_.notify_all();
 }
 
 void RocksReader::Loop() {

@@ -56,6 +56,7 @@ class RocksReader {
   };
   void Add(Request request);
   void Loop();
+  void AwaitCompaction();
   absl::StatusOr<EnginePage> ReadPage(const Request& request) const;
   rocksdb::ColumnFamilyHandle* family(Table table) const { return families_[FamilyOf(table)]; }
 
