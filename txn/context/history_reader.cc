@@ -82,7 +82,7 @@ absl::Status HistoryReader::CheckCanVote(std::span<const ShardId> shards, std::s
     if (!node_.Hosts(shard) || node_.machine(shard).archive().archived_through() == LogIndex{}) continue;
     ShardMachine& machine = node_.machine(shard);
     const uint64_t misses = machine.line_sums().misses();
-    const absl::Status failure = cache_.RecentFailure(kRecentUs);
+    absl::Status failure = cache_.RecentFailure(kRecentUs);
     if (!failure.ok() && WaitsForOverdueOrder(machine, prepare)) return failure;
     (void)machine.TryOut(prepare);
     if (machine.line_sums().misses() == misses) continue;

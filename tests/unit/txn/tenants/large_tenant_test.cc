@@ -39,6 +39,13 @@ class LargeTenant : public testing::Test {
     }
     Commit(std::move(holds));
   }
+  Transaction PayLegs(size_t legs) {
+    Transaction payroll = Payment(IdAt(kShard, "payroll"), payer_, payee_, 1);
+    payroll.transfers.assign(legs, Transfer(payroll.transfers.front()));
+    for (size_t i = 0; i < legs; ++i) payroll.transfers[i].id = absl::StrCat(payroll.id, "~", i);
+    Commit({payroll});
+    return payroll;
+  }
   static std::string HoldId(int n) { return IdAt(kShard, absl::StrCat("hold", n, "-")); }
   void FollowUp(TransferKind kind, std::string of) {
     FollowUpRequest request;
@@ -121,11 +128,7 @@ TEST_F(LargeTenant, AStatementIsReadInSlices) {
 }
 
 TEST_F(LargeTenant, TheStatusOfAThousandLegsNeedsNoReadForEach) {
-  Transaction payroll = Payment(IdAt(kShard, "payroll"), payer_, payee_, 1);
-  payroll.transfers.assign(1000, Transfer(payroll.transfers.front()));
-  for (size_t i = 0; i < payroll.transfers.size(); ++i)
-    payroll.transfers[i].id = absl::StrCat(payroll.id, "~", i);
-  Commit({payroll});
+  const Transaction payroll = PayLegs(1000);
   FollowUp(TransferKind::kReverse, payroll.id + "~7");
   CheckpointAndRestart();
   FollowUp(TransferKind::kReverse, payroll.id + "~700");
@@ -134,6 +137,15 @@ TEST_F(LargeTenant, TheStatusOfAThousandLegsNeedsNoReadForEach) {
   ASSERT_EQ(read.follow_ups.size(), 1000U);
   for (size_t i = 0; i < read.follow_ups.size(); ++i)
     EXPECT_EQ(read.follow_ups[i].has_value(), i == 7 || i == 700) << i;
+}
+
+TEST_F(LargeTenant, AScanOfLegsFindsTheSameAsLookups) {
+  const std::string id = PayLegs(12).id;
+  FollowUp(TransferKind::kReverse, id + "~10");
+  const TransferRead looked_up = cluster_.ReadTransaction(1, id).value();
+  Marks::installed()->set_faults_per_thousand(990);
+  EXPECT_TRUE(cluster_.ReadTransaction(1, id).value().follow_ups == looked_up.follow_ups);
+  EXPECT_EQ(cluster_.Hits("txn.few_legs_scanned"), 1U);
 }
 
 TEST_F(LargeTenant, ANewSpendingLimitCountsHoldsWithoutReadingThem) {
