@@ -21,7 +21,7 @@ constexpr double kAccountsShare = 0.75 * 3 / 8;
 constexpr double kFiltersShare = 0.75 / 8;
 // From docs/reference/benchmarks.md, "Tenants".
 constexpr double kLedgerMemoryBytes = 44'000;  // on every node
-constexpr double kOpenHoldDiskBytes = 815;
+constexpr double kOpenHoldDiskBytes = 656;
 constexpr double kMemoryGibMin = 2;
 constexpr uint64_t kShardsPerNode = 12;
 
