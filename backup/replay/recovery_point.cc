@@ -44,6 +44,12 @@ TryKey KeyOfRules(const CommandView& command) {
   return absl::StrCat("rules ", command.rules->version, " ", ToAbsl(command.ledger));
 }
 
+constexpr std::string_view kLockPrefix = "period lock ";
+
+TryKey KeyOfPeriodLock(std::string_view ledger, Date through) {
+  return absl::StrCat(ToAbsl(kLockPrefix), through.value, " ", ToAbsl(ledger));
+}
+
 /// The last entries of a shard, with what in them concerns others.
 struct Tail {
   Mark from;  // what comes before them
@@ -172,6 +178,8 @@ class TailReader {
 
   /// A version that is missing where versions are given out would be given out again, with other content.
   void TakeRules(ShardId shard, const CommandView& command, Tail::Entry* taken) {
+    if (const std::optional<Date> through = command.rules->closed_through)
+      taken->prepared.push_back(KeyOfPeriodLock(command.ledger, *through));
     const TryKey key = KeyOfRules(command);
     if (shard == ShardOfRules(command.ledger, static_cast<uint32_t>(tails_.size()))) {
       participants_[key] = {shard};
@@ -181,14 +189,16 @@ class TailReader {
     }
   }
 
-  /// By its cut every shard had the gate, and had committed all that its report is of.
+  /// By its cut every shard had the period lock, and the ledger's shards had committed all that its report covers.
+  /// Only those shards have an entry at or after the cut. The lock can be the last entry of the others.
   void TakePeriod(const CommandView& command, Tail::Entry* taken) {
     const std::optional<ClosedPeriod> period = PeriodIn(command.spec.metadata);
     if (!period.has_value()) return;
     const TryKey key = absl::StrCat("period ", period->through.value, " ", period->ledger);
-    std::vector<ShardId>& shards = participants_[key];
-    for (uint32_t shard = 0; shard < tails_.size(); ++shard) shards.push_back(ShardId{shard});
-    taken->committed.emplace_back(key, period->cut.value);
+    participants_[key] = ShardsOfLedger(period->ledger, static_cast<uint32_t>(tails_.size()));
+    const TryKey lock = KeyOfPeriodLock(period->ledger, period->through);
+    for (uint32_t shard = 0; shard < tails_.size(); ++shard) participants_[lock].push_back(ShardId{shard});
+    for (const TryKey& needed : {key, lock}) taken->committed.emplace_back(needed, period->cut.value);
   }
 
   ObjectStore& store_;
@@ -206,6 +216,7 @@ class TailReader {
 int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vector<ShardId>>& participants,
                      int64_t whole_us) {
   int64_t kept_us = whole_us;
+  std::vector<int64_t> complete_us(tails->size(), whole_us);  // by shard: no entry up to then is missing
   for (bool again = true; again;) {
     again = false;
     std::vector<std::set<TryKey>> prepared(tails->size());
@@ -222,11 +233,15 @@ int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vecto
                            [&](const Tail& tail) { return tail.end().clock_us >= committed.second; });
       }
       return std::all_of(found->second.begin(), found->second.end(), [&](ShardId shard) {
+        // The lock of an idle shard can be older than all that was read.
+        if (committed.first.starts_with(kLockPrefix) && committed.second <= complete_us[shard.value])
+          return true;
         return shard.value < tails->size() && (prepared[shard.value].contains(committed.first) ||
                                                (*tails)[shard.value].end().clock_us >= committed.second);
       });
     };
-    for (Tail& tail : *tails) {
+    for (size_t shard = 0; shard < tails->size(); ++shard) {
+      Tail& tail = (*tails)[shard];
       const auto bad = std::find_if(tail.entries.begin(), tail.entries.end(), [&](const Tail::Entry& entry) {
         return !std::all_of(entry.committed.begin(), entry.committed.end(), founded);
       });
@@ -234,6 +249,7 @@ int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vecto
       for (const auto& committed : bad->committed) {
         if (!founded(committed)) kept_us = std::min(kept_us, committed.second - 1);
       }
+      complete_us[shard] = std::min(complete_us[shard], bad->mark.clock_us - 1);
       tail.entries.erase(bad, tail.entries.end());
       again = true;
     }

@@ -109,6 +109,23 @@ TEST_F(CutTest, AClosedPeriodNeedsAllThatItsReportIsOf) {
   EXPECT_EQ(Indexes(NewestCut(store_, Copy(), keys_)), (std::vector<uint64_t>{1, 2}));
 }
 
+TEST_F(CutTest, AClosedPeriodIsKeptIfItsLockIsTheLastEntryOfAnotherShard) {
+  const auto close = [&](Date through, int64_t locked_at, int64_t recorded_at) {
+    const LogTime cut{kBeganUs + ((locked_at + 1) * kSecondUs)};
+    const ClosedPeriod period{"main!0000", kDateMin, through, LogTime{kBeganUs}, cut, {}};
+    SetRulesCommand lock{period.ledger, {}};
+    lock.rules.version = static_cast<uint64_t>(through.value);
+    lock.rules.closed_through = through;
+    for (auto& journal : cluster_.journals) journal.push_back(Entry(locked_at, {lock}));
+    const OpenAccountCommand record{{std::string(kBookOfPeriods), PeriodId(period.ledger, through)},
+                                    EntryOf(period)};
+    cluster_.journals[0].push_back(Entry(recorded_at, {record}));
+    return Indexes(NewestCut(store_, Copy(), keys_));
+  };
+  EXPECT_EQ(close(Date{1}, 10, 80), (std::vector<uint64_t>{2, 1}));
+  EXPECT_EQ(close(Date{2}, 97, 99), (std::vector<uint64_t>{4, 2}));
+}
+
 TEST_F(CutTest, AClosedPeriodNeedsTheGatesOfShardsWithoutItsAccounts) {
   const ClosedPeriod period{"main!0000", kDateMin, Date{1}, LogTime{kBeganUs}, committed_at_, {}};
   const OpenAccountCommand entry{{std::string(kBookOfPeriods), PeriodId(period.ledger, period.through)},
