@@ -256,7 +256,9 @@ class PersonalTest(unittest.TestCase):
         cluster = self.begin()
         cluster.stop("dc3")
         accounts = [{"id": f"a{n}", "asset": "USD/2", "subject": str(n), "personal": {"number": n}} for n in range(3000)]
-        self.expect(200, cluster, "dc1", "POST", "/accounts/batch", {"accounts": accounts})
+        status, opened = cluster.call("dc1", "POST", MAIN + "/accounts/batch", {"accounts": accounts}, headers={"Request-Timeout-Ms": "14000"})
+        self.assertEqual(status, 200, opened)
+        self.assertEqual([item for item in opened["data"] if item["status"] != "opened"][:1], [])
         self.assertEqual(len(self.keys_of(cluster, "dc2")), len(accounts))
         cluster.start("dc3")
         cluster.wait_ready()
