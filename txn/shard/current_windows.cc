@@ -90,7 +90,7 @@ absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAcco
   if (!state.strict()) return WindowsAt(kept, calendar, at);
   SpendingWindows windows = WindowsAt({}, calendar, at);
   absl::Status status;
-  for (SpendingWindow SpendingWindows::*which : {&SpendingWindows::day, &SpendingWindows::month}) {
+  for (SpendingWindow SpendingWindows::* which : {&SpendingWindows::day, &SpendingWindows::month}) {
     const SpendingWindow& last = kept.*which;
     SpendingWindow& window = windows.*which;
     if (last.until <= window.since) continue;  // nothing was spent in the current one

@@ -47,9 +47,7 @@ TEST(JournalReading, AKnownLevelSkipsWhatTheShardSkips) {
 TEST(JournalReading, ANewerLevelIsCopiedButNotRead) {
   const std::string newer = EntryAtLevel(kLevelMax + 1, Open("a", Unlimited()));
   ExpectUpgradeAdvice(DecodedEntry::View(newer).status());
-  EXPECT_EQ(DecodedEntry::SkimAnyLevel(
-                newer, [](const CommandView&) {}, LogTime{7}),
-            LogTime{50});
+  EXPECT_EQ(DecodedEntry::SkimAnyLevel(newer, [](const CommandView&) {}, LogTime{7}), LogTime{50});
   EXPECT_TRUE(absl::IsDataLoss(DecodedEntry::View(newer.substr(0, 30)).status()));
 }
 
