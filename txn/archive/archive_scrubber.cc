@@ -17,11 +17,7 @@ ArchiveScrubber::ArchiveScrubber(NodeContext& node, const Registrar& registrar,
 void ArchiveScrubber::Look() {
   const ArchiveOptions& options = node_.options().archive;
   if (options.workers == nullptr || options.scrub_every_us == 0 || running_) return;
-  if (looked_at_us_ == 0 || looked_at_us_ > node_.wall_us()) {
-    looked_at_us_ = node_.wall_us();
-    node_.counter("paxledger_archive_scrubbed_segments_total");
-    node_.ports().metrics->gauge("paxledger_archive_damaged_segments");
-  }
+  if (looked_at_us_ == 0 || looked_at_us_ > node_.wall_us()) looked_at_us_ = node_.wall_us();
   const int64_t period_us = period_s_() * 1'000'000;
   if (node_.wall_us() - looked_at_us_ <
       std::min(options.scrub_every_us, period_us > 0 ? period_us : INT64_MAX))

@@ -33,6 +33,8 @@ void Archiver::Start() {
   node_.counter("paxledger_archive_failures_total");
   node_.counter("paxledger_archive_segments_written_total");
   node_.counter("paxledger_archive_written_bytes_total");
+  node_.counter("paxledger_archive_scrubbed_segments_total");
+  node_.ports().metrics->gauge("paxledger_archive_damaged_segments");
   node_.tasks().Spawn(RunWriting());
   node_.tasks().Spawn(RunPruning());
 }
