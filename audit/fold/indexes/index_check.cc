@@ -98,7 +98,7 @@ RowSum IndexCheck::UpToCut(std::string_view bucket, RowSum sum) const {
 }
 
 // Balances are worked out backwards from the account's totals, so that older days need not be read.
-void IndexCheck::ProbeAccount(std::string_view ledger, std::string_view id, const Totals& totals,
+bool IndexCheck::ProbeAccount(std::string_view ledger, std::string_view id, const Totals& totals,
                               const std::map<Day, RowSum>& changed) {
   const Day first = changed.empty() ? kFirstDay : changed.begin()->first;
   std::map<Day, RowSum> days = shard_.sums.DaysOf(ledger, id, first);
@@ -115,13 +115,21 @@ void IndexCheck::ProbeAccount(std::string_view ledger, std::string_view id, cons
     const PostedPair opening = balance.posted;
     balance += sum;
     const RowSum lines = changed.empty() ? sum : changed.contains(day) ? changed.at(day) : RowSum();
-    if (changed.empty() || lines.rows > 0 || day == kLastDay) {
+    bool is_wanted = lines.rows > 0 || day == kLastDay;
+    if (changed.empty()) {
+      std::string bucket = prefix;
+      AppendBigEndian32(&bucket, static_cast<uint32_t>(NumberOfDay(day)));
+      is_wanted = bucket >= start_;
+      if (is_wanted && !MayGoOn(std::move(bucket))) return false;
+    }
+    if (is_wanted) {
       Queue(AuditedIndex::kDays, ledger,
             {std::string(id), "", NumberOfDay(changed.empty() ? from : day), NumberOfDay(day)}, lines.rows,
             ProbeResult{lines.rows, lines.checksum, opening, balance.posted});
     }
     from = day + 1;
   }
+  return true;
 }
 
 void IndexCheck::ProbeDocuments(std::string_view ledger, std::string_view bucket, uint64_t documents,
@@ -193,9 +201,8 @@ bool IndexCheck::RotateDays(const std::string& ledger) {
   const std::string prefix = IndexSums::PrefixOf(AuditedIndex::kDays, ledger);
   const std::optional<std::string> first = StartWithin(prefix);
   if (!first.has_value() || !IsKept(AuditedIndex::kDays, ledger)) return true;
-  for (auto at = shard_.books.accounts().Scan(KeyOf(ledger, ""), *first); at.valid(); at.Next()) {
-    if (!MayGoOn(prefix + std::string(at.key()))) return false;
-    ProbeAccount(ledger, at.key(), at.value().totals, {});
+  for (auto at = shard_.books.accounts().Scan(KeyOf(ledger, ""), UpToZero(*first)); at.valid(); at.Next()) {
+    if (!ProbeAccount(ledger, at.key(), at.value().totals, {})) return false;
   }
   return true;
 }

@@ -50,8 +50,8 @@ class IndexCheck {
  private:
   bool IsKept(AuditedIndex index, std::string_view ledger) const;
   RowSum UpToCut(std::string_view bucket, RowSum sum) const;
-  /// `changed`: the only lines to check; empty: all.
-  void ProbeAccount(std::string_view ledger, std::string_view id, const Totals& totals,
+  /// `changed`: the only lines to check; empty: the days that the rotation reaches. Returns false if it ends among them.
+  bool ProbeAccount(std::string_view ledger, std::string_view id, const Totals& totals,
                     const std::map<Day, RowSum>& changed);
   /// Of the last `sum.rows` documents of the bucket, which has `documents`.
   void ProbeDocuments(std::string_view ledger, std::string_view bucket, uint64_t documents,
