@@ -68,9 +68,8 @@ namespace {
 
 /// The expiry of an order reads its request, which may be archived.
 bool WaitsForOverdueOrder(ShardMachine& machine, std::string_view prepare) {
-  machine.holds().TakeUrgent();  // those of other requests, which ask again at their next attempt
-  (void)machine.TryOut(prepare);
-  return std::ranges::any_of(machine.FollowUpsOf(machine.holds().TakeUrgent()),
+  const auto vote = [&] { (void)machine.TryOut(prepare); };
+  return std::ranges::any_of(machine.FollowUpsOf(machine.holds().RequestedBy(vote)),
                              [](const auto& hold) { return hold.second.as_one; });
 }
 

@@ -129,4 +129,12 @@ std::vector<std::string> HoldIndex::TakeUrgent() {
   return holds;
 }
 
+std::vector<std::string> HoldIndex::RequestedBy(absl::FunctionRef<void()> vote) {
+  auto of_others = std::exchange(urgent_, {});
+  vote();
+  std::vector<std::string> holds = TakeUrgent();
+  urgent_ = std::move(of_others);
+  return holds;
+}
+
 }  // namespace paxledger

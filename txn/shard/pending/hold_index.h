@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "txn/shard/pending/due_queue.h"
 #include "txn/shard/pending/held_totals.h"
 
@@ -46,6 +47,8 @@ class HoldIndex {
   bool RequestOverdue(std::string_view account, Side side, LogTime at);
   /// Some overdue holds that requests wait for.
   std::vector<std::string> TakeUrgent();
+  /// Some overdue holds that `vote` asks for. What other requests asked for stays urgent.
+  std::vector<std::string> RequestedBy(absl::FunctionRef<void()> vote);
 
   HeldTotals& totals() { return totals_; }
   StoredKeySet& keys() { return keys_; }
