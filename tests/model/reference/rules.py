@@ -88,6 +88,7 @@ class Trial:
         self._totals: dict[AccountKey, Totals] = {}
         self._before: dict[AccountKey, Totals] = {}  # The totals when the running transaction began.
         self._running: list[Transfer] = []
+        self._over_limit: list[tuple[Transfer, str]] = []  # Its legs that do not fit after the earlier ones, with the side.
         self._opened: dict[AccountKey, tuple[Account, Transfer]] = {}  # By a first credit.
         # A transaction over several shards is finished after its response, so it may still be in doubt at the next request.
         self._may_be_in_doubt = any(len(transfer.ledgers) > 1 or world.ledgers[transfer.ledger].created_with["placement"] == "spread"
@@ -102,7 +103,7 @@ class Trial:
             if wrong_target := self.wrong_at_once(transfer):
                 return [dataclasses.replace(wrong_target, leg=leg)]
         self._before = {key: dataclasses.replace(totals) for key, totals in self._totals.items()}
-        self._running = transfers
+        self._running, self._over_limit = transfers, []
         asked, opened_before = transfers[0].amount, dict(self._opened)
         broken: list[Decline] = []
         for leg, transfer in enumerate(transfers):
@@ -153,6 +154,8 @@ class Trial:
             before = room(account.settings, self._before.get(account.key, account.totals), side)
             if before is not None and (room(account.settings, self._totals_of(account), side) or 0) < min(0, before):
                 legs = [n for n, transfer in enumerate(transfers) if (side, account.key) in transfer.sides]
+                if not transfers[0].as_one:  # A refund names the first leg that does not fit.
+                    legs = [n for n in legs if (transfers[n], side) in self._over_limit]
                 legs += [n for n, transfer in enumerate(transfers) if account.key in (transfer.debit, transfer.credit)]
                 yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfers[0], account.key), legs[0])
 
@@ -281,7 +284,9 @@ class Trial:
         for side, account in accounts.items():
             totals = self._totals_of(account)
             left = room(account.settings, totals, side)
-            if left is not None and amount > left and not flows.is_checked_on_net(self.world, self._running) and "force" not in transfer.fields:
+            if left is not None and amount > left and flows.is_checked_on_net(self.world, self._running):
+                self._over_limit.append((transfer, side))
+            elif left is not None and amount > left and "force" not in transfer.fields:
                 details = {"rule": "overdraft", "limit": str(account.settings.overdraft), "left": self._left(left, left, amount)}
                 yield Decline("insufficient_funds" if side == "debit" else "credit_limit_exceeded", _at_fault(transfer, account.key) | details)
             if amount > _room_below_overflow(totals, side):
