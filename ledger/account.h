@@ -65,6 +65,8 @@ struct SpendingWindow {
   Amount spent = 0;
   Amount in_doubt = 0;
   Amount freed = 0;  // of `spent`: holds that are being given up in doubt
+  /// It was counted from the account's totals, so it also has the holds from before `since` (corrections.md rule 12).
+  bool has_all_holds = false;
   friend bool operator==(const SpendingWindow&, const SpendingWindow&) = default;
 };
 struct SpendingWindows {

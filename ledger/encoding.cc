@@ -41,6 +41,8 @@ constexpr uint8_t kHasGate = 2;
 constexpr uint8_t kHasOpenedAs = 4;
 constexpr uint8_t kAccountHasExtras = 8;  // also among the flags of its spec, where that stands alone
 constexpr uint8_t kHasWindows = 16;
+constexpr uint8_t kDayHasAllHolds = 32;
+constexpr uint8_t kMonthHasAllHolds = 64;
 
 // A transfer takes at least its flags, two ids of one byte and an amount of one.
 constexpr size_t kTransferBytesMin = 7;
@@ -86,7 +88,7 @@ HoldsInDoubt ReadHoldsInDoubt(ByteReader& in) {
 
 void ReadAccountRest(ByteReader& in, Account* account) {
   const uint8_t rest = in.U8();
-  if (rest == 0 || rest >= 2 * kHasWindows) in.Fail();
+  if (rest == 0 || rest >= ((rest & kHasWindows) ? 2 * kMonthHasAllHolds : kHasWindows)) in.Fail();
   if (rest & kHasHoldsInDoubt) {
     account->debit_holds_in_doubt = ReadHoldsInDoubt(in);
     account->credit_holds_in_doubt = ReadHoldsInDoubt(in);
@@ -94,7 +96,17 @@ void ReadAccountRest(ByteReader& in, Account* account) {
   if (rest & kHasGate) account->gate_until = LogTime{in.I64()};
   if (rest & kHasOpenedAs) account->opened_as = in.U64();
   if (rest & kAccountHasExtras) account->spec.extras = Boxed(ReadAccountExtras(in));
-  if (rest & kHasWindows) account->windows = Boxed(ReadSpendingWindows(in));
+  if (rest & kHasWindows) {
+    SpendingWindows windows = ReadSpendingWindows(in);
+    windows.day.has_all_holds = (rest & kDayHasAllHolds) != 0;
+    windows.month.has_all_holds = (rest & kMonthHasAllHolds) != 0;
+    account->windows = Boxed(windows);
+  }
+}
+
+unsigned WindowFlags(const SpendingWindows& windows) {
+  return kHasWindows | (windows.day.has_all_holds ? kDayHasAllHolds : 0u) |
+         (windows.month.has_all_holds ? kMonthHasAllHolds : 0u);
 }
 
 uint8_t SpecialFlags(const Transfer& t) {
@@ -462,7 +474,7 @@ void WriteAccount(ByteWriter& out, const Account& account) {
   const unsigned rest = (holds ? kHasHoldsInDoubt : 0u) | (account.gate_until != LogTime{} ? kHasGate : 0u) |
                         (account.opened_as != 0 ? kHasOpenedAs : 0u) |
                         (account.spec.extras.any() ? kAccountHasExtras : 0u) |
-                        (account.windows.any() ? kHasWindows : 0u);
+                        (account.windows.any() ? WindowFlags(*account.windows) : 0u);
   out.U8(kAccountVersion);
   out.U8(static_cast<uint8_t>(SpecFlags(account.spec) | static_cast<unsigned>(account.frozen) << 3 |
                               (account.closed ? 1u : 0u) << 5 | (rest != 0 ? kHasRest : 0u)));

@@ -51,7 +51,8 @@ void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindo
   if (leg.counts_at == LogTime{} || !account.windows.any()) return;
   SpendingWindows& windows = account.windows.Edit();
   for (SpendingWindow* window : {&windows.day, &windows.month}) {
-    if (leg.counts_at >= window->since) change(*window, {leg.amount, leg.held, leg.released});
+    if (leg.counts_at >= window->since || (window->has_all_holds && (leg.held != 0 || leg.released != 0)))
+      change(*window, {leg.amount, leg.held, leg.released});
   }
 }
 

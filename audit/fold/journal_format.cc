@@ -357,7 +357,7 @@ bool ReadCommand(std::string_view bytes, Command* to) {
 
 void ReadAccountRest(ByteReader& in, AccountRow* row) {
   const unsigned rest = in.U8();
-  if (rest > 31) in.Fail();
+  if (rest > ((rest & 16) != 0 ? 127 : 15)) in.Fail();
   for (int i = 0; (rest & 1) != 0 && i < 6; ++i) ReadAmount(in);  // holds in doubt
   if (rest & 2) in.I64();                                         // the gate
   if (rest & 4) in.U64();                                         // opened as

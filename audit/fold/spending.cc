@@ -38,7 +38,8 @@ void Spending::Settle(const Place& place, std::string_view key, const FoldedAcco
   const Amount pending = debits ? account.totals.debits_pending : account.totals.credits_pending;
   for (size_t series : {kDays, kMonths}) {
     const Amount earlier = std::min(posted, series == kDays ? before->day : before->month);
-    spender.series[series].windows.push_back({Around(days, series, place.at_us), posted - earlier + pending});
+    const Span with_older_holds{0, Around(days, series, place.at_us).until_us};
+    spender.series[series].windows.push_back({with_older_holds, posted - earlier + pending});
   }
 }
 

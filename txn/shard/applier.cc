@@ -254,7 +254,11 @@ std::optional<SpendingWindows> Applier::WindowsAfter(const CachedAccount& cached
     return *account.windows;
   if (!command.base.has_value()) return std::nullopt;
   account.totals = TotalsForSpending(state_, cached);
-  return FirstWindows(account, *command.base, state_.rules.Of(command.ledger).rules.calendar, at_);
+  std::optional<SpendingWindows> first =
+      FirstWindows(account, *command.base, state_.rules.Of(command.ledger).rules.calendar, at_);
+  if (first.has_value())
+    first->day.has_all_holds = first->month.has_all_holds = IsActive(Feature::kTenants, state_.level);
+  return first;
 }
 
 ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& command) const {

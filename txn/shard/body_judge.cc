@@ -288,10 +288,6 @@ Leg BodyJudge::LegOf(const CommandView& command, size_t i, const Verdict& verdic
   return leg;
 }
 
-bool BodyJudge::CountsForLaterLimit(const TransferView& hold) const {
-  return IsActive(Feature::kTenants, state_.level) && hold.extras->payment.empty();
-}
-
 LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg,
                          LogTime at) {
   if (side.account == nullptr) return {};
@@ -333,7 +329,7 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     if (transfer.kind == TransferKind::kHold &&
         (located.debit.account != nullptr || located.credit.account != nullptr))
       opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at =
-          CountsForLaterLimit(transfer) ? at : std::max(debit_counts_at, leg.counts_at);
+          std::max(debit_counts_at, leg.counts_at);
   }
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);

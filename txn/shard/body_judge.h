@@ -106,8 +106,6 @@ class BodyJudge {
   void ForgetOwnLegs();
   /// What transfer `i` does to its debit account.
   static Leg LegOf(const CommandView& command, size_t i, const Verdict& verdict);
-  /// A spending limit that is set later includes the hold, so its release must free that amount (corrections.md rule 12).
-  bool CountsForLaterLimit(const TransferView& hold) const;
   /// Returns Leg::counts_at for one side of the transfer.
   LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg, LogTime at);
   /// Of a hold or a plan.

@@ -73,6 +73,7 @@ absl::StatusOr<SpendingWindow> Recounted(ShardState& state, const CachedAccount&
   const Amount used = side == Side::kDebit ? totals.debits_posted + totals.debits_pending
                                            : totals.credits_posted + totals.credits_pending;
   window.spent = used - *before;
+  window.has_all_holds = IsActive(Feature::kTenants, state.level);
   Account reserved;
   reserved.windows = Boxed(SpendingWindows{window, window});
   for (const OpenTry* open : account.reservations) {
@@ -95,9 +96,9 @@ absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAcco
     SpendingWindow& window = windows.*which;
     if (last.until <= window.since) continue;  // nothing was spent in the current one
     const absl::StatusOr<SpendingWindow> counted =
-        last.since == window.since
-            ? SpendingWindow{last.since, window.until, last.spent, last.in_doubt, last.freed}
-            : Recounted(state, account, window, purpose);
+        last.since == window.since ? SpendingWindow{last.since,    window.until, last.spent,
+                                                    last.in_doubt, last.freed,   last.has_all_holds}
+                                   : Recounted(state, account, window, purpose);
     status.Update(counted.status());
     window = counted.value_or(window);
   }

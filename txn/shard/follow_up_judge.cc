@@ -43,10 +43,13 @@ Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at
 }
 
 /// What a transfer that RefusalOf accepts does to each account of the hold.
-Leg ChangeOf(const TransferView& transfer, const FollowUp& hold) {
+Leg ChangeOf(const TransferView& transfer, const FollowUp& hold, uint64_t level) {
   const Amount asked = transfer.amount == 0 ? hold.remaining : transfer.amount;
   const Amount covered = std::min(asked, hold.remaining);
   Leg change{Side::kDebit, 0, 0, hold.remaining, false, hold.counted_at};
+  // A hold from before the account had limits is only in windows that have all holds.
+  if (IsActive(Feature::kTenants, level) && hold.payment.empty())
+    change.counts_at = std::max(hold.counted_at, LogTime{1});
   if (transfer.kind == TransferKind::kPost) change.amount = asked;
   if (transfer.keeps_rest) change.released = covered;
   if (transfer.kind == TransferKind::kAdjust) {
@@ -178,7 +181,7 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   const std::optional<FollowUp> hold = FindOpenHold(command, i, verdict);
   if (!hold.has_value()) return;
   const bool arbiter = at.debit.account != nullptr;
-  const Leg change = verdict->changes[i] = ChangeOf(transfer, *hold);
+  const Leg change = verdict->changes[i] = ChangeOf(transfer, *hold, state_.level);
   if (located_.size() == 1) verdict->amount = change.amount;
   Claim claim{transfer.kind,
               static_cast<uint32_t>(i),
@@ -197,7 +200,7 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   if (transfer.extras->reopens.has_value()) {
     ClaimReopened(*hold, *transfer.extras, knows_expiry, &claim);
     if (!arbiter) claim.notice_at = LogTime{};
-    if (CountsForLaterLimit(transfer) || Spends(transfer, at.debit.account, Side::kDebit) ||
+    if (Spends(transfer, at.debit.account, Side::kDebit) ||
         Spends(transfer, at.credit.account, Side::kCredit))
       claim.counted_at = at_;
   }

@@ -113,9 +113,9 @@ def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
 
 
 def recount_spending(world: World, account: Account) -> None:
-    """A window that is counted from the account's totals may include the refunds that it paid, and holds that are released later."""
-    side, totals = account.spending_side, account.totals
+    """A window that is counted from the account's totals may include its paid and pending refunds. An old release also keeps released holds."""
+    side = account.spending_side
     refunds = sum(posting.transfer.amount for posting in account.postings
                   if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side)
-    gross = sum(hold.remaining for hold in world.transfers() if hold.as_one and (side, account.key) in hold.sides)
-    account.spent_margin += refunds + gross + (totals.debits_pending if side == "debit" else totals.credits_pending)
+    held = sum(hold.remaining for hold in world.transfers() if (hold.payment or not world.has_orders) and (side, account.key) in hold.sides)
+    account.spent_margin += refunds + held

@@ -45,8 +45,6 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
             balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
             rules.add_to_totals(account, account.totals, transfer, side)
             account.may_exceed_limit |= "force" in transfer.fields
-            if transfer.kind == "adjust" and account.spent_margin:  # Its hold may be older than the window, and then gives nothing back.
-                account.spent_margin += max(0, flows.hold_change(transfer))
             if transfer.kind in ("move", "post", "reverse"):
                 account.postings.append(Posting(transfer, side, account.settings))
         transfer.status = FIRST_STATUS.get(transfer.kind, "posted")

@@ -39,6 +39,26 @@ class ShortDays : public testing::Test {
     const TransferRead read = cluster_.ReadTransaction(3, "rent").value_or(TransferRead{});
     return read.follow_ups.empty() ? FollowUp{} : read.follow_ups.front().value_or(FollowUp{});
   }
+  void Hold(std::string id, Amount amount) {
+    Transaction hold = Payment(std::move(id), alice_, bob_, amount);
+    hold.transfers.front().kind = TransferKind::kHold;
+    ASSERT_EQ(cluster_.Execute(2, {hold}).front().state, TransactionState::kCommitted);
+  }
+  void Void(std::string id) {
+    FollowUpRequest request;
+    request.kind = TransferKind::kVoid;
+    request.of = std::move(id);
+    ASSERT_TRUE(cluster_.FollowUp(2, request).ok());
+  }
+  void LimitDayTo100() {
+    const auto limit = [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; };
+    ASSERT_TRUE(cluster_.Change(1, alice_, limit).ok());
+  }
+  void SpendTheRest(const std::string& id, Amount rest) {
+    EXPECT_EQ(cluster_.Pay(3, id + "-over", alice_, bob_, rest + 1).refusal, Outcome::kSpendingLimitExceeded)
+        << id;
+    EXPECT_EQ(cluster_.Pay(3, id, alice_, bob_, rest).state, TransactionState::kCommitted) << id;
+  }
   ChangeAccountResult CloseBob() {
     return cluster_.Change(1, bob_, [](AccountSettings& settings) { settings.closed = true; })
         .value_or(ChangeAccountResult{});
@@ -82,10 +102,7 @@ TEST_F(ScheduledTransfers, KeepTheAccountThatTheyCreditOpen) {
   EXPECT_EQ(declined.refusal, Outcome::kAccountNotEmpty);
   EXPECT_EQ(declined.open_plan.value_or(LedgerKey{}).id, "rent");
   EXPECT_EQ(cluster_.Hits("plan.keeps_account_open"), 1U);
-  FollowUpRequest request;
-  request.kind = TransferKind::kVoid;
-  request.of = "rent";
-  ASSERT_TRUE(cluster_.FollowUp(2, request).ok());
+  Void("rent");
   EXPECT_TRUE(CloseBob().account.closed);
 }
 
@@ -99,9 +116,7 @@ TEST_F(ScheduledTransfers, HaveADryRunRightAfterADeclinedClosing) {
 }
 
 TEST_F(DailyLimit, StartsAgainForADryRunOnAnIdleShard) {
-  ASSERT_TRUE(
-      cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })
-          .ok());
+  LimitDayTo100();
   ASSERT_EQ(cluster_.Pay(1, "all", alice_, bob_, 100).state, TransactionState::kCommitted);
   cluster_.RunFor(absl::Microseconds(begin_us_ + kShortDayUs + 10'000 - Now()));
   EXPECT_EQ(cluster_.TryOut(2, Payment("next", alice_, bob_, 100)).value_or(TransactionResult{}).state,
@@ -109,9 +124,7 @@ TEST_F(DailyLimit, StartsAgainForADryRunOnAnIdleShard) {
 }
 
 TEST_F(DailyLimit, CountsWhatTheNewDayContains) {
-  ASSERT_TRUE(
-      cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })
-          .ok());
+  LimitDayTo100();
   EXPECT_EQ(cluster_.Pay(1, "early", alice_, bob_, 60).state, TransactionState::kCommitted);
   cluster_.RunFor(absl::Seconds(10));
   EXPECT_EQ(cluster_.Pay(2, "late", alice_, bob_, 30).state, TransactionState::kCommitted);
@@ -123,10 +136,38 @@ TEST_F(DailyLimit, CountsWhatTheNewDayContains) {
   EXPECT_EQ(cluster_.Pay(1, "over", alice_, bob_, 1).refusal, Outcome::kSpendingLimitExceeded);
 }
 
+TEST_F(DailyLimit, FreesAnOlderHoldOnlyOnTheDayThatCountedIt) {
+  Hold("hotel", 30);
+  Hold("car", 20);
+  cluster_.RunFor(absl::Microseconds(kShortDayUs));
+  LimitDayTo100();
+  SpendTheRest("beside-holds", 50);
+  bool is_written = false;
+  cluster_.node(3).machine(ShardId{0}).Checkpoint([&] { is_written = true; });
+  ASSERT_TRUE(cluster_.RunUntil([&] { return is_written; }));
+  cluster_.Kill(3);
+  cluster_.StartNode(3);
+  cluster_.RunFor(absl::Seconds(5));
+  Void("hotel");
+  SpendTheRest("freed", 30);
+  cluster_.RunFor(absl::Microseconds(kShortDayUs));
+  ASSERT_EQ(cluster_.Pay(1, "next-day", alice_, bob_, 90).state, TransactionState::kCommitted);
+  Void("car");
+  SpendTheRest("not-freed", 10);
+}
+
+TEST_F(DailyLimit, FreesAnOlderHoldAfterTheCalendarChanged) {
+  LimitDayTo100();
+  Hold("hotel", 30);
+  cluster_.RunFor(absl::Seconds(10));
+  SetDayBegin(begin_us_ + 5'000'000);
+  SpendTheRest("beside-hold", 70);
+  Void("hotel");
+  SpendTheRest("freed", 30);
+}
+
 TEST_F(DailyLimit, DoesNotCountARefundPaidAfterTheCalendarChanged) {
-  ASSERT_TRUE(
-      cluster_.Change(1, alice_, [](AccountSettings& settings) { settings.extras.Edit().spending.day = 100; })
-          .ok());
+  LimitDayTo100();
   EXPECT_EQ(cluster_.Pay(1, "out", alice_, bob_, 60).state, TransactionState::kCommitted);
   EXPECT_EQ(cluster_.Pay(1, "in", bob_, alice_, 20).state, TransactionState::kCommitted);
   SetDayBegin(begin_us_ - 5'000'000);
