@@ -30,9 +30,7 @@ info:
     * **Consistency**: reads are strongly consistent by default. Send the `Consistency-Token` of a response with a later request to order that request after
       it.
     * **Dates** such as `2026-03-31` are business days, defined by the ledger's time zone and cut-off time. The default is the UTC day.
-    * **Format levels**: on an upgraded cluster, new features return 409 `upgrade_unfinished` until the operator finishes the upgrade. Partial refunds,
-      dates, scheduled transfers, periods, spending limits, search, typed events and personal data need level 5. Their fields appear in responses only when
-      used. API keys stored in the cluster, short-lived tokens, approvals, webhooks and sandboxes need level 6. `cancel` and `cross_ledger` need level 7.
+    * **Upgrades**: new features return 409 `upgrade_unfinished` until the operator finishes an upgrade. Fields of optional features appear only when used.
     * **Ledger access**: a ledger that you have no access to returns 404 `ledger_not_found`, also when used as `debit_ledger` or `credit_ledger`. Routes
       without a ledger in the path require access to all ledgers. The exceptions are `/v1/ledgers`, `/v1/endpoints`, and `self`, `tokens` and `keys` under
       `/v1/access`.
@@ -2391,7 +2389,7 @@ paths:
       description: |
         Requires the scope `audit:read`. `Accept` selects the format of the report: JSON (`docs/audit-report.schema.json`), CSV or HTML. A report's id is
         the SHA-256 of its JSON. If the data centre that created it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal.
-        `docs/guides/proofs.md` defines the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
+        `docs/reference/proof-formats.md` defines the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
       tags: [operations]
       responses: &audit-report
         "200":
@@ -2614,7 +2612,7 @@ paths:
       summary: Get the signed tree heads
       description: |
         Requires the scope `audit:read`. Each shard has a Merkle tree (RFC 9162) of the transfers that debit its accounts. If you save a tree head, you can
-        later get a proof that nothing before it has changed. `docs/guides/proofs.md` defines the exact bytes.
+        later get a proof that nothing before it has changed. `docs/reference/proof-formats.md` defines the exact bytes.
       tags: [operations]
       parameters:
         - name: shard
@@ -4206,7 +4204,7 @@ components:
       schema: {type: string}
       example: "no"
     Report-Signature:
-      description: The report's Ed25519 signature in hexadecimal, if its data centre has a signing key. See `docs/guides/proofs.md`
+      description: The report's Ed25519 signature in hexadecimal, if its data centre has a signing key. See `docs/reference/proof-formats.md`
       schema: {type: string}
       example: 5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f5c0f
     Content-Security-Policy:
@@ -6541,7 +6539,7 @@ components:
         time: {description: The shard's time at that entry, type: string, format: date-time}
         signature: {description: "The Ed25519 signature in hexadecimal, or null if the data centre has no signing key", type: [string, "null"]}
         restores:
-          description: Every restore from a backup, oldest first. Absent if there was none. See `docs/guides/proofs.md`
+          description: Every restore from a backup, oldest first. Absent if there was none. See `docs/reference/proof-formats.md`
           type: array
           items:
             type: object

@@ -7,7 +7,7 @@
 #include "audit/proof/signer.h"
 
 /// The signature that stands in a report's page, and covers every other byte of it.
-/// Format:  docs/guides/proofs.md#checking-a-report
+/// Format:  docs/reference/proof-formats.md#checking-a-report
 namespace paxledger::audit {
 
 /// The signature stands in hexadecimal between this and the next `<`. No text of a journal can look so, since its `<` are escaped.

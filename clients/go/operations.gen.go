@@ -703,8 +703,8 @@ var routeReadAuditReport = &route{method: "GET", path: "/v1/audit/reports/{repor
 // ReadAuditReport calls GET /v1/audit/reports/{report_id}. Get an audit report or job. Requires the scope `audit:read`. `Accept`
 // selects the format of the report: JSON (`docs/audit-report.schema.json`), CSV or HTML. A report's id is the SHA-256 of its
 // JSON. If the data centre that created it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal.
-// `docs/guides/proofs.md` defines the signed bytes. You get 503 if no reachable node has the report but an unreachable node
-// might.
+// `docs/reference/proof-formats.md` defines the signed bytes. You get 503 if no reachable node has the report but an unreachable
+// node might.
 func (c *Client) ReadAuditReport(ctx context.Context, reportID string, options ...Option) (*AuditReport, error) {
 	return callForStruct[AuditReport](ctx, c, request{route: routeReadAuditReport, path: []any{reportID}, options: options})
 }
@@ -809,7 +809,7 @@ var routeReadTreeHeads = &route{method: "GET", path: "/v1/audit/tree-heads", wri
 
 // ReadTreeHeads calls GET /v1/audit/tree-heads. Get the signed tree heads. Requires the scope `audit:read`. Each shard has a
 // Merkle tree (RFC 9162) of the transfers that debit its accounts. If you save a tree head, you can later get a proof that
-// nothing before it has changed. `docs/guides/proofs.md` defines the exact bytes.
+// nothing before it has changed. `docs/reference/proof-formats.md` defines the exact bytes.
 func (c *Client) ReadTreeHeads(ctx context.Context, params *ReadTreeHeadsParams, options ...Option) (*TreeHeads, error) {
 	return callForStruct[TreeHeads](ctx, c, request{route: routeReadTreeHeads, query: params, options: options})
 }

@@ -4281,7 +4281,7 @@ type TreeHead struct {
 	// The Ed25519 signature in hexadecimal, or null if the data centre has no signing key.
 	Signature string `json:"signature"`
 
-	// Every restore from a backup, oldest first. Absent if there was none. See `docs/guides/proofs.md`.
+	// Every restore from a backup, oldest first. Absent if there was none. See `docs/reference/proof-formats.md`.
 	Restores []TreeHeadRestoresItem `json:"restores,omitempty"`
 }
 

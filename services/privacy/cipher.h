@@ -7,7 +7,7 @@
 #include <string_view>
 
 /// How personal text is sealed (corrections.md rule 14).
-/// Format:  docs/guides/personal.md#formats
+/// Format:  docs/internals/personal-data-formats.md
 namespace paxledger {
 
 /// Of AES-256-SIV.

@@ -26,7 +26,7 @@ struct KeyStorePaths {
 /// Threads: any, one at a time; every call may wait for the disk.
 /// Errors:  kInvalidArgument  folder and key file do not belong together, or the key file is damaged or in use
 ///          else as of base/durable_file.h. A change that failed may have happened; the next call reads all anew.
-/// Format:  docs/guides/personal.md#formats
+/// Format:  docs/internals/personal-data-formats.md
 class KeyStore {
  public:
   explicit KeyStore(KeyStorePaths paths) : paths_(std::move(paths)) {}

@@ -11,7 +11,7 @@
 #include "services/privacy/cipher.h"
 
 /// What key stores hold, and what nodes say to each other of it.
-/// Format:  docs/guides/personal.md#formats
+/// Format:  docs/internals/personal-data-formats.md
 namespace paxledger {
 
 /// A subject has several keys where API servers made one at the same time; the journal says which is used.

@@ -1,4 +1,4 @@
-"""Reads the files of keys and opens sealed text by docs/guides/personal.md alone, with no code of the product."""
+"""Reads the files of keys and opens sealed text by docs/internals/personal-data-formats.md alone, with no code of the product."""
 import base64
 import ctypes
 import ctypes.util

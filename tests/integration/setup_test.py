@@ -280,7 +280,7 @@ class Manual(unittest.TestCase):
         servers = self.servers
         self.create()
         config = servers.work / "paxledger-setup/dc1/ledgerd.json"
-        mirror = re.search(r"```json\n(.*?)```", section("guides/personal.md", "Back up the keys"), re.S)[1]
+        mirror = re.search(r"```json\n(.*?)```", section("operating/personal-data-keys.md", "Back up the keys"), re.S)[1]
         config.write_text(config.read_text().replace("{", "{" + mirror, 1))
         servers.admin("install -d -o paxledger /mnt/key-mirror /mnt/key-mirror-key && ledgerd setup deploy --overwrite")
         servers.on("db1.example", "systemctl restart paxledger")

@@ -135,8 +135,8 @@ export abstract class ClientOperations {
   /**
    * Get an audit report or job. Requires the scope `audit:read`. `Accept` selects the format of the report: JSON
    * (`docs/audit-report.schema.json`), CSV or HTML. A report's id is the SHA-256 of its JSON. If the data centre that created it
-   * has a signing key, `Report-Signature` contains the signature of the id in hexadecimal. `docs/guides/proofs.md` defines the
-   * signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
+   * has a signing key, `Report-Signature` contains the signature of the id in hexadecimal. `docs/reference/proof-formats.md`
+   * defines the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
    * `GET /v1/audit/reports/{report_id}`
    */
   async readAuditReport(reportId: string, options?: CallOptions): Promise<Result<"readAuditReport">> {
@@ -222,7 +222,7 @@ export abstract class ClientOperations {
   /**
    * Get the signed tree heads. Requires the scope `audit:read`. Each shard has a Merkle tree (RFC 9162) of the transfers that
    * debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
-   * `docs/guides/proofs.md` defines the exact bytes.
+   * `docs/reference/proof-formats.md` defines the exact bytes.
    * `GET /v1/audit/tree-heads`
    */
   async readTreeHeads(query: Query<"readTreeHeads"> = {}, options?: CallOptions): Promise<Result<"readTreeHeads">> {

@@ -53,7 +53,7 @@ absl::StatusOr<audit::PageSeal> CheckPage(std::string_view page, const Keys& key
   if (!seal.has_value())
     return absl::InvalidArgumentError(
         "the page contains no signature. If an earlier release created the report, verify its JSON instead "
-        "(docs/guides/proofs.md#checking-a-report)");
+        "(docs/reference/proof-formats.md#checking-a-report)");
   const auto fits = [&](const audit::PublicKey& key) {
     return key.Verifies(seal->signed_text, seal->signature);
   };

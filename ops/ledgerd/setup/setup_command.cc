@@ -266,7 +266,8 @@ void WarnOfMissingMirrors(const SetupFolder& old, const SetupFolder& folder) {
         (successor != nullptr && !successor->config.key_mirror_dir().empty()))
       continue;
     std::printf(
-        "warning: no new node uses the key mirror of %s. See docs/guides/personal.md#restore-the-keys\n",
+        "warning: no new node uses the key mirror of %s. See "
+        "docs/operating/personal-data-keys.md#restore-the-keys\n",
         node.spec.name.c_str());
   }
 }

@@ -421,8 +421,9 @@ class AsyncClientOperations(AsyncCaller):
     ) -> models.AuditReport:
         """Get an audit report or job. Requires the scope `audit:read`. `Accept` selects the format of the report: JSON
         (`docs/audit-report.schema.json`), CSV or HTML. A report's id is the SHA-256 of its JSON. If the data centre that created
-        it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal. `docs/guides/proofs.md` defines
-        the signed bytes. You get 503 if no reachable node has the report but an unreachable node might.
+        it has a signing key, `Report-Signature` contains the signature of the id in hexadecimal.
+        `docs/reference/proof-formats.md` defines the signed bytes. You get 503 if no reachable node has the report but an
+        unreachable node might.
 
         GET /v1/audit/reports/{report_id}
         """
@@ -679,7 +680,7 @@ class AsyncClientOperations(AsyncCaller):
     ) -> models.TreeHeads:
         """Get the signed tree heads. Requires the scope `audit:read`. Each shard has a Merkle tree (RFC 9162) of the transfers that
         debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
-        `docs/guides/proofs.md` defines the exact bytes.
+        `docs/reference/proof-formats.md` defines the exact bytes.
 
         GET /v1/audit/tree-heads
 

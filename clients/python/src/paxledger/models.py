@@ -835,7 +835,7 @@ class TreeHead(Model):
     signature: str | None = None
     """The Ed25519 signature in hexadecimal, or null if the data centre has no signing key."""
     restores: list[TreeHeadRestoresItem] | None = None
-    """Every restore from a backup, oldest first. Absent if there was none. See `docs/guides/proofs.md`."""
+    """Every restore from a backup, oldest first. Absent if there was none. See `docs/reference/proof-formats.md`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -370,7 +370,7 @@ public abstract class ClientOperations {
    * Get an audit report or job. Requires the scope <code>audit:read</code>. <code>Accept</code> selects the format of the report:
    * JSON (<code>docs/audit-report.schema.json</code>), CSV or HTML. A report's id is the SHA-256 of its JSON. If the data centre
    * that created it has a signing key, <code>Report-Signature</code> contains the signature of the id in hexadecimal.
-   * <code>docs/guides/proofs.md</code> defines the signed bytes. You get 503 if no reachable node has the report but an
+   * <code>docs/reference/proof-formats.md</code> defines the signed bytes. You get 503 if no reachable node has the report but an
    * unreachable node might. Calls <code>GET /v1/audit/reports/{report_id}</code>.
    */
   public AuditReport readAuditReport(String reportId) {
@@ -381,7 +381,7 @@ public abstract class ClientOperations {
    * Get an audit report or job. Requires the scope <code>audit:read</code>. <code>Accept</code> selects the format of the report:
    * JSON (<code>docs/audit-report.schema.json</code>), CSV or HTML. A report's id is the SHA-256 of its JSON. If the data centre
    * that created it has a signing key, <code>Report-Signature</code> contains the signature of the id in hexadecimal.
-   * <code>docs/guides/proofs.md</code> defines the signed bytes. You get 503 if no reachable node has the report but an
+   * <code>docs/reference/proof-formats.md</code> defines the signed bytes. You get 503 if no reachable node has the report but an
    * unreachable node might. Calls <code>GET /v1/audit/reports/{report_id}</code>.
    */
   public AuditReport readAuditReport(String reportId, RequestOptions options) {
@@ -588,7 +588,7 @@ public abstract class ClientOperations {
   /**
    * Get the signed tree heads. Requires the scope <code>audit:read</code>. Each shard has a Merkle tree (RFC 9162) of the
    * transfers that debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
-   * <code>docs/guides/proofs.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
+   * <code>docs/reference/proof-formats.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
    */
   public TreeHeads readTreeHeads() {
     return readTreeHeads(new ReadTreeHeadsQuery(), new RequestOptions());
@@ -597,7 +597,7 @@ public abstract class ClientOperations {
   /**
    * Get the signed tree heads. Requires the scope <code>audit:read</code>. Each shard has a Merkle tree (RFC 9162) of the
    * transfers that debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
-   * <code>docs/guides/proofs.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
+   * <code>docs/reference/proof-formats.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
    */
   public TreeHeads readTreeHeads(ReadTreeHeadsQuery query) {
     return readTreeHeads(query, new RequestOptions());
@@ -606,7 +606,7 @@ public abstract class ClientOperations {
   /**
    * Get the signed tree heads. Requires the scope <code>audit:read</code>. Each shard has a Merkle tree (RFC 9162) of the
    * transfers that debit its accounts. If you save a tree head, you can later get a proof that nothing before it has changed.
-   * <code>docs/guides/proofs.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
+   * <code>docs/reference/proof-formats.md</code> defines the exact bytes. Calls <code>GET /v1/audit/tree-heads</code>.
    */
   public TreeHeads readTreeHeads(ReadTreeHeadsQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_TREE_HEADS, options).query(query.toJson()), Json.type(TreeHeads.class));

@@ -13,8 +13,8 @@ import java.util.List;
  * @param logIndex The index of the newest journal entry in the tree.
  * @param time The shard's time at that entry.
  * @param signature The Ed25519 signature in hexadecimal, or null if the data centre has no signing key. May be null.
- * @param restores Every restore from a backup, oldest first. Absent if there was none. See <code>docs/guides/proofs.md</code>.
- * May be null.
+ * @param restores Every restore from a backup, oldest first. Absent if there was none. See
+ * <code>docs/reference/proof-formats.md</code>. May be null.
  */
 public record TreeHead(
     @JsonProperty("cluster_id") String clusterId,
