@@ -1,5 +1,6 @@
 paxledger_test(engine_test integration SOURCES
-  asio_executor_test.cc blob_sweep_test.cc engine_trouble_test.cc checkpoint_files_test.cc rocks_engine_test.cc scan_cost_test.cc tmpfs_memory_test.cc
+  asio_executor_test.cc blob_sweep_test.cc engine_trouble_test.cc checkpoint_files_test.cc rocks_engine_test.cc rocks_reader_test.cc
+  scan_cost_test.cc tmpfs_memory_test.cc
   LIBS base_io replication_store RocksDB::rocksdb-shared)
 
 paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_test.cc peer_guard_test.cc tls_transport_test.cc

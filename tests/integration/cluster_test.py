@@ -9,6 +9,7 @@ import os
 import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 from cluster import Cluster, until
 from metered_proxy import MeteredProxy
@@ -71,6 +72,23 @@ class Feeds(unittest.TestCase):
             cursor = page["next_cursor"]
             if not page["has_more"]:
                 return data
+
+    def test_large_pages_that_are_read_at_once_equal_small_ones(self):
+        with Cluster() as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            cluster.open_account("bank", normal_side="debit", limit="none")
+            accounts = [{"id": f"user-{n}", "asset": "USD/2"} for n in range(200)]
+            transfers = [{"id": f"t-{n}", "debit_account": "bank", "credit_account": f"user-{n}", "amount": "1"} for n in range(200)]
+            for name, items in (("accounts", accounts), ("transfers", transfers)):
+                self.assertEqual(cluster.call("dc1", "POST", f"/v1/ledgers/main/{name}/batch", {name: items})[0], 200)
+            for route, count in (("accounts", 201), ("accounts/bank/postings", 200), ("events", 200)):
+                path = "/v1/ledgers/main/" + route
+                small = self.pages(cluster, path)
+                self.assertEqual(len(small), count, route)
+                with ThreadPoolExecutor(4) as readers:
+                    for large in [readers.submit(cluster.call, "dc1", "GET", path + "?limit=1000") for _ in range(8)]:
+                        self.assertEqual(large.result()[1]["data"], small, route)
 
     def test_statements_and_events_are_whole_after_all_were_killed_at_once(self):
         with Cluster() as cluster:

@@ -1,0 +1,56 @@
+#include "replication/store/rocks_reader.h"
+
+#include <future>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "gtest/gtest.h"
+#include "rocksdb/listener.h"
+#include "tests/integration/rocks_engine_fixture.h"
+
+namespace paxledger {
+namespace {
+
+/// Holds up the first compaction.
+struct SlowCompaction : rocksdb::EventListener {
+  void OnCompactionBegin(rocksdb::DB* /*db*/, const rocksdb::CompactionJobInfo& /*job*/) override {
+    began.set_value();
+    may_continue.get_future().wait();
+  }
+  std::promise<void> began;
+  std::promise<void> may_continue;
+};
+
+TEST_F(RocksEngineTest, IndexWorkWaitsWhileCompactionIsBehind) {
+  constexpr int kFiles = 20;
+  const auto compaction = std::make_shared<SlowCompaction>();
+  rocksdb::Options options;
+  options.create_if_missing = true;
+  options.level0_file_num_compaction_trigger = kFiles;
+  options.listeners = {compaction};
+  rocksdb::DB* opened = nullptr;
+  ASSERT_TRUE(rocksdb::DB::Open(options, Directory(), &opened).ok());
+  const std::unique_ptr<rocksdb::DB> db(opened);
+  for (int file = 0; file < kFiles; ++file)
+    ASSERT_TRUE(db->Put({}, "key", "value").ok() && db->Flush({}).ok());
+  compaction->began.get_future().wait();
+
+  std::string files_seen;
+  bool has_worked = false;
+  bool has_read = false;
+  const RangeDeletions deletions;
+  RocksReader reader(*db, std::vector(kTableCount + 1, db->DefaultColumnFamily()), deletions, executor_,
+                     metrics_.counter("paxledger_engine_rows_read_total"));
+  reader.Offload([&] { db->GetProperty("rocksdb.num-files-at-level0", &files_seen); },
+                 [&] { has_worked = true; });
+  // Payments still get their rows.
+  reader.GetAhead(Table::kState, {"absent"}, [&](const std::vector<EngineRow>&) { has_read = true; });
+  RunUntil([&] { return has_read; });
+  compaction->may_continue.set_value();
+  RunUntil([&] { return has_worked; });
+  EXPECT_EQ(files_seen, "0");
+}
+
+}  // namespace
+}  // namespace paxledger
