@@ -21,6 +21,9 @@ constexpr double kAccountsShare = 0.75 * 3 / 8;
 constexpr double kFiltersShare = 0.75 / 8;
 // From docs/reference/benchmarks.md, "Tenants".
 constexpr double kLedgerMemoryBytes = 44'000;  // on every node
+constexpr double kKeyMemoryBytes = 2'200;
+constexpr double kWebhookMemoryBytes = 13'000;
+constexpr double kStreamMemoryBytes = 93'000;  // on the node that serves it
 constexpr double kOpenHoldDiskBytes = 656;
 constexpr double kMemoryGibMin = 2;
 constexpr uint64_t kShardsPerNode = 12;
@@ -64,8 +67,13 @@ Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer&
   plan.nodes = Whole(per_data_centre * demand.data_centres);
   plan.shards = kShardsPerNode * plan.nodes_per_data_centre;
   plan.disk_tb_per_node = disk_tb / per_data_centre;
+  const double tenant_bytes = demand.ledgers * kLedgerMemoryBytes +
+                              std::max(0.0, demand.api_keys - demand.ledgers) * kKeyMemoryBytes +
+                              std::max(0.0, demand.webhooks - demand.ledgers) * kWebhookMemoryBytes;
+  // Clients may prefer one data centre.
+  const double stream_bytes = demand.event_streams * kStreamMemoryBytes / per_data_centre;
   plan.memory_gib_per_node = std::max(memory_gib / per_data_centre, kMemoryGibMin) +
-                             demand.ledgers * kLedgerMemoryBytes / static_cast<double>(plan.clusters) / kGib;
+                             (tenant_bytes / static_cast<double>(plan.clusters) + stream_bytes) / kGib;
   plan.backup_tb = kept * costs.backup_bytes / kTb;
   plan.archive_tb = demand.archive ? kept * costs.archive_bytes / kTb : 0;
   // An entry goes to each other replica, and each vote too: batches are mostly entries, single transfers mostly votes.

@@ -19,6 +19,9 @@ struct Demand {
   double indexed_percent = 0;
   double ledgers = 0;
   double open_holds = 0;
+  double api_keys = 0;  // `ledgers` already includes one key and one webhook for each
+  double webhooks = 0;
+  double event_streams = 0;
 };
 
 /// Of one transfer in a ledger that stays together, at three data centres. The defaults are measured: docs/operating/sizing.md, "Capacity".
