@@ -172,7 +172,7 @@ class Locks(BackedUp):
         before = timestamp()
         time.sleep(0.01)  # MinIO's times have milliseconds
         self.assertEqual(minio.call("PUT", newest, body=b"overwritten")[0], 200)
-        self.assertIn("cannot tell", self.backup("status", "--from", url, code=3).stdout)
+        self.assertRegex(self.backup("status", "--from", url, code=3).stdout, r"missing or damaged: .*/newest\.json: invalid JSON")
         self.assert_restores(f"{url}&as_of={before}")
         self.assertIn("only for reading", self.copy(f"{url}&as_of={before}", code=2).stderr)
 
