@@ -34,6 +34,18 @@ class OrderRules(Business):
         response = self.ask(wanted, "POST", "/transactions", {"id": name, "transfers": legs, **fields})
         return [(leg["debit_account"], int(leg["amount"])) for leg in response.get("transfers", [])[1:]]
 
+    def test_a_declined_refund_reports_exact_sums_or_none(self):
+        self.begin()
+        most = 2**127 - 1
+        for legs, sums in ((2, [str(2 * most), "1", str(2 * most - 1)]), (3, [None] * 3)):
+            flows = [(f"payer-{legs}-{n}", f"payee-{legs}-{n}", most) for n in range(legs)]
+            for account in (name for flow in flows for name in flow[:2]):
+                self.ask(201, "POST", "/accounts", {"id": account, "asset": "HUGE/0"})
+            self.order(f"huge-{legs}", *flows)
+            self.act(f"huge-{legs}", "refund", id=f"part-{legs}", transfers={f"huge-{legs}~0": "1"}, others="none")
+            declined = self.act(f"huge-{legs}", "refund", 422, id=f"all-{legs}")
+            self.assertEqual([declined.get(name) for name in ("paid", "refunded", "refundable")], sums)
+
     def test_sources_pay_with_what_earlier_legs_credit(self):
         self.begin(placement="together")
         self.open("promo")

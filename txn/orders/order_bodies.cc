@@ -183,8 +183,7 @@ class OrderExpander {
     }
     if (!any_hold.has_value()) return Declined(Outcome::kNotPending, order_, 0);
     const WideAmount left = flow.Total(held, flow.hold_payers());
-    derived_.total = CappedAmount(flow.Total(OfHolds(&FollowUp::held), flow.hold_payers()));
-    derived_.left = CappedAmount(left);
+    SetSums(flow.Total(OfHolds(&FollowUp::held), flow.hold_payers()), left);
     if (const std::optional<size_t> expired = ExpiredLeg(); expired.has_value())
       return Declined(Outcome::kPendingExpired, order_, *expired);
     if (held[*any_hold] == 0) {
@@ -287,8 +286,7 @@ class OrderExpander {
     if (any == nullptr) return Declined(Outcome::kNotPosted, order_, 0);
     const Payers payers = flow.RefundedTo(paid, OfHolds(&FollowUp::remaining));
     const WideAmount refundable = flow.Total(left, payers);
-    derived_.total = CappedAmount(flow.Total(paid, payers));
-    derived_.left = CappedAmount(refundable);
+    SetSums(flow.Total(paid, payers), refundable);
     if (request_.amount == 0 && std::ranges::all_of(left, [](Amount amount) { return amount == 0; }))
       return Declined(Outcome::kAlreadyReversed, *any->read, any->number);
     if (WideAmount(request_.amount) > refundable && (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
@@ -301,16 +299,19 @@ class OrderExpander {
       if (request_.amount != 0 || (*asked)[i] <= left[i]) continue;
       if (payments[i].empty()) return Declined(Outcome::kNotPosted, order_, i);
       const bool by_leg = !request_.amounts.empty();  // otherwise the decline has the order's figures
-      if (by_leg) {
-        derived_.total = CappedAmount(paid[i]);
-        derived_.left = CappedAmount(left[i]);
-      }
+      if (by_leg) SetSums(paid[i], left[i]);
       return Declined(by_leg && left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
                       *payments[i].back().read, payments[i].back().number);
     }
     for (const size_t i : sequence) RefundLeg(payments[i], (*asked)[i]);
     return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
                                                : absl::OkStatus();
+  }
+
+  /// What a decline reports. With a total of 0 it reports no sums, which is better than ones that were cut off.
+  void SetSums(const WideAmount& total, const WideAmount& left) {
+    derived_.total = total.high == 0 && left.high == 0 ? total.low : 0;
+    derived_.left = left.high == 0 ? left.low : ~Amount{0};
   }
 
   /// An order can have more captures than one body can guard. The shards still check each refund against its own capture.

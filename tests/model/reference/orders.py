@@ -118,7 +118,7 @@ class _Expansion:
         if not any(payments.values()):
             return Decline("not_posted")
         flow, paid, left = flows.of_payments(self.world, self.order), flows.paid(self.order), flows.paid(self.order, "refundable")
-        details = {"paid": str(flow.total(paid)), "refundable": str(flow.total(left))} if flow.total(paid) else {}
+        details = {"paid": str(flow.total(paid)), "refundable": str(flow.total(left))} if 0 < flow.total(paid) < 2**128 else {}
         if not any(left.values()) and "amount" not in self.fields:
             return Decline("already_reversed", details)
         if self.fields.get("amount", 0) > flow.total(left) or (left != paid and self.fields.keys().isdisjoint(_OF_THE_WHOLE)):
