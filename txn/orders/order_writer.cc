@@ -196,15 +196,22 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   if (!sources.ok()) co_return sources;
   Transaction payments = state->order.transaction;
   LogTime committed_at = state->order.result.committed_at;
+  std::set<std::string> calendars;
   for (const TransferRead& capture : state->captures) {
+    co_await YieldIfDue(*node_.ports().executor);
+    committed_at = std::max(committed_at, capture.result.committed_at);
+    // Hundreds of captures need the same few calendars.
+    const size_t known = calendars.size();
+    calendars.merge(DatingLedgers(request, capture.transaction));
+    if (calendars.size() == known) continue;
     payments.transfers.insert(payments.transfers.end(), capture.transaction.transfers.begin(),
                               capture.transaction.transfers.end());
-    committed_at = std::max(committed_at, capture.result.committed_at);
   }
   const absl::StatusOr<RefundDating> dating =
       co_await parts_.follow_ups.ReadDating(request, std::move(payments), committed_at, deadline);
   if (!dating.ok()) co_return BeforeSending(dating.status());
   absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
+  for (; !state->captures.empty(); state->captures.pop_back()) co_await YieldIfDue(*node_.ports().executor);
   if (!expansion.ok()) co_return expansion;
   if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
   if (request.ceiling.has_value() && !expansion->decline.any() &&
