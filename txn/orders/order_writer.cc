@@ -211,7 +211,11 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
       co_await parts_.follow_ups.ReadDating(request, std::move(payments), committed_at, deadline);
   if (!dating.ok()) co_return BeforeSending(dating.status());
   absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
-  for (; !state->captures.empty(); state->captures.pop_back()) co_await YieldIfDue(*node_.ports().executor);
+  // Freeing thousands of legs takes milliseconds.
+  while (!state->captures.empty()) {
+    co_await YieldIfDue(*node_.ports().executor);
+    state->captures.pop_back();
+  }
   if (!expansion.ok()) co_return expansion;
   if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
   if (request.ceiling.has_value() && !expansion->decline.any() &&
