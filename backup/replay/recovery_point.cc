@@ -1,6 +1,7 @@
 #include "backup/replay/recovery_point.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <map>
 #include <optional>
@@ -27,6 +28,9 @@ constexpr int64_t kClockSkewMarginUs = 10'000'000;
 // Nearly every transaction is finished sooner. Who takes longer is cut off, which loses no consistency.
 constexpr int64_t kInFlightUs = 10'000'000;
 
+// A shard can stamp an entry this much earlier than another shard stamped its cause (transactions.md rule 9).
+constexpr int64_t kStampSkewUs = 2'000'000;
+
 /// A try of a transaction.
 using TryKey = std::string;
 
@@ -40,8 +44,10 @@ TryKey KeyOf(const CommandView& command) {
   return key;
 }
 
+constexpr std::string_view kRulesPrefix = "rules ";
+
 TryKey KeyOfRules(const CommandView& command) {
-  return absl::StrCat("rules ", command.rules->version, " ", ToAbsl(command.ledger));
+  return absl::StrCat(ToAbsl(kRulesPrefix), command.rules->version, " ", ToAbsl(command.ledger));
 }
 
 constexpr std::string_view kLockPrefix = "period lock ";
@@ -69,7 +75,8 @@ class TailReader {
   TailReader(ObjectStore& store, const BackupListing& listing, const std::vector<Identity>& identities)
       : store_(store), listing_(listing), identities_(identities), tails_(listing.whole.size()) {}
 
-  /// By shard: the entries later than `from_us` up to the first later than `until_us`, and some more on both sides.
+  /// By shard: the entries later than `from_us` up to the first later than `until_us`, and some more on both sides, such as
+  /// their causes.
   absl::StatusOr<std::vector<Tail>> Read(int64_t from_us, int64_t until_us) {
     from_us = std::max<int64_t>(from_us, 0);
     std::vector<Mark> at = listing_.whole;
@@ -98,7 +105,7 @@ class TailReader {
               continue;
             mark = part.from;
             moved = true;
-            needed = needed || part.from.clock_us <= until_us;
+            needed = needed || part.from.clock_us - kStampSkewUs <= until_us;
           }
           if (needed) names.push_back(name);
         }
@@ -257,6 +264,29 @@ int64_t CutUnfounded(std::vector<Tail>* tails, const std::map<TryKey, std::vecto
   return kept_us;
 }
 
+/// The latest time up to `at_us` that does not separate an entry from its cause on another shard. Commits never precede their votes. A copy
+/// of a ledger's rules can precede the original, and older releases could record a period before its last lock.
+int64_t LatestCausalTime(const std::vector<Tail>& tails, int64_t at_us) {
+  std::map<TryKey, int64_t> first_us;
+  std::multimap<int64_t, const Tail::Entry*, std::greater<>> recent;
+  for (const Tail& tail : tails) {
+    for (const Tail::Entry& entry : tail.entries) {
+      for (const TryKey& key : entry.prepared) {
+        if (key.starts_with(kRulesPrefix)) first_us.emplace(key, entry.mark.clock_us);
+      }
+      if (entry.mark.clock_us > at_us - kStampSkewUs) recent.emplace(entry.mark.clock_us, &entry);
+    }
+  }
+  for (const auto& [entry_us, entry] : recent) {
+    for (const auto& [key, needed_us] : entry->committed) {
+      const auto original = first_us.find(key);
+      if ((original == first_us.end() ? needed_us : original->second) > at_us)
+        at_us = std::min(at_us, entry_us - 1);
+    }
+  }
+  return at_us;
+}
+
 Cut CutOf(const BackupListing& listing, const std::vector<Tail>& tails, int64_t at_us) {
   Cut cut;
   cut.at_us = at_us;
@@ -360,8 +390,9 @@ absl::StatusOr<Cut> CutAt(ObjectStore& store, const BackupListing& listing,
   TailReader reader(store, listing, identities);
   const bool sure = at_us <= CompleteThrough(listing);
   absl::StatusOr<std::vector<Tail>> tails =
-      reader.Read(sure ? at_us : std::min(at_us, LastOf(listing)) - kInFlightUs, at_us);
+      reader.Read(sure ? at_us - kStampSkewUs : std::min(at_us, LastOf(listing)) - kInFlightUs, at_us);
   if (!tails.ok()) return tails.status();
+  at_us = LatestCausalTime(*tails, at_us);
   for (Tail& tail : *tails) {
     std::erase_if(tail.entries, [&](const Tail::Entry& entry) { return entry.mark.clock_us > at_us; });
   }

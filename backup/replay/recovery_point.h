@@ -21,7 +21,8 @@ struct Cut {
 };
 
 /// The state at a moment: of each shard all entries with times up to it. That is consistent as it is: what a Finish ends has all its votes, for no
-/// Prepare that it rests on has a later time (transactions.md rule 9).
+/// Prepare that it rests on has a later time (transactions.md rule 9). The time moves back, by at most 2 s, if it divides a change of a
+/// ledger's rules or the close of a period.
 /// Errors: those of the store; kPermissionDenied  written for other keys; kDataLoss  damaged
 ///         kFailedPrecondition  the backup does not go so far, or misses something; the message says until when it is whole
 [[nodiscard]] absl::StatusOr<Cut> CutAt(ObjectStore& store, const BackupListing& listing,

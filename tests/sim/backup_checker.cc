@@ -76,6 +76,8 @@ std::string Restore(const SimCluster& cluster, const backup::FakeCluster& door, 
   const absl::StatusOr<backup::Cut> cut =
       newest ? backup::NewestCut(store, listing, keys) : backup::CutAt(store, listing, keys, at_us);
   if (!cut.ok()) return absl::StrCat("the backup has no cut: ", cut.status().message());
+  if (!newest && (cut->at_us > at_us || cut->at_us < at_us - 2 * kSecondUs))
+    return "the restored time is not within the clock skew before the one that was asked for";
   if (newest) Mark("backup.newest_restored");
   if (!newest) Mark("backup.moment_restored");
   Journals journals;
@@ -87,7 +89,7 @@ std::string Restore(const SimCluster& cluster, const backup::FakeCluster& door, 
     const std::vector<std::string>& whole = door.journals[shard];
     const std::vector<int64_t> times = TimesOf(whole);
     const auto due = static_cast<size_t>(
-        std::upper_bound(times.begin(), times.end(), newest ? until_us : at_us) - times.begin());
+        std::upper_bound(times.begin(), times.end(), newest ? until_us : cut->at_us) - times.begin());
     const bool fits =
         newest ? restored.size() >= due && restored.size() <= whole.size() : restored.size() == due;
     if (!fits || !std::equal(restored.begin(), restored.end(), whole.begin()))

@@ -172,16 +172,20 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
       co_return absl::OkStatus();  // somebody else has ended it, and closed the next
     period.cut = std::max(period.cut, gate.gate_at);
   }
+  std::vector<ShardId> shards;
   if (node_.IsAhead(period.cut)) {
     // Every shard has a gate, so the cut may come from another ledger's shard. The report then waits, rather than move this ledger ahead.
-    std::vector<ShardId> shards = ShardsOfLedger(period.ledger, node_.shards());
+    shards = ShardsOfLedger(period.ledger, node_.shards());
     const absl::StatusOr<SnapshotTime> own =
         co_await ChooseSnapshotTime(node_, period.ledger, shards, std::nullopt, Soon());
     if (!own.ok()) co_return own.status();
     if (!node_.IsAhead(own->at))
       co_return absl::UnavailableError("the time of another shard is ahead of this node's clock");
-    // The entry must be later than every gate, or a restore or a webhook could miss one of them.
-    shards.push_back(ShardOfAccount(kBookOfPeriods, "", node_.shards()));
+  }
+  // The entry must be later than every gate, or a restore or a webhook could miss one of them.
+  const ShardId of_periods = ShardOfAccount(kBookOfPeriods, "", node_.shards());
+  if ((*gates)[of_periods.value].gate_at < period.cut) shards.push_back(of_periods);
+  if (!shards.empty()) {
     const absl::Status raised = co_await CloseShards(node_, std::move(shards), {period.cut, true}, Soon());
     if (!raised.ok()) co_return raised;
   }

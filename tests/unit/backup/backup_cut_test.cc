@@ -126,6 +126,28 @@ TEST_F(CutTest, AClosedPeriodIsKeptIfItsLockIsTheLastEntryOfAnotherShard) {
   EXPECT_EQ(close(Date{2}, 97, 99), (std::vector<uint64_t>{4, 2}));
 }
 
+TEST_F(CutTest, ATimeBetweenACopyOfRulesAndTheirOriginalRestoresNeither) {
+  SetRulesCommand rules{"main", {}};
+  rules.rules.version = 1;
+  const uint32_t giver = ShardOfRules("main", 2).value;
+  cluster_.journals[giver] = {Entry(10), Entry(21, {rules}), Entry(60)};
+  cluster_.journals[1 - giver] = {Entry(10), Entry(20, {rules}), Entry(60)};
+  EXPECT_EQ(Indexes(CutAt(store_, Copy(), keys_, kBeganUs + (20 * kSecondUs))),
+            (std::vector<uint64_t>{1, 1}));
+  EXPECT_EQ(Indexes(CutAt(store_, Copy(), keys_, kBeganUs + (21 * kSecondUs))),
+            (std::vector<uint64_t>{2, 2}));
+}
+
+TEST_F(CutTest, ATimeBetweenAPeriodAndItsLastLockRestoresNeither) {
+  const ClosedPeriod period{"main", kDateMin, Date{1}, LogTime{kBeganUs}, committed_at_, {}};
+  const OpenAccountCommand entry{{std::string(kBookOfPeriods), PeriodId("main", period.through)},
+                                 EntryOf(period)};
+  cluster_.journals[0] = {Entry(10), Entry(95, {entry}), Entry(99)};
+  cluster_.journals[1] = {Entry(10), Entry(96), Entry(99)};
+  EXPECT_EQ(Indexes(CutAt(store_, Copy(), keys_, committed_at_.value - 1)), (std::vector<uint64_t>{1, 1}));
+  EXPECT_EQ(Indexes(CutAt(store_, Copy(), keys_, committed_at_.value)), (std::vector<uint64_t>{2, 2}));
+}
+
 TEST_F(CutTest, AClosedPeriodNeedsTheGatesOfShardsWithoutItsAccounts) {
   const ClosedPeriod period{"main!0000", kDateMin, Date{1}, LogTime{kBeganUs}, committed_at_, {}};
   const OpenAccountCommand entry{{std::string(kBookOfPeriods), PeriodId(period.ledger, period.through)},
