@@ -229,14 +229,15 @@ void Fold::FollowPlan(const Effect& effect, const BodyTransfer& transfer, const 
 
 void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
   const Thresholds& limits = *leg.account.settings.thresholds;
-  if (!limits.LimitSpending() || leg.account.normal_side != Other(leg.side)) return;
+  if (leg.account.normal_side != Other(leg.side)) return;
   const Moved& moved = leg.moved;
+  if (!leg.transfer.payment.empty()) return shard.spending.ChangePendingRefunds(leg.key, moved);
+  if (!limits.LimitSpending()) return;
   if (moved.released > moved.posted)
     shard.spending.Free(leg.key, leg.held_at_us, moved.released - moved.posted);
   // A capture was counted as its hold, but for what it takes beyond that. Refunds neither count nor give room.
   const Amount taken = moved.posted + moved.held;
-  if (taken <= moved.released || leg.transfer.kind == TransferKind::kReverse || !leg.transfer.payment.empty())
-    return;
+  if (taken <= moved.released || leg.transfer.kind == TransferKind::kReverse) return;
   const Spending::Payment payment{
       leg.key, effect.key, effect.digest, taken - moved.released, effect.voted_at_us, leg.transfer.force};
   if (shard.spending.Spend(place_, payment, limits, shard.rules.DaysOf(leg.Ledger())))

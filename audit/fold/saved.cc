@@ -514,6 +514,7 @@ void Spending::Spender::Read(ByteReader& in) {
 
 void Spending::Read(ByteReader& in) {
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) accounts_[in.Bytes()].Read(in);
+  refunds_[kRefundsUnknown] = {};
 }
 
 void LedgerFacts::Write(ByteWriter& out) const {

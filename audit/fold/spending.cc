@@ -32,10 +32,11 @@ void Spending::Settle(const Place& place, std::string_view key, const FoldedAcco
   if (accounts_.Find(key) != nullptr) return;  // other limits keep the sums
   Spender& spender = accounts_[key];
   if (!before.has_value() || !account.normal_side.has_value()) return;
-  // The first windows count from their beginning, and all open holds.
+  // The first windows count from their beginning, and all open holds except pending refunds.
   const bool debits = *account.normal_side == Side::kCredit;
   const Amount posted = debits ? account.totals.debits_posted : account.totals.credits_posted;
-  const Amount pending = debits ? account.totals.debits_pending : account.totals.credits_pending;
+  Amount pending = debits ? account.totals.debits_pending : account.totals.credits_pending;
+  pending -= refunds_.Find(kRefundsUnknown) != nullptr ? pending : std::min(pending, refunds_.Get(key).held);
   for (size_t series : {kDays, kMonths}) {
     const Amount earlier = std::min(posted, series == kDays ? before->day : before->month);
     const Span with_older_holds{0, Around(days, series, place.at_us).until_us};
@@ -105,6 +106,13 @@ void Spending::Free(std::string_view account, int64_t voted_at_us, Amount amount
   for (Series& of : found->series) {
     if (Window* window = of.Find(voted_at_us)) window->spent -= std::min(window->spent, amount);
   }
+}
+
+void Spending::ChangePendingRefunds(std::string_view account, const Moved& moved) {
+  if (moved.held == moved.released) return;
+  Amount& held = refunds_[account].held;
+  held += moved.held - moved.released;
+  if (held == 0) refunds_.Erase(account);
 }
 
 void Spending::Forget(std::string_view account, int64_t oldest_vote_us) {

@@ -23,7 +23,9 @@ namespace paxledger::audit {
 class Spending {
  public:
   Spending(ShardId shard, Findings& findings, TableCache& cache)
-      : findings_(findings), accounts_(cache, TablePrefix(StateTable::kSpending, shard.value)) {}
+      : findings_(findings),
+        accounts_(cache, TablePrefix(StateTable::kSpending, shard.value)),
+        refunds_(cache, TablePrefix(StateTable::kPendingRefunds, shard.value)) {}
 
   /// The account was opened or changed, and has its settings now. `key`: its ledger key.
   void Settle(const Place& place, std::string_view key, const FoldedAccount& account,
@@ -45,6 +47,8 @@ class Spending {
                            const BusinessDays& days);
   /// So much of a hold that was voted on then is given up.
   void Free(std::string_view account, int64_t voted_at_us, Amount amount);
+  /// A pending refund that the account pays was opened or resolved. The account need not have limits yet.
+  void ChangePendingRefunds(std::string_view account, const Moved& moved);
   /// No vote from before `oldest_vote_us` is in doubt.
   void Forget(std::string_view account, int64_t oldest_vote_us);
   /// From a checkpoint that has the accounts in it.
@@ -69,11 +73,21 @@ class Spending {
     void Write(ByteWriter& out) const;
     void Read(ByteReader& in);
   };
+  struct PendingRefunds {
+    Amount held = 0;
+
+    void Write(ByteWriter& out) const { out.U128(held); }
+    void Read(ByteReader& in) { held = in.U128(); }
+  };
+  /// A row with this key says that the audit began from a checkpoint without pending refunds, so any hold may be one.
+  static constexpr std::string_view kRefundsUnknown = "?";
+
   void Judge(const Place& place, const Payment& payment, std::string_view of, std::optional<Amount> limit,
              Amount spent);
 
   Findings& findings_;
   StoredTable<Spender> accounts_;
+  StoredTable<PendingRefunds> refunds_;
 };
 
 }  // namespace paxledger::audit

@@ -111,8 +111,13 @@ absl::StatusOr<SpendingWindows> CountWindows(ShardState& state, const CachedAcco
 Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   Totals totals = account.account.totals;
   if (!IsActive(Feature::kOrderChecks, state.level)) return totals;
-  const bool debits = SpendingSide(account.account) == Side::kDebit;
-  const WideAmount held = state.follow_ups.holds().totals().Of(account.key, SpendingSide(account.account));
+  const Side side = SpendingSide(account.account);
+  const bool debits = side == Side::kDebit;
+  const HeldTotals& holds = state.follow_ups.holds().totals();
+  WideAmount held = holds.Of(account.key, side, HeldTotals::Kind::kPayments);
+  // A pending refund is not spending, and its release frees nothing.
+  if (!IsActive(Feature::kTenants, state.level))
+    held = held + holds.Of(account.key, side, HeldTotals::Kind::kRefunds);
   const WideAmount room = ~Amount{0} - (debits ? totals.debits_posted : totals.credits_posted);
   (debits ? totals.debits_pending : totals.credits_pending) = std::min(held, room).low;
   return totals;

@@ -45,14 +45,15 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   co_return "";
 }
 
-/// What was held when the request for a whole transaction was declined: of its total, or of the declined leg.
-Amount HeldAtDecline(const TransferRead& record) {
+/// What was held when the request for a whole transaction was declined: of its total, or of the declined leg. nullopt: too much to record.
+std::optional<Amount> HeldAtDecline(const TransferRead& record) {
   const Derivation& derived = *record.transaction.derived;
   const auto guard =
       std::ranges::find(derived.guards, record.transaction.transfers[record.result.transfer].of, &Guard::id);
   const bool by_leg = record.result.refusal == Outcome::kAmountExceedsPending &&
                       derived.request.find(R"("transfers":{)") != std::string::npos;
-  return by_leg && guard != derived.guards.end() ? guard->left : derived.left;
+  if (by_leg && guard != derived.guards.end()) return guard->left;
+  return derived.total == 0 && derived.left == ~Amount{0} ? std::nullopt : std::optional(derived.left);
 }
 
 /// What became of a transfer; nullopt: nothing, or that cannot be read.

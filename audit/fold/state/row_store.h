@@ -14,6 +14,7 @@ enum class StateTable : char {
   kChangedSums = 'c',
   kIndexSums = 'i',
   kLedgers = 'l',
+  kPendingRefunds = 'r',
   kSpending = 's'
 };
 

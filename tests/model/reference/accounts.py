@@ -113,9 +113,9 @@ def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
 
 
 def recount_spending(world: World, account: Account) -> None:
-    """A window that is counted from the account's totals may include its paid and pending refunds. An old release also keeps released holds."""
+    """A window that is counted from the account's totals may include its paid refunds. An old release also keeps released holds."""
     side = account.spending_side
     refunds = sum(posting.transfer.amount for posting in account.postings
                   if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side)
-    held = sum(hold.remaining for hold in world.transfers() if (hold.payment or not world.has_orders) and (side, account.key) in hold.sides)
+    held = sum(hold.remaining for hold in world.transfers() if not world.has_orders and (side, account.key) in hold.sides)
     account.spent_margin += refunds + held

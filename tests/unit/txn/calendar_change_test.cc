@@ -156,6 +156,23 @@ TEST_F(DailyLimit, FreesAnOlderHoldOnlyOnTheDayThatCountedIt) {
   SpendTheRest("not-freed", 10);
 }
 
+TEST_F(DailyLimit, DoesNotCountAPendingRefundFromBeforeTheLimit) {
+  ASSERT_EQ(cluster_.Pay(1, "funds", "world", bob_, 20).state, TransactionState::kCommitted);
+  ASSERT_EQ(cluster_.Pay(1, "in", bob_, alice_, 20).state, TransactionState::kCommitted);
+  FollowUpRequest refund;
+  refund.kind = TransferKind::kReverse;
+  refund.of = "in";
+  refund.id = "back";
+  refund.amount = 20;
+  refund.pending = true;
+  ASSERT_TRUE(cluster_.FollowUp(2, refund).ok());
+  ASSERT_EQ(cluster_.ReadTransaction(3, "back")->follow_ups.at(0).value_or(FollowUp{}).remaining, 20U);
+  LimitDayTo100();
+  SpendTheRest("beside-refund", 100);
+  Void("back");
+  EXPECT_EQ(cluster_.Pay(1, "over", alice_, bob_, 1).refusal, Outcome::kSpendingLimitExceeded);
+}
+
 TEST_F(DailyLimit, FreesAnOlderHoldAfterTheCalendarChanged) {
   LimitDayTo100();
   Hold("hotel", 30);

@@ -10,8 +10,9 @@ namespace paxledger {
 
 namespace {
 
-std::string HeldTotalKey(std::string_view account, Side side) {
-  return std::string(1, side == Side::kDebit ? 'd' : 'c').append(account);
+std::string HeldTotalKey(std::string_view account, Side side, HeldTotals::Kind kind) {
+  std::string key = kind == HeldTotals::Kind::kRefunds ? "r" : "";
+  return key.append(1, side == Side::kDebit ? 'd' : 'c').append(account);
 }
 
 }  // namespace
@@ -29,14 +30,15 @@ WideAmount HeldTotals::Stored(const std::string& key) const {
   return total;
 }
 
-WideAmount HeldTotals::Of(std::string_view account, Side side) const {
-  const std::string key = HeldTotalKey(account, side);
+WideAmount HeldTotals::Of(std::string_view account, Side side, Kind kind) const {
+  const std::string key = HeldTotalKey(account, side, kind);
   const auto found = changes_.recent.find(key);
   return found == changes_.recent.end() ? Stored(key) : found->second.now;
 }
 
-void HeldTotals::Apply(StoredKeySet::Change change, std::string_view account, Side side, Amount held) {
-  const auto [row, is_new] = changes_.recent.try_emplace(HeldTotalKey(account, side));
+void HeldTotals::Apply(StoredKeySet::Change change, std::string_view account, Side side, Kind kind,
+                       Amount held) {
+  const auto [row, is_new] = changes_.recent.try_emplace(HeldTotalKey(account, side, kind));
   Total& total = row->second;
   if (is_new) total.now = total.stored = Stored(row->first);
   total.now = change == StoredKeySet::Change::kAdd ? total.now + held : total.now - held;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -17,9 +18,11 @@ class HeldTotals {
   HeldTotals(ShardId shard, Engine& engine)
       : prefix_(StateRowKey(shard, StateRow::kHeldTotal, {})), engine_(engine) {}
 
+  enum class Kind : uint8_t { kPayments, kRefunds };
+
   /// `account` is a ledger key.
-  WideAmount Of(std::string_view account, Side side) const;
-  void Apply(StoredKeySet::Change change, std::string_view account, Side side, Amount held);
+  WideAmount Of(std::string_view account, Side side, Kind kind) const;
+  void Apply(StoredKeySet::Change change, std::string_view account, Side side, Kind kind, Amount held);
 
   /// See RowChanges.
   void BeginRows() { changes_.BeginRows(); }
