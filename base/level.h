@@ -38,6 +38,10 @@ enum class Feature : uint8_t {
   /// Open holds are on disk and cause no decline once overdue, nodes follow what changed instead of reading everything, and the limits are
   /// those of a platform (ADR 0058).
   kTenants = 13,
+  /// The owner of a shard can have several log entries in flight (consensus.md rules 27 to 32).
+  kPipeline = 13,
+  /// A transaction in doubt reserves only its largest shortfall against a balance limit (transactions.md rule 6).
+  kShortfall = 13,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

@@ -1,7 +1,7 @@
 paxledger_library(replication_core
   PLANTED
   core/barrier.cc core/configuration.cc core/envelope.cc core/shard_log.cc core/shard_log_learner.cc core/shard_log_membership.cc
-  core/shard_log_proposer.cc core/slot.cc core/write_state.cc)
+  core/shard_log_pipeline.cc core/shard_log_proposer.cc core/slot.cc core/write_state.cc)
 target_link_libraries(replication_core PUBLIC base_core)
 
 paxledger_library(replication_driver

@@ -50,9 +50,10 @@ class LeftLog {
   /// Null: these disks do not tell, or contradict each other.
   SharedBytes Chosen(LogIndex index) const {
     SharedBytes known;
-    std::optional<size_t> majority;  // only who knows the entry before knows the members
+    std::optional<size_t> majority;  // the members are known up to the end of a chosen window
     for (const Disk& disk : disks_) {
-      if (Next(disk.log.chosen) == index) majority = disk.log.members.majority();
+      if (disk.log.chosen < index && index.value <= disk.log.chosen.value + disk.log.window)
+        majority = disk.log.members.majority();
       SharedBytes value = ChosenOn(disk, index);
       if (value != nullptr && known != nullptr && *value != *known) return nullptr;
       if (value != nullptr) known = std::move(value);

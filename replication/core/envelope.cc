@@ -1,6 +1,8 @@
 #include "replication/core/envelope.h"
 
 #include "base/bytes.h"
+#include "base/level.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {
@@ -38,10 +40,15 @@ uint32_t LevelIn(MachineId machine, std::string_view bytes) {
 
 bool HasAttachment(std::string_view bytes) { return !SplitAttachment(bytes).attachment.empty(); }
 
-uint32_t ReadLevel(ByteReader reader) {
-  if (reader.Varint() == 0) return 1;
-  const auto machine = static_cast<MachineId>(reader.U8());
-  return machine == MachineId::kNoop ? LevelIn(machine, reader.Bytes()) : 1;
+void ReadLevelAndWindow(ByteReader reader, EnvelopeHead* head) {
+  const uint64_t commands = reader.Varint();
+  if (commands == 0 || static_cast<MachineId>(reader.U8()) != MachineId::kNoop) return;
+  head->level = LevelIn(MachineId::kNoop, reader.Bytes());
+  if (commands == 1 || !IsActive(Feature::kPipeline, head->level)) return;
+  if (static_cast<MachineId>(reader.U8()) != MachineId::kNoop) return;
+  ByteReader second(reader.Bytes());
+  const uint8_t window = second.U8();
+  if (second.AtEnd() && window > 1 && window <= limits::kWindowMax) head->window = window;
 }
 
 }  // namespace
@@ -72,14 +79,20 @@ std::string EncodeCommand(MachineId machine, std::string_view bytes) {
 
 std::string EncodeEnvelope(Owner owner, int64_t stamp_us, const std::vector<std::string_view>& commands,
                            const MembershipChange& change, uint32_t level) {
+  return EncodeEnvelope(EnvelopeHead{owner, stamp_us, change, level}, commands);
+}
+
+std::string EncodeEnvelope(const EnvelopeHead& head, const std::vector<std::string_view>& commands) {
   std::string mark;
-  if (level > 1) {
+  size_t count = 0;
+  for (const uint32_t number : {head.level, head.window}) {
+    if (number <= 1) break;
     std::string bytes;
-    ByteWriter(&bytes).Varint(level);
-    mark = EncodeCommand(MachineId::kNoop, bytes);
+    ByteWriter(&bytes).Varint(number);
+    mark += EncodeCommand(MachineId::kNoop, bytes);
+    ++count;
   }
   size_t size = 48;
-  size_t count = mark.empty() ? 0 : 1;
   for (std::string_view command : commands) {
     size += command.size();
     count += HasAttachment(command) ? 2U : 1U;
@@ -88,10 +101,10 @@ std::string EncodeEnvelope(Owner owner, int64_t stamp_us, const std::vector<std:
   out.reserve(size);
   ByteWriter writer(&out);
   writer.U8(kVersion);
-  writer.U16(owner.replica.value);
-  writer.U64(owner.incarnation.value);
-  writer.I64(stamp_us);
-  WriteChange(writer, change);
+  writer.U16(head.owner.replica.value);
+  writer.U64(head.owner.incarnation.value);
+  writer.I64(head.stamp_us);
+  WriteChange(writer, head.change);
   writer.Varint(count);
   writer.Raw(mark);
   for (std::string_view command : commands) writer.Raw(command);
@@ -107,7 +120,7 @@ EnvelopeHead PeekEnvelope(std::string_view value) {
   head.stamp_us = reader.I64();
   head.change = ReadChange(reader);
   if (!reader.ok()) return {};
-  head.level = ReadLevel(reader);
+  ReadLevelAndWindow(reader, &head);
   return head;
 }
 

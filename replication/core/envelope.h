@@ -60,8 +60,11 @@ struct EnvelopeHead {
   int64_t stamp_us = 0;
   MembershipChange change;
   uint32_t level = 1;
+  uint32_t window = 1;  // the owner may use ballot 0 at so many following indexes (consensus.md rule 27)
 };
 EnvelopeHead PeekEnvelope(std::string_view value);
+/// A window above 1 needs the level of Feature::kPipeline.
+std::string EncodeEnvelope(const EnvelopeHead& head, const std::vector<std::string_view>& commands);
 
 /// kInvalidArgument: not an envelope of a known version.
 absl::StatusOr<Envelope> DecodeEnvelope(std::string_view value);

@@ -7,6 +7,7 @@
 namespace paxledger::limits {
 
 inline constexpr size_t kReplicasMax = 7;
+inline constexpr uint32_t kWindowMax = 4;                // entries of a shard in flight; part of the format
 inline constexpr size_t kNodesMax = 128;                 // of a cluster, at one time
 inline constexpr size_t kTrustedDisksKept = 64;          // likewise
 inline constexpr size_t kNodesGoneKept = 128;            // named in the directory

@@ -22,8 +22,9 @@ ShardLog::ShardLog(ShardLogOptions options, Random& random) : options_(std::move
 }
 
 void ShardLog::RestoreChosen(LogIndex chosen, Owner owner, const Digest& digest,
-                             std::optional<Configuration> members) {
+                             std::optional<Configuration> members, uint32_t window) {
   chosen_ = chosen;
+  window_end_ = LogIndex{chosen.value + (Bug("pipeline.restart_forgets_window") ? 1 : window)};
   owner_ = owner;
   chosen_digest_ = digest;
   highest_seen_ = chosen;
@@ -46,6 +47,7 @@ Effects ShardLog::Step(const ShardLogEvent& event, const Moment& moment) {
 }
 
 void ShardLog::On(const event::Tick&, Effects& out) {
+  CompleteLeftovers();
   MaybePropose(out);
   Retransmit(out);
   MaybeFetch(out);
@@ -54,6 +56,7 @@ void ShardLog::On(const event::Tick&, Effects& out) {
 void ShardLog::On(const event::Received& e, Effects& out) {
   const PaxosMessage& m = e.message;
   if (e.from == options_.self) return;
+  NoteRival(m);
   LearnHint(e.from, m);
   Advance(out);
   if (m.index <= chosen_ && !Bug("consensus.chosen_answered_empty")) {
@@ -132,6 +135,7 @@ void ShardLog::On(const event::Proposed& e, Effects& out) {
     if (command.urgency == Urgency::kNow) others_came_us_ = moment_.now_us;
     if (command.urgency != Urgency::kLazy) {
       ++urgent_;
+      if (!batches_.empty()) waited_at_us_ = moment_.now_us;
     } else if (lazy_since_us_ == 0) {
       lazy_since_us_ = moment_.now_us;
     }
@@ -170,6 +174,9 @@ void ShardLog::On(const event::PeerUp& e, Effects& out) {
     SendTo(e.peer, Next(chosen_), it->second, Reason::kAsk, out);
   } else if (chosen_ > LogIndex{0}) {
     SendChosenHint(e.peer, Next(chosen_), out);  // rule 4: whoever knows the outcome tells the others
+  }
+  for (const Batch& batch : batches_) {
+    if (batch.index > Next(chosen_)) SendTo(e.peer, batch.index, SlotAt(batch.index), Reason::kAsk, out);
   }
 }
 
@@ -235,6 +242,7 @@ LogIndex ShardLog::HighestDurable() const {
   if (Bug("consensus.barrier_highest_chosen")) return chosen_;
   // Rule 24: what it may have accepted counts as well.
   const LogIndex least = std::max(chosen_, options_.forgotten.through);
+  if (Bug("pipeline.barrier_stops_at_gap") && !slots_.contains(chosen_.value + 1)) return least;
   for (auto it = slots_.rbegin(); it != slots_.rend(); ++it) {
     if (!it->second.durable().accepted.none()) return std::max(least, LogIndex{it->first});
   }
@@ -345,10 +353,10 @@ void ShardLog::SendTo(ReplicaId to, LogIndex index, Slot& slot, Reason reason, E
   m.chosen_digest = chosen_digest_;
   bool proposing = phase_ == Phase::kProposing && slot.latest().accepted == ballot_ && Next(chosen_) == index;
   Digest wanted;
-  if (proposing && peer.record.accepted != ballot_) {
-    m.proposed = ballot_;
+  if ((proposing || IsProposedAhead(index, slot)) && peer.record.accepted != slot.latest().accepted) {
+    m.proposed = slot.latest().accepted;
     m.proposed_digest = slot.latest().digest;
-    m.by_all = by_all_;
+    m.by_all = proposing && by_all_;
     wanted = m.proposed_digest;
   } else if (reason == Reason::kAnswer && m.mine.promised > m.mine.accepted) {
     // An answer to a Prepare carries the value that the proposer may have to complete.
@@ -380,20 +388,25 @@ void ShardLog::SendChosenHint(ReplicaId to, LogIndex index, Effects& out) const 
   out.send.push_back({to, std::move(m)});
 }
 
-// Only the next index and the highest: what lies between follows from them, and a replica far behind holds many.
+// Only the window and the highest index: what lies between follows from them, and a replica far behind holds many.
 void ShardLog::Retransmit(Effects& out) {
   if (slots_.empty()) return;
-  RetransmitSlot(LogIndex{slots_.begin()->first}, slots_.begin()->second, out);
-  if (slots_.size() > 1) RetransmitSlot(LogIndex{slots_.rbegin()->first}, slots_.rbegin()->second, out);
+  auto at = slots_.begin();
+  for (const uint64_t last = std::max(at->first, window_end_.value); at != slots_.end() && at->first <= last;
+       ++at)
+    RetransmitSlot(LogIndex{at->first}, at->second, out);
+  if (at != slots_.end()) RetransmitSlot(LogIndex{slots_.rbegin()->first}, slots_.rbegin()->second, out);
 }
 
 void ShardLog::RetransmitSlot(LogIndex index, Slot& slot, Effects& out) {
   constexpr uint32_t kDoublingsMax = 4;
   constexpr uint32_t kFreshRepeatsMax = 2;
-  if (!slot.touched() || !slot.settled()) return;
+  // Others' votes have decided it, but no peer has said so, and the value never arrived.
+  const bool lacks_value = slot.decided.has_value() && peer_chosen_ <= chosen_;
+  if ((!slot.touched() && !lacks_value) || !slot.settled()) return;
   bool active = phase_ != Phase::kIdle && index == Next(chosen_);
   // A vote that nobody seems to finish: its outcome may have been lost on the way here.
-  int64_t wait_us = (active ? RetransmitAfter() : 4 * RetransmitAfter())
+  int64_t wait_us = (active || IsProposedAhead(index, slot) ? RetransmitAfter() : 4 * RetransmitAfter())
                     << std::min(slot.unanswered, kDoublingsMax);
   if (moment_.now_us - std::max(slot.sent_at_us, slot.touched_at_us) < wait_us) return;
   ++slot.unanswered;
@@ -431,6 +444,7 @@ void ShardLog::PlanWake(Effects& out) const {
       wake(lazy_since_us_ + limits::kLazyCommandDelayUs);
     }
   }
+  wake(EarliestAhead());
   if (peer_chosen_ > chosen_) {
     wake(std::max(behind_since_us_ + Patience(),
                   fetched_at_us_ == 0 ? 0 : fetched_at_us_ + FetchAgainAfter()));
@@ -446,7 +460,8 @@ void ShardLog::CheckInvariants() const {
     slots_.begin()->second.CheckInvariants();
     slots_.rbegin()->second.CheckInvariants();
   }
-  Check(!batch_.has_value() || batch_->index == Next(chosen_), "a batch belongs to the index in flight");
+  Check(batches_.empty() || batches_.front().index == Next(chosen_),
+        "a batch belongs to the index in flight");
   Check(phase_ == Phase::kIdle || !ballot_.none(), "a proposer has a ballot");
   Check(urgent_ <= queue_.size(), "urgent commands are in the queue");
 }

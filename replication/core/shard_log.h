@@ -46,6 +46,7 @@ struct Moment {
       0;  // median of the replicas' clocks plus limits::kClockSkewMaxUs (transactions.md rule 9)
   int64_t round_trip_us = 1000;  // measured, to a majority
   uint32_t level = 1;            // of what is proposed
+  bool may_pipeline = false;  // the level allows windows, and a majority is far enough away for them to help
 };
 
 namespace event {
@@ -88,6 +89,7 @@ struct Installed {
   Owner owner;  // of the index after it
   Digest digest;
   Configuration members;  // in force after it
+  uint32_t window = 1;    // of its value
 };
 /// A member says that everything up to `chosen` is chosen there, without the digest.
 struct ToldChosen {
@@ -153,9 +155,9 @@ struct Effects {
   int64_t wake_at_us = INT64_MAX;    // send a Tick then
 };
 
-/// The PaxosLog of one shard on one replica: the pure core (consensus.md rules 1-16 and 21, the refusal of 18).
+/// The PaxosLog of one shard on one replica: the pure core (consensus.md rules 1-16, 21 and 27-32, the refusal of 18).
 /// Takes events, returns effects; sees no clock, disk or socket. Indexes run one after another: while one is in flight
-/// commands queue, and become the value of the next.
+/// commands queue, and become the value of the next. Inside a window, the owner proposes them without waiting.
 /// Threads: one owner.
 /// Source:  PaxosStore (VLDB 2017) §3; consensus.md
 class ShardLog {
@@ -166,7 +168,7 @@ class ShardLog {
   /// Before the first step: what the disk holds. `chosen` and its value's owner and digest first, then records above it.
   /// `members`: in force after `chosen`; without it those of index 0.
   void RestoreChosen(LogIndex chosen, Owner owner, const Digest& digest,
-                     std::optional<Configuration> members = std::nullopt);
+                     std::optional<Configuration> members = std::nullopt, uint32_t window = 1);
   void RestoreRecord(LogIndex index, const Record& record, SharedBytes value);
 
   Effects Step(const ShardLogEvent& event, const Moment& moment);
@@ -175,6 +177,8 @@ class ShardLog {
   const Digest& chosen_digest() const { return chosen_digest_; }
   /// Owner of the index after `chosen()`.
   Owner owner() const { return owner_; }
+  /// The last index at which `owner()` may propose before anything more is chosen (rule 28).
+  LogIndex window_end() const { return window_end_; }
   /// Rule 16: an owner outside of the configuration owns nothing.
   bool owns_next() const;
   /// In force for the index after `chosen()`.
@@ -196,7 +200,7 @@ class ShardLog {
   /// False after this replica was told of a record newer than its disk holds (rule 18): it votes and answers no more.
   bool voting() const { return voting_; }
   size_t queued_bytes() const { return queued_bytes_; }
-  bool idle() const { return phase_ == Phase::kIdle && queue_.empty() && !batch_.has_value(); }
+  bool idle() const { return phase_ == Phase::kIdle && queue_.empty() && batches_.empty(); }
   Owner self() const { return {options_.self, options_.incarnation}; }
   /// Everything that the log will do depends on what this writes, its options and its random source.
   void WriteState(StateWriter& out) const;
@@ -214,6 +218,7 @@ class ShardLog {
     SharedBytes value;
     std::vector<PendingCommand> commands;
     int64_t made_us = 0;
+    LogIndex window_end;
   };
 
   void On(const event::Tick&, Effects& out);
@@ -248,6 +253,10 @@ class ShardLog {
   // Proposer
   void MaybePropose(Effects& out);
   bool WantsEntry() const;
+  bool WantsChange() const { return hand_over_.has_value() || change_.has_value(); }
+  bool HasOwnValue() const { return !queue_.empty() || !batches_.empty() || WantsChange(); }
+  Ballot BallotZero() const { return Ballot::Of(0, options_.self); }
+  bool MayUseBallotZero(LogIndex index) const;
   int64_t EarliestWhileBehind() const;
   int64_t EarliestPrepare(const Slot& slot) const;
   void ProposeFast(LogIndex index, Slot& slot, Effects& out);
@@ -262,6 +271,19 @@ class ShardLog {
   SharedBytes MintNoop() const;
   int64_t Stamp() const;
 
+  // Pipeline
+  void NoteRival(const PaxosMessage& message);
+  bool WantsWindow() const;
+  /// When the index after the last batch is due; INT64_MAX: not before something else happens.
+  int64_t EarliestAhead() const;
+  void ProposeAhead(Effects& out);
+  bool IsProposedAhead(LogIndex index, const Slot& slot) const;
+  /// After `chosen_` has moved and its batches are settled. Continues a proposal that was made ahead.
+  void BeginNextIndex();
+  EnvelopeHead HeadAt(LogIndex index, Owner owner, LogIndex window_end) const;
+  EnvelopeHead HeadOfBatch(LogIndex index) const;
+  void CompleteLeftovers();
+
   // Learner
   void LearnHint(ReplicaId from, const PaxosMessage& m);
   void NoteChosenAt(ReplicaId from, LogIndex chosen);
@@ -271,6 +293,7 @@ class ShardLog {
   Owner OwnerAfter(const Slot& slot, const SharedBytes& value) const;
   void BecomeChosen(LogIndex index, SharedBytes value, const Digest& digest, Effects& out);
   void SettleBatch(LogIndex index, const Digest& digest, Effects& out);
+  Batch TakeFirstBatch();
   void Requeue(Batch batch);
 
   // Membership
@@ -308,6 +331,7 @@ class ShardLog {
   LogIndex chosen_;
   Digest chosen_digest_;
   Owner owner_;
+  LogIndex window_end_{1};
   Configuration configuration_;          // in force for the next index
   std::optional<uint64_t> admitted_by_;  // the write that must be durable before a joiner counts (rule 16)
   bool voting_ = true;
@@ -320,7 +344,7 @@ class ShardLog {
   int64_t behind_since_us_ = 0;
   int64_t fetched_at_us_ = 0;
 
-  // What is proposed here.
+  // What is proposed here. Phase and ballot are those of the next index.
   Phase phase_ = Phase::kIdle;
   Ballot ballot_;
   bool by_all_ = false;         // every member promised it (rule 24)
@@ -330,9 +354,11 @@ class ShardLog {
   LeastLately least_commit_us_;
   CommandQueue queue_;
   size_t queued_bytes_ = 0;
-  size_t urgent_ = 0;          // commands in the queue that are not lazy
-  int64_t lazy_since_us_ = 0;  // when the oldest lazy command came; 0: none waits
-  std::optional<Batch> batch_;
+  size_t urgent_ = 0;               // commands in the queue that are not lazy
+  int64_t lazy_since_us_ = 0;       // when the oldest lazy command came; 0: none waits
+  std::vector<Batch> batches_;      // of the next index and those after it
+  int64_t waited_at_us_ = 0;        // when an urgent command last found an entry in flight
+  int64_t contested_until_us_ = 0;  // another replica has prepared, so the window is not extended
   LogIndex complete_through_;
   LogIndex asked_about_;  // the index whose outcome was asked for before a reader's Prepare (rule 11)
   std::optional<Owner> hand_over_;

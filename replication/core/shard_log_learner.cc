@@ -33,6 +33,7 @@ void ShardLog::CountVotes(Slot& slot) {
 
 void ShardLog::Decide(Slot& slot, const Digest& digest) {
   Check(!slot.decided.has_value() || *slot.decided == digest, "one value is chosen per index, for ever");
+  if (!slot.decided.has_value() && !slot.touched()) slot.touched_at_us = moment_.now_us;
   slot.decided = digest;
 }
 
@@ -42,6 +43,8 @@ void ShardLog::Advance(Effects& out) {
     auto it = slots_.find(chosen_.value + 1);
     if (it == slots_.end()) break;
     CountVotes(it->second);  // rule 16: only now, under the configuration in force at this index
+    if (Bug("pipeline.successor_proves_chosen") && batches_.size() > 1 && !it->second.decided.has_value())
+      Decide(it->second, batches_.front().digest);
     if (!it->second.decided.has_value()) break;
     Digest digest = *it->second.decided;
     SharedBytes value = it->second.ValueOf(digest);
@@ -90,23 +93,21 @@ void ShardLog::BecomeChosen(LogIndex index, SharedBytes value, const Digest& dig
   chosen_ = index;
   chosen_digest_ = digest;
   owner_ = OwnerAfter(slot, value);
+  window_end_ = LogIndex{index.value + head.window};
   highest_seen_ = std::max(highest_seen_, index);
   if (members.has_value()) ComeIntoForce(*std::move(members), next_serial_ - 1);
   slots_.erase(index.value);
-  phase_ = Phase::kIdle;
-  ballot_ = Ballot{};
-  not_before_us_ = 0;
   lost_ballots_ = 0;
   out.apply.push_back({index, std::move(value), digest});
   SettleBatch(index, digest, out);
+  BeginNextIndex();
 }
 
 // Rule 12: overtaken, the batch is queued again under the same ids, unless it is what was chosen.
 void ShardLog::SettleBatch(LogIndex index, const Digest& digest, Effects&) {
-  if (!batch_.has_value()) return;
-  Check(batch_->index == index, "a batch belongs to the index in flight");
-  Batch batch = std::move(*batch_);
-  batch_.reset();
+  if (batches_.empty()) return;
+  Batch batch = TakeFirstBatch();
+  Check(batch.index == index, "a batch belongs to the index in flight");
   if (batch.digest == digest) {
     last_commit_us_ = std::max<int64_t>(moment_.now_us - batch.made_us, 0);
     least_commit_us_.Add(last_commit_us_);
@@ -117,6 +118,12 @@ void ShardLog::SettleBatch(LogIndex index, const Digest& digest, Effects&) {
   Mark("shard_log.batch_requeued");
   if (Bug("consensus.batch_lost_when_overtaken")) return;
   Requeue(std::move(batch));
+}
+
+ShardLog::Batch ShardLog::TakeFirstBatch() {
+  Batch batch = std::move(batches_.front());
+  batches_.erase(batches_.begin());
+  return batch;
 }
 
 void ShardLog::Requeue(Batch batch) {

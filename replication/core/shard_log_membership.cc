@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/mark.h"
+#include "base/planted.h"
 #include "replication/core/shard_log.h"
 
 namespace paxledger {
@@ -39,16 +40,15 @@ void ShardLog::On(const event::Installed& e, Effects& out) {
   chosen_ = e.index;
   chosen_digest_ = e.digest;
   owner_ = e.owner;
+  window_end_ = LogIndex{e.index.value + (Bug("pipeline.snapshot_forgets_window") ? 1 : e.window)};
   configuration_ = e.members;
   admitted_by_
       .reset();  // durable up to `index`, and so up to the entry that admitted this replica, if one did
   highest_seen_ = std::max(highest_seen_, e.index);
   slots_.erase(slots_.begin(), slots_.upper_bound(e.index.value));
-  phase_ = Phase::kIdle;
-  ballot_ = Ballot{};
-  not_before_us_ = 0;
   fetched_at_us_ = 0;
-  if (batch_.has_value()) Requeue(*std::exchange(batch_, std::nullopt));
+  while (!batches_.empty() && batches_.front().index <= chosen_) Requeue(TakeFirstBatch());
+  BeginNextIndex();
   hand_over_.reset();
   change_.reset();
   ForgetForgotten();

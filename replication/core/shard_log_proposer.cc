@@ -17,22 +17,24 @@ constexpr size_t kEnvelopeHeadBytes = 64;  // at most, before the commands
 
 bool ShardLog::WantsEntry() const {
   bool lazy_due = lazy_since_us_ != 0 && moment_.now_us >= lazy_since_us_ + limits::kLazyCommandDelayUs;
-  return urgent_ > 0 || lazy_due || batch_.has_value() || complete_through_ > chosen_ ||
-         hand_over_.has_value() || change_.has_value();
+  return urgent_ > 0 || lazy_due || !batches_.empty() || complete_through_ > chosen_ || WantsChange();
+}
+
+// Rules 1 and 2: only this incarnation, and only where its own record is untouched.
+bool ShardLog::MayUseBallotZero(LogIndex index) const {
+  if (!owns_next() || peer_chosen_ > chosen_ || HeldBack(index)) return false;
+  const auto slot = slots_.find(index.value);
+  return slot == slots_.end() || slot->second.HighestPromise().none();
 }
 
 void ShardLog::MaybePropose(Effects& out) {
-  // Rule 21: nobody proposes at i+1 without the value chosen at i.
-  if (!may_vote() || phase_ != Phase::kIdle || !WantsEntry() || moment_.now_us < EarliestWhileBehind())
-    return;
+  if (phase_ != Phase::kIdle) return ProposeAhead(out);
+  if (!may_vote() || !WantsEntry() || moment_.now_us < EarliestWhileBehind()) return;
   LogIndex index = Next(chosen_);
   Slot& slot = SlotAt(index);
-  bool has_own_value = !queue_.empty() || hand_over_.has_value() || change_.has_value() || batch_.has_value();
-  // Rule 1 and 2: only this incarnation, and only where its own record is untouched.
-  if (has_own_value && owns_next() && peer_chosen_ <= chosen_ && !slot.touched() && !HeldBack(index) &&
-      slot.HighestPromise().none()) {
+  if (HasOwnValue() && MayUseBallotZero(index)) {
     ProposeFast(index, slot, out);
-    return;
+    return ProposeAhead(out);
   }
   if (moment_.now_us < EarliestPrepare(slot)) return;
   StartPrepare(index, slot, out);
@@ -52,7 +54,7 @@ int64_t ShardLog::EarliestPrepare(const Slot& slot) const {
 
 void ShardLog::ProposeFast(LogIndex index, Slot& slot, Effects& out) {
   const Batch& batch = MintBatch(index);
-  ballot_ = Ballot::Of(0, options_.self);
+  ballot_ = BallotZero();
   by_all_ = false;
   phase_ = Phase::kProposing;
   slot.Accept(ballot_, batch.digest, batch.value);
@@ -119,7 +121,7 @@ void ShardLog::ProposeUnderPromise(LogIndex index, Slot& slot, Effects& out) {
     digest = best.digest;
     value = slot.ValueOf(digest);
     if (value == nullptr) return;  // asked for again by Retransmit
-  } else if (batch_.has_value() || !queue_.empty() || hand_over_.has_value() || change_.has_value()) {
+  } else if (HasOwnValue()) {
     const Batch& batch = MintBatch(index);
     digest = batch.digest;
     value = batch.value;
@@ -159,15 +161,13 @@ size_t ShardLog::BulkBytesMax(size_t other_bytes) const {
   const size_t least = alone ? limits::kAppliedBytesPerTurn : std::max(kBytesBesidePayments, 2 * other_bytes);
   const int64_t commit_us = last_commit_us_ > kSlowUs ? last_commit_us_ : least_commit_us_.value();
   const auto idle_us = static_cast<size_t>(std::max<int64_t>(commit_us - (alone ? 0 : kFastCommitUs), 0));
-  return std::min(least + limits::kEntryBytesMax * idle_us / kFullEntryUs, limits::kEntryBytesMax);
+  const size_t entries = batches_.empty() ? 1 : limits::kWindowMax;  // that share this time
+  return std::min(least + limits::kEntryBytesMax * idle_us / kFullEntryUs / entries, limits::kEntryBytesMax);
 }
 
 // One value of ours per index: a second ballot at the same index repeats it.
 const ShardLog::Batch& ShardLog::MintBatch(LogIndex index) {
-  if (batch_.has_value()) {
-    Check(batch_->index == index, "a batch belongs to the index in flight");
-    return *batch_;
-  }
+  if (!batches_.empty() && batches_.front().index == index) return batches_.front();
   Batch batch;
   batch.index = index;
   batch.made_us = moment_.now_us;
@@ -191,21 +191,18 @@ const ShardLog::Batch& ShardLog::MintBatch(LogIndex index) {
     queue_.pop_front();
   }
   lazy_since_us_ = queue_.size() > urgent_ ? moment_.now_us : 0;
-  MembershipChange change = change_.has_value() ? change_->change : MembershipChange{};
-  Owner next = hand_over_.value_or(self());
-  // Rule 16: an owner outside of the new set owns nothing, so who leaves names another.
-  if (change.remove == next.replica) next = change_->next;
-  batch.value =
-      std::make_shared<const std::string>(EncodeEnvelope(next, Stamp(), commands, change, moment_.level));
+  batch.value = std::make_shared<const std::string>(EncodeEnvelope(HeadOfBatch(index), commands));
   batch.digest = Sha256(*batch.value);
-  batch_ = std::move(batch);
-  return *batch_;
+  batch.window_end = LogIndex{index.value + PeekEnvelope(*batch.value).window};
+  return batches_.emplace_back(std::move(batch));
 }
 
 // Rule 5: a no-op keeps the owner of the index before, so that a read never steals locality.
 SharedBytes ShardLog::MintNoop() const {
   Owner owner = Bug("consensus.noop_takes_ownership") ? self() : owner_;
-  return std::make_shared<const std::string>(EncodeEnvelope(owner, Stamp(), {}, {}, moment_.level));
+  const EnvelopeHead head =
+      HeadAt(Next(chosen_), owner, Bug("pipeline.noop_drops_window") ? chosen_ : window_end_);
+  return std::make_shared<const std::string>(EncodeEnvelope(head, {}));
 }
 
 // transactions.md rule 9.

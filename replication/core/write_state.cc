@@ -93,12 +93,15 @@ void ShardLog::WriteState(StateWriter& out) const {
   queue_.ForEach([&](const PendingCommand& command) { WriteCommand(command, out); });
   out.Number(lazy_since_us_ != 0 ? 1 : 0);
   out.Time(lazy_since_us_);
-  out.Number(batch_.has_value() ? 1 : 0);
-  if (batch_.has_value()) {
-    out.Number(batch_->index.value);
-    out.Value(batch_->digest);
-    for (const PendingCommand& command : batch_->commands) WriteCommand(command, out);
+  out.Number(batches_.size());
+  for (const Batch& batch : batches_) {
+    out.Number(batch.index.value);
+    out.Value(batch.digest);
+    for (const PendingCommand& command : batch.commands) WriteCommand(command, out);
   }
+  out.Number(window_end_.value);
+  out.Time(waited_at_us_);
+  out.Time(contested_until_us_);
   out.Number(complete_through_.value);
   out.Number(asked_about_.value);
   WriteOwner(hand_over_.value_or(Owner{}), out);

@@ -273,7 +273,9 @@ void LogStore::RecoverTail(ShardId shard, const Known& known, RecoveredLog* log)
     absl::StatusOr<SharedBytes> value = ReadValue(shard, at);
     if (value.ok()) {
       log->chosen = at;
-      log->owner = PeekEnvelope(**value).owner;
+      const EnvelopeHead head = PeekEnvelope(**value);
+      log->owner = head.owner;
+      log->window = head.window;
       log->digest = Sha256(**value);
       return;
     }
@@ -289,6 +291,7 @@ void LogStore::AddRow(LogIndex index, DecodedRow row, RecoveredLog* log) const {
     EnvelopeHead head = PeekEnvelope(*row.value);
     log->chosen = index;
     log->owner = head.owner;
+    log->window = head.window;
     if (std::optional<Configuration> members = Changed(log->members, head.change, index))
       log->members = *members;
     log->digest = Sha256(*row.value);

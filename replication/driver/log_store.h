@@ -24,6 +24,7 @@ struct RecoveredLog {
   };
   LogIndex chosen;
   Owner owner;             // after `chosen`
+  uint32_t window = 1;     // likewise
   Digest digest;           // of the value at `chosen`
   Configuration members;   // in force after `chosen`
   std::vector<Row> above;  // records above `chosen`, in order

@@ -89,7 +89,7 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
   // The owner of the last entry of a backup was a node of another cluster, whoever has its number here.
   if (log->chosen == first.since && first.since != LogIndex{})
     log->owner = Bug("restore.owner_kept") ? Owner{log->owner.replica, lineage.incarnation} : Owner{};
-  shard.log->RestoreChosen(log->chosen, log->owner, log->digest, std::move(log->members));
+  shard.log->RestoreChosen(log->chosen, log->owner, log->digest, std::move(log->members), log->window);
   shard.NoteStored(log->chosen);
   shard.members_since = shard.log->configuration().since;
   router.owners().SetMembers(shard.id, shard.log->configuration().members);

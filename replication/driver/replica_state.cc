@@ -14,6 +14,8 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kCommitStartUs = 5'000;
+// On shorter links, more entries cost more processor time than they save in waiting.
+constexpr int64_t kPipelineDistanceUs = 5'000;
 constexpr int64_t kBackloggedTickUs = 100'000;
 constexpr int64_t kFrozenTickUs = 10'000;
 constexpr int64_t kCatchUpTickUs = 50'000;
@@ -83,7 +85,11 @@ Moment Replica::State::Now(const ShardReplica& shard) const {
   if (!ClockIsUsable()) moment.wall_us = 0;
   moment.level = lineage.levels.min;
   if (Bug("level.raised_by_clock") && moment.now_us > 5'000'000) moment.level = lineage.levels.max;
-  moment.round_trip_us = std::max(commit_us, router.MajorityRoundTrip(shard.log->configuration()));
+  const Configuration& members = shard.log->configuration();
+  const int64_t round_trip_us = router.MajorityRoundTrip(members);
+  moment.round_trip_us = std::max(commit_us, round_trip_us);
+  moment.may_pipeline = IsActive(Feature::kPipeline, moment.level) && round_trip_us > kPipelineDistanceUs &&
+                        router.QuorumDistance(members) > uint64_t{kPipelineDistanceUs};
   return moment;
 }
 
@@ -104,6 +110,7 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
     if (write.value != nullptr) writes.rows().Need(PeekEnvelope(*write.value).level);
     rows_written_.push_back({shard.id, shard.life, event::Persisted{write.index, write.serial}});
     if (write.record.accepted.replica() == options.self && shard.proposed_at_us == 0) {
+      shard.timed_index = write.index;
       shard.proposed_at_us = ports.clock->MonotonicMicros();
     }
   }
@@ -141,8 +148,10 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
 // on, and what was chosen meanwhile is fetched.
 void Replica::State::Handle(ReplicaId from, PaxosMessage& message) {
   if (!ready_ || disk.backlogged() || !shards.Has(message.shard)) return;
-  router.owners().NoteChosenAt(message.shard, from, message.chosen);
   ShardReplica& shard = shards[message.shard];
+  // A peer that keeps up still reports an index that is a window old.
+  const uint64_t ahead = shard.hosted() ? shard.log->window_end().value - Next(shard.log->chosen()).value : 0;
+  router.owners().NoteChosenAt(message.shard, from, LogIndex{message.chosen.value + ahead});
   Step(shard, event::Received{from, std::move(message)});
 }
 
@@ -377,7 +386,7 @@ void Replica::State::ApplyWaiting(ShardReplica& shard, size_t* bytes) {
 
 void Replica::State::Apply(ShardReplica& shard, const ChosenEntry& entry) {
   size_t commands = shard.Apply(entry, writes);
-  if (shard.proposed_at_us != 0) {
+  if (shard.proposed_at_us != 0 && entry.index >= shard.timed_index) {
     int64_t took_us = ports.clock->MonotonicMicros() - shard.proposed_at_us;
     shard.proposed_at_us = 0;
     commit_us += (std::min<int64_t>(took_us, 1'000'000) - commit_us) / 8;

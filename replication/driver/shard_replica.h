@@ -118,7 +118,8 @@ class ShardReplica {
 
   std::map<ReadTicket, WaitingRead> reads;
   LogIndex members_since;           // of the configuration that others were told of
-  int64_t proposed_at_us = 0;       // when the value in flight was proposed here; 0: none
+  LogIndex timed_index;             // of one value in flight...
+  int64_t proposed_at_us = 0;       // ...and when it was proposed here; 0: none
   int64_t wake_at_us = INT64_MAX;   // of the log and the barrier
   int64_t learn_at_us = INT64_MAX;  // when a learner asks for more...
   uint32_t learn_turn = 0;          // ...and whom

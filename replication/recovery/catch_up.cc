@@ -71,7 +71,7 @@ bool CatchUp::NobodyHasNext(const ShardReplica& shard) const {
 
 void CatchUp::NoteLevel(ShardReplica& shard) {
   // What is known may be a proposal that is under way.
-  if (Next(shard.log->chosen()) < KnownChosen(shard)) return;
+  if (shard.log->window_end() < KnownChosen(shard)) return;
   Way& way = WayOf(shard);
   way.fetched_bytes = 0;
   way.installs = 0;

@@ -299,7 +299,7 @@ void CatchUp::OnInstalled(ShardReplica& shard, const InstalledSnapshot& at) {
   if (at.index > shard.log->chosen()) {
     shard.JumpTo(at.index);
     EnvelopeHead head = PeekEnvelope(*at.value);
-    turn_.Step(shard, event::Installed{at.index, head.owner, Sha256(*at.value), at.members});
+    turn_.Step(shard, event::Installed{at.index, head.owner, Sha256(*at.value), at.members, head.window});
   }
   for (const event::Persisted& persisted : held_back) turn_.Step(shard, persisted);
   if (shard.gap.has_value() && shard.gap->through >= shard.gap->last) shard.gap.reset();

@@ -16,6 +16,7 @@ namespace {
 
 void TryValue(std::string_view bytes) {
   const EnvelopeHead head = PeekEnvelope(bytes);
+  Check(PeekEnvelope(EncodeEnvelope(head, {})).window == head.window, "a window can be copied");
   absl::StatusOr<Envelope> entry = DecodeEnvelope(bytes);
   if (!entry.ok()) return;
   Check(head.owner == entry->owner && head.stamp_us == entry->stamp_us && head.change == entry->change,

@@ -23,9 +23,10 @@
 namespace paxledger::sim {
 
 const char kCoreUsage[] =
-    "ledger-sim --core [--steps N] [--seed N] [--replicas 3|5] [--founders N]  members change where it is "
+    "ledger-sim --core [--steps N] [--seed N] [--replicas 3|5] [--pipeline 1] [--founders N]  members change "
+    "where it is "
     "given\n"
-    "ledger-sim --core-world N [--replicas 3|5] [--founders N]\n"
+    "ledger-sim --core-world N [--replicas 3|5] [--pipeline 1] [--founders N]\n"
     "ledger-sim --explore consensus [--depth N] [--start 0..2] [--replicas N] [--proposers N] [--crashes N]\n"
     "           [--reads N] [--hand-overs N] [--rounds N] [--indexes N] [--states-max N]\n"
     "ledger-sim --duel-rounds [--indexes N] [--seed N] [--round-trip-us N]\n"
@@ -76,17 +77,19 @@ int Print(const CoreRunReport& report, const CoreRunOptions& options, double too
                report.failed_world, report.failed_step, report.failure, report.failed_world,
                options.replicas);
   if (options.founders > 0) absl::PrintF(" --founders %d", options.founders);
+  if (options.pipeline) absl::PrintF(" --pipeline 1");
   absl::PrintF("\n");
   return 1;
 }
 
 int Core(int argc, char** argv) {
   Numbers numbers;
-  if (!numbers.Parse(argc, argv,
-                     {{"--steps", 10'000'000}, {"--seed", 1}, {"--replicas", 3}, {"--founders", 0}}))
+  if (!numbers.Parse(
+          argc, argv,
+          {{"--steps", 10'000'000}, {"--seed", 1}, {"--replicas", 3}, {"--founders", 0}, {"--pipeline", 0}}))
     return WrongUsage();
   CoreRunOptions options{numbers.small("--replicas"), numbers.small("--founders"), numbers["--seed"],
-                         numbers["--steps"]};
+                         numbers["--steps"], numbers["--pipeline"] != 0};
   if (options.founders > options.replicas) return WrongUsage();
   auto began = std::chrono::steady_clock::now();
   Marks marks(1);
@@ -228,9 +231,11 @@ int DuelRounds(int argc, char** argv) {
 
 int CoreWorldAgain(int argc, char** argv) {
   Numbers numbers;
-  if (!numbers.Parse(argc, argv, {{"--core-world", 0}, {"--replicas", 3}, {"--founders", 0}}))
+  if (!numbers.Parse(argc, argv,
+                     {{"--core-world", 0}, {"--replicas", 3}, {"--founders", 0}, {"--pipeline", 0}}))
     return WrongUsage();
   CoreRunOptions options{numbers.small("--replicas"), numbers.small("--founders")};
+  options.pipeline = numbers["--pipeline"] != 0;
   auto began = std::chrono::steady_clock::now();
   CoreRunReport report = ReplayCoreWorld(options, numbers["--core-world"]);
   return Print(report, options, Seconds(began));

@@ -41,6 +41,7 @@ class Episode {
     orphan_ = random_.Chance(1, 3) ? static_cast<uint32_t>(random_.Below(500)) : 0;
     wipe_ = random_.Chance(1, 5) ? 3 : 0;
     jump_ = random_.Chance(1, 5) ? static_cast<uint32_t>(random_.Below(20)) : 0;
+    if (options.pipeline) DrawPipeline();
     if (options.founders == 0) return;
     change_ = 5 + static_cast<uint32_t>(random_.Below(60));
     emptied_ = true;  // with a disk lost besides, those who are left may be no majority
@@ -64,6 +65,17 @@ class Episode {
     }
   }
 
+  /// Windows stay open only while most commands go to the owner. Some replicas never hear of the new level.
+  void DrawPipeline() {
+    for (uint32_t r = 1; r <= world_.replicas(); ++r) {
+      if (random_.Chance(5, 6)) world_.AllowWindows(r);
+    }
+    to_owner_ = 70 + static_cast<uint32_t>(random_.Below(30));
+    install_ = random_.Chance(1, 2) ? 10 : 0;
+    orphan_ /= 8;
+    crash_after_early_ /= 4;
+  }
+
   void ChaosStep() {
     world_.Advance(random_.Between(0, 150));
     uint64_t roll = random_.Below(1000);
@@ -85,6 +97,10 @@ class Episode {
       uint32_t to = AnyReplica();
       Say(absl::StrCat("hand-over ", from, " ", to));
       world_.HandOver(from, to);
+    } else if (takes(install_)) {
+      const uint32_t replica = AnyReplica();
+      Say(absl::StrCat("install at ", replica));
+      world_.Install(replica, AnyReplica());
     } else if (takes(wipe_)) {
       EmptySomeDisk();
     } else if (takes(change_)) {
@@ -105,6 +121,8 @@ class Episode {
 
   void ProposeSomething() {
     uint32_t proposer = one_proposer_ != 0 && random_.Chance(9, 10) ? one_proposer_ : AnyReplica();
+    if (to_owner_ != 0 && random_.Chance(to_owner_, 100) && world_.up(proposer))
+      proposer = std::max<uint32_t>(world_.log(proposer).owner().replica.value, 1);
     size_t flights = world_.flights().size();
     size_t writes = world_.writes_waiting(proposer);
     ++commands_;
@@ -364,6 +382,8 @@ class Episode {
   uint32_t drop_, duplicate_, crash_, crash_after_early_, propose_, read_, hand_over_, sync_;
   uint32_t orphan_, wipe_, jump_;
   uint32_t change_ = 0;
+  uint32_t install_ = 0;
+  uint32_t to_owner_ = 0;  // of 100 commands
   bool in_order_;
   uint32_t one_proposer_;
   uint64_t step_ = 0;

@@ -10,6 +10,7 @@ struct CoreRunOptions {
   uint32_t founders = 0;  // who are members at first; then members change all the time. 0: all, and for ever
   uint64_t seed = 1;
   uint64_t steps = 300'000;
+  bool pipeline = false;  // with windows and snapshots
 };
 
 struct CoreRunReport {

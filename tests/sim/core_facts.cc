@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "absl/strings/str_cat.h"
 
@@ -30,7 +31,7 @@ std::string CoreFacts::Note(ReplicaId replica, const CoreOutput& output) {
 }
 
 CoreFacts::BallotFact& CoreFacts::FactOf(const BallotValue& said) {
-  // Nobody speaks of an index before the one before it is chosen, so the members there are known.
+  // Nobody speaks of an index beyond the last chosen window, so the members there are known.
   if (facts_.size() <= said.index.value)
     facts_.resize(said.index.value + 1, IndexFacts{BitsOf(members_), {}, {}});
   std::vector<BallotFact>& ballots = facts_[said.index.value].ballots;
@@ -46,18 +47,26 @@ std::string CoreFacts::NoteProposal(const BallotValue& proposal) {
     return absl::StrCat("two values were proposed at index ", proposal.index.value, " and ballot ",
                         BallotName(proposal.ballot));
   }
-  if (proposal.index.value > 1 && !facts_[proposal.index.value - 1].chosen.has_value()) {
+  if (proposal.index > window_end_) {
     return absl::StrCat("a value was proposed at index ", proposal.index.value,
-                        " before the index before it was chosen");
+                        " before the index before it was chosen, and outside of a window");
   }
+  const std::vector<BallotFact>& ballots = facts_[proposal.index.value].ballots;
+  if (ballots.size() > 1 && ballots[1].ballot.round() == 0)
+    return absl::StrCat("two values were proposed at index ", proposal.index.value, " in round 0");
   return CheckNoop(proposal);
 }
 
 std::string CoreFacts::CheckNoop(const BallotValue& proposal) const {
   if (proposal.value == nullptr) return {};
   absl::StatusOr<Envelope> envelope = DecodeEnvelope(*proposal.value);
-  bool noop = envelope.ok() && envelope->commands.empty() && envelope->change.none();
+  const auto is_noop = [](const Command& command) { return command.machine == MachineId::kNoop; };
+  bool noop = envelope.ok() && std::ranges::all_of(envelope->commands, is_noop) && envelope->change.none();
   if (!noop || std::ranges::count(heirs_, envelope->owner) > 0) return {};
+  // Empty entries also fill a window (rule 31): its owner's at ballot 0, and those of others without an incarnation.
+  const BallotFact& lowest = facts_[proposal.index.value].ballots.front();
+  if (lowest.ballot == Ballot::Of(0, envelope->owner.replica) && lowest.digest == proposal.digest) return {};
+  if (envelope->owner.replica != ReplicaId{} && envelope->owner.incarnation == Incarnation{}) return {};
   const std::optional<ChosenFact>& before = facts_[proposal.index.value - 1].chosen;
   Owner owner = before.has_value() && before->value != nullptr ? PeekEnvelope(*before->value).owner : Owner{};
   if (envelope->owner == owner) return {};
@@ -68,18 +77,43 @@ std::string CoreFacts::CheckNoop(const BallotValue& proposal) const {
 std::string CoreFacts::NoteVote(ReplicaId replica, const BallotValue& vote) {
   BallotFact& fact = FactOf(vote);
   fact.voters |= 1U << replica.value;
-  uint32_t members = facts_[vote.index.value].members;
-  if (std::popcount(fact.voters & members) <= std::popcount(members) / 2) return {};
-  std::optional<ChosenFact>& chosen = facts_[vote.index.value].chosen;
-  if (!chosen.has_value()) {
-    chosen = ChosenFact{vote.index, fact.ballot, fact.digest, vote.value};
-    highest_chosen_ = std::max(highest_chosen_, vote.index);
-    MembershipChange change = vote.value != nullptr ? PeekEnvelope(*vote.value).change : MembershipChange{};
-    members_ = Changed(members_, change, vote.index).value_or(members_);
-  } else if (chosen->digest != fact.digest) {
-    return absl::StrCat("two values are chosen at index ", vote.index.value, ": at ", BallotName(chosen->at),
-                        " and ", BallotName(fact.ballot));
+  fact.value = vote.value;
+  std::string wrong;
+  // A majority ahead counts once the indexes before it are chosen.
+  for (LogIndex index = vote.index;
+       wrong.empty() && index <= Next(highest_chosen_) && index.value < facts_.size(); index = Next(index))
+    wrong = CountVotes(index);
+  return wrong;
+}
+
+std::string CoreFacts::CountVotes(LogIndex index) {
+  const IndexFacts& at = facts_[index.value];
+  for (const BallotFact& fact : at.ballots) {
+    if (std::popcount(fact.voters & at.members) <= std::popcount(at.members) / 2) continue;
+    if (!at.chosen.has_value()) {
+      if (std::string wrong = Choose(index, fact); !wrong.empty()) return wrong;
+    } else if (at.chosen->digest != fact.digest) {
+      return absl::StrCat("two values are chosen at index ", index.value, ": at ", BallotName(at.chosen->at),
+                          " and ", BallotName(fact.ballot));
+    }
   }
+  return {};
+}
+
+std::string CoreFacts::Choose(LogIndex index, const BallotFact& fact) {
+  facts_[index.value].chosen = ChosenFact{index, fact.ballot, fact.digest, fact.value};
+  highest_chosen_ = index;
+  const EnvelopeHead head = fact.value != nullptr ? PeekEnvelope(*fact.value) : EnvelopeHead{};
+  members_ = Changed(members_, head.change, index).value_or(members_);
+  const LogIndex end_before = std::exchange(window_end_, LogIndex{index.value + head.window});
+  if (window_end_ < end_before) return absl::StrCat("the window shrinks at index ", index.value);
+  if (end_before == index) {
+    owner_ = head.owner;
+    return {};
+  }
+  if (!head.change.none()) return absl::StrCat("members change inside a window, at index ", index.value);
+  if (head.owner != owner_ && head.owner.incarnation != Incarnation{})
+    return absl::StrCat("another process becomes the owner inside a window, at index ", index.value);
   return {};
 }
 

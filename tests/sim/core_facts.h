@@ -18,7 +18,8 @@ struct ChosenFact {
 };
 
 /// What happened in a shard for ever, whoever crashed since: proposals, durable votes, and so what is chosen. Checks:
-///   - one value is proposed per (index, ballot), and none before the index before it is chosen (consensus.md rules 1, 8, 21)
+///   - one value is proposed per (index, ballot), and none beyond the last chosen window (consensus.md rules 1, 8, 21, 28)
+///   - one replica uses ballot 0 at an index; a window never shrinks, and has no new owner or member inside it (rules 27, 29, 31)
 ///   - one value is chosen per index, counted from durable votes alone, and only chosen values are applied (rules 3, 5, 7);
 ///     the votes of those count who are members at the index (rule 16)
 ///   - a no-op names the owner that was, unless it hands over (rules 5, 14)
@@ -45,6 +46,7 @@ class CoreFacts {
     Ballot ballot;
     Digest digest;
     uint32_t voters = 0;  // a bit for each replica with a durable vote
+    SharedBytes value{};  // of the last vote
   };
   struct IndexFacts {
     uint32_t members = 0;             // likewise
@@ -55,6 +57,8 @@ class CoreFacts {
   std::string NoteProposal(const BallotValue& proposal);
   std::string CheckNoop(const BallotValue& proposal) const;
   std::string NoteVote(ReplicaId replica, const BallotValue& vote);
+  std::string CountVotes(LogIndex index);
+  std::string Choose(LogIndex index, const BallotFact& fact);
   std::string CheckApplied(const ChosenEntry& entry) const;
 
   static uint32_t BitsOf(const Configuration& members);
@@ -63,6 +67,8 @@ class CoreFacts {
   std::vector<IndexFacts> facts_;  // by index
   std::vector<Owner> heirs_;
   LogIndex highest_chosen_;
+  Owner owner_;  // who opened the window
+  LogIndex window_end_{1};
 };
 
 }  // namespace paxledger::sim

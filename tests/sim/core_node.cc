@@ -73,8 +73,8 @@ void CoreNode::Restore() {
     for (auto row = disk_.begin(); row != std::next(at); ++row) {
       if (row->second.members.has_value()) members = row->second.members;
     }
-    log_->RestoreChosen(LogIndex{chosen}, PeekEnvelope(*at->second.value).owner, Sha256(*at->second.value),
-                        members);
+    const EnvelopeHead head = PeekEnvelope(*at->second.value);
+    log_->RestoreChosen(LogIndex{chosen}, head.owner, Sha256(*at->second.value), members, head.window);
   }
   for (auto at = disk_.upper_bound(chosen); at != disk_.end(); ++at) {
     log_->RestoreRecord(LogIndex{at->first}, at->second.record, at->second.value);
@@ -242,6 +242,22 @@ void CoreNode::Tick(const Moment& now, CoreOutput& out) {
 void CoreNode::Learn(ReplicaId from, CoreOutput& out) const {
   LogIndex first = Next(log_->chosen());
   out.sends.emplace_back(from, FetchRequest{ShardId{}, first, LogIndex{first.value + kLearnedAtOnce}});
+}
+
+void CoreNode::Install(const CoreNode& source, const Moment& now, CoreOutput& out) {
+  while (!waiting_.empty()) Sync(waiting_.size(), now, out);
+  CoreOutput copied;
+  source.Answer(self_, FetchRequest{ShardId{}, Next(log_->chosen()), source.log().chosen()}, copied);
+  if (copied.sends.empty()) return;
+  const std::vector<ChosenValue>& entries = std::get<FetchAnswer>(copied.sends.front().second).entries;
+  const auto& [index, value] = entries.back();
+  if (index != source.log().chosen()) return;
+  for (const ChosenValue& entry : entries)
+    disk_[entry.index.value] = Row{{}, true, entry.value, entry.index, {}};
+  disk_[index.value].members = source.log().configuration();
+  const EnvelopeHead head = PeekEnvelope(*value);
+  Step(event::Installed{index, head.owner, Sha256(*value), source.log().configuration(), head.window}, now,
+       out);
 }
 
 // --- disk -----------------------------------------------------------------------------------------------------------

@@ -81,6 +81,8 @@ class CoreNode {
   void Read(ReadTicket ticket, const Moment& now, CoreOutput& out);
   /// Asks `from` for what follows, as who may not vote does.
   void Learn(ReplicaId from, CoreOutput& out) const;
+  /// Installs a snapshot of `source`, which is up.
+  void Install(const CoreNode& source, const Moment& now, CoreOutput& out);
 
   const ShardLog& log() const { return *log_; }
   Incarnation incarnation() const { return Incarnation{incarnation_}; }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/str_cat.h"
+#include "base/level.h"
 #include "base/mark.h"
 #include "base/planted.h"
 #include "replication/core/limits.h"
@@ -35,6 +36,8 @@ Moment CoreWorld::NowAt(uint32_t replica) const {
   moment.wall_us = kWallUs + now_us_ + At(replica).clock_offset_us;
   moment.stamp_max_us = kWallUs + now_us_ + median_us + limits::kClockSkewMaxUs;
   moment.round_trip_us = 1'000;
+  moment.may_pipeline = At(replica).may_pipeline;
+  if (moment.may_pipeline) moment.level = LevelOf(Feature::kPipeline);
   return moment;
 }
 
@@ -203,6 +206,13 @@ void CoreWorld::Learn(uint32_t replica, uint32_t from) {
   if (!up(replica) || from == replica) return;
   CoreOutput out;
   At(replica).core.Learn(replicas_[from - 1], out);
+  Note(replica, std::move(out));
+}
+
+void CoreWorld::Install(uint32_t replica, uint32_t from) {
+  if (!up(replica) || !up(from) || wiped(replica)) return;
+  CoreOutput out;
+  At(replica).core.Install(At(from).core, NowAt(replica), out);
   Note(replica, std::move(out));
 }
 

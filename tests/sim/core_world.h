@@ -63,6 +63,9 @@ class CoreWorld {
   void GiveUp(uint32_t replica);
   /// Asks another for entries: who may not vote, or was told in a notice that it lacks some.
   void Learn(uint32_t replica, uint32_t from);
+  void Install(uint32_t replica, uint32_t from);
+  /// The replica hears that the format level allows windows.
+  void AllowWindows(uint32_t replica) { At(replica).may_pipeline = true; }
 
   uint32_t replicas() const { return static_cast<uint32_t>(nodes_.size()); }
   bool up(uint32_t replica) const { return At(replica).core.up(); }
@@ -109,6 +112,7 @@ class CoreWorld {
     std::map<uint32_t, Greeted> greeted;   // by replica; on its disk
     bool wiped = false;
     bool gone = false;
+    bool may_pipeline = false;
     uint64_t disk() const { return wiped ? 1 : 0; }
   };
   /// Who holds a command: a life of a replica, or nobody any more.

@@ -39,6 +39,7 @@ constexpr char kUsage[] =
     "  --level N            the highest that nodes know, from 5: a seed runs as it did when that was the "
     "newest\n"
     "  --archive            every seed has an archive\n"
+    "  --distant            every seed has distant data centres\n"
     "  --audit-only         nothing is a failure but what the audit finds\n"
     "  --verbose            every event on stderr\n"
     "ledger-sim --equivalence N [--seed FIRST]  N histories of batches, in convoys and each transaction "
@@ -119,8 +120,8 @@ std::optional<Arguments> Parse(int argc, char** argv) {
       arguments.run.verbosity = Verbosity::kEveryEvent;
       continue;
     }
-    if (name == "--archive") {
-      arguments.run.sim.archive = true;
+    if (name == "--archive" || name == "--distant") {
+      (name == "--archive" ? arguments.run.sim.archive : arguments.run.sim.distant) = true;
       continue;
     }
     if (name == "--audit-only") {

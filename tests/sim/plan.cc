@@ -1,5 +1,7 @@
 #include "tests/sim/plan.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 
@@ -466,6 +468,10 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   plan.shards = 1 + static_cast<uint32_t>(random.Below(6));
   plan.checkpoint_commands = 16U << random.Below(6);
   DrawDelays(plan.network, random);
+  if (options.distant) {
+    plan.network.delay_us_min = std::max<int64_t>(plan.network.delay_us_min, 4'000);
+    plan.network.delay_us_max = std::max<int64_t>(plan.network.delay_us_max, 8'000);
+  }
   DrawDisk(plan.disk, random);
   DrawClients(plan, random);
   DrawTrouble(plan, options, random);

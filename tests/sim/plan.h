@@ -44,6 +44,7 @@ struct SimOptions {
   Profile profile = Profile::kChaos;
   uint32_t level = kLevelMax;  // the highest that nodes know: a new one changes the course of a seed
   bool archive = false;        // every seed has an archive
+  bool distant = false;        // every seed has links long enough for several entries in flight
   bool audit_only = false;     // nothing is a failure but what the audit finds
 };
 

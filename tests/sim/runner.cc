@@ -169,6 +169,7 @@ std::string ReplayCommand(const SimOptions& options) {
   if (options.profile != Profile::kChaos)
     absl::StrAppend(&command, " --profile ", ToAbsl(ProfileName(options.profile)));
   if (options.archive) absl::StrAppend(&command, " --archive");
+  if (options.distant) absl::StrAppend(&command, " --distant");
   if (options.level != kLevelMax) absl::StrAppend(&command, " --level ", options.level);
   if (options.audit_only) absl::StrAppend(&command, " --audit-only");
   return command;

@@ -51,7 +51,7 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/tree_reader_test.cc txn/trial_balance_test.cc txn/turn_bounds_test.cc txn/txn_contention_test.cc txn/txn_feeds_test.cc
     txn/txn_node_messages_test.cc txn/txn_remote_test.cc txn/txn_shell_test.cc
   GROUP
-    txn/tenants/large_tenant_test.cc txn/tenants/overdue_holds_test.cc txn/segment_cache_test.cc txn/segment_format_test.cc
+    txn/tenants/large_tenant_test.cc txn/tenants/overdue_holds_test.cc txn/segment_cache_test.cc txn/segment_format_test.cc txn/pipeline_test.cc
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES

@@ -39,6 +39,20 @@ TEST_P(CoreRandom, HoldsEveryRuleWhileMembersChange) {
   }
 }
 
+TEST_P(CoreRandom, HoldsEveryRuleWithSeveralEntriesInFlight) {
+  for (const uint32_t founders : {0U, 3U}) {
+    Marks marks(1);
+    Marks::Install(&marks);
+    const CoreRunReport report = RunCore({.replicas = GetParam(), .founders = founders, .pipeline = true});
+    Marks::Install(nullptr);
+    EXPECT_EQ(report.failure, "") << "replay: ledger-sim --core-world " << report.failed_world
+                                  << " --replicas " << GetParam() << " --pipeline 1 --founders " << founders;
+    for (const char* name :
+         {"shard_log.proposed_ahead", "shard_log.took_over_in_window", "shard_log.installed"})
+      EXPECT_TRUE(marks.hits().contains(name)) << name;
+  }
+}
+
 // A random run that never comes to a rare place proves nothing about it.
 TEST_P(CoreRandom, ComesToTheRarePlaces) {
   Marks marks(1);
@@ -52,6 +66,10 @@ TEST_P(CoreRandom, ComesToTheRarePlaces) {
         "shard_log.refused_stamp", "core_world.refused"}) {
     EXPECT_GT(marks.hits().count(std::string(name)), 0U) << name;
   }
+}
+
+TEST(CoreWorlds, AnOwnerThatLostItsProposalAsksForTheChosenValue) {
+  EXPECT_EQ(ReplayCoreWorld({.replicas = 5, .pipeline = true}, 8906517125366076540U).failure, "");
 }
 
 INSTANTIATE_TEST_SUITE_P(Replicas, CoreRandom, testing::Values(3U, 5U),
