@@ -111,6 +111,14 @@ struct HoldsInDoubt {
   friend bool operator==(const HoldsInDoubt&, const HoldsInDoubt&) = default;
 };
 
+/// What only holds and transactions of several legs add to an account's amounts in doubt.
+struct DoubtDetails {
+  HoldsInDoubt debit_holds;
+  HoldsInDoubt credit_holds;
+  Amount funded = 0;  // the sum of Leg::funded, on the side that has the limit
+  friend bool operator==(const DoubtDetails&, const DoubtDetails&) = default;
+};
+
 /// An account as a fold over its shard's journal.
 struct Account {
   AccountSpec spec;
@@ -118,8 +126,7 @@ struct Account {
   // Sums of the reservations in doubt (transactions.md rule 6); part of neither the balance nor the totals.
   Amount debits_in_doubt = 0;  // that would be added, posted or pending
   Amount credits_in_doubt = 0;
-  HoldsInDoubt debit_holds_in_doubt;
-  HoldsInDoubt credit_holds_in_doubt;
+  Boxed<DoubtDetails> doubt{};
   Frozen frozen = Frozen::kNone;
   bool closed = false;
   uint64_t version = 1;  // of the settings, not of the balances
@@ -148,8 +155,15 @@ inline AccountSettings SettingsOf(const Account& account) {
 }
 
 inline bool AnythingInDoubt(const Account& account) {
-  return account.debits_in_doubt != 0 || account.credits_in_doubt != 0 ||
-         account.debit_holds_in_doubt != HoldsInDoubt{} || account.credit_holds_in_doubt != HoldsInDoubt{};
+  return account.debits_in_doubt != 0 || account.credits_in_doubt != 0 || account.doubt.any();
+}
+
+/// How much of the amount in doubt on `side` is not available to other transactions.
+inline Amount ReservedInDoubt(const Account& account, Side side) {
+  const bool debit = side == Side::kDebit;
+  const bool is_limited = debit == (account.spec.limit == LimitRule::kDebitsMustNotExceedCredits);
+  return (debit ? account.debits_in_doubt : account.credits_in_doubt) -
+         (is_limited ? account.doubt->funded : 0);
 }
 
 }  // namespace paxledger

@@ -21,14 +21,14 @@ Interval Of(const Account& a, const OwnLegs& own, Side side) {
       return {a.totals.debits_posted,
               a.totals.debits_pending,
               a.debits_in_doubt,
-              a.debit_holds_in_doubt,
+              a.doubt->debit_holds,
               own.debits,
               own.held_debits};
     case Side::kCredit:
       return {a.totals.credits_posted,
               a.totals.credits_pending,
               a.credits_in_doubt,
-              a.credit_holds_in_doubt,
+              a.doubt->credit_holds,
               own.credits,
               own.held_credits};
   }
@@ -44,12 +44,12 @@ WideAmount SpentAtBest(const Interval& spent) {
   return sum;
 }
 
-WideAmount SpentAtWorst(const Interval& spent) {
+WideAmount SpentAtWorst(const Interval& spent, Amount reserved) {
   WideAmount sum = spent.own;
   sum.Add(spent.own_held);
   sum.Add(spent.posted);
   sum.Add(spent.pending);
-  if (!Bug("txn.reservations_not_counted")) sum.Add(spent.in_doubt);
+  if (!Bug("txn.reservations_not_counted")) sum.Add(reserved);
   return sum;
 }
 
@@ -116,7 +116,8 @@ Judgement JudgeLimit(const Account& account, const OwnLegs& own, Side side) {
   if (!Limits(account.spec.limit, side)) return Judgement::kHolds;
   const Interval spent = Of(account, own, side);
   const Interval earned = Of(account, own, Other(side));
-  if (SpentAtWorst(spent) <= EarnedAtWorst(account, earned)) return Judgement::kHolds;
+  if (SpentAtWorst(spent, ReservedInDoubt(account, side)) <= EarnedAtWorst(account, earned))
+    return Judgement::kHolds;
   return SpentAtBest(spent) <= EarnedAtBest(account, earned) ? Judgement::kInDoubt : Judgement::kFails;
 }
 
@@ -202,8 +203,8 @@ bool LowBalanceDependsOnOrder(const Account& account, const OwnLegs& own) {
   const auto postings = [](Amount in_doubt, const HoldsInDoubt& holds) {
     return WideAmount(in_doubt - holds.held) + holds.posted;
   };
-  const WideAmount debits = postings(account.debits_in_doubt, account.debit_holds_in_doubt);
-  const WideAmount credits = postings(account.credits_in_doubt, account.credit_holds_in_doubt);
+  const WideAmount debits = postings(account.debits_in_doubt, account.doubt->debit_holds);
+  const WideAmount credits = postings(account.credits_in_doubt, account.doubt->credit_holds);
   if (debits + credits == WideAmount{}) return false;
   const auto reaches = [&](const OwnLegs& legs) {
     return HoldsOf(account, legs, BalanceKind::kBalance, Comparison::kAtLeast, *threshold);

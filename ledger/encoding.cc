@@ -43,6 +43,7 @@ constexpr uint8_t kAccountHasExtras = 8;  // also among the flags of its spec, w
 constexpr uint8_t kHasWindows = 16;
 constexpr uint8_t kDayHasAllHolds = 32;
 constexpr uint8_t kMonthHasAllHolds = 64;
+constexpr uint8_t kHasFunded = 128;
 
 // A transfer takes at least its flags, two ids of one byte and an amount of one.
 constexpr size_t kTransferBytesMin = 7;
@@ -88,10 +89,10 @@ HoldsInDoubt ReadHoldsInDoubt(ByteReader& in) {
 
 void ReadAccountRest(ByteReader& in, Account* account) {
   const uint8_t rest = in.U8();
-  if (rest == 0 || rest >= ((rest & kHasWindows) ? 2 * kMonthHasAllHolds : kHasWindows)) in.Fail();
+  if (rest == 0 || ((rest & (kDayHasAllHolds | kMonthHasAllHolds)) && !(rest & kHasWindows))) in.Fail();
   if (rest & kHasHoldsInDoubt) {
-    account->debit_holds_in_doubt = ReadHoldsInDoubt(in);
-    account->credit_holds_in_doubt = ReadHoldsInDoubt(in);
+    account->doubt.Edit().debit_holds = ReadHoldsInDoubt(in);
+    account->doubt.Edit().credit_holds = ReadHoldsInDoubt(in);
   }
   if (rest & kHasGate) account->gate_until = LogTime{in.I64()};
   if (rest & kHasOpenedAs) account->opened_as = in.U64();
@@ -101,6 +102,10 @@ void ReadAccountRest(ByteReader& in, Account* account) {
     windows.day.has_all_holds = (rest & kDayHasAllHolds) != 0;
     windows.month.has_all_holds = (rest & kMonthHasAllHolds) != 0;
     account->windows = Boxed(windows);
+  }
+  if (rest & kHasFunded) {
+    const Amount funded = account->doubt.Edit().funded = ReadAmount(in);
+    if (funded == 0 || funded > std::min(account->debits_in_doubt, account->credits_in_doubt)) in.Fail();
   }
 }
 
@@ -470,9 +475,10 @@ AccountSpec ReadAccountSpec(ByteReader& in) {
 
 void WriteAccount(ByteWriter& out, const Account& account) {
   const bool holds =
-      account.debit_holds_in_doubt != HoldsInDoubt{} || account.credit_holds_in_doubt != HoldsInDoubt{};
+      account.doubt->debit_holds != HoldsInDoubt{} || account.doubt->credit_holds != HoldsInDoubt{};
   const unsigned rest = (holds ? kHasHoldsInDoubt : 0u) | (account.gate_until != LogTime{} ? kHasGate : 0u) |
                         (account.opened_as != 0 ? kHasOpenedAs : 0u) |
+                        (account.doubt->funded != 0 ? kHasFunded : 0u) |
                         (account.spec.extras.any() ? kAccountHasExtras : 0u) |
                         (account.windows.any() ? WindowFlags(*account.windows) : 0u);
   out.U8(kAccountVersion);
@@ -490,13 +496,14 @@ void WriteAccount(ByteWriter& out, const Account& account) {
   if (rest == 0) return;
   out.U8(static_cast<uint8_t>(rest));
   if (holds) {
-    WriteHoldsInDoubt(out, account.debit_holds_in_doubt);
-    WriteHoldsInDoubt(out, account.credit_holds_in_doubt);
+    WriteHoldsInDoubt(out, account.doubt->debit_holds);
+    WriteHoldsInDoubt(out, account.doubt->credit_holds);
   }
   if (rest & kHasGate) out.I64(account.gate_until.value);
   if (rest & kHasOpenedAs) out.U64(account.opened_as);
   if (rest & kAccountHasExtras) WriteAccountExtras(out, *account.spec.extras);
   if (rest & kHasWindows) WriteSpendingWindows(out, *account.windows);
+  if (rest & kHasFunded) WriteAmount(out, account.doubt->funded);
 }
 
 Account ReadAccount(ByteReader& in) {

@@ -13,7 +13,7 @@ Amount& InDoubt(Account& account, Side side) {
 }
 
 HoldsInDoubt& HoldsOf(Account& account, Side side) {
-  return side == Side::kDebit ? account.debit_holds_in_doubt : account.credit_holds_in_doubt;
+  return side == Side::kDebit ? account.doubt.Edit().debit_holds : account.doubt.Edit().credit_holds;
 }
 
 Amount& Posted(Account& account, Side side) {
@@ -46,6 +46,10 @@ Movement OnTotals(const Leg& leg) {
   return {leg.amount, leg.netted ? 0 : leg.held, leg.netted ? leg.covered : leg.released};
 }
 
+bool HasDetails(const Leg& leg, const Movement& moved) {
+  return moved.held != 0 || moved.released != 0 || leg.funded != 0;
+}
+
 /// What was voted on in an earlier window is nothing to this one (corrections.md rule 11).
 void InItsWindows(Account& account, const Leg& leg, void (*change)(SpendingWindow&, const Movement&)) {
   if (leg.counts_at == LogTime{} || !account.windows.any()) return;
@@ -66,13 +70,15 @@ void Reserve(Account& account, const Leg& leg) {
     window.freed += Freed(counted);
   });
   const Movement moved = OnTotals(leg);
+  Amount& sum = InDoubt(account, leg.side);
+  sum += Spent(moved);
+  Check(sum >= Spent(moved), "reservations were judged not to overflow");
+  if (!HasDetails(leg, moved)) return;
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
   holds.posted += FromHold(moved);
   holds.freed += Freed(moved);
   holds.held += moved.held;
-  Amount& sum = InDoubt(account, leg.side);
-  sum += Spent(moved);
-  Check(sum >= Spent(moved), "reservations were judged not to overflow");
+  account.doubt.Edit().funded += leg.funded;
 }
 
 void Release(Account& account, const Leg& leg) {
@@ -81,11 +87,14 @@ void Release(Account& account, const Leg& leg) {
     Take(window.freed, Freed(counted));
   });
   const Movement moved = OnTotals(leg);
+  Take(InDoubt(account, leg.side), Spent(moved));
+  if (!HasDetails(leg, moved)) return;
   HoldsInDoubt& holds = HoldsOf(account, leg.side);
   Take(holds.posted, FromHold(moved));
   Take(holds.freed, Freed(moved));
   Take(holds.held, moved.held);
-  Take(InDoubt(account, leg.side), Spent(moved));
+  Take(account.doubt.Edit().funded, leg.funded);
+  if (!account.doubt.any()) account.doubt = {};
 }
 
 void Post(Account& account, const Leg& leg) {

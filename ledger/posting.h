@@ -19,6 +19,8 @@ struct Leg {
   /// by `covered`, which is at most `amount`. `held` and `released` count only for clearing accounts and spending limits.
   bool netted = false;
   Amount covered = 0;
+  /// The part of `amount` that earlier legs of its transaction pay for, so that it takes no room under the limit (transactions.md rule 6).
+  Amount funded = 0;
   friend bool operator==(const Leg&, const Leg&) = default;
 };
 

@@ -34,7 +34,7 @@ paxledger_test(cluster_test unit SOURCES
 paxledger_test(txn_core_test unit SOURCES
   ledger/calendar_test.cc ledger/chart_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
   txn/shard/recent_lookups_test.cc txn/shard/id_store_test.cc txn/shard/history_conversion_test.cc txn/shard/read_ahead_test.cc
-  txn/shard/checkpoint_pace_test.cc
+  txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/shortfall_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
   txn/shard/packed_changes_test.cc txn/source_bodies_test.cc txn/shard/journal_test.cc

@@ -69,10 +69,13 @@ std::string AccountsPage(const PageOrigin& origin, ShardMachine& machine, std::s
   std::string page;
   AppendHead(origin, machine.digests(), machine.clock(), PageKind::kAccounts, &page);
   ByteWriter out(&page);
-  const std::vector<AccountRow> rows = machine.ListAllAccounts(after, limit);
+  std::vector<AccountRow> rows = machine.ListAllAccounts(after, limit);
   out.U8(rows.size() == limit ? 1 : 0);
   std::string bytes;
-  for (const AccountRow& row : rows) {
+  for (AccountRow& row : rows) {
+    // No auditor uses these, and older ones cannot read all of their fields.
+    row.account.doubt = {};
+    row.account.windows = {};
     bytes.clear();
     AppendLedgerKey(&bytes, row.key.ledger, row.key.id);
     out.Bytes(bytes);

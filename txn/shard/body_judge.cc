@@ -1,6 +1,7 @@
 #include "txn/shard/body_judge.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/mark.h"
@@ -164,7 +165,7 @@ LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
     side->here = from.account != nullptr || Here(from);
     if (from.account == nullptr) return;
     side->account = &from.account->account;
-    side->own = from.account->own;
+    side->own = *from.account->own;
     side->kept = Kept(*from.account);
   };
   fill(at.debit, &local.debit);
@@ -198,8 +199,10 @@ void BodyJudge::JudgeOne(const CommandView& command, size_t i, Amount amount, Ve
   } else if (!JudgeSpendingOf(command, i, amount, verdict)) {
     return;
   }
-  if (at.debit.account != nullptr) at.debit.account->own = local.debit.own;
-  if (at.credit.account != nullptr) at.credit.account->own = local.credit.own;
+  if (i + 1 < located_.size()) {
+    if (at.debit.account != nullptr) at.debit.account->own.Edit() = local.debit.own;
+    if (at.credit.account != nullptr) at.credit.account->own.Edit() = local.credit.own;
+  }
   if (judged.judgement == Judgement::kHolds) return;
   verdict->Block(nullptr);
   if (judged.debit_in_doubt) verdict->BlockOn(at.debit.account);
@@ -215,7 +218,7 @@ Judgement BodyJudge::JudgeConditions(size_t transfer, Verdict* verdict) {
     if (AnythingInDoubt(account->account) || Kept(*account)) {
       verdict->blocked_on.push_back(account);
       judgement = Judgement::kInDoubt;
-    } else if (!HoldsOf(account->account, account->own, at.condition->figure, at.condition->comparison,
+    } else if (!HoldsOf(account->account, *account->own, at.condition->figure, at.condition->comparison,
                         at.condition->amount)) {
       return Judgement::kFails;
     }
@@ -270,8 +273,8 @@ void BodyJudge::FindRoom(const CommandView& command, Verdict* verdict) {
 
 void BodyJudge::ForgetOwnLegs() {
   for (const TransferAt& at : located_) {
-    if (at.debit.account != nullptr) at.debit.account->own = OwnLegs{};
-    if (at.credit.account != nullptr) at.credit.account->own = OwnLegs{};
+    if (at.debit.account != nullptr) at.debit.account->own = {};
+    if (at.credit.account != nullptr) at.credit.account->own = {};
   }
 }
 
@@ -336,6 +339,26 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
   }
   for (CachedAccount* account : guarded_) reserve({state_.shard, account}, state_.shard, 0, Leg{}, true);
   if (!verdict.nets.empty()) ReserveNets(verdict, opened);
+  if (command.kind == CommandKind::kPrepare && located_.size() > 1 &&
+      IsActive(Feature::kShortfall, state_.level))
+    FundFromEarlierLegs(opened);
+}
+
+// Rule 6. What stays unfunded adds up to the largest shortfall after any leg.
+void BodyJudge::FundFromEarlierLegs(OpenTry* opened) {
+  std::map<const CachedAccount*, WideAmount> surplus;
+  for (ReservedLeg& reserved : opened->legs) {
+    Leg& leg = reserved.leg;
+    const LimitRule limit = reserved.account->account.spec.limit;
+    if (limit == LimitRule::kNone || leg.released != 0 || leg.netted || leg.at_most) continue;
+    WideAmount& left = surplus[reserved.account];
+    if (Limits(limit, leg.side)) {
+      leg.funded = std::min(left, WideAmount(leg.amount)).low;
+      left = left - leg.funded;
+    } else {
+      left.Add(leg.amount);
+    }
+  }
 }
 
 Claim BodyJudge::ClaimOfOwn(const CommandView& command, size_t i) const {

@@ -108,6 +108,7 @@ class BodyJudge {
   static Leg LegOf(const CommandView& command, size_t i, const Verdict& verdict);
   /// Returns Leg::counts_at for one side of the transfer.
   LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg, LogTime at);
+  static void FundFromEarlierLegs(OpenTry* opened);
   /// Of a hold or a plan.
   Claim ClaimOfOwn(const CommandView& command, size_t i) const;
   Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;

@@ -51,7 +51,7 @@ void BodyJudge::Refuse(const CommandView& command, size_t i, Outcome refusal, Ve
   if (account == nullptr) return;
   figures.bound = Bound::kOverdraft;
   figures.limit = account->account.spec.overdraft;
-  figures.left = RoomAtBest(account->account, account->own, side);
+  figures.left = RoomAtBest(account->account, *account->own, side);
 }
 
 bool BodyJudge::JudgeDate(const CommandView& command, size_t i, Verdict* verdict) const {
@@ -80,12 +80,12 @@ void BodyJudge::JudgeLowBalances(const CommandView& command, Verdict* verdict) {
     for (const Side side : {Side::kDebit, Side::kCredit}) {
       CachedAccount* account = located_[i].On(side).account;
       if (account == nullptr || !account->account.spec.extras->low_balance.has_value()) continue;
-      (side == Side::kDebit ? account->own.debits : account->own.credits).Add(amount);
+      (side == Side::kDebit ? account->own.Edit().debits : account->own.Edit().credits).Add(amount);
       watched.push_back(account);
     }
   }
   for (CachedAccount* account : watched) {
-    if (LowBalanceDependsOnOrder(account->account, std::exchange(account->own, OwnLegs{})))
+    if (LowBalanceDependsOnOrder(account->account, *std::exchange(account->own, {})))
       verdict->BlockOn(account);
   }
 }
@@ -145,7 +145,7 @@ bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amo
     if (!Spends(command.body.transfers[i], account, side)) continue;
     SpendingJudgement judged =
         JudgeSpending(account->account.spec.extras->spending, CurrentWindows(state_, *account, at_),
-                      Spent(account->own, side), amount);
+                      Spent(*account->own, side), amount);
     const std::optional<Amount>& cap = account->account.spec.extras->spending.payment;
     if (cap.has_value() && ChangesHold(command.body.transfers[i].kind)) {
       // The limit for one payment also covers what was held before the increase.
@@ -153,7 +153,7 @@ bool BodyJudge::JudgeSpendingOf(const CommandView& command, size_t i, Amount amo
       alone.payment = cap;
       if (!verdict->covered.has_value()) verdict->covered = StillCovered(command);
       const WideAmount covered = (*verdict->covered)[{account->key, side}];
-      const SpendingJudgement whole = JudgeSpending(alone, {}, Spent(account->own, side) + covered, amount);
+      const SpendingJudgement whole = JudgeSpending(alone, {}, Spent(*account->own, side) + covered, amount);
       if (whole.judgement == Judgement::kFails) judged = whole;
     }
     if (judged.judgement == Judgement::kInDoubt) verdict->BlockOn(account);

@@ -185,7 +185,7 @@ void BodyJudge::JudgeNet(const CommandView& command, const AccountFlow& flow, Si
   const Judgement limit = spent <= earned ? Judgement::kHolds : JudgeLimit(account.account, own, side);
   const bool forced = command.body.transfers[transfer].extras->force;
   if (limit == Judgement::kFails && !forced) {
-    (debit ? account.own.credits : account.own.debits) = earned;  // for the figures
+    (debit ? account.own.Edit().credits : account.own.Edit().debits) = earned;  // for the figures
     Refuse(command, transfer, debit ? Outcome::kInsufficientFunds : Outcome::kCreditLimitExceeded, verdict);
     account.own = {};
     return;

@@ -27,7 +27,7 @@ std::vector<std::string> AccountReadAhead::MissingAccounts(const Envelope& entry
     if (ShardOfAccount(ledger, account, state_.shards) != state_.shard) return;
     key.clear();
     AppendLedgerKey(&key, ledger, account);
-    if (state_.accounts.FindCached(key) == nullptr)
+    if (!state_.accounts.IsInMemory(key))
       missing.push_back(StateRowKey(state_.shard, StateRow::kAccount, key));
   };
   CommandView view;

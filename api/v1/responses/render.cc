@@ -60,8 +60,8 @@ void AddOverdraft(JsonFields& to, const Account& account) {
   const bool of_debits = account.spec.limit == LimitRule::kDebitsMustNotExceedCredits;
   const Amount spent = of_debits ? totals.debits_posted : totals.credits_posted;
   const Amount earned = of_debits ? totals.credits_posted : totals.debits_posted;
-  const Amount reserved = of_debits ? totals.debits_pending + account.debits_in_doubt
-                                    : totals.credits_pending + account.credits_in_doubt;
+  const Amount reserved = of_debits ? totals.debits_pending + ReservedInDoubt(account, Side::kDebit)
+                                    : totals.credits_pending + ReservedInDoubt(account, Side::kCredit);
   const Amount used = Beyond(spent, earned);
   to.Amount("overdraft_used", used);
   to.Amount("overdraft_left",
@@ -87,7 +87,7 @@ void AppendBalances(std::string* out, const Account& account) {
   balance -= credit_side ? totals.debits_posted : totals.credits_posted;
   SignedAmount available = balance;
   available -= credit_side ? totals.debits_pending : totals.credits_pending;
-  available -= credit_side ? account.debits_in_doubt : account.credits_in_doubt;
+  available -= ReservedInDoubt(account, credit_side ? Side::kDebit : Side::kCredit);
 
   JsonFields to(out);
   AddTotals(to, totals);

@@ -43,7 +43,8 @@ RunFilter::RunFilter(std::string_view stored, StateMemory* memory)
   std::memcpy(lines_.data(), stored.data(), stored.size());
   if (memory_ == nullptr) return;
   Register();
-  while (memory_->run_filter_bytes > memory_->filters.capacity() &&
+  // Each checkpoint adds a filter, so borrowed memory is returned soon after the accounts need it.
+  while (memory_->run_filter_bytes > memory_->filters.capacity() + memory_->accounts.unused() &&
          memory_->run_filters.begin()->first < kHalvingsMax)
     memory_->run_filters.begin()->second->Halve();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -14,29 +15,34 @@ class RunFilter;
 /// Threads: any.
 class MemoryPool {
  public:
-  /// Borrows `taken`.
-  MemoryPool(size_t bytes, Gauge& taken) : bytes_(bytes), taken_(taken) {}
+  /// Borrows `taken` and `lender`, whose unused bytes are room of this pool too.
+  MemoryPool(size_t bytes, Gauge& taken, const MemoryPool* lender = nullptr)
+      : bytes_(bytes), taken_(taken), lender_(lender) {}
 
   void Take(size_t bytes) { taken_.Add(static_cast<int64_t>(bytes)); }
   void GiveBack(size_t bytes) { taken_.Add(-static_cast<int64_t>(bytes)); }
   size_t taken() const { return static_cast<size_t>(taken_.value()); }
   size_t capacity() const { return bytes_; }
-  bool HasRoom(size_t bytes) const { return taken() + bytes <= bytes_; }
+  size_t unused() const { return bytes_ - std::min(bytes_, taken()); }
+  bool HasRoom(size_t bytes) const {
+    return taken() + bytes <= bytes_ + (lender_ == nullptr ? 0 : lender_->unused());
+  }
 
  private:
   const size_t bytes_;
   Gauge& taken_;
+  const MemoryPool* lender_;
 };
 
 /// What the shards of a node keep in memory though it stands on disk as well: one budget for all of them, since some are busy and others are not.
 /// No answer depends on it.
 struct StateMemory {
   StateMemory(size_t accounts_bytes, size_t filters_bytes, Metrics& metrics)
-      : accounts(accounts_bytes, metrics.gauge("paxledger_accounts_memory_bytes")),
-        filters(filters_bytes, metrics.gauge("paxledger_id_filters_memory_bytes")) {}
+      : filters(filters_bytes, metrics.gauge("paxledger_id_filters_memory_bytes")),
+        accounts(accounts_bytes, metrics.gauge("paxledger_accounts_memory_bytes"), &filters) {}
 
-  MemoryPool accounts;
   MemoryPool filters;
+  MemoryPool accounts;
   /// The filters of all id runs, by how often they were halved, and their part of `filters`. Only the event loop uses these.
   std::multimap<uint32_t, RunFilter*> run_filters;
   size_t run_filter_bytes = 0;

@@ -48,11 +48,11 @@ AccountCache::AccountCache(ShardId shard, size_t clean_max, Engine& engine, Book
       engine_(engine),
       books_(books),
       digest_(digest),
-      memory_(memory) {}
+      memory_(memory),
+      packed_(memory == nullptr ? nullptr : &memory->accounts) {}
 
 AccountCache::~AccountCache() {
-  if (memory_ == nullptr) return;
-  for (const CachedAccount* account : ring_) memory_->accounts.GiveBack(account->bytes);
+  if (memory_ != nullptr) memory_->accounts.GiveBack(bytes_);
 }
 
 CachedAccount* AccountCache::FindCached(std::string_view key) const {
@@ -60,9 +60,31 @@ CachedAccount* AccountCache::FindCached(std::string_view key) const {
   return found == accounts_.end() ? nullptr : found->account.get();
 }
 
+bool AccountCache::IsInMemory(std::string_view key) const {
+  return FindCached(key) != nullptr || packed_.Find(HashOfAccount(key), key).has_value();
+}
+
+CachedAccount* AccountCache::Unpack(std::string_view key) {
+  const size_t hash = HashOfAccount(key);
+  const std::optional<std::string_view> row = packed_.Find(hash, key);
+  if (!row.has_value()) return nullptr;
+  auto account = std::make_unique<CachedAccount>();
+  account->key = key;
+  account->in_digest = true;
+  ByteReader in(*row);
+  account->account = ReadAccount(in);
+  account->chain = ReadPostingChain(in);
+  account->element_known = in.remaining() != 0;
+  if (account->element_known) account->element = Digest::FromRaw(in.Raw(32));
+  Check(in.AtEnd(), "a packed account is as it was encoded");
+  packed_.Erase(hash);
+  return &Insert(std::move(account));
+}
+
 void AccountCache::Expect(std::string_view ledger, std::string_view id) {
-  accounts_.prefetch(
-      Wanted{expected_hashes_.emplace_back(HashOfAccount(LedgerKeyIn(&scratch_, ledger, id))), {}});
+  const size_t hash = expected_hashes_.emplace_back(HashOfAccount(LedgerKeyIn(&scratch_, ledger, id)));
+  accounts_.prefetch(Wanted{hash, {}});
+  if (!packed_.empty()) packed_.PrefetchSlot(hash);
 }
 
 // Each pass reads only what the one before has prefetched.
@@ -71,7 +93,11 @@ void AccountCache::Prefetch() {
   next_expected_ = 0;
   for (const size_t hash : expected_hashes_) {
     const auto found = accounts_.find(Wanted{hash, {}});
-    if (found != accounts_.end()) PrefetchObject(expected_.emplace_back(found->account.get()));
+    if (found != accounts_.end()) {
+      PrefetchObject(expected_.emplace_back(found->account.get()));
+    } else {
+      packed_.PrefetchRow(hash);
+    }
   }
   expected_hashes_.clear();
   for (const CachedAccount* account : expected_) __builtin_prefetch(account->key.data());
@@ -99,7 +125,7 @@ CachedAccount* AccountCache::Find(std::string_view ledger, std::string_view id) 
 
 void AccountCache::Offer(std::string_view key, std::string_view row) {
   absl::StatusOr<StoredAccount> stored = DecodeRow(row);
-  if (!stored.ok() || FindCached(key) != nullptr) return;
+  if (!stored.ok() || IsInMemory(key)) return;
   ++loads_;
   Insert(key, *std::move(stored)).in_digest = true;
 }
@@ -115,6 +141,7 @@ absl::StatusOr<CachedAccount*> AccountCache::Load(std::string_view key) {
     cached->recent = true;
     return cached;
   }
+  if (CachedAccount* unpacked = Unpack(key)) return unpacked;
   absl::StatusOr<std::optional<std::string>> row =
       engine_.Get(Table::kState, StateRowKey(shard_, StateRow::kAccount, key));
   if (!row.ok()) return row.status();
@@ -150,6 +177,7 @@ CachedAccount& AccountCache::Insert(std::unique_ptr<CachedAccount> owned) {
   inserted.bytes = static_cast<uint32_t>(kBytesBesides + sizeof(CachedAccount) + inserted.key.capacity() +
                                          inserted.account.spec.metadata.capacity());
   if (memory_ != nullptr) memory_->accounts.Take(inserted.bytes);
+  bytes_ += inserted.bytes;
   accounts_.insert(Slot{HashOfAccount(inserted.key), std::move(owned)});
   ring_.push_back(&inserted);
   ++inserted_;
@@ -236,17 +264,24 @@ void AccountCache::AddElements(std::span<const Touched> accounts) {
 bool AccountCache::OverBound() const {
   const size_t pinned = dirty_.size() + writing_.size();
   if (memory_ == nullptr) return ring_.size() > clean_max_ + pinned;
-  return !memory_->accounts.HasRoom(0) && ring_.size() > pinned + kKeptAlways;
+  return !memory_->accounts.HasRoom(0) && (ring_.size() > pinned + kKeptAlways || !packed_.empty());
 }
 
 void AccountCache::Shrink() {
   expected_.clear();
   // The first look at an account takes away `recent`, the second evicts it. Bounded, since all may be pinned.
   constexpr size_t kLooksMax = 1024;
-  constexpr size_t kLooksPerInsertion = 4;
+  constexpr size_t kLooksPerInsertion = 8;
+  constexpr size_t kPackedShares = 3;  // of the memory, for one share of decoded accounts
   size_t looks = std::min(2 * ring_.size(), kLooksMax + kLooksPerInsertion * std::exchange(inserted_, 0));
   while (looks-- > 0 && OverBound()) {
+    const bool all_needed = ring_.size() <= dirty_.size() + writing_.size() + kKeptAlways;
+    if (!packed_.empty() && (all_needed || packed_.bytes() > kPackedShares * bytes_)) {
+      packed_.Evict();
+      continue;
+    }
     if (hand_ >= ring_.size()) hand_ = 0;
+    if (hand_ + kAhead < ring_.size()) PrefetchObject(ring_[hand_ + kAhead]);
     CachedAccount* account = ring_[hand_];
     bool kept = account->dirty || account->writing || account->clearing || !account->reservations.empty();
     if (kept || account->recent) {
@@ -254,11 +289,21 @@ void AccountCache::Shrink() {
       ++hand_;
       continue;
     }
-    if (memory_ != nullptr) memory_->accounts.GiveBack(account->bytes);
-    ring_[hand_] = ring_.back();
-    ring_.pop_back();
-    accounts_.erase(accounts_.find(Wanted{HashOfAccount(account->key), account->key}));
+    Evict();
   }
+}
+
+void AccountCache::Evict() {
+  const CachedAccount& account = *ring_[hand_];
+  const size_t hash = HashOfAccount(account.key);
+  bytes_ -= account.bytes;
+  if (memory_ != nullptr) {
+    memory_->accounts.GiveBack(account.bytes);
+    packed_.Put(hash, account.key, EncodeRow(account, account.element_known ? account.element.view() : ""));
+  }
+  ring_[hand_] = ring_.back();
+  ring_.pop_back();
+  accounts_.erase(accounts_.find(Wanted{hash, account.key}));
 }
 
 void AccountCache::BeginRows(EngineBatch* rows) {
@@ -290,14 +335,19 @@ bool AccountCache::AddRows(size_t count) {
   return true;
 }
 
-void AccountCache::AddRowOf(CachedAccount& account) {
-  account.row_due = false;
+std::string_view AccountCache::EncodeRow(const CachedAccount& account, std::string_view suffix) {
   scratch_.Clear();
   ByteWriter out(&scratch_);
   WriteAccount(out, account.account);
   WritePostingChain(out, account.chain);
+  if (!suffix.empty()) out.Raw(suffix);
+  return scratch_.view();
+}
+
+void AccountCache::AddRowOf(CachedAccount& account) {
+  account.row_due = false;
   rows_->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kAccount, account.key),
-                              std::string(scratch_.view())});
+                              std::string(EncodeRow(account))});
 }
 
 void AccountCache::RowsWritten() {

@@ -21,6 +21,7 @@
 #include "txn/shard/state/entry_row.h"
 #include "txn/shard/state/state_memory.h"
 #include "txn/shard/tables/class_totals.h"
+#include "txn/shard/tables/packed_accounts.h"
 
 namespace paxledger {
 
@@ -34,7 +35,7 @@ struct CachedAccount {
   AssetBook* book = nullptr;
   std::vector<OpenTry*> reservations;  // tries that are Prepared here, oldest first
   uint32_t exact = 0;                  // legs of these that need the account to stay as it is
-  OwnLegs own;                         // of the transaction that is being judged; zero between judgements
+  Boxed<OwnLegs> own;                  // of the transaction that is being judged; zero between judgements
   Digest element;                      // its part of the state digest, where `element_known`
   bool element_known = false;
   bool in_digest = false;  // false: opened by the entry that is being applied
@@ -67,7 +68,7 @@ struct StoredAccount {
 
 /// The accounts of one shard: a cache over the rows in kState, bounded by bytes for all shards of the node. Pinned are those that are newer than
 /// their row, those with reservations and clearing accounts; of the others, the ones not used lately are
-/// forgotten.
+/// packed, and later forgotten.
 /// Owns:    the accounts; a pointer stays good while the account is pinned, others until `EndEntry`.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#shard-state, #state-digest
@@ -85,7 +86,9 @@ class AccountCache {
   /// The same for a start, which a damaged row does not stop: a peer's state takes the place of this one.
   /// Errors: kDataLoss  its row is damaged
   absl::StatusOr<CachedAccount*> Load(std::string_view key);
-  /// nullptr: not in memory.
+  /// `Find` will not read the disk.
+  bool IsInMemory(std::string_view key) const;
+  /// nullptr: not in memory, or packed.
   CachedAccount* FindCached(std::string_view key) const;
   /// `Find` by the parts of the key. It is fastest for the accounts of the last `Prefetch`, in their order.
   CachedAccount* Find(std::string_view ledger, std::string_view id);
@@ -167,6 +170,12 @@ class AccountCache {
   };
 
   bool OverBound() const;
+  /// nullptr: it is not packed.
+  CachedAccount* Unpack(std::string_view key);
+  /// Of the account at the hand.
+  void Evict();
+  /// Valid until `scratch_` is used again.
+  std::string_view EncodeRow(const CachedAccount& account, std::string_view suffix = {});
   CachedAccount& Insert(std::string_view key, StoredAccount stored);
   CachedAccount& Insert(std::unique_ptr<CachedAccount> owned);
   /// `elements_` has one for each account.
@@ -179,6 +188,8 @@ class AccountCache {
   Books& books_;
   MultisetDigest& digest_;
   StateMemory* memory_;
+  PackedAccounts packed_;  // has none of `accounts_`
+  size_t bytes_ = 0;       // of `accounts_`
   absl::flat_hash_set<Slot, SlotHash, SlotEqual> accounts_;
   std::vector<CachedAccount*> ring_;  // all accounts, in the order in which the hand looks at them
   size_t hand_ = 0;

@@ -25,6 +25,7 @@ constexpr uint8_t kLegIsExact = 8;
 constexpr uint8_t kLegIsAtMost = 16;
 constexpr uint8_t kLegCounts = 32;
 constexpr uint8_t kLegIsNetted = 64;
+constexpr uint8_t kLegIsFunded = 128;
 constexpr unsigned kExpansionFollows = 128;  // of the kind of the vote
 constexpr size_t kKeyBytesMax = limits::kLedgerBytesMax + 1 + limits::kTransactionIdBytesMax;
 
@@ -106,12 +107,14 @@ std::string EncodeTry(const OpenTry& t) {
     out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
                                 (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
                                 (leg.leg.at_most ? kLegIsAtMost : 0u) | (leg.leg.netted ? kLegIsNetted : 0u) |
+                                (leg.leg.funded != 0 ? kLegIsFunded : 0u) |
                                 (leg.leg.counts_at != LogTime{} ? kLegCounts : 0u)));
     WriteAmount(out, leg.leg.amount);
     if (leg.leg.held != 0) WriteAmount(out, leg.leg.held);
     if (leg.leg.released != 0) WriteAmount(out, leg.leg.released);
     if (leg.leg.counts_at != LogTime{}) out.I64(leg.leg.counts_at.value);
     if (leg.leg.netted) WriteAmount(out, leg.leg.covered);
+    if (leg.leg.funded != 0) WriteAmount(out, leg.leg.funded);
     if (leg.leg.side == Side::kDebit) out.Bytes(leg.credit_account);
   }
   if (t.amount == 0 && t.claims.empty() && t.lookups.empty() && !t.figures.any()) return value;
@@ -127,7 +130,7 @@ std::string EncodeTry(const OpenTry& t) {
 /// False: no transfer does this to an account.
 bool IsSound(const Leg& leg) {
   const bool bounded = std::max({leg.amount, leg.held, leg.released}) <= kTransferAmountMax;
-  return bounded && (leg.released == 0 || leg.held == 0) && leg.covered <= leg.amount;
+  return bounded && (leg.released == 0 || leg.held == 0) && std::max(leg.covered, leg.funded) <= leg.amount;
 }
 
 /// No `accounts`: the leg names none.
@@ -143,10 +146,11 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   if (flags & kLegCounts) leg.leg.counts_at = LogTime{in.I64()};
   leg.leg.netted = (flags & kLegIsNetted) != 0;
   if (leg.leg.netted) leg.leg.covered = ReadAmount(in);
+  if (flags & kLegIsFunded) leg.leg.funded = ReadAmount(in);
   leg.leg.side = static_cast<Side>(flags & 1);
   if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
   if (counterpart >= limits::kShardsMax || transfer >= limits::kDerivedTransfersMax ||
-      flags >= 2 * kLegIsNetted)
+      (flags >= kLegIsFunded && leg.leg.funded == 0))
     in.Fail();
   if (!in.ok()) return;
   leg.counterpart = ShardId{static_cast<uint32_t>(counterpart)};
@@ -405,9 +409,7 @@ absl::Status TryTable::CheckSums() const {
   for (const auto& [key, pair] : sums) {
     const auto& [account, reserved] = pair;
     bool same = account->debits_in_doubt == reserved.debits_in_doubt &&
-                account->credits_in_doubt == reserved.credits_in_doubt &&
-                account->debit_holds_in_doubt == reserved.debit_holds_in_doubt &&
-                account->credit_holds_in_doubt == reserved.credit_holds_in_doubt;
+                account->credits_in_doubt == reserved.credits_in_doubt && account->doubt == reserved.doubt;
     if (!same) return differ;
   }
   return absl::OkStatus();

@@ -51,7 +51,7 @@ TEST(AccountCacheBound, HoldsWhenEachEntryLoadsThousandsOfAccounts) {
   TestShard shard;
   OpenAndRestart(shard, kAccounts);
   Metrics metrics;
-  const auto memory = std::make_shared<StateMemory>(kBudget, kBudget, metrics);
+  const auto memory = std::make_shared<StateMemory>(kBudget, 0, metrics);
   ShardMachine machine(
       {.shard = {}, .shards = 1, .cluster_id = "cluster", .checkpoint_commands = 1000, .memory = memory},
       shard.engine, shard);
