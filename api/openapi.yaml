@@ -1241,6 +1241,8 @@ paths:
         `execute_on` creates a scheduled transfer. It neither reserves money nor checks the balance. The cluster makes the payment when that day begins. If
         the payment is declined, the cluster retries every hour until the end of that day, or of `retry_until`. A day that has ended returns 422
         `day_is_over`.
+
+        This route and `/transactions` also take several requests in one body, as `application/http`. See "Combined requests" in the manual.
       tags: [transfers]
       parameters: &write-parameters
         - $ref: "#/components/parameters/dry_run"

@@ -378,12 +378,11 @@ inline void ClientConnection::Take(size_t bytes) {
   Deliver();
 }
 
-inline void ClientConnection::Deliver() {
+inline ClientResponse ClientResponseOf(
+    boost::beast::http::response<boost::beast::http::string_body> message) {
   ClientResponse response;
-  response.has_request_id = HasRequestId();
-  response.is_html = IsHtml();
-  auto message = parser_->release();
-  parser_.reset();
+  response.has_request_id = message.count("Request-Id") != 0;
+  response.is_html = message[boost::beast::http::field::content_type].find("html") != std::string_view::npos;
   response.status = static_cast<int>(message.result_int());
   response.keep_alive = message.keep_alive();
   for (const auto& field : message) {
@@ -404,6 +403,12 @@ inline void ClientConnection::Deliver() {
     }
   }
   response.body = std::move(message.body());
+  return response;
+}
+
+inline void ClientConnection::Deliver() {
+  ClientResponse response = ClientResponseOf(parser_->release());
+  parser_.reset();
   owner_.OnResponse(*this, std::move(response));
 }
 

@@ -43,6 +43,8 @@ struct ClientOptions {
   bool hedge = true;
   std::string proxy{};    // a forward proxy, as "http://USER:PASSWORD@HOST:PORT"; empty: none
   std::string program{};  // its name, for `User-Agent`
+  /// Payments that are sent in the same turn of `Run` share an HTTP request. Each keeps its own response, deadline and retries.
+  bool combine = false;
 };
 
 enum class HttpMethod : uint8_t { kGet, kPost, kPut, kPatch, kDelete };

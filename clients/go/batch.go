@@ -38,7 +38,7 @@ func runBatch[Result, Item any](ctx context.Context, c *Client, r request, name 
 			return nil, &OutcomeUnknownError{Last: errUnsureWithoutID}
 		}
 		var id string
-		items[i], id = withField(item, "ID", "")
+		items[i], id = r.withField(item, "ID", "")
 		results[i], waiting[i] = itemResult{"id": id, "status": "aborted"}, i
 	}
 	var deadline time.Time

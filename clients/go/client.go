@@ -23,6 +23,7 @@ type Client struct {
 	http      *http.Transport // not an http.Client, which would follow redirects
 	endpoints *endpoints
 	budget    *retryBudget
+	combiner  *combiner
 	// background ends the probes and the discovery when the client is closed.
 	background context.Context
 	cancel     context.CancelFunc
@@ -73,6 +74,7 @@ func NewClient(config Config) (*Client, error) {
 		MaxIdleConnsPerHost: 100,
 		IdleConnTimeout:     20 * time.Second, // the server may close an older one
 	}}
+	client.combiner = &combiner{groups: map[string][]part{}}
 	client.background, client.cancel = context.WithCancel(context.Background())
 	return client, nil
 }

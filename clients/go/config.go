@@ -37,6 +37,8 @@ type Config struct {
 	Proxy string
 	// Strict makes a call fail if its ledger's name is empty, or if a capture or refund has an empty map of Transfers.
 	Strict bool
+	// Combine lets payments that are ready at the same moment share an HTTP request. Each keeps its own result.
+	Combine bool
 }
 
 // ConfigFromEnv reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_PROXY, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE.

@@ -68,7 +68,7 @@ func (c *Client) send(ctx context.Context, to *endpoint, x exchange) (*reply, *s
 		header[name] = values
 	}
 	x.header = header
-	got, silent := c.roundTrip(ctx, to.origin, x)
+	got, silent := c.combinedTrip(ctx, to.origin, x)
 	c.endpoints.locked(func() {
 		to.badCertificate = silent != nil && isBadCertificate(silent.error)
 		switch {

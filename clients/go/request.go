@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"reflect"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -165,10 +166,10 @@ func (r *request) encodeBody(e *encoded) (err error) {
 	}
 	switch r.route.identity {
 	case identityID:
-		body, e.id = withField(body, "ID", e.key)
+		body, e.id = r.withField(body, "ID", e.key)
 		e.key = e.id
 	case identityRequest:
-		body, e.id = withField(body, "Request", e.key)
+		body, e.id = r.withField(body, "Request", e.key)
 		e.key = ""
 	case identityHeader:
 		e.key = orDefault(e.key, NewID())
@@ -184,14 +185,29 @@ func (r *request) encodeBody(e *encoded) (err error) {
 }
 
 // withField returns a copy of the struct whose string field is not empty, and that field's value.
-func withField(body any, name, preferred string) (any, string) {
+func (r *request) withField(body any, name, preferred string) (any, string) {
 	copied := reflect.New(reflect.TypeOf(body)).Elem()
 	copied.Set(reflect.ValueOf(body))
 	field := copied.FieldByName(name)
 	if field.String() == "" {
-		field.SetString(orDefault(preferred, NewID()))
+		field.SetString(orDefault(preferred, NewID()+r.homeSuffix(body)))
 	}
 	return copied.Interface(), field.String()
+}
+
+// homeSuffix puts a payment's id on the shard of its first debit account, so that no further shard takes part (ADR 0007).
+func (r *request) homeSuffix(body any) string {
+	const homes = 960 // a multiple of the usual numbers of shards
+	account := ""
+	if transfer, ok := body.(NewTransfer); ok {
+		account = transfer.DebitAccount
+	} else if transaction, ok := body.(NewTransaction); ok && len(transaction.Transfers) > 0 {
+		account = transaction.Transfers[0].DebitAccount
+	}
+	if account == "" {
+		return ""
+	}
+	return fmt.Sprintf("@%04s", strconv.FormatUint(xxh64(fmt.Appendf(nil, "\x01%v\x00%s", r.path[0], account))%homes, 36))
 }
 
 func queryOf(params any) url.Values {

@@ -40,10 +40,11 @@ class Load:
     hot: int = 0  # so many accounts are in every transfer; 0: even
     detailed: bool = False  # random UUIDs as ids, with a code, a reference and metadata
     indexed: bool = False  # in a ledger with a time zone, search and a chart; such a load must be the last one
+    combined: bool = False  # the SDK combines concurrent calls; the other systems get single calls
 
     def __str__(self) -> str:
         what = "single transfers" if self.batch == 1 else f"batches of {self.batch:,}"
-        traits = ((f"{self.hot} hot", self.hot), ("detailed", self.detailed), ("indexed", self.indexed))
+        traits = ((f"{self.hot} hot", self.hot), ("detailed", self.detailed), ("indexed", self.indexed), ("combined", self.combined))
         return ", ".join([what, f"{self.in_flight} in flight", *(name for name, applies in traits if applies)])
 
 
@@ -229,7 +230,7 @@ class PaxLedger(Contender):
         def work() -> tuple[float, float]:
             before, written, loops = self.transactions(), sum(map(bytes_written, nodes)), {pid: event_loop_seconds(pid) for pid in nodes}
             result = self.bench("--opened", *flags, "--warmup", f"{WARM_UP_S}s", "--duration", f"{seconds}s", "--batch", str(load.batch),
-                                "--connections", str(load.in_flight))
+                                "--connections", str(load.in_flight), *(["--combine"] if load.combined else []))
             if result["failed"]:
                 raise AssertionError(f"{load}: {result['first_failure']}")
             ended = time.monotonic()

@@ -55,6 +55,7 @@ std::vector<Flag> BenchFlags() {
       {"impatient", "", "",
        "with --rate: do not retry shed requests, and skip requests while all connections are busy"},
       {"connect-first", "", "", "open the connections before the warm-up instead of on demand"},
+      {"combine", "", "", "let the client combine concurrent single transfers into one request"},
       {"batch", "N", "1", "transfers per request; 1 sends single transfers"},
       {"accounts", "N", "10000", "the number of accounts to pick from"},
       {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0 picks uniformly"},
@@ -289,6 +290,7 @@ ExitCode RunBench(const Arguments& arguments) {
   if (!doors.ok()) return ReportUsage(kName, doors.status());
   doors->discover = !arguments.Given("no-discovery");
   doors->hedge = true;
+  doors->combine = arguments.Given("combine");
   absl::StatusOr<std::unique_ptr<Client>> client = Client::Create(*std::move(doors));
   if (!client.ok()) return ReportUsage(kName, client.status());
   const absl::StatusOr<uint32_t> shards = ReadShardCount(**client, options->ledger);

@@ -14,6 +14,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/http/server/client_address.h"
+#include "api/http/server/combined_request.h"
 #include "api/http/server/response_writer.h"
 #include "api/http/wire/limits.h"
 #include "api/v1/common/routes.h"
@@ -399,7 +400,9 @@ Task<bool> HttpConnection::ServeOne() {
   const bool asked = announced > 0 && !parser_.request().expect.empty() && in_.size() == 0;
   // A short body is read in any case, and tells a retry where nothing in the head does.
   const bool by_head = asked || announced > kPoliteBodyBytesMax;
-  if (by_head && !refused.has_value())
+  const bool is_combined =
+      !refused.has_value() && TakesCombined(std::get<Call>(admitted).route) && IsCombined(parser_.request());
+  if (by_head && !refused.has_value() && !is_combined)
     refused = exchange_->Judge(std::get<Call>(admitted), parser_.content_length().value_or(0));
   if (by_head && refused.has_value()) {
     keep_alive_ = false;
@@ -408,6 +411,10 @@ Task<bool> HttpConnection::ServeOne() {
     co_return false;
   }
   got = co_await ReadBody();
+  if (is_combined && got == Got::kAll) {
+    const bool goes_on = co_await ServeCombined(std::get<Call>(admitted).permit);
+    co_return goes_on;
+  }
   if (!refused.has_value() && got == Got::kAll) {
     Call& call = std::get<Call>(admitted);
     call.body = std::move(parser_.request().body);
@@ -418,6 +425,19 @@ Task<bool> HttpConnection::ServeOne() {
   if (got == Got::kNothing) co_return false;
   if (got == Got::kProblem) refused = std::move(response_);
   const bool written = co_await Write(*std::move(refused));
+  co_return written&& keep_alive_;
+}
+
+Task<bool> HttpConnection::ServeCombined(Permit permit) {
+  Enter(Phase::kWork, absl::InfiniteDuration());
+  permit_ = std::move(permit);
+  streams_ = false;  // if the key is revoked meanwhile, the outcomes are still reported
+  const auto combined = std::make_shared<CombinedRequest>(shared_);
+  HttpResponse response = co_await combined->Start(parser_.request(), std::move(parser_.request().body));
+  const bool written = co_await Write(std::move(response));
+  Enter(Phase::kWork, absl::InfiniteDuration());
+  co_await combined->Join();
+  shared_.body_bytes_in_flight -= std::exchange(body_bytes_held_, 0);
   co_return written&& keep_alive_;
 }
 

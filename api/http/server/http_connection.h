@@ -66,6 +66,7 @@ class HttpConnection {
   /// Tells who spoke HTTP without TLS what to do instead.
   Task<void> AnswerPlainHttp();
   Task<bool> ServeOne();
+  Task<bool> ServeCombined(Permit permit);
   Task<Got> ReadHead();
   Task<Got> ReadBody();
   Task<bool> Fill();

@@ -45,6 +45,13 @@ struct HttpRequest {
   std::string client_address{};                            // empty unless the node has trusted proxies
 };
 
+/// The body holds several requests (docs/reference/combined-requests.md).
+inline constexpr std::string_view kCombinedMediaType = "application/http";
+inline bool IsCombined(const HttpRequest& request) {
+  return std::string_view(request.content_type).substr(0, request.content_type.find(';')) ==
+         kCombinedMediaType;
+}
+
 /// Known before the route is: only a statement may have more than limits::kBodyBytesMax.
 inline constexpr size_t kStatementBytesMax = 64 << 20;
 inline size_t BodyBytesMax(const HttpRequest& request) {

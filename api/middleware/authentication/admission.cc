@@ -308,6 +308,7 @@ std::optional<HttpResponse> UnreadableBody(const RouteSpec& route, const HttpReq
     response.AddHeader("Accept-Encoding", "identity");
     return response;
   }
+  if (TakesCombined(route.id) && IsCombined(head)) return std::nullopt;
   const bool untyped = head.content_type.empty() && route.Is(kMayLackBody);
   if (untyped || route.Is(kTakesFile) || IsJsonMediaType(route.id, head.content_type)) return std::nullopt;
   HttpResponse response = ProblemAt(ApiCode::kUnsupportedMediaType, path);

@@ -61,6 +61,10 @@ struct Call {
 std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const RouteSpec> routes,
                                        const Authenticator& authenticator, Clock& clock);
 
+inline bool TakesCombined(RouteId route) {
+  return route == RouteId::kPostTransfer || route == RouteId::kPostTransaction;
+}
+
 inline Credentials CredentialsOf(const HttpRequest& head) {
   return {head.authorization, head.certificate.get(), !head.origin.empty()};
 }

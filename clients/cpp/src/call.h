@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -13,6 +14,8 @@
 
 /// Part of client.cc, as connection.h: one call, and its words on the wire.
 namespace paxledger {
+
+class CombinedCalls;
 
 /// A request on its way through its attempts. Where a door falls silent it goes on through another, while the first may
 /// still answer: so one call may be in several places (queues, connections, `later_`), and the first final answer counts.
@@ -38,6 +41,7 @@ struct ClientCall {
   std::string location;           // of a 202: to be read before the request is sent again
   std::string doubt;              // what had gone wrong last when the first rejection of an unsure call came
   std::string trouble;            // what went wrong last
+  std::shared_ptr<CombinedCalls> combined;  // not null: it only carries these calls, for one attempt
 
   /// It is a write, and an attempt other than the one that is being judged may have had an effect, or may still have one.
   bool unsure() const { return kind != WriteKind::kNone && (may_have_had_effect || places > 1); }

@@ -30,16 +30,8 @@ constexpr int64_t kHeldUsMax = 500'000;
 // Handshakes at once with a door. One costs both sides more than many requests do: dozens would make a door that takes over from another look
 // silent too, and so on in a circle.
 constexpr size_t kOpeningMax = 8;
-constexpr uint32_t kFaultsMax = 3;            // then it is no node that stops, but a fault that lasts
-constexpr int64_t kTellUsMin = 10'000'000;    // between two calls of `on_waiting`
-constexpr int64_t kDoorsAgainUs = 500'000;    // between two questions for the list of doors
-constexpr int64_t kDoorsIdleUs = 30'000'000;  // without an answer that tells its version
-
-int64_t NowMicros() {
-  return std::chrono::duration_cast<std::chrono::microseconds>(
-             std::chrono::steady_clock::now().time_since_epoch())
-      .count();
-}
+constexpr uint32_t kFaultsMax = 3;          // then it is no node that stops, but a fault that lasts
+constexpr int64_t kTellUsMin = 10'000'000;  // between two calls of `on_waiting`
 
 bool MayRepeat(const ClientRequest& request) {
   return request.repeat == Repeat::kSafe && !request.only.has_value();
@@ -128,45 +120,6 @@ absl::Status Client::Pool::AddEndpoint(const std::string& url) {
   endpoint->address = *std::move(address);
   endpoints_.push_back(std::move(endpoint));
   return absl::OkStatus();
-}
-
-void Client::Pool::SendOwn(size_t index, std::string target, absl::AnyInvocable<void(ClientAnswer)> done) {
-  auto call = std::make_shared<ClientCall>();
-  call->request = {.target = std::move(target), .only = index};
-  call->endpoint = index;
-  call->own = true;
-  call->deadline_us = NowMicros() + absl::ToInt64Microseconds(call->request.server_deadline);
-  call->done = std::move(done);
-  Dispatch(std::move(call));
-}
-
-void Client::Pool::FollowDoors(int64_t now_us) {
-  if (now_us >= std::max(ask_doors_us_, asked_doors_us_ + kDoorsAgainUs)) {
-    asked_doors_us_ = now_us;
-    if (const std::optional<size_t> up = UpEndpoint(told_doors_, now_us))
-      SendOwn(*up, "/v1/doors", [this](const ClientAnswer& answer) { LearnDoors(answer); });
-  }
-  for (size_t index = 0; index < endpoints_.size(); ++index) {
-    if (endpoints_[index]->watch.up() && doors_.TakeSample(index, now_us))
-      SendOwn(index, "/readyz", [](const ClientAnswer&) {});
-  }
-  doors_.Choose(now_us);
-}
-
-void Client::Pool::LearnDoors(const ClientAnswer& answer) {
-  // A key that is refused, or a proxy that does not know the path, will be no different in a moment.
-  if (answer.http_status / 100 == 4) asked_doors_us_ = NowMicros() + kDoorsIdleUs;
-  std::optional<DoorNews> news = answer.http_status == 200 ? ParseDoorNews(answer.body) : std::nullopt;
-  if (!news.has_value()) return;
-  ask_doors_us_ = NowMicros() + kDoorsIdleUs;
-  for (DoorNews::Door& door : news->doors) {
-    if (absl::StrContains(door.url, '%') || !ParseEndpoint(door.url).ok()) door.url.clear();
-  }
-  for (size_t index : doors_.Learn(*news)) {
-    if (index == endpoints_.size())
-      Check(AddEndpoint(doors_.url(index)).ok(), "a listed door has an address");
-    endpoints_[index]->watch.Renew();
-  }
 }
 
 /// Of the best that are in use, each in its turn.
@@ -276,7 +229,13 @@ void Client::Pool::Dispatch(CallPtr call) {
   }
   const size_t index = call->endpoint;
   endpoints_[index]->queue.push_back(std::move(call));
-  Pump(index);
+  if (!options_.combine) return Pump(index);
+  if (std::exchange(endpoints_[index]->is_pump_posted, true)) return;
+  // It runs after the other calls of this turn are in the queue.
+  boost::asio::post(io_, [this, index] {
+    endpoints_[index]->is_pump_posted = false;
+    Pump(index);
+  });
 }
 
 /// Whether its door would refuse it. Every data centre applies every write, so another is tried only where the door itself is full.
@@ -319,9 +278,7 @@ void Client::Pool::Pump(size_t index) {
         std::erase_if(endpoint.connections, [&](const auto& c) { return c.get() == connection; });
         continue;
       }
-      CallPtr call = std::move(endpoint.queue.front());
-      endpoint.queue.pop_front();
-      Begin(*connection, std::move(call));
+      Begin(*connection, TakeNext(endpoint.queue));
     } else if ((probes || endpoint.connections.size() < options_.connections_per_endpoint_max) &&
                endpoint.opening < std::min(endpoint.queue.size(), kOpeningMax)) {
       Open(index);
@@ -368,7 +325,7 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   const int64_t now_us = NowMicros();
   connection.began_us = now_us;
   connection.reads_location = !call->location.empty();
-  connection.streams = static_cast<bool>(request.on_piece);
+  connection.streams = request.on_piece || call->combined != nullptr;
   connection.wants_html = connection.streams && WantsHtml(request);
   endpoints_[connection.endpoint]->watch.Sent(now_us);
   connection.expires_us = std::min(
@@ -393,6 +350,11 @@ void Client::Pool::OnReady(ClientConnection& connection) {
 }
 
 void Client::Pool::OnPiece(ClientConnection& connection, std::string_view piece) {
+  if (const std::shared_ptr<CombinedCalls> combined = connection.call->combined) {
+    return combined->Feed(piece, [&](CallPtr call, ClientResponse own) {
+      TakeResponse(std::move(call), connection, std::move(own));
+    });
+  }
   const ClientRequest& request = connection.call->request;
   connection.expires_us =
       NowMicros() + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace);
@@ -418,6 +380,16 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
     ask_doors_us_ = doors_.IsBehind(*response.doors_version) ? 0 : NowMicros() + kDoorsIdleUs;
   }
   if (call->own && response.status == 200) doors_.NoteTime(index, NowMicros() - connection.began_us);
+  if (call->combined != nullptr) {
+    EndCombined(call, connection, response);
+  } else {
+    TakeResponse(std::move(call), connection, std::move(response));
+  }
+  Pump(index);
+}
+
+void Client::Pool::TakeResponse(CallPtr call, const ClientConnection& from, ClientResponse response) {
+  Endpoint& endpoint = *endpoints_[from.endpoint];
   if (call != endpoint.probe && !call->own) {
     ++counters_.answers;
     budget_.OnAnswer();
@@ -426,8 +398,7 @@ void Client::Pool::OnResponse(ClientConnection& connection, ClientResponse respo
       for (const auto& each : endpoints_) each->watch.Excuse();
     }
   }
-  if (!call->over) Judge(std::move(call), connection, std::move(response));
-  Pump(index);
+  if (!call->over) Judge(std::move(call), from, std::move(response));
 }
 
 void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientResponse response) {
@@ -533,21 +504,21 @@ void Client::Pool::OnLost(ClientConnection& connection, DoorTrouble why) {
   if (call != nullptr) endpoint.watch.Lost();
   if (why.outlook == Outlook::kLasting) {
     // Only the end of the handshake tells some of it, and then nobody has read the request.
-    if (call != nullptr) endpoint.queue.push_front(std::move(call));
+    for (CallPtr& one : CallsIn(call)) endpoint.queue.push_front(std::move(one));
     return TakeDown(index, why);
   }
-  if (call != nullptr && !call->over) {
-    Blame(*call, absl::StrCat(endpoint.address.url, ": ", why.text));
-    call->may_have_had_effect = true;
-    if (call->request.repeat == Repeat::kNever || call->request.only.has_value()) {
-      GiveUp(std::move(call));
-    } else {
-      call->endpoint = Other(index);
-      ++counters_.failovers;
-      TryAtOnce(std::move(call));
-    }
-  }
+  for (CallPtr& one : CallsIn(call)) TakeSilence(std::move(one), index, why.text);
   Pump(index);
+}
+
+void Client::Pool::TakeSilence(CallPtr call, size_t index, const std::string& why) {
+  if (call->over) return;
+  Blame(*call, absl::StrCat(endpoints_[index]->address.url, ": ", why));
+  call->may_have_had_effect = true;
+  if (!MayRepeat(call->request)) return GiveUp(std::move(call));
+  call->endpoint = Other(index);
+  ++counters_.failovers;
+  TryAtOnce(std::move(call));
 }
 
 /// Nothing of the queued calls was sent, so all may go elsewhere at once.
@@ -575,10 +546,9 @@ void Client::Pool::TakeDown(size_t index, const DoorTrouble& why) {
 void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
   std::vector<CallPtr> moving;
   for (const auto& connection : endpoints_[index]->connections) {
-    const CallPtr& call = connection->call;
-    if (call == nullptr || call->over || call->places > 1) continue;
-    if (call->request.repeat == Repeat::kNever || call->request.only.has_value()) continue;
-    moving.push_back(call);
+    for (CallPtr& call : CallsIn(connection->call)) {
+      if (call->places == 1 && MayRepeat(call->request)) moving.push_back(std::move(call));
+    }
   }
   for (CallPtr& call : moving) {
     Blame(*call, absl::StrCat(endpoints_[index]->address.url, ": ", why.text));
@@ -731,6 +701,7 @@ void Client::Pool::Tick() {
   if (now_us - looked_us_ < 4 * kTickUs) Hedge(now_us);  // else their answers may lie unread
   ExcuseDoors(now_us);
   ExpireConnections(now_us);
+  ExpireParts(now_us);
   for (size_t index = 0; index < endpoints_.size(); ++index) {
     if (doors_.RankOf(index) != DoorList::Rank::kGone && endpoints_[index]->watch.WantsProbe(now_us))
       Probe(index, now_us);

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <boost/asio/steady_timer.hpp>
+#include <chrono>
 #include <deque>
 #include <map>
 #include <memory>
@@ -17,6 +18,7 @@
 #include "base/retry_budget.h"
 #include "clients/cpp/client.h"
 #include "clients/cpp/src/call.h"
+#include "clients/cpp/src/combined_calls.h"
 #include "clients/cpp/src/door.h"
 #include "clients/cpp/src/door_list.h"
 #include "clients/cpp/src/hedging.h"
@@ -73,11 +75,21 @@ class Client::Pool : public ClientConnection::Owner {
     std::vector<std::shared_ptr<ClientConnection>> connections;
     std::vector<ClientConnection*> idle;  // the last one used last
     size_t opening = 0;
+    bool is_pump_posted = false;
     CallPtr probe;  // under way; null: none
     DoorWatch watch;
     Shedding shedding;
     DoorTrouble trouble;  // why the last connection could not be opened; none since one could
   };
+
+  static constexpr int64_t kDoorsAgainUs = 500'000;    // between two questions for the list of doors
+  static constexpr int64_t kDoorsIdleUs = 30'000'000;  // without an answer that tells its version
+
+  static int64_t NowMicros() {
+    return std::chrono::duration_cast<std::chrono::microseconds>(
+               std::chrono::steady_clock::now().time_since_epoch())
+        .count();
+  }
 
   absl::Status StartWithTrust();
   absl::Status AddEndpoint(const std::string& url);
@@ -92,6 +104,12 @@ class Client::Pool : public ClientConnection::Owner {
   void Open(size_t index);
   static void CloseIdle(Endpoint& endpoint);
   void Begin(ClientConnection& connection, CallPtr call);
+  /// Takes the next call from `queue`, combined with those behind it that fit.
+  CallPtr TakeNext(std::deque<CallPtr>& queue) const;
+  void EndCombined(const CallPtr& carrier, const ClientConnection& from, const ClientResponse& response);
+  void ExpireParts(int64_t now_us);
+  void TakeResponse(CallPtr call, const ClientConnection& from, ClientResponse response);
+  void TakeSilence(CallPtr call, size_t index, const std::string& why);
   void Judge(CallPtr call, const ClientConnection& from, ClientResponse response);
   void TakeFault(CallPtr call, ClientAnswer answer);
   void TakeRejection(CallPtr call, const ClientAnswer& answer);

@@ -37,7 +37,7 @@ const turn = (value: bigint, bits: bigint) => cut(value << bits) | (cut(value) >
 const round = (sum: bigint, lane: bigint) => cut(turn(sum + lane * P2, 31n) * P1);
 
 /** XXH64 with the seed 0, by its specification. Node has none. */
-function xxh64(bytes: Buffer): bigint {
+export function xxh64(bytes: Buffer): bigint {
   let at = 0;
   let hash = P5;
   if (bytes.length >= 32) {

@@ -6,6 +6,7 @@ import { parseLevel, type Priority } from "./admission.js";
 import { ArgumentChecks, checkOptionTypes, expectKind } from "./arguments.js";
 import { RetryBudget } from "./budget.js";
 import type { ClientOptions } from "./client.js";
+import { Combiner } from "./combining.js";
 import { type Door, Doors } from "./doors.js";
 import { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 import { declinedId, expectedId, isOtherId } from "./ids.js";
@@ -13,7 +14,7 @@ import { afterUnsureAttempt, hasShape, isRecorded, isTestDouble, isWrite, type S
 import { proxyAgent } from "./proxy.js";
 import type { Problem, Received } from "./types.js";
 import { VERSION } from "./version.js";
-import { type Exchange, exchange, headerOf, isApiFile, isHtml, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
+import { type Exchange, headerOf, isApiFile, isHtml, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
 
 export interface CallOptions {
   /** For all attempts together; the client's by default. */
@@ -131,6 +132,7 @@ export class Calls {
   /** Private to the class, so that printing a client does not show its token or key. */
   readonly #options: ClientOptions;
   readonly #agent: Agent;
+  readonly #combiner: Combiner;
   readonly #budget: RetryBudget;
   #askDoorsAt = 0;
   #closed = false;
@@ -144,6 +146,7 @@ export class Calls {
     this.#budget = new RetryBudget(options.retries);
     const pool = { keepAlive: true, timeout: IDLE_MS_MAX, ca: options.ca, cert: options.certificate, key: options.privateKey };
     this.#agent = options.proxy ? proxyAgent(options.proxy, pool, options.connectMs ?? CONNECT_MS) : new Agent(pool);
+    this.#combiner = new Combiner(this.#agent, options.combine === true);
     // The nodes' own addresses would bypass a gateway.
     if (this.doors.all.some(({ origin }) => new URL(origin).pathname !== "/")) this.#askDoorsAt = Infinity;
   }
@@ -239,7 +242,7 @@ export class Calls {
       return { why: `no token: ${String(error)}`, sent: false, lasting: false };
     }
     if (this.doors.books !== undefined) headers["Books-Id"] = this.doors.books;
-    const outcome = await exchange(this.#agent, { ...request, headers, url: new URL(door.origin + target), connectMs });
+    const outcome = await this.#combiner.exchange({ ...request, headers, url: new URL(door.origin + target), connectMs });
     if ("why" in outcome) {
       if (request.signal?.aborted !== true) door.failed();
       door.lastingTrouble = outcome.lasting ? outcome.why : undefined;

@@ -34,6 +34,8 @@ export interface ClientOptions {
   proxy?: string | undefined;
   /** Throws a TypeError for an unknown option, and if an id, a ledger's name, or the amount of a capture or refund is `undefined`. */
   strict?: boolean | undefined;
+  /** Lets the payments of one turn of the event loop share an HTTP request. Each keeps its own result. */
+  combine?: boolean | undefined;
 }
 
 /** Keys and PEM are ASCII, so this also reads UTF-16, with or without a byte order mark. */

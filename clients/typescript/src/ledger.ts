@@ -5,7 +5,7 @@ import { isOtherId } from "./ids.js";
 import { waitForJob, type WaitOptions } from "./jobs.js";
 import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
-import { generatedId, segment } from "./perform.js";
+import { generatedId, homeSuffix, segment } from "./perform.js";
 import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
 
 type Item = Received<"PostedItem"> & { id: string };
@@ -216,7 +216,7 @@ export class Ledger extends LedgerOperations {
   async #write<T>(path: string, fields: { id?: string }, work: Priority["work"], options: CallOptions | undefined): Promise<Written<T>> {
     this.calls.checks.options(options);
     this.calls.checks.body(path, fields);
-    const id = fields.id ?? options?.idempotencyKey ?? generatedId(options);
+    const id = fields.id ?? options?.idempotencyKey ?? generatedId(options) + homeSuffix(this.name, fields);
     const { body, headers } = await this.calls.run<T>({
       ...options,
       method: "POST",
@@ -233,7 +233,7 @@ export class Ledger extends LedgerOperations {
     const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
       this.calls.checks.body(`/${kind}/batch`, fields);
-      const id = String(fields.id ?? generatedId(options));
+      const id = String(fields.id ?? generatedId(options) + homeSuffix(this.name, fields));
       const result: Item = { id, status: "aborted" };
       return { sent: { ...fields, id }, result };
     });

@@ -1,7 +1,7 @@
 // What the generated methods of operations.ts call.
 import { inspect } from "node:util";
 
-import type { Priority } from "./admission.js";
+import { type Priority, xxh64 } from "./admission.js";
 import { expectKind } from "./arguments.js";
 import type { CallOptions, Calls, Plan } from "./calls.js";
 import { makeId } from "./wire.js";
@@ -32,6 +32,14 @@ function hidingSecrets<T extends object>(result: T): T {
 export function generatedId(options: CallOptions | undefined): string {
   if (options?.unsure === true) throw new TypeError("unsure needs the id of the earlier call, which its error has. A new id could pay twice");
   return makeId();
+}
+
+const HOMES = 960n; // a multiple of the usual numbers of shards
+
+/** Puts a payment's id on the shard of its first debit account, so that no further shard takes part (ADR 0007). */
+export function homeSuffix(ledger: string, fields: { id?: string; debit_account?: string; transfers?: { debit_account?: string }[] }): string {
+  const account = (fields.transfers?.[0] ?? fields).debit_account;
+  return account === undefined ? "" : `@${(xxh64(Buffer.from(`\x01${ledger}\0${account}`)) % HOMES).toString(36).padStart(4, "0")}`;
 }
 
 /** Generates the id that all attempts share, unless the caller gave one. */

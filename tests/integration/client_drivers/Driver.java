@@ -3,6 +3,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paxledger.ApiException;
 import io.paxledger.Client;
 import io.paxledger.Ledger;
+import io.paxledger.OutcomeUnknownException;
 import io.paxledger.RequestOptions;
 import io.paxledger.ResponseInfo;
 import io.paxledger.WebhookException;
@@ -12,6 +13,8 @@ import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListEventsQuery;
+import io.paxledger.model.NewLeg;
+import io.paxledger.model.NewTransaction;
 import io.paxledger.model.NewTransfer;
 import io.paxledger.model.ReadAccountQuery;
 import io.paxledger.model.TransactionRefund;
@@ -29,6 +32,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
@@ -41,6 +45,8 @@ public final class Driver {
       case "batch" -> ledger.postTransfers(IntStream.range(0, Integer.parseInt(words[2]))
           .mapToObj(n -> new NewTransfer().id(words[1] + "-" + n).debitAccount("bank").creditAccount(words[1]).amount(1)).toList(),
           new RequestOptions().timeout(Duration.ofSeconds(Long.parseLong(words[3])))).forEach(item -> System.out.println(item.status()));
+      case "combine" -> combine(words[1], Integer.parseInt(words[2]));
+      case "ids" -> Arrays.stream(words).skip(1).forEach(account -> ids(ledger, account));
       case "accounts" -> ledger.streamAccounts(new ListAccountsQuery().prefix(words[1]).limit(2)).forEach(one -> System.out.println(one.id()));
       case "events" -> events(ledger, Integer.parseInt(words[1]), words.length > 2 ? words[2] : null);
       case "webhook" -> webhook(words);
@@ -64,6 +70,32 @@ public final class Driver {
     }
     System.out.flush();
     Runtime.getRuntime().halt(0); // an ordinary exit waits 300 ms for the HTTP client's thread
+  }
+
+  private static void combine(String account, int count) {
+    Ledger ledger = Client.builder().fromEnv().combine(true).timeout(Duration.ofSeconds(8)).build().ledger();
+    ledger.readAccount("bank"); // loads the classes
+    Phaser together = new Phaser(count + 1);
+    IntStream.rangeClosed(1, count).forEach(n -> new Thread(() -> {
+      NewTransfer payment = new NewTransfer().id(account + "-" + n).debitAccount(n % 10 == 0 ? "missing" : "bank").creditAccount(account).amount(n);
+      together.arriveAndAwaitAdvance();
+      try {
+        System.out.println(n + " " + ledger.postTransfer(payment).amount());
+      } catch (ApiException | OutcomeUnknownException e) {
+        System.out.println(n + " " + (e instanceof ApiException error ? error.code() : "unknown"));
+      } finally {
+        together.arrive();
+      }
+    }).start());
+    together.arriveAndAwaitAdvance();
+    together.arriveAndAwaitAdvance();
+  }
+
+  private static void ids(Ledger ledger, String account) {
+    NewTransfer one = new NewTransfer().debitAccount(account).creditAccount("shop").amount(1);
+    NewTransaction whole = new NewTransaction().transfers(List.of(new NewLeg().debitAccount(account).creditAccount("shop").amount(1)));
+    System.out.println(ledger.postTransfer(one).id() + " " + ledger.postTransaction(whole).id());
+    System.out.println(ledger.postTransfers(List.of(one)).get(0).id());
   }
 
   private static void mistakes(Ledger ledger) {

@@ -63,15 +63,42 @@ int PayInChildren(paxledger::Client& client, const char* account) {
   return is_paid ? 0 : 1;
 }
 
+int PayTogether(paxledger::Client& client, const char* account, int count) {
+  int left = count;
+  for (int n = 1; n <= count; ++n) {
+    const boost::json::object transfer{{"id", absl::StrCat(account, "-", n)},
+                                       {"debit_account", n % 10 == 0 ? "missing" : "bank"},
+                                       {"credit_account", account},
+                                       {"amount", absl::StrCat(n)}};
+    client.Send(
+        {.method = paxledger::HttpMethod::kPost,
+         .target = "/v1/ledgers/main/transfers",
+         .body = boost::json::serialize(transfer),
+         .timeout = absl::Seconds(8)},
+        [&, n](const paxledger::ClientAnswer& answer) {
+          std::string outcome = "unknown";
+          if (!std::holds_alternative<paxledger::outcome::Unknown>(paxledger::CallOutcomeOf(answer)))
+            outcome =
+                boost::json::parse(answer.body).at(answer.http_status < 300 ? "amount" : "code").as_string();
+          std::cout << n << ' ' << outcome << '\n';
+          if (--left == 0) client.Stop();
+        });
+  }
+  client.Run();
+  return 0;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape) the test fails then, as it should
   const std::span<char*> words(argv, static_cast<size_t>(argc));
+  const std::string command = argc < 2 ? "" : words[1];
   auto client = paxledger::Client::Create({.endpoints = absl::StrSplit(Variable("PAXLEDGER_ENDPOINTS"), ','),
                                            .ca_file = Variable("PAXLEDGER_CA"),
-                                           .api_key = Variable("PAXLEDGER_API_KEY")});
-  if (!client.ok() || argc < 2) return 2;
-  const std::string command = words[1];
+                                           .api_key = Variable("PAXLEDGER_API_KEY"),
+                                           .combine = command == "combine"});
+  if (!client.ok()) return 2;
+  if (command == "combine") return PayTogether(**client, words[2], std::stoi(words[3]));
   if (command == "audit") return Audit(**client);
   if (command == "fork") return PayInChildren(**client, words.back());
   int count = 0;

@@ -69,6 +69,31 @@ func read(owner any, name string, path []string) {
 	}
 }
 
+func combine(account string, count int64) {
+	config := must(paxledger.ConfigFromEnv())
+	config.Combine, config.Timeout = true, 8*time.Second
+	ledger, lines := must(paxledger.NewClient(config)).Ledger(""), make(chan string)
+	for n := int64(1); n <= count; n++ {
+		go func(n int64) {
+			paid, err := ledger.PostTransfer(ctx, paxledger.NewTransfer{ID: fmt.Sprint(account, "-", n), CreditAccount: account,
+				DebitAccount: map[bool]string{true: "missing", false: "bank"}[n%10 == 0], Amount: paxledger.NewAmount(n)})
+			var unknown *paxledger.OutcomeUnknownError
+			var described *paxledger.APIError
+			switch {
+			case errors.As(err, &unknown):
+				lines <- fmt.Sprintln(n, "unknown")
+			case errors.As(err, &described):
+				lines <- fmt.Sprintln(n, described.Code)
+			default:
+				lines <- fmt.Sprintln(n, must(paid, err).Amount)
+			}
+		}(n)
+	}
+	for ; count > 0; count-- {
+		fmt.Print(<-lines)
+	}
+}
+
 func printIfStopped[T any](_ T, err error) {
 	fmt.Println(map[bool]string{true: "stopped", false: "sent"}[strings.Contains(fmt.Sprint(err), "nothing was sent")])
 }
@@ -85,6 +110,15 @@ func main() {
 		}
 		for _, item := range must(ledger.PostTransfers(ctx, transfers, paxledger.WithTimeout(must(time.ParseDuration(arguments[2]+"s"))))) {
 			fmt.Println(item.Status)
+		}
+	case "combine":
+		combine(arguments[0], must(strconv.ParseInt(arguments[1], 10, 64)))
+	case "ids":
+		for _, account := range os.Args[2:] {
+			one := paxledger.NewTransfer{DebitAccount: account, CreditAccount: "shop", Amount: paxledger.NewAmount(1)}
+			whole := paxledger.NewTransaction{Transfers: []paxledger.NewLeg{{DebitAccount: account, CreditAccount: "shop", Amount: one.Amount}}}
+			fmt.Println(must(ledger.PostTransfer(ctx, one)).ID, must(ledger.PostTransaction(ctx, whole)).ID,
+				must(ledger.PostTransfers(ctx, []paxledger.NewTransfer{one}))[0].ID)
 		}
 	case "accounts":
 		accounts := ledger.IterAccounts(ctx, &paxledger.ListAccountsParams{Prefix: arguments[0], Limit: 2})

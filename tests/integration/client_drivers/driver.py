@@ -1,5 +1,6 @@
 """See README.md. With --async as the first argument, it uses the asyncio client."""
 import asyncio
+import concurrent.futures
 import inspect
 import json
 import sys
@@ -56,6 +57,21 @@ async def mistakes(client):
             print("stopped")
 
 
+async def combine(client, account, count):
+    async def pay(n):
+        payment = {"id": f"{account}-{n}", "debit_account": "bank" if n % 10 else "missing", "credit_account": account, "amount": n}
+        try:
+            if isinstance(client, paxledger.AsyncClient):
+                return (await client.ledger().post_transfer(**payment)).amount
+            return (await asyncio.to_thread(client.ledger().post_transfer, **payment)).amount
+        except (paxledger.ApiError, paxledger.OutcomeUnknownError) as error:
+            return getattr(error, "code", "unknown")
+    asyncio.get_running_loop().set_default_executor(concurrent.futures.ThreadPoolExecutor(count))
+    for n, outcome in enumerate(await asyncio.gather(*map(pay, range(1, count + 1))), 1):
+        print(n, outcome)
+    await result(client.close())
+
+
 async def run(client, command, *arguments):
     ledger = client.ledger()
     if command == "batch":
@@ -63,6 +79,12 @@ async def run(client, command, *arguments):
         transfers = [{"id": f"{account}-{n}", "debit_account": "bank", "credit_account": account, "amount": 1} for n in range(int(count))]
         for item in await result(ledger.post_transfers(transfers, options=paxledger.RequestOptions(timeout=float(seconds)))):
             print(item.status)
+    elif command == "combine":
+        await combine(type(client).from_env(combine=True, timeout=8), arguments[0], int(arguments[1]))
+    elif command == "ids":
+        for leg in ({"debit_account": account, "credit_account": "shop", "amount": 1} for account in arguments):
+            print((await result(ledger.post_transfer(**leg))).id, (await result(ledger.post_transaction(transfers=[leg]))).id,
+                  (await result(ledger.post_transfers([leg])))[0].id)
     elif command == "accounts":
         async for account in items(ledger.iter_accounts(prefix=arguments[0], limit=2)):
             print(account.id)

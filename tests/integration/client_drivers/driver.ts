@@ -1,7 +1,7 @@
 // See README.md.
 import { createInterface } from "node:readline";
 
-import { Client, ProblemError, verifyWebhook, WebhookError } from "paxledger";
+import { Client, OutcomeUnknownError, ProblemError, verifyWebhook, WebhookError } from "paxledger";
 
 const [command, first = "", second, third, ...rest] = process.argv.slice(2);
 const client = Client.fromEnv();
@@ -10,6 +10,20 @@ const ledger = client.ledger();
 if (command === "batch") {
   const transfers = Array.from({ length: Number(second) }, (_, n) => ({ id: `${first}-${n}`, debit_account: "bank", credit_account: first, amount: 1n }));
   for (const { status } of await ledger.postTransfers(transfers, { timeoutMs: 1000 * Number(third) })) console.log(status);
+} else if (command === "combine") {
+  const combining = Client.fromEnv({ combine: true, timeoutMs: 8000 });
+  const pay = (n: number) =>
+    combining
+      .ledger()
+      .postTransfer({ id: `${first}-${n}`, debit_account: n % 10 === 0 ? "missing" : "bank", credit_account: first, amount: BigInt(n) })
+      .then(({ amount }) => amount, (error: unknown) => (error instanceof OutcomeUnknownError ? "unknown" : (error as ProblemError).code));
+  await Promise.all(Array.from({ length: Number(second) }, async (_, n) => console.log(n + 1, await pay(n + 1))));
+  combining.close();
+} else if (command === "ids") {
+  for (const leg of process.argv.slice(3).map((account) => ({ debit_account: account, credit_account: "shop", amount: 1n }))) {
+    const [item] = await ledger.postTransfers([leg]);
+    console.log((await ledger.postTransfer(leg)).id, (await ledger.postTransaction({ transfers: [leg] })).id, item?.id);
+  }
 } else if (command === "accounts") {
   for await (const account of ledger.iterAccounts({ prefix: first, limit: 2 })) console.log(account.id);
 } else if (command === "events") {

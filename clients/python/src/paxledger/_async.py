@@ -9,6 +9,7 @@ import httpx
 
 from ._batches import run_batch
 from ._calls import Call, Session
+from ._combining import TIMED_OUT, Part
 from ._connections import HEADERS, PerProcess
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
 from ._jobs import wait_for_job
@@ -51,13 +52,11 @@ class AsyncTransport:
             while True:
                 step, outcome = steps.send(outcome), None
                 if isinstance(step, Send):
-                    outcome = await self._send(step)
+                    outcome = await self._exchange(step)
                 elif isinstance(step, Sleep):
                     await asyncio.sleep(step.seconds)
                 else:
-                    task = asyncio.create_task(self.run(step.steps))
-                    self._background.add(task)
-                    task.add_done_callback(self._background.discard)
+                    self._spawn(step.steps)
         except StopIteration as end:
             result: T = end.value
             return result
@@ -69,16 +68,42 @@ class AsyncTransport:
         current: str | None = await token if inspect.isawaitable(token) else token
         return current
 
-    async def _send(self, send: Send) -> Reply | Silence:
+    def _spawn(self, *jobs: Steps[None]) -> None:
+        for steps in jobs:
+            task = asyncio.create_task(self.run(steps))
+            self._background.add(task)
+            task.add_done_callback(self._background.discard)
+
+    async def _exchange(self, send: Send) -> Reply | Silence:
+        if send.has_token:
+            return await self._send(send)
         # An exception from here would hide that an earlier attempt may have been booked.
         try:
-            headers = with_token(send.headers, await self._current_token())
+            send = dataclasses.replace(send, headers=with_token(send.headers, await self._current_token()))
         except Exception as error:
             return Silence(f"no token: {error!r}")
+        return await self._send_combined(send) or await self._send(send)
+
+    async def _send_combined(self, send: Send) -> Reply | Silence | None:
+        """None: it must be sent alone."""
+        combiner, loop = self.session.combiner, asyncio.get_running_loop()
+        if not combiner.takes(send):
+            return None
+        outcome: asyncio.Future[Reply | Silence | None] = loop.create_future()
+        part = Part(send, outcome)
+        if key := combiner.join(part, loop):
+            loop.call_soon(lambda: self._spawn(*combiner.close(key)))
+        timer = loop.call_later(send.timeout, part.end, TIMED_OUT)
+        try:
+            return await outcome
+        finally:
+            timer.cancel()
+
+    async def _send(self, send: Send) -> Reply | Silence:
         now = asyncio.get_running_loop().time
         deadline, pieces, has_written = now() + send.timeout, [], False
         try:
-            async with self._http.stream(send.method, send.url, headers=headers, content=send.content,
+            async with self._http.stream(send.method, send.url, headers=send.headers, content=send.content,
                                          timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
                 async for piece in response.aiter_bytes():
                     if sink := send.sink_for(response):

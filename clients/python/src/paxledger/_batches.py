@@ -25,7 +25,7 @@ def run_batch(session: Session, request: Request) -> Steps[list[Any]]:
     ((name, given),) = (request.body or {}).items()
     if session.strict and any(item.get("id", "") is None for item in given):
         raise ValueError("an item's id is None. Pass an id, or leave it out to get a new one. Nothing was sent")
-    items = [{**item, "id": generated_id(request.options) if item.get("id") is None else item["id"]} for item in given]
+    items = [{**item, "id": generated_id(request.options, request.ledger, item) if item.get("id") is None else item["id"]} for item in given]
     results = [{"id": str(item["id"]), "status": "aborted"} for item in items]
     route = dataclasses.replace(request.route, result=dict)
     waiting, attempts, deadline = list(range(len(items))), 0, None

@@ -8,6 +8,7 @@ import time
 from typing import Any
 
 from ._codec import Model, ResponseInfo, decoder
+from ._combining import Combiner
 from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps, is_api_file, is_html
 from ._endpoints import Endpoint, Endpoints, RetryBudget, rank_of
 from ._errors import ApiError, DeclinedError, NotDoneError, OutcomeUnknownError, PaxLedgerError, RejectedError
@@ -35,11 +36,12 @@ class Session:
     timeout: float
     attempt_timeout: float
     strict: bool
+    combiner: Combiner
     budget: RetryBudget = dataclasses.field(default_factory=RetryBudget)
     is_closed: bool = False
 
     def renewed(self) -> "Session":
-        return dataclasses.replace(self, endpoints=self.endpoints.renewed(), budget=RetryBudget())
+        return dataclasses.replace(self, endpoints=self.endpoints.renewed(), combiner=self.combiner.renewed(), budget=RetryBudget())
 
     def pause(self, attempts: int, least: float, deadline: float) -> Steps[bool]:
         """Waits before a retry, longer after each attempt. False: there is no time for one."""

@@ -11,6 +11,7 @@ from ._async import AsyncToken, AsyncTransport
 from ._async_operations import AsyncClientOperations, AsyncLedgerOperations
 from ._calls import Session
 from ._codec import NOT_GIVEN, Text
+from ._combining import Combiner
 from ._connections import pool_settings
 from ._endpoints import Endpoints
 from ._operations import ClientOperations, LedgerOperations
@@ -122,13 +123,14 @@ class Client(ClientOperations):
         connect_timeout: Seconds for opening a connection.
         proxy: A forward proxy, as `http://USER:PASSWORD@HOST:PORT`.
         strict: Raise ValueError if an id, a ledger's name, or the amount of a capture or refund is None.
+        combine: Let payments that are ready at the same moment share an HTTP request. Each keeps its own result.
     """
 
     def __init__(self, endpoints: Sequence[str], *, token: str | Callable[[], str] | None = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
                  discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
-                 strict: bool = False) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict)
+                 strict: bool = False, combine: bool = False) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(SyncTransport(session, token, pool, connect_timeout), {})
 
@@ -172,8 +174,8 @@ class AsyncClient(AsyncClientOperations):
     def __init__(self, endpoints: Sequence[str], *, token: AsyncToken = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
                  discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
-                 strict: bool = False) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict)
+                 strict: bool = False, combine: bool = False) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(AsyncTransport(session, token, pool, connect_timeout), {})
 

@@ -21,6 +21,8 @@ class Send:
     """For the whole response; with a `sink`, for each piece."""
     sink: BinaryIO | None = None
     """Takes the body of a 200 of the API."""
+    has_token: bool = False
+    """A combined request has that of its calls."""
 
     def sink_for(self, response: httpx.Response) -> BinaryIO | None:
         return self.sink if response.status_code == 200 and is_api_file(response.headers) else None

@@ -3,6 +3,7 @@ import dataclasses
 import datetime as dt
 import re
 import secrets
+import string
 import sys
 import time
 import urllib.parse
@@ -10,10 +11,13 @@ import warnings
 from collections.abc import Iterator, Mapping
 from typing import Any, BinaryIO, Literal
 
+import xxhash
+
 from ._codec import NOT_GIVEN, encode, plain, time_text
 from ._json import dumps
 
 _RESOURCES = re.compile(r"/v1/ledgers/\{ledger\}/(accounts|transfers|transactions|approvals|webhooks)\b")
+_HOMES = 960  # a multiple of the usual numbers of shards
 
 
 class FullAmountWarning(UserWarning):
@@ -72,6 +76,7 @@ class Request:
     """How long the server may hold the response back on purpose."""
     about: str | None = None
     """The id that the response must have."""
+    ledger: str = ""
 
     @property
     def writes(self) -> bool:
@@ -144,10 +149,20 @@ def _drop_missing(route: Route, fields: dict[str, Any], strict: bool) -> None:
             del fields[name]
 
 
-def generated_id(options: RequestOptions) -> str:
+def _home_suffix(ledger: str, fields: Mapping[str, Any]) -> str:
+    """Puts a payment's id on the shard of its first debit account, so that no further shard takes part (ADR 0007)."""
+    legs = fields.get("transfers")
+    account = (legs[0] if isinstance(legs, list) and legs else fields).get("debit_account")
+    if account is None:
+        return ""
+    home = xxhash.xxh64_intdigest(f"\1{ledger}\0{account}".encode(errors="replace")) % _HOMES
+    return "@00" + "".join((string.digits + string.ascii_lowercase)[digit] for digit in divmod(home, 36))
+
+
+def generated_id(options: RequestOptions, ledger: str = "", fields: Mapping[str, Any] | None = None) -> str:
     if options.unsure:
         raise ValueError("unsure needs the id of the earlier call, which its error has. A new id could pay twice. Nothing was sent")
-    return new_id()
+    return new_id() + _home_suffix(ledger, fields or {})
 
 
 def make_request(route: Route, options: RequestOptions | None, path: Mapping[str, Any], query: Mapping[str, Any] | None = None,
@@ -164,12 +179,12 @@ def make_request(route: Route, options: RequestOptions | None, path: Mapping[str
         raise ValueError("idempotency_key is empty. Nothing was sent")
     ids = {name: id_text(value, name) for name, value in path.items()}
     key, in_path = plain(options.idempotency_key), next((text for name, text in ids.items() if name != "ledger"), None)
-    named = in_path
+    named, ledger = in_path, ids.get("ledger", "")
     if fields is not None and route.identity in ("id", "request"):
-        named = fields[route.identity] = fields[route.identity] if route.identity in fields else key or generated_id(options)
+        named = fields[route.identity] = fields[route.identity] if route.identity in fields else key or generated_id(options, ledger, fields)
         key = named if route.identity == "id" and isinstance(named, str) and named.isascii() and named.isprintable() else None
     elif route.identity == "header":
         named = key = key or generated_id(options)
     target = route.path.format_map({name: _segment(text) for name, text in ids.items()})
     about = (named if route.identity == "id" else in_path) if _RESOURCES.match(route.path) else None
-    return Request(route, options, target, query or {}, fields, upload, sink, key, named, about=about)
+    return Request(route, options, target, query or {}, fields, upload, sink, key, named, about=about, ledger=ledger)

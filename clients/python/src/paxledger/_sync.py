@@ -1,4 +1,5 @@
 """Does what a call's steps ask for, blocking."""
+import concurrent.futures
 import dataclasses
 import threading
 import time
@@ -9,6 +10,7 @@ import httpx
 
 from ._batches import run_batch
 from ._calls import Call, Session
+from ._combining import TIMED_OUT, Part
 from ._connections import HEADERS, PerProcess
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
 from ._jobs import wait_for_job
@@ -39,26 +41,51 @@ class SyncTransport:
             while True:
                 step, outcome = steps.send(outcome), None
                 if isinstance(step, Send):
-                    outcome = self._send(step)
+                    outcome = self._exchange(step)
                 elif isinstance(step, Sleep):
                     time.sleep(step.seconds)
                 else:
-                    threading.Thread(target=self.run, args=(step.steps,), name="paxledger", daemon=True).start()
+                    self._spawn(step.steps)
         except StopIteration as end:
             result: T = end.value
             return result
         finally:
             steps.close()
 
-    def _send(self, send: Send) -> Reply | Silence:
+    def _spawn(self, steps: Steps[None]) -> None:
+        threading.Thread(target=self.run, args=(steps,), name="paxledger", daemon=True).start()
+
+    def _exchange(self, send: Send) -> Reply | Silence:
+        if send.has_token:
+            return self._send(send)
         # An exception from here would hide that an earlier attempt may have been booked.
         try:
-            headers = with_token(send.headers, self._token() if callable(self._token) else self._token)
+            send = dataclasses.replace(send, headers=with_token(send.headers, self._token() if callable(self._token) else self._token))
         except Exception as error:
             return Silence(f"no token: {error!r}")
+        return self._send_combined(send) or self._send(send)
+
+    def _send_combined(self, send: Send) -> Reply | Silence | None:
+        """None: it must be sent alone."""
+        combiner = self.session.combiner
+        if not combiner.takes(send):
+            return None
+        outcome: concurrent.futures.Future[Reply | Silence | None] = concurrent.futures.Future()
+        if key := combiner.join(Part(send, outcome)):
+            try:
+                time.sleep(0)  # lets the threads that are ready join
+            finally:
+                for steps in combiner.close(key):
+                    self._spawn(steps)
+        try:
+            return outcome.result(send.timeout)
+        except concurrent.futures.TimeoutError:
+            return TIMED_OUT
+
+    def _send(self, send: Send) -> Reply | Silence:
         deadline, pieces, has_written = time.monotonic() + send.timeout, [], False
         try:
-            with self._http.get().stream(send.method, send.url, headers=headers, content=send.content,
+            with self._http.get().stream(send.method, send.url, headers=send.headers, content=send.content,
                                          timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
                 for piece in response.iter_bytes():
                     if sink := send.sink_for(response):

@@ -52,7 +52,7 @@ final class Batch {
     Item(RequestObject given, Request request) {
       sent = given.toJson();
       request.noteMistakes(sent);
-      String id = sent.computeIfAbsent("id", name -> request.generatedId()).toString();
+      String id = sent.computeIfAbsent("id", name -> request.generatedId() + request.homeSuffix(given.toJson())).toString();
       result = Json.MAPPER.createObjectNode().put("id", id).put("status", "aborted");
     }
 

@@ -82,6 +82,7 @@ public final class Client extends ClientOperations implements AutoCloseable {
     String dataCentre;
     ForwardProxy proxy;
     boolean isStrict;
+    boolean combines;
     boolean discovers = true;
     Duration timeout = Duration.ofSeconds(30);
     Duration attemptTimeout = Duration.ofSeconds(5);
@@ -178,6 +179,12 @@ public final class Client extends ClientOperations implements AutoCloseable {
     /** A forward proxy, as http://USER:PASSWORD@HOST:PORT. */
     public Builder proxy(String url) {
       proxy = new ForwardProxy(url);
+      return this;
+    }
+
+    /** Whether payments that are ready at the same moment share an HTTP request. Each keeps its own result. */
+    public Builder combine(boolean value) {
+      combines = value;
       return this;
     }
 

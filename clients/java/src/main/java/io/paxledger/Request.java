@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 
 /** A request, from the arguments of a generated method to its bytes. */
 final class Request {
+  /** A multiple of the usual numbers of shards. */
+  private static final int HOMES = 960;
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final Pattern RESOURCES = Pattern.compile("/v1/ledgers/\\{ledger}/(accounts|transfers|transactions|approvals|webhooks)\\b");
 
@@ -34,6 +36,7 @@ final class Request {
   String likelyMistake;
   private final String path;
   private final String idInPath;
+  private final Object ledger;
 
   Request(Route route, RequestOptions options, Object... pathValues) {
     this.route = route;
@@ -52,6 +55,7 @@ final class Request {
       placeholder.appendReplacement(filled, ".".equals(value) || "..".equals(value) ? "~" + value : encode(value));
     }
     idInPath = id;
+    ledger = pathValues.length == 0 ? "" : pathValues[0];
     path = placeholder.appendTail(filled).toString();
     key = options.idempotencyKey;
     if (route.identity() == Route.Identity.HEADER) {
@@ -69,7 +73,7 @@ final class Request {
     boolean hasId = route.identity() == Route.Identity.ID;
     noteMistakes(fields);
     if (hasId || route.identity() == Route.Identity.REQUEST) {
-      id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? generatedId() : key).toString();
+      id = fields.computeIfAbsent(hasId ? "id" : "request", name -> key == null ? generatedId() + homeSuffix(given) : key).toString();
       key = hasId && id.matches("[!-~]+") ? id : null;
     }
     content = Json.write(fields);
@@ -101,6 +105,18 @@ final class Request {
       throw new IllegalArgumentException("unsure needs the id of the earlier call, which its exception has. A new id could pay twice");
     }
     return Ids.newId();
+  }
+
+  /** Puts a payment's id on the shard of its first debit account, so that no further shard takes part (ADR 0007). */
+  String homeSuffix(Map<?, ?> fields) {
+    if (fields.get("transfers") instanceof List<?> legs && !legs.isEmpty() && legs.get(0) instanceof Map<?, ?> first) {
+      return homeSuffix(first);
+    }
+    if (!(fields.get("debit_account") instanceof String account)) {
+      return "";
+    }
+    long home = Long.remainderUnsigned(Xxh64.hash(("\1" + ledger + "\0" + account).getBytes(StandardCharsets.UTF_8)), HOMES);
+    return "@00" + Long.toString(home / 36, 36) + Long.toString(home % 36, 36);
   }
 
   Request upload(byte[] file) {

@@ -36,6 +36,7 @@ final class Transport {
   private final Supplier<String> token;
   private final boolean discovers;
   private final ForwardProxy proxy;
+  private final Combiner combiner;
 
   /** One HTTP request. The timeout is for the whole response; with a sink, which takes the body of a 200, it is for each piece. */
   record Exchange(String method, String target, Map<String, String> headers, byte[] content, long timeoutMs, OutputStream sink) {
@@ -48,6 +49,7 @@ final class Transport {
     token = settings.token;
     isStrict = settings.isStrict;
     proxy = settings.proxy;
+    combiner = new Combiner(settings.combines);
     // The nodes' own addresses would bypass a gateway.
     discovers = settings.discovers && nodes.all.stream().allMatch(node -> URI.create(node.origin).getPath().isEmpty());
     // It neither follows redirects nor repeats a write, unless the system property jdk.httpclient.enableAllMethodRetry is set.
@@ -67,7 +69,7 @@ final class Transport {
     HttpRequest request = build(to, exchange);
     Reply reply;
     try {
-      reply = roundTrip(to, request, exchange);
+      reply = combiner.roundTrip(to, request, exchange, this);
     } catch (Silence silence) {
       to.hasBadCertificate = isCausedBy(silence, CertificateException.class);
       if (!Thread.currentThread().isInterrupted()) {
@@ -117,9 +119,13 @@ final class Transport {
   }
 
   private static void inBackground(Runnable work) {
+    newThread(work).start();
+  }
+
+  static Thread newThread(Runnable work) {
     Thread thread = new Thread(work, "paxledger");
     thread.setDaemon(true);
-    thread.start();
+    return thread;
   }
 
   private HttpRequest build(Node to, Exchange exchange) throws Silence {
@@ -148,7 +154,7 @@ final class Transport {
     }
   }
 
-  private Reply roundTrip(Node to, HttpRequest request, Exchange exchange) throws Silence {
+  Reply roundTrip(Node to, HttpRequest request, Exchange exchange) throws Silence {
     long deadlineMs = nowMs() + exchange.timeoutMs();
     CompletableFuture<HttpResponse<Flow.Publisher<List<ByteBuffer>>>> pending = http.sendAsync(request, HttpResponse.BodyHandlers.ofPublisher());
     Body body = new Body();
