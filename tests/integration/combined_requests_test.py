@@ -64,6 +64,18 @@ class Server(unittest.TestCase):
         self.assertEqual(self.post([part("a", f"{TRANSFERS}/batch")], f"{TRANSFERS}/batch").status, 415)
         self.assertEqual(self.cluster.balance("dc1", "shop"), 0)
 
+    def test_a_proxy_may_change_the_encoding_of_the_path(self):
+        self.assertEqual(self.post({"id": "acme:eu"}, "/v1/ledgers").status, 201)
+        for account in ("bank", "shop"):
+            self.post({"id": account, "asset": "USD/2"}, "/v1/ledgers/acme:eu/accounts").read()
+        response = self.post([part("a", "/v1/ledgers/acme%3Aeu/transfers")], "/v1/ledgers/acme:eu/transfers")
+        self.assertEqual(response.status, 200)
+        self.assertEqual([one[0] for _, one in responses(response)], [201])
+
+    def test_parts_inherit_the_request_id_of_a_proxy(self):
+        got = dict(responses(self.post([part("a"), part("b", header="Request-Id: mine")], **{"X-Request-Id": "from-proxy"})))
+        self.assertEqual([got[number][2]["Request-Id"] for number in range(2)], ["from-proxy", "mine"])
+
     def test_each_part_counts_against_a_quota(self):
         self.cluster.run("ledgerctl", "cluster", "set", "quota.per_second=5", "--ledger=main", "--at-once", f"--ca={self.cluster.ca}",
                          f"--endpoints=https://127.0.0.1:{self.cluster.https['dc1']}", f"--api-key-file={self.cluster.key_file}")

@@ -1,11 +1,13 @@
 #include "api/http/server/combined_request.h"
 
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include "absl/status/statusor.h"
 #include "absl/strings/str_cat.h"
+#include "api/http/routing/router.h"
 #include "api/http/server/request_parser.h"
 #include "api/v1/common/routes.h"
 #include "base/bytes.h"
@@ -16,6 +18,15 @@ namespace {
 // All parts are started in one turn of the event loop.
 constexpr size_t kCombinedPartsMax = 256;
 constexpr size_t kCombinedBytesMax = 1 << 20;
+
+/// A proxy that rewrites the path may also change which characters are percent-encoded.
+bool IsSameTarget(std::string_view part, std::string_view outer) {
+  if (part == outer) return true;
+  std::string decoded_part;
+  std::string decoded_outer;
+  return PercentDecode(part, &decoded_part) && PercentDecode(outer, &decoded_outer) &&
+         decoded_part == decoded_outer;
+}
 
 /// A part cannot name another route or caller than the outer request, because a proxy checks only that one.
 absl::StatusOr<std::vector<HttpRequest>> ParseParts(const HttpRequest& outer, std::string_view body) {
@@ -37,15 +48,18 @@ absl::StatusOr<std::vector<HttpRequest>> ParseParts(const HttpRequest& outer, st
       body.remove_prefix(taken);
     }
     HttpRequest& part = parser.request();
-    if (part.method != outer.method || part.target != outer.target)
+    if (part.method != outer.method || !IsSameTarget(part.target, outer.target))
       return invalid("its method and URL must be those of the combined request");
     if (!part.authorization.empty()) return invalid("Authorization belongs on the combined request");
     if (IsCombined(part)) return invalid("it cannot be a combined request itself");
+    part.target = outer.target;
     part.authorization = outer.authorization;
     part.certificate = outer.certificate;
     part.origin = outer.origin;
     part.client_address = outer.client_address;
     if (!outer.books_id.empty()) part.books_id = outer.books_id;
+    if (part.prefer.empty()) part.prefer = outer.prefer;
+    if (part.proxy_request_id.empty()) part.proxy_request_id = outer.proxy_request_id;
     parts.push_back(std::move(part));
   }
   if (parts.empty()) return absl::InvalidArgumentError("a combined request needs at least one part");

@@ -76,7 +76,10 @@ class SyncTransport:
                 time.sleep(0)  # lets the threads that are ready join
             finally:
                 for steps in combiner.close(key):
-                    self._spawn(steps)
+                    try:
+                        self._spawn(steps)
+                    except RuntimeError:  # no thread can start; raising would hide that an earlier attempt may have been booked
+                        self.run(steps)
         try:
             return outcome.result(send.timeout)
         except concurrent.futures.TimeoutError:
