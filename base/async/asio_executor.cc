@@ -14,6 +14,7 @@
 #include "absl/container/btree_set.h"
 #include "base/async/timer_wheel.h"
 #include "base/limits.h"
+#include "base/metrics/turn_meter.h"
 #include "base/system_clock.h"
 
 namespace paxledger {
@@ -38,6 +39,7 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
   int64_t BeginSlice() { return slice_began_us = clock.MonotonicMicros(); }
 
   void Drain() {
+    const Turn turn;
     if (next_running == running.size()) TakePosted();
     const int64_t until_us = BeginSlice() + limits::kPostedPerTurnUs;
     while (next_running < running.size() && !closed) {
@@ -101,6 +103,7 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
   }
 
   void Tick() {
+    const Turn turn;
     int64_t now_us = clock.MonotonicMicros();
     ticks.erase(ticks.begin(), ticks.upper_bound(now_us / kTickMicros));
     wheel.Advance(now_us);

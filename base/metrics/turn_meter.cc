@@ -11,11 +11,12 @@
 namespace paxledger {
 namespace {
 
+thread_local TurnMeter* attached = nullptr;
 thread_local TurnMeter* measured = nullptr;  // whose turn this thread is in
 
-int64_t Micros(clockid_t clock) {
+int64_t NowMicros() {
   timespec now{};
-  ::clock_gettime(clock, &now);
+  ::clock_gettime(CLOCK_MONOTONIC, &now);
   return int64_t{now.tv_sec} * 1'000'000 + now.tv_nsec / 1000;
 }
 
@@ -28,30 +29,7 @@ TurnMeter::TurnMeter(Metrics& metrics, std::string_view thread, size_t number)
       longest_(
           metrics.gauge(absl::StrCat("paxledger_", thread_, "_longest_turn_us{thread=\"", number, "\"}"))) {}
 
-void TurnMeter::Begin() {
-  measured = this;
-  began_us_ = Micros(CLOCK_MONOTONIC);
-}
-
-void TurnMeter::End() {
-  measured = nullptr;
-  const int64_t now_us = Micros(CLOCK_MONOTONIC);
-  Record(now_us - began_us_, std::exchange(work_, {}), now_us);
-  work_us_ = 0;
-}
-
-void TurnMeter::BeginAtRest() {
-  measured = this;
-  began_us_ = Micros(CLOCK_THREAD_CPUTIME_ID);
-}
-
-void TurnMeter::EndAfterRest() {
-  measured = nullptr;
-  Record(Micros(CLOCK_THREAD_CPUTIME_ID) - began_us_, std::exchange(work_, {}), Micros(CLOCK_MONOTONIC));
-  work_us_ = 0;
-}
-
-void TurnMeter::Forget() { measured = nullptr; }
+void TurnMeter::Attach(TurnMeter* meter) { attached = meter; }
 
 void TurnMeter::Record(int64_t took_us, std::string_view work, int64_t now_us) {
   turns_.Record(took_us);
@@ -70,13 +48,27 @@ void TurnMeter::Record(int64_t took_us, std::string_view work, int64_t now_us) {
   longest_.Set(std::max(longest_us_, longest_before_us_));
 }
 
+Turn::Turn() {
+  if (attached == nullptr || measured != nullptr) return;
+  measured = attached;
+  began_us_ = NowMicros();
+}
+
+Turn::~Turn() {
+  if (began_us_ == 0) return;
+  TurnMeter& meter = *std::exchange(measured, nullptr);
+  const int64_t now_us = NowMicros();
+  meter.Record(now_us - began_us_, std::exchange(meter.work_, {}), now_us);
+  meter.work_us_ = 0;
+}
+
 TurnPart::TurnPart(std::string_view work) : work_(work) {
-  if (measured != nullptr) began_us_ = Micros(CLOCK_MONOTONIC);
+  if (measured != nullptr) began_us_ = NowMicros();
 }
 
 TurnPart::~TurnPart() {
   if (measured == nullptr || began_us_ == 0) return;
-  const int64_t took_us = Micros(CLOCK_MONOTONIC) - began_us_;
+  const int64_t took_us = NowMicros() - began_us_;
   if (took_us <= measured->work_us_) return;
   measured->work_us_ = took_us;
   measured->work_ = work_;

@@ -12,7 +12,7 @@ namespace paxledger {
 /// How long the turns of a thread take that serves many in turn: nobody else is heard there meanwhile. Counts them in a histogram,
 /// `paxledger_{thread}_turn_seconds`; says the longest of the last minute or two, `paxledger_{thread}_longest_turn_us`; and counts
 /// those above kLongUs by what took most of their time, `paxledger_{thread}_long_turns_total{work="..."}`.
-/// Threads: Begin and End from the thread that it measures.
+/// Threads: the one that it measures.
 class TurnMeter {
  public:
   static constexpr int64_t kLongUs = 10'000;
@@ -20,50 +20,47 @@ class TurnMeter {
   /// `number` tells threads apart that do the same.
   TurnMeter(Metrics& metrics, std::string_view thread, size_t number = 0);
 
-  /// A turn begins, and its parts are heard of.
-  void Begin();
-  void End();
-  /// The same of one that begins when something comes, which nobody knows before: only the time that the processor worked counts.
-  void BeginAtRest();
-  void EndAfterRest();
-  /// None came.
-  void Forget();
-  /// As `context.run()` of an Asio context, and measures every turn.
+  /// Calls `context.run()` of an Asio context, and measures each `Turn` meanwhile.
   template <class Context>
   void Run(Context& context) {
-    while (!context.stopped()) {
-      Begin();
-      if (context.poll_one() > 0) {
-        End();
-        continue;
-      }
-      // Nothing is ready: the next turn begins within the call that waits for it.
-      BeginAtRest();
-      if (context.run_one() > 0) {
-        EndAfterRest();
-      } else {
-        Forget();
-      }
-    }
+    Attach(this);
+    context.run();
+    Attach(nullptr);
   }
 
   /// A turn took so long, mostly with `work`.
   void Record(int64_t took_us, std::string_view work, int64_t now_us);
 
  private:
+  friend class Turn;
   friend class TurnPart;
   static constexpr int64_t kPeriodUs = 60'000'000;
+
+  /// Makes it the meter of the calling thread.
+  static void Attach(TurnMeter* meter);
 
   Metrics& metrics_;
   std::string thread_;
   LatencyHistogram& turns_;
   Gauge& longest_;
-  int64_t began_us_ = 0;
   int64_t longest_us_ = 0;  // in this period...
   int64_t longest_before_us_ = 0;
   int64_t period_us_ = 0;  // ...which began then
   std::string_view work_;  // the longest part of this turn
   int64_t work_us_ = 0;
+};
+
+/// Measures the handler that it is declared in. Asio does not tell when a thread stops waiting, and finding that out costs three system calls
+/// for each event. So every handler that can do much work declares one. Costs nothing inside another turn, or on a thread without a meter.
+class Turn {
+ public:
+  Turn();
+  Turn(const Turn&) = delete;
+  Turn& operator=(const Turn&) = delete;
+  ~Turn();
+
+ private:
+  int64_t began_us_ = 0;  // 0: it is not measured
 };
 
 /// A part of a turn, by a name for the metric. Costs nothing where nobody measures, and never decides anything.

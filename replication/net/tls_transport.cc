@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "base/host_port.h"
+#include "base/metrics/turn_meter.h"
 #include "replication/core/limits.h"
 #include "replication/net/message_rules.h"
 #include "replication/net/tls_transport_state.h"
@@ -294,6 +295,7 @@ asio::awaitable<void> TlsTransport::State::ReadFrames(Self self, ConnectionPtr c
 }
 
 bool TlsTransport::State::HandleFrame(const ConnectionPtr& connection, std::string_view body) {
+  const Turn turn;
   frames_received_.Add();
   if (!ReadFrame(*connection, body, &frame_)) return false;
   if (connection->guest.has_value()) return HandleGuestFrame(connection);

@@ -9,6 +9,7 @@
 
 #include "api/http/server/http_connection.h"
 #include "api/http/wire/limits.h"
+#include "base/metrics/turn_meter.h"
 
 namespace paxledger {
 
@@ -41,7 +42,12 @@ std::string HttpDate(int64_t wall_us) {
 
 ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
     : http_metrics_(parts.api.metrics, thread),
-      queue_(std::make_shared<HandoverQueue>([this] { asio::post(io_, [this] { queue_->Run(); }); })),
+      queue_(std::make_shared<HandoverQueue>([this] {
+        asio::post(io_, [this] {
+          const Turn turn;
+          queue_->Run();
+        });
+      })),
       shared_{ApiContext(parts.api, queue_, seed), parts.options, http_metrics_, parts.gate,
               parts.client_authorities},
       tls_(parts.tls),
@@ -109,7 +115,10 @@ int64_t ApiLoop::RestAfter(int64_t worked_us) { return stopping_ ? 0 : shared_.g
 void ApiLoop::WakeAfter(int64_t rest_us, absl::AnyInvocable<void(bool)> wake) {
   auto timer = std::make_unique<asio::steady_timer>(io_, std::chrono::microseconds(rest_us));
   asio::steady_timer& armed = *timer;
-  armed.async_wait([timer = std::move(timer), wake = std::move(wake)](ErrorCode) mutable { wake(true); });
+  armed.async_wait([timer = std::move(timer), wake = std::move(wake)](ErrorCode) mutable {
+    const Turn turn;
+    wake(true);
+  });
 }
 
 Task<void> ApiLoop::Serve(std::unique_ptr<HttpConnection> connection, int socket) {
@@ -125,6 +134,7 @@ void ApiLoop::Tick() {
   tick_.expires_after(kTick);
   tick_.async_wait([this](ErrorCode error) {
     if (error) return;
+    const Turn turn;
     if (stopping_) {
       // Whoever was told that no answer would come may have asked again since.
       queue_->AbandonAll();

@@ -19,6 +19,7 @@
 #include "api/http/wire/limits.h"
 #include "api/v1/common/routes.h"
 #include "base/check.h"
+#include "base/metrics/turn_meter.h"
 #include "services/auth/client_certificate.h"
 
 namespace paxledger {
@@ -42,6 +43,11 @@ constexpr int kUnansweredMs = 60'000;   // after it a client that answers no pac
 constexpr size_t kGatherBytesMax = 1 << 20;
 constexpr int64_t kGatherUs = 2'000'000;
 
+void ResumeInTurn(std::coroutine_handle<> task) {
+  const Turn turn;
+  task.resume();
+}
+
 }  // namespace
 
 // Each awaiter starts one operation of Asio and resumes the task from its completion, which never runs inside
@@ -57,7 +63,7 @@ struct HttpConnection::PeekByte {
     connection.stream_.next_layer().async_receive(asio::buffer(&byte, 1), asio::socket_base::message_peek,
                                                   [this, task](ErrorCode error, size_t bytes) {
                                                     result = {error, bytes};
-                                                    task.resume();
+                                                    ResumeInTurn(task);
                                                   });
   }
   char await_resume() noexcept { return result.error ? '\0' : byte; }
@@ -71,7 +77,7 @@ struct HttpConnection::ReadSome {
     connection.stream_.async_read_some(connection.in_.prepare(kReadBytes),
                                        [this, task](ErrorCode error, size_t bytes) {
                                          result = {error, bytes};
-                                         task.resume();
+                                         ResumeInTurn(task);
                                        });
   }
   IoResult await_resume() noexcept { return result; }
@@ -85,7 +91,7 @@ struct HttpConnection::WriteAll {
     asio::async_write(connection.stream_, asio::buffer(connection.out_),
                       [this, task](ErrorCode error, size_t bytes) {
                         result = {error, bytes};
-                        task.resume();
+                        ResumeInTurn(task);
                       });
   }
   IoResult await_resume() noexcept { return result; }
@@ -98,7 +104,7 @@ struct HttpConnection::Handshake {
   void await_suspend(std::coroutine_handle<> task) {
     connection.stream_.async_handshake(asio::ssl::stream_base::server, [this, task](ErrorCode error) {
       result.error = error;
-      task.resume();
+      ResumeInTurn(task);
     });
   }
   IoResult await_resume() noexcept { return result; }
@@ -111,7 +117,7 @@ struct HttpConnection::Shutdown {
   void await_suspend(std::coroutine_handle<> task) {
     connection.stream_.async_shutdown([this, task](ErrorCode error) {
       result.error = error;
-      task.resume();
+      ResumeInTurn(task);
     });
   }
   IoResult await_resume() noexcept { return result; }
@@ -126,7 +132,7 @@ struct HttpConnection::DiscardSome {
     connection.stream_.next_layer().async_read_some(connection.in_.prepare(kReadBytes),
                                                     [this, task](ErrorCode error, size_t bytes) {
                                                       result = {error, bytes};
-                                                      task.resume();
+                                                      ResumeInTurn(task);
                                                     });
   }
   IoResult await_resume() noexcept { return result; }

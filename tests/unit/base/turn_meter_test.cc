@@ -29,20 +29,22 @@ TEST(TurnMeter, SaysTheLongestOfTheLastMinuteAndWhatLongOnesWereAbout) {
   EXPECT_EQ(longest.value(), 500);
 }
 
-TEST(TurnMeter, NamesThePartThatTookLongestAndNothingOutsideOfATurn) {
+TEST(TurnMeter, CountsOnlyOutermostTurnsOfItsOwnThread) {
+  struct Context {
+    static void run() {  // NOLINT(readability-identifier-naming): Asio's name
+      for (int i = 0; i < 2; ++i) {
+        const Turn turn;
+        const Turn nested;
+        const TurnPart part("parse");
+      }
+    }
+  } context;
   Metrics metrics;
   TurnMeter meter(metrics, "api");
-  {
-    TurnPart unheard("parse");
-  }
-  meter.Begin();
-  {
-    TurnPart part("parse");
-  }
-  meter.End();
-  meter.BeginAtRest();
-  meter.EndAfterRest();
-  EXPECT_EQ(metrics.latency("paxledger_api_turn_seconds").count(), 2u);
+  Context::run();
+  meter.Run(context);
+  Context::run();
+  EXPECT_EQ(metrics.latency("paxledger_api_turn_seconds").count(), 2U);
 }
 
 /// Tells `clock` what a peer, whose clock is ahead by `ahead_us`, said `late_us` ago.
