@@ -112,8 +112,7 @@ void ShardLog::On(const event::Persisted& e, Effects& out) {
   const Record& durable = slot.durable();
   if (durable == before) return;
   if (durable.accepted != before.accepted) {
-    // Rule 3: an acceptor reports its vote to all replicas, so that each learns the outcome by itself.
-    SendToAll(e.index, slot, Reason::kReport, out);
+    ReportVote(e.index, slot, out);
     // Rule 16: a lagging acceptor may not know yet that its proposer is a member.
     ReplicaId proposer = durable.accepted.replica();
     if (!configuration_.Contains(proposer)) SendTo(proposer, e.index, slot, Reason::kReport, out);
@@ -376,6 +375,23 @@ void ShardLog::SendToAll(LogIndex index, Slot& slot, Reason reason, Effects& out
   slot.sent_at_us = moment_.now_us;
   for (ReplicaId member : configuration_.members) {
     if (member != options_.self) SendTo(member, index, slot, reason, out);
+  }
+}
+
+// Rule 3: every replica reports its vote to all others, so that each learns the outcome by itself. The owner's vote only makes that
+// faster, so it is left out where no other replica waits for the entry. To the protocol, that is a lost message.
+void ShardLog::ReportVote(LogIndex index, Slot& slot, Effects& out) {
+  const auto is_local = [](const PendingCommand& command) { return command.hops == 0; };
+  const bool is_needless = moment_.acceptors_are_near && slot.durable().accepted == BallotZero() &&
+                           !WantsChange() && !batches_.empty() && batches_.front().index == index &&
+                           std::ranges::all_of(batches_.front().commands, is_local);
+  if (!is_needless) return SendToAll(index, slot, Reason::kReport, out);
+  Mark("shard_log.own_vote_left_out");
+  for (const ReplicaId member : configuration_.members) {
+    if (member == options_.self) continue;
+    PeerView& peer = slot.peer(member);
+    peer.told = slot.durable();
+    peer.was_told = true;
   }
 }
 

@@ -47,6 +47,7 @@ struct Moment {
   int64_t round_trip_us = 1000;  // measured, to a majority
   uint32_t level = 1;            // of what is proposed
   bool may_pipeline = false;  // the level allows windows, and a majority is far enough away for them to help
+  bool acceptors_are_near = false;  // all other members are up and near, and are a majority by themselves
 };
 
 namespace event {
@@ -313,6 +314,7 @@ class ShardLog {
   void Persist(LogIndex index, Slot& slot, Effects& out);
   void SendTo(ReplicaId to, LogIndex index, Slot& slot, Reason reason, Effects& out);
   void SendToAll(LogIndex index, Slot& slot, Reason reason, Effects& out);
+  void ReportVote(LogIndex index, Slot& slot, Effects& out);
   void SendChosenHint(ReplicaId to, LogIndex index, Effects& out) const;
   void Retransmit(Effects& out);
   void RetransmitSlot(LogIndex index, Slot& slot, Effects& out);

@@ -182,6 +182,16 @@ uint64_t CommandRouter::QuorumDistance(const Configuration& members) const {
   return static_cast<uint64_t>(ToMajority(members, &PeerWatch::distance_us));
 }
 
+bool CommandRouter::AreAllWithin(const Configuration& members, int64_t distance_us) const {
+  return std::ranges::all_of(members.members, [&](ReplicaId member) {
+    if (member == options_.self) return true;
+    const Peers::Peer* peer = peers_.Find(member);
+    if (peer == nullptr || owners_.HealthOf(member) != Health::kUp) return false;
+    const int64_t measured_us = peer->watch.distance_us();
+    return measured_us != 0 && measured_us <= distance_us;
+  });
+}
+
 void CommandRouter::UpdateOwnDistances() {
   for (const ShardReplica& shard : shards_) {
     if (shard.hosted())

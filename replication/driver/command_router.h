@@ -50,6 +50,8 @@ class CommandRouter {
   int64_t MajorityRoundTrip(const Configuration& members) const;
   /// The same without the time in queues; 0: unknown.
   uint64_t QuorumDistance(const Configuration& members) const;
+  /// Whether all other members are up, and each has a known distance of at most `distance_us`.
+  bool AreAllWithin(const Configuration& members, int64_t distance_us) const;
   /// Tells `owners()` this replica's quorum distance for each shard that it hosts.
   void UpdateOwnDistances();
   /// How all peers look now. True: one was up and is no more.

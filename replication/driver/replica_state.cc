@@ -88,8 +88,11 @@ Moment Replica::State::Now(const ShardReplica& shard) const {
   const Configuration& members = shard.log->configuration();
   const int64_t round_trip_us = router.MajorityRoundTrip(members);
   moment.round_trip_us = std::max(commit_us, round_trip_us);
-  moment.may_pipeline = IsActive(Feature::kPipeline, moment.level) && round_trip_us > kPipelineDistanceUs &&
-                        router.QuorumDistance(members) > uint64_t{kPipelineDistanceUs};
+  if (!IsActive(Feature::kPipeline, moment.level)) return moment;
+  moment.may_pipeline =
+      round_trip_us > kPipelineDistanceUs && router.QuorumDistance(members) > uint64_t{kPipelineDistanceUs};
+  moment.acceptors_are_near = shard.log->owns_next() && members.members.size() > members.majority() &&
+                              router.AreAllWithin(members, kPipelineDistanceUs);
   return moment;
 }
 

@@ -1,4 +1,4 @@
-// What a transfer costs in things that can be counted, for five loads, and the most that each may cost: so it shows when a change makes transfers
+// What a transfer costs in things that can be counted, for several loads, and the most that each may cost: so it shows when a change makes transfers
 // dearer, whatever the machine. Three data centres on the simulator's ports.
 #include <gtest/gtest.h>
 
@@ -34,9 +34,10 @@ constexpr uint32_t kAccounts = 200;
 struct Load {
   const char* name;
   LedgerPlacement placement;
-  size_t in_request;  // transfers
-  size_t requests;    // one after the other
-  bool hot;           // one account is in all
+  size_t in_request;        // transfers
+  size_t requests;          // one after the other
+  bool hot;                 // one account is in all
+  bool is_distant = false;  // the owner's vote is sent too (consensus.md rule 3)
 };
 
 /// Of the whole cluster, for one transfer.
@@ -62,7 +63,8 @@ struct LoadCost : public testing::TestWithParam<std::pair<Load, Cost>> {
     cluster_.node(1).OpenAccounts(std::move(accounts), cluster_.In(1, absl::Seconds(5)),
                                   [&](const std::vector<OpenAccountResult>&) { opened = true; });
     EXPECT_TRUE(cluster_.RunUntil([&] { return opened; }));
-    cluster_.RunFor(absl::Seconds(5));
+    if (GetParam().first.is_distant) cluster_.FixTimes(absl::Milliseconds(3), absl::Microseconds(500));
+    cluster_.RunFor(absl::Seconds(GetParam().first.is_distant ? 45 : 5));
   }
 
   void Pay(const Load& load, uint64_t* sent) {
@@ -114,7 +116,8 @@ TEST_P(LoadCost, IsWithinItsLimits) {
   EXPECT_LE(cost.bytes_sent, most.bytes_sent);
   EXPECT_LE(cost.syncs, most.syncs);
   EXPECT_LE(cost.allocations, most.allocations);
-  if (load.placement != LedgerPlacement::kTogether) return;
+  // `ledgerctl capacity` plans for distant data centres.
+  if (load.placement != LedgerPlacement::kTogether || (load.in_request == 1 && !load.is_distant)) return;
   const Capacity planned =
       PlanCapacity({.transfers = 1, .batched_percent = load.in_request > 1 ? 100.0 : 0.0}, {}, {});
   EXPECT_NEAR(planned.wire_bytes_per_second, cost.bytes_sent, cost.bytes_sent / 10)
@@ -124,17 +127,19 @@ TEST_P(LoadCost, IsWithinItsLimits) {
 // A tenth above what was counted.
 INSTANTIATE_TEST_SUITE_P(
     Loads, LoadCost,
-    testing::Values(std::pair{Load{"one at a time, together", LedgerPlacement::kTogether, 1, 400, false},
-                              Cost{1.1, 8.9, 1480, 3.4, 310}},
-                    std::pair{Load{"one at a time, spread", LedgerPlacement::kSpread, 1, 400, false},
-                              Cost{2.6, 23.2, 3950, 6, 735}},
-                    std::pair{Load{"batches, together", LedgerPlacement::kTogether, 1000, 10, false},
-                              Cost{0.003, 0.018, 170, 0.007, 12}},
-                    std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
-                              Cost{0.009, 0.091, 985, 0.017, 76}},
-                    std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10,
-                                   true},
-                              Cost{0.003, 0.018, 170, 0.007, 12}}),
+    testing::Values(
+        std::pair{Load{"one at a time, together", LedgerPlacement::kTogether, 1, 400, false},
+                  Cost{1.1, 6.7, 1090, 3.4, 243}},
+        std::pair{Load{"one at a time, together, distant", LedgerPlacement::kTogether, 1, 400, false, true},
+                  Cost{1.1, 8.9, 1480, 3.4, 310}},
+        std::pair{Load{"one at a time, spread", LedgerPlacement::kSpread, 1, 400, false},
+                  Cost{2.6, 20.7, 3530, 6, 630}},
+        std::pair{Load{"batches, together", LedgerPlacement::kTogether, 1000, 10, false},
+                  Cost{0.003, 0.014, 170, 0.007, 12}},
+        std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
+                  Cost{0.009, 0.077, 985, 0.017, 69}},
+        std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10, true},
+                  Cost{0.003, 0.014, 170, 0.007, 12}}),
     [](const auto& test) {
       std::string name;
       for (const char* c = test.param.first.name; *c != '\0'; ++c)

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
@@ -34,7 +35,8 @@ class TransferBetweenTwoShards : public testing::Test {
     cluster.FixTimes(absl::Microseconds(kOneWayUs), absl::Microseconds(kSyncUs));
     for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard)
       cluster.Fund(AccountOn(ShardId{shard}), 1'000'000);
-    cluster.RunFor(absl::Seconds(10));  // until each data centre owns its share of the shards
+    cluster.RunFor(absl::Seconds(
+        45));  // until the nodes have measured the distance, and each owns its share of the shards
   }
 
   uint32_t OwnerOf(ShardId shard) { return cluster.node(1).replica().Status(shard).owner.replica.value; }
@@ -83,10 +85,13 @@ class TransferBetweenTwoShards : public testing::Test {
 };
 
 TEST_F(TransferBetweenTwoShards, IsAnsweredAfterOneRoundOfConsensus) {
-  const ShardId alice{0};
-  const ShardId bob{3};
+  std::vector<ShardId> owned[ShellCluster::kDataCentres + 1];
+  for (uint32_t shard = 0; shard < ShellCluster::kShards; ++shard)
+    owned[OwnerOf(ShardId{shard})].push_back(ShardId{shard});
+  const std::vector<ShardId>& most = *std::ranges::max_element(owned, {}, &std::vector<ShardId>::size);
+  const ShardId alice = most.at(0);
+  const ShardId bob = most.at(1);
   const uint32_t gateway = OwnerOf(alice);
-  ASSERT_EQ(OwnerOf(bob), gateway);
   const Cost cost = PayOften(gateway, alice, bob);
   EXPECT_EQ(cost.syncs, 1u) << "each replica writes both shards at once";
   EXPECT_EQ(cost.messages, kRoundMessages);
@@ -105,6 +110,64 @@ TEST_F(TransferBetweenTwoShards, TakesNoLongerWhereOthersOwnTheShards) {
       EXPECT_LE(cost.syncs, 2u) << "one for each shard, where their proposals come at different times";
     }
   }
+}
+
+/// One shard in three data centres that are close to each other (consensus.md rule 3).
+class TransferOnShortLinks : public testing::Test {
+ protected:
+  static constexpr int64_t kShortWayUs = 500;
+  static constexpr int64_t kShortRoundUs = (2 * kShortWayUs) + kGatherUs + kSyncUs;
+
+  TransferOnShortLinks() {
+    cluster.Fund("alice", 1'000);
+    cluster.Fund("bob", 0);
+    cluster.FixTimes(absl::Microseconds(kShortWayUs), absl::Microseconds(kSyncUs));
+    cluster.RunFor(absl::Seconds(45));  // until the nodes have measured the distance
+    owner = cluster.node(1).replica().Status({}).owner.replica.value;
+    follower = (owner % 3) + 1;
+  }
+
+  /// Returns the fewest messages that one of several payments needed. Each must take one round, also until the follower has applied it.
+  uint64_t CountMessages(uint32_t via) {
+    uint64_t least = UINT64_MAX;
+    for (int i = 0; i < 5; ++i) {
+      cluster.RunFor(absl::Milliseconds(173));
+      const uint64_t messages = cluster.network().messages();
+      const int64_t began_us = cluster.now_us();
+      EXPECT_EQ(cluster.Pay(via, absl::StrCat("pay-", ++paid_), "alice", "bob", 1).state,
+                TransactionState::kCommitted);
+      EXPECT_EQ(cluster.now_us() - began_us, kShortRoundUs);
+      cluster.RunFor(absl::Microseconds(10));
+      EXPECT_GE(cluster.node(follower).machine({}).applied(), cluster.node(owner).machine({}).applied());
+      cluster.RunFor(absl::Milliseconds(5));
+      least = std::min(least, cluster.network().messages() - messages);
+    }
+    return least;
+  }
+
+  ShellCluster cluster{1, 1, ShellCluster::Founders::kAll, 1};
+  uint32_t owner = 0;
+  uint32_t follower = 0;
+
+ private:
+  int paid_ = 0;
+};
+
+TEST_F(TransferOnShortLinks, NeedsSixMessagesAtTheOwner) {
+  EXPECT_EQ(CountMessages(owner), 6U);
+  EXPECT_GT(cluster.Hits("shard_log.own_vote_left_out"), 0U);
+}
+
+TEST_F(TransferOnShortLinks, GetsEveryVoteWhereAnotherReplicaWaits) {
+  EXPECT_EQ(CountMessages(follower), 1U + 8U);
+}
+
+TEST_F(TransferOnShortLinks, GetsTheOwnersVoteWhileADataCentreIsDown) {
+  cluster.Kill((follower % 3) + 1);
+  cluster.RunFor(absl::Seconds(3));
+  const uint64_t left_out = cluster.Hits("shard_log.own_vote_left_out");
+  CountMessages(owner);
+  EXPECT_EQ(cluster.Hits("shard_log.own_vote_left_out"), left_out);
 }
 
 }  // namespace
