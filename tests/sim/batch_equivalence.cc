@@ -12,6 +12,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "base/bytes.h"
+#include "ledger/encoding.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/id_store/id_block.h"
 #include "txn/shard/placement.h"
@@ -23,8 +24,12 @@ namespace {
 constexpr uint32_t kShards = 2;
 constexpr uint64_t kAccounts = 6;
 constexpr int kRounds = 4;
-constexpr const char* kWays[] = {"txn.convoy_arrived", "txn.convoy_left_for_a_vote",
-                                 "txn.convoy_left_for_the_same_body", "txn.convoy_dissolved"};
+// A blocked transfer waits for a random time, and the two forms draw those times in different orders. So nothing blocks in a spread ledger:
+// its only account with a limit is never credited.
+constexpr uint64_t kEmptyAccount = 5;
+constexpr const char* kWays[] = {
+    "txn.convoy_arrived",   "txn.convoy_left_for_a_vote", "txn.convoy_left_for_the_same_body",
+    "txn.convoy_dissolved", "txn.convoy_finished",        "txn.convoy_left_unfinished"};
 
 enum class Form : uint8_t { kConvoys, kAlone };
 /// All that can be seen of a history, by what it is.
@@ -42,7 +47,8 @@ class Play {
  public:
   Play(uint64_t seed, Form form)
       : random_(seed),
-        ledger_(TogetherName("main", kShards)),
+        is_spread_(seed % 2 == 0),
+        ledger_(is_spread_ ? "main" : TogetherName("main", kShards)),
         cluster_(seed, 1, ShellCluster::Founders::kAll, kShards) {
     cluster_.convoys = form == Form::kConvoys;
     for (uint32_t node = 1; node <= cluster_.nodes(); ++node) {
@@ -67,7 +73,7 @@ class Play {
       cluster_.RunFor(absl::Milliseconds(100));
     }
     while (unanswered_ > 0 || !cluster_.Settled()) cluster_.RunFor(absl::Milliseconds(500));
-    NoteRows();
+    is_spread_ ? NoteAccounts() : NoteRows();
     return std::move(seen_);
   }
   uint64_t Hits(const char* mark) const { return cluster_.Hits(mark); }
@@ -78,7 +84,8 @@ class Play {
     for (uint64_t i = 0; i < kAccounts; ++i) {
       accounts.push_back({{ledger_, absl::StrCat("a", i)}, {}});
       accounts.back().spec.asset = "USD/2";
-      accounts.back().spec.limit = i < 2 ? LimitRule::kNone : LimitRule::kDebitsMustNotExceedCredits;
+      const bool is_limited = is_spread_ ? i == kEmptyAccount : i >= 2;
+      accounts.back().spec.limit = is_limited ? LimitRule::kDebitsMustNotExceedCredits : LimitRule::kNone;
     }
     cluster_.node(1).OpenAccounts(std::move(accounts), cluster_.In(1, absl::Seconds(5)),
                                   [](const std::vector<OpenAccountResult>& results) {
@@ -95,7 +102,8 @@ class Play {
         back > 0 && random_.Chance(1, 12) && taken_twice_.insert(sent_[sent_.size() - back].id).second;
     std::string id = taken ? sent_[sent_.size() - back].id : absl::StrCat("t", sent_.size());
     std::string debit = absl::StrCat("a", random_.Below(kAccounts));
-    std::string credit = absl::StrCat("a", random_.Below(kAccounts + 1));  // the last is not there
+    const uint64_t payee = random_.Below(kAccounts + 1);  // the last is not there
+    std::string credit = absl::StrCat("a", is_spread_ && payee == kEmptyAccount ? 0 : payee);
     Transaction transaction =
         Payment(std::move(id), std::move(debit), std::move(credit), 1 + random_.Below(100));
     transaction.ledger = ledger_;
@@ -104,7 +112,7 @@ class Play {
     if (random_.Chance(1, 5)) transfer.reference = absl::StrCat("order ", random_.Below(4));
     const uint64_t kind = random_.Below(12);
     if (kind == 0) transfer.kind = TransferKind::kHold;
-    if (kind == 1) transfer.amount_mode = AmountMode::kUpTo;
+    if (kind == 1 && !is_spread_) transfer.amount_mode = AmountMode::kUpTo;
     return transaction;
   }
 
@@ -143,6 +151,20 @@ class Play {
     Check(ids.ok(), "a block of ids is well formed");
   }
 
+  /// In a spread ledger, the order of the Finish commands in an entry decides the layout of most rows.
+  void NoteAccounts() {
+    for (uint64_t i = 0; i < kAccounts; ++i) {
+      const LedgerKey key{ledger_, absl::StrCat("a", i)};
+      const ShardId shard = ShardOfAccount(key.ledger, key.id, kShards);
+      std::string bytes;
+      ByteWriter out(&bytes);
+      WriteAccount(out, *cluster_.node(1).machine(shard).FindAccount(key));
+      seen_["account " + key.id] = ToHex(bytes);
+    }
+    for (const char* count : {"paxledger_log_entries_total", "paxledger_log_commands_total"})
+      seen_[count] = absl::StrCat(cluster_.Metric(1, count));
+  }
+
   void NoteRows() {
     Checkpoint();
     for (Table table : {Table::kState, Table::kTables, Table::kQueues, Table::kHistory}) {
@@ -159,6 +181,7 @@ class Play {
   }
 
   Random random_;
+  bool is_spread_;
   std::string ledger_;
   ShellCluster cluster_;
   std::vector<Transaction> sent_;

@@ -297,6 +297,25 @@ std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& bod
   return assets;
 }
 
+std::vector<ShardId> ReadAssets(NodeContext& node, const Transaction& body,
+                                std::vector<std::string>* assets) {
+  std::vector<ShardId> unknown;
+  for (size_t i = 0; i < body.transfers.size(); ++i) {
+    if (!body.transfers[i].asset.empty()) continue;
+    assets->resize(body.transfers.size());
+    if (!(*assets)[i].empty()) continue;
+    const LedgerKey key = DebitKey(body, body.transfers[i]);
+    if (const std::string* asset = AssetOf(node, key)) {
+      (*assets)[i] = *asset;
+      continue;
+    }
+    const ShardId shard = ShardOfAccount(key.ledger, key.id, node.shards());
+    if (std::ranges::find(unknown, shard) == unknown.end()) unknown.push_back(shard);
+  }
+  if (!unknown.empty()) InferAssets(body, assets);
+  return unknown;
+}
+
 void InferAssets(const Transaction& body, std::vector<std::string>* assets) {
   if (assets->size() < 2 || std::ranges::count(*assets, std::string()) == 0) return;
   std::map<LedgerKey, std::string> credited;
@@ -322,6 +341,13 @@ std::vector<LedgerKey> UnknownAssets(NodeContext& node, const Transaction& body)
   std::sort(unknown.begin(), unknown.end());
   unknown.erase(std::unique(unknown.begin(), unknown.end()), unknown.end());
   return unknown;
+}
+
+void SendFinish(NodeContext& node, const Tally& tally, Urgency urgency, uint32_t round) {
+  const std::vector<ShardId> unfinished = tally.Unfinished();
+  if (unfinished.empty()) return;
+  const std::string encoded = EncodeTxnCommand(FinishCommand{tally.decided_try(), tally.decision()});
+  for (const ShardId shard : unfinished) node.Submit(shard, encoded, urgency, round).IgnoreError();
 }
 
 void AskMachines(NodeContext& node, Tally& tally) {

@@ -230,10 +230,14 @@ Task<absl::Status> FetchBodies(NodeContext& node, ShardId shard, LedgerKey key, 
 /// What a decision says of a transaction; its participants and assets are for the caller to add.
 TransactionResult ResultOf(const Decision& decision);
 
+/// Sends the decision of `tally` to the participants that may not have it. If it is lost, the caller or recovery sends it again.
+void SendFinish(NodeContext& node, const Tally& tally, Urgency urgency, uint32_t round);
 /// Null: not known here.
 const std::string* AssetOf(NodeContext& node, const LedgerKey& account);
 /// The assets of the debit accounts of `body`, as known here; nothing where every transfer names its own.
 std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& body);
+/// Fills in the list of a Prepare, as far as it is known here. Returns the shards of the debit accounts that are not.
+std::vector<ShardId> ReadAssets(NodeContext& node, const Transaction& body, std::vector<std::string>* assets);
 /// Completes such a list for debit accounts that an earlier transfer credits, and may open.
 void InferAssets(const Transaction& body, std::vector<std::string>* assets);
 /// The debit accounts of transfers that name no asset which live on other nodes and are not known here: see

@@ -24,6 +24,7 @@ void VoteBoard::Forget(ShardId shard) {
     for (TallyWatch* watch = first; watch != nullptr; watch = watch->next_) watch->Forget(shard);
   }
   if (relay_ != nullptr) relay_->OnDistrusted(shard);
+  if (convoys_ != nullptr) convoys_->OnDistrusted(shard);
 }
 
 void VoteBoard::OnVote(ShardId shard, const Vote& vote) {

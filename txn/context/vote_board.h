@@ -103,6 +103,10 @@ class VoteBoard::TallyWatch {
   /// The gateway whose command the id's home voted on in the attempt that is decided; of another participant, where
   /// the home was not heard; 0: not known. Of several that sent the same, it is the one that had it done.
   ReplicaId made_by() const;
+  /// For votes that were seen before the watch began.
+  void set_made_by(uint32_t attempt, ReplicaId coordinator) {
+    if (coordinator != ReplicaId{}) maker_ = {attempt, coordinator};
+  }
 
   /// Asks hosts of the participants that are not hosted here, for the attempt that the tally is of: once, and
   /// again after `Tally::Restart`, or where what was asked may be lost, which is better asked elsewhere.

@@ -8,25 +8,30 @@
 #include "base/async/task.h"
 #include "base/digest.h"
 #include "txn/context/node_context.h"
+#include "txn/shard/tally.h"
 #include "txn/write/order.h"
 
 namespace paxledger {
 
-/// The transactions of batches that are begun in one turn travel as a convoy: one task and one timer for all. Only the plain way is gone here:
-/// a new id, one shard that is hosted here, one Execute, committed or refused. Whoever meets anything else leaves the convoy and goes on alone, from
-/// where it stands. Shards see the same commands either way.
+/// The batch items that start in one turn travel as a convoy, with one task and one timer for all. A convoy handles only the usual case: a new id,
+/// shards that are all hosted here, and a first attempt that is committed or refused. An item that meets anything else leaves the convoy, and the
+/// coordinator continues with it. Shards see the same commands either way.
 /// Borrows: the node and the owner.
 /// Threads: the node's strand.
-/// Source:  ADR 0024
+/// Source:  ADR 0024, ADR 0061
 class Convoys : private VoteRelay {
  public:
-  /// Hears of each order that was taken exactly once, never inside Apply.
+  /// Each order that was taken ends with one of the last three calls. None comes inside Apply.
   class Owner {
    public:
     virtual ~Owner() = default;
-    virtual void OnArrived(TransactionOrder order, TransactionResult result) = 0;
-    /// Its first attempt was handed to the shard.
+    virtual void OnDecided(TransactionOrder& order, TransactionResult result) = 0;
+    /// No shard has a reservation of the order any more.
+    virtual void OnFinished() = 0;
+    /// Its first attempt was sent, and its caller has no response yet.
     virtual void OnLeft(TransactionOrder order, Sending sending) = 0;
+    /// It was decided, and Finish was sent. `round` is 1 if that may have been lost, and otherwise 0.
+    virtual void OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) = 0;
   };
 
   Convoys(NodeContext& node, Owner& owner);
@@ -43,17 +48,26 @@ class Convoys : private VoteRelay {
 
  private:
   struct Convoy;
+  struct Member;
   struct Seat {
     Convoy* convoy;
     size_t number;
   };
+  /// Both return false if nothing was sent.
+  bool SendExecute(TransactionOrder& order);
+  bool SendPrepare(TransactionOrder& order);
   Task<void> Follow(std::unique_ptr<Convoy> convoy);
+  /// Acts on the votes that have come.
+  void Advance(Seat seat);
+  void Respond(Convoy& convoy, Member& member, const Decision& decision);
+  /// Hands the member to the owner, unless it is finished.
   void Vacate(Seat seat);
+  void Remove(Convoy& convoy, Member& member);
 
   // VoteRelay
   void OnVote(ShardId shard, const Vote& vote) override;
   bool Awaits(const Digest& digest) const override;
-  void OnDistrusted(ShardId) override {}  // counts as a lost peer, which ends all convoys
+  void OnDistrusted(ShardId shard) override;
 
   NodeContext& node_;
   Owner& owner_;

@@ -21,8 +21,7 @@ namespace {
 constexpr int64_t kSubmitAgainUs = 10'000;  // after a full queue or a lost majority
 constexpr int64_t kSubmitAgainMaxUs = 80'000;
 constexpr int64_t kAssetBarrierUs = 2'000'000;
-constexpr uint32_t kFinishRoundsMax = 4;        // after them recovery does it
-constexpr int64_t kFinishPatienceUs = 500'000;  // a lazy Finish may wait for company
+constexpr uint32_t kFinishRoundsMax = 4;  // after them recovery does it
 // Commands that are sent again since no vote came in time. Where all are slow, copies of them would make them slower.
 constexpr double kSentAgainBurst = 2048;  // what a data centre that stands still may hold up
 constexpr double kSentAgainPerSecond = 100;
@@ -283,10 +282,11 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
                          deadline_us,       weight,          decline, std::move(expand)};
   pace_.Begin(weight);
   ++in_flight_;
-  if (!in_company || !convoys_.Take(order)) RunAlone(std::move(order), std::nullopt);
+  if (!in_company || !convoys_.Take(order))
+    node_.tasks().Spawn(Drive(NewRun(std::move(order), std::nullopt)));
 }
 
-void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) {
+std::unique_ptr<Coordinator::Run> Coordinator::NewRun(TransactionOrder order, std::optional<Sending> sent) {
   Try of{LedgerKey{order.body.ledger, order.body.id}, order.digest, 1};
   auto run = std::make_unique<Run>(node_, std::move(of), std::move(order.participants));
   run->body = std::move(order.body);
@@ -302,7 +302,7 @@ void Coordinator::RunAlone(TransactionOrder order, std::optional<Sending> sent) 
   run->may_have_proposed = sent.has_value() && !Bug("txn.convoy_forgets_it_sent");
   if (order.weight == 0) KeepTimes(*run);
   running_.emplace(order.digest, run.get());
-  node_.tasks().Spawn(Drive(std::move(run)));
+  return run;
 }
 
 void Coordinator::KeepTimes(Run& run) {
@@ -323,13 +323,31 @@ void Coordinator::NoteStep(Run& run, TryTimes::Step step) {
   run.times.Edit().steps.push_back(step);
 }
 
-void Coordinator::OnLeft(TransactionOrder order, Sending sending) { RunAlone(std::move(order), sending); }
-
-void Coordinator::OnArrived(TransactionOrder order, TransactionResult result) {
+void Coordinator::OnDecided(TransactionOrder& order, TransactionResult result) {
   attempts_.Add();
-  Count(order.body, result, 1, order.began_us, order.weight, order.caller.batch->timeout_us);
+  const Caller caller = std::exchange(order.caller, {});
+  Count(order.body, result, 1, order.began_us, order.weight, caller.batch->timeout_us);
+  caller.batch->Answer(caller.item, std::move(result));
+}
+
+void Coordinator::OnLeft(TransactionOrder order, Sending sending) {
+  std::unique_ptr<Run> run = NewRun(std::move(order), sending);
+  run->watch.set_made_by(1, sending.made_by);
+  node_.tasks().Spawn(Drive(std::move(run)));
+}
+
+void Coordinator::OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) {
+  std::unique_ptr<Run> run = NewRun(std::move(order), std::nullopt);
+  run->tally() = std::move(tally);
+  run->result = DecidedResult(*run);
+  run->answered = true;
+  node_.tasks().Spawn(FinishAfterConvoy(std::move(run), round));
+}
+
+Task<void> Coordinator::FinishAfterConvoy(std::unique_ptr<Run> run, uint32_t first_round) {
+  co_await AwaitFinish(*run, first_round);
+  Leave(*run);
   --in_flight_;
-  order.caller.batch->Answer(order.caller.item, std::move(result));
 }
 
 void Coordinator::Join(Run& run, const std::shared_ptr<Batch>& batch, size_t item, Deadline deadline) {
@@ -395,7 +413,7 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
     run.may_have_proposed = false;  // all votes of this attempt are known, and it is aborted
     bool again = co_await GiveWay(run);
     if (!again) {
-      if (run.alone()) SendFinish(run, Urgency::kLazy, 0);
+      if (run.alone()) SendFinish(node_, run.tally(), Urgency::kLazy, 0);
       AnswerBlocked(run);
       Leave(run);
       --in_flight_;
@@ -408,7 +426,7 @@ Task<void> Coordinator::Drive(std::unique_ptr<Run> owned) {
   if (run.watch.asks_hosts()) {
     co_await LearnAssets(run, Freshness::kApplied);
   }
-  AnswerDecided(run);
+  Answer(run, DecidedResult(run));
   co_await FinishEverywhere(run);
   Leave(run);
   --in_flight_;
@@ -525,39 +543,19 @@ void Coordinator::Send(Run& run, const std::vector<ShardId>& shards, uint32_t tr
   }
 }
 
-std::vector<ShardId> Coordinator::ReadAssets(Run& run) {
-  std::vector<ShardId> unknown;
-  const std::vector<Transfer>& transfers = run.body.transfers;
-  for (size_t i = 0; i < transfers.size(); ++i) {
-    if (!transfers[i].asset.empty()) continue;
-    run.assets.resize(transfers.size());
-    if (!run.assets[i].empty()) continue;
-    LedgerKey key = DebitKey(run.body, transfers[i]);
-    ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
-    const std::string* asset = AssetOf(node_, key);
-    if (asset != nullptr) {
-      run.assets[i] = *asset;
-    } else if (std::find(unknown.begin(), unknown.end(), shard) == unknown.end()) {
-      unknown.push_back(shard);
-    }
-  }
-  if (!unknown.empty()) InferAssets(run.body, &run.assets);
-  return unknown;
-}
-
 Task<void> Coordinator::FillAssets(Run& run) {
-  std::vector<ShardId> unknown = ReadAssets(run);
+  std::vector<ShardId> unknown = ReadAssets(node_, run.body, &run.assets);
   if (unknown.empty()) co_return;
   if (run.watch.asks_hosts()) {
     co_await LearnAssets(run, Freshness::kBarrier);
-    unknown = ReadAssets(run);
+    unknown = ReadAssets(node_, run.body, &run.assets);
     std::erase_if(unknown, [this](ShardId shard) { return !node_.Hosts(shard); });
   }
   // The account may have been opened in another data centre a moment ago. If it exists nowhere, its shard
   // refuses.
   Deadline soon{std::min(run.deadline_us, node_.now_us() + kAssetBarrierUs)};
   absl::Status read = co_await node_.BarrierAll(unknown, soon);
-  if (read.ok()) ReadAssets(run);
+  if (read.ok()) ReadAssets(node_, run.body, &run.assets);
 }
 
 Task<void> Coordinator::LearnAssets(Run& run, Freshness freshness) {
@@ -570,7 +568,8 @@ Task<void> Coordinator::LearnAssets(Run& run, Freshness freshness) {
 Task<bool> Coordinator::GiveWay(Run& run) {
   // Rule 7: nobody waits while holding.
   blocked_.Add();
-  if (!run.alone()) SendFinish(run, Urgency::kNow, 0);  // an Execute that was blocked holds nothing
+  if (!run.alone())
+    SendFinish(node_, run.tally(), Urgency::kNow, 0);  // an Execute that was blocked holds nothing
   std::vector<Blocker> blockers = run.tally().Blockers();
   const bool may_wait_for_expiry = blockers.empty() || run.body.submission->overdue_until_us != 0;
   NoteStep(run, {.kind = TryTimes::Kind::kBlocked});
@@ -655,27 +654,21 @@ std::vector<Blocker> Coordinator::BlockersHere(Run& run) {
   return blockers;
 }
 
-void Coordinator::SendFinish(Run& run, Urgency urgency, uint32_t round) {
-  Tally& tally = run.tally();
-  std::vector<ShardId> unfinished = tally.Unfinished();
-  if (unfinished.empty()) return;
-  std::string encoded = EncodeTxnCommand(FinishCommand{tally.decided_try(), tally.decision()});
-  for (ShardId shard : unfinished) {
-    absl::Status submitted = node_.Submit(shard, encoded, urgency, round);
-    (void)submitted;  // sent again below, or by recovery
-  }
-}
-
 Task<void> Coordinator::FinishEverywhere(Run& run) {
   Tally& tally = run.tally();
   if (tally.was_told()) AskMachines(node_, tally);  // of a replay all are finished, as a rule
-  SendFinish(run, Urgency::kLazy, 0);
+  SendFinish(node_, run.tally(), Urgency::kLazy, 0);
+  co_await AwaitFinish(run, 0);
+}
+
+Task<void> Coordinator::AwaitFinish(Run& run, uint32_t first_round) {
+  const Tally& tally = run.tally();
   const int64_t recovery_us = std::max(run.deadline_us, node_.now_us()) + limits::kRecoveryGraceUs;
-  for (uint32_t round = 0; !tally.finished_everywhere() && round < kFinishRoundsMax; ++round) {
+  for (uint32_t round = first_round; !tally.finished_everywhere() && round < kFinishRoundsMax; ++round) {
     uint64_t losses = node_.peer_losses();
     if (round > 0) {
       AskHere(run, Whom::kOthers);
-      SendFinish(run, Urgency::kNow, round);
+      SendFinish(node_, run.tally(), Urgency::kNow, round);
     }
     int64_t until_us = node_.now_us() + ((kFinishPatienceUs + node_.PatienceMicros()) << round);
     while (!tally.finished_everywhere() && node_.peer_losses() == losses) {
@@ -743,12 +736,12 @@ void Coordinator::Answer(Run& run, TransactionResult result) {
   }
 }
 
-void Coordinator::AnswerDecided(Run& run) {
+TransactionResult Coordinator::DecidedResult(Run& run) {
   TransactionResult result = ResultOf(run.tally().decision());
   result.shards = run.tally().participants();
   result.assets = UnnamedAssets(node_, run.body);
   result.replayed = IsReplay(run);
-  Answer(run, std::move(result));
+  return result;
 }
 
 bool Coordinator::IsReplay(Run& run) {

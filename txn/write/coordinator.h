@@ -57,7 +57,7 @@ class Coordinator : private Convoys::Owner {
              Decline decline = {}, std::shared_ptr<const Expander> expand = nullptr,
              const Digest* known_digest = nullptr);
   /// `sent`: its first attempt, by a convoy.
-  void RunAlone(TransactionOrder order, std::optional<Sending> sent);
+  std::unique_ptr<Run> NewRun(TransactionOrder order, std::optional<Sending> sent);
   void StartNext();
   void StartSoon();
   void GiveUpWaiting();
@@ -79,6 +79,9 @@ class Coordinator : private Convoys::Owner {
   /// What would block the next attempt on the shards that are hosted here.
   std::vector<Blocker> BlockersHere(Run& run);
   Task<void> FinishEverywhere(Run& run);
+  /// Waits for the participants to finish. Each round but round 0 sends Finish again.
+  Task<void> AwaitFinish(Run& run, uint32_t first_round);
+  Task<void> FinishAfterConvoy(std::unique_ptr<Run> run, uint32_t first_round);
   Task<void> Linger(Run& run);
 
   void KeepTimes(Run& run);
@@ -91,11 +94,9 @@ class Coordinator : private Convoys::Owner {
   /// The outcome is not the doing of this run, as far as is known.
   bool IsReplay(Run& run);
   bool BoundElsewhere(Run& run);
-  std::vector<ShardId> ReadAssets(Run& run);
   void Send(Run& run, const std::vector<ShardId>& shards, uint32_t tries);
-  void SendFinish(Run& run, Urgency urgency, uint32_t round);
   void Answer(Run& run, TransactionResult result);
-  void AnswerDecided(Run& run);
+  TransactionResult DecidedResult(Run& run);
   void AnswerInDoubt(Run& run);
   void Leave(Run& run);
   /// Tells metrics and pace of an answer.
@@ -103,8 +104,10 @@ class Coordinator : private Convoys::Owner {
              size_t weight, int64_t timeout_us);
 
   // Convoys::Owner
-  void OnArrived(TransactionOrder order, TransactionResult result) override;
+  void OnDecided(TransactionOrder& order, TransactionResult result) override;
+  void OnFinished() override { --in_flight_; }
   void OnLeft(TransactionOrder order, Sending sending) override;
+  void OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) override;
 
   NodeContext& node_;
   Settler& settler_;

@@ -69,7 +69,10 @@ struct Sending {
   int64_t at_us = 0;
   uint64_t peer_losses = 0;  // see NodeContext
   int64_t patience_us = 0;
-  bool voted = false;  // a vote came since
+  bool voted = false;   // a vote came since
+  ReplicaId made_by{};  // of the home's vote; see Vote
 };
+
+inline constexpr int64_t kFinishPatienceUs = 500'000;  // a lazy Finish may wait for company
 
 }  // namespace paxledger
