@@ -136,6 +136,7 @@ x-http-headers:
     Cache-Control: {description: Always present. Only console files may be cached, example: no-store}
     Content-Encoding: {description: Present on a console file if `Accept-Encoding` allows compression, example: gzip}
     X-Content-Type-Options: {description: Present on the console and its files, example: nosniff}
+    Part: {description: "In each part of the response to a combined request: the position of its request, counted from 0", example: "0"}
     Vary: {description: Present if the response depends on a request header, example: Accept}
     Access-Control-Allow-Origin: {description: "The request's `Origin`, if that is an endpoint of this cluster", example: "https://127.0.0.1:7102"}
     Access-Control-Expose-Headers: {description: "Accompanies `Access-Control-Allow-Origin`, except in a preflight", example: "*"}
