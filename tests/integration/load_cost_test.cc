@@ -49,7 +49,13 @@ struct Cost {
   double allocations = 0;
 };
 
-struct LoadCost : public testing::TestWithParam<std::pair<Load, Cost>> {
+/// The most that a load may cost.
+struct Limits {
+  Cost newest;
+  Cost older;  // below format level 13
+};
+
+struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>> {
   LoadCost()
       : ledger_(GetParam().first.placement == LedgerPlacement::kTogether
                     ? TogetherName("main", ShellCluster::kShards)
@@ -96,7 +102,8 @@ struct LoadCost : public testing::TestWithParam<std::pair<Load, Cost>> {
 };
 
 TEST_P(LoadCost, IsWithinItsLimits) {
-  const auto& [load, most] = GetParam();
+  const auto& [load, limits] = GetParam();
+  const Cost& most = IsActive(Feature::kPipeline, TestLevel()) ? limits.newest : limits.older;
   uint64_t sent = 0;
   Pay(load, &sent);  // what is learnt once
   const uint64_t warm = sent;
@@ -129,17 +136,17 @@ INSTANTIATE_TEST_SUITE_P(
     Loads, LoadCost,
     testing::Values(
         std::pair{Load{"one at a time, together", LedgerPlacement::kTogether, 1, 400, false},
-                  Cost{1.1, 6.7, 1090, 3.4, 243}},
+                  Limits{{1.1, 6.7, 1090, 3.4, 243}, {1.1, 8.9, 1480, 3.4, 310}}},
         std::pair{Load{"one at a time, together, distant", LedgerPlacement::kTogether, 1, 400, false, true},
-                  Cost{1.1, 8.9, 1480, 3.4, 310}},
+                  Limits{{1.1, 8.9, 1480, 3.4, 310}, {1.1, 8.9, 1480, 3.4, 310}}},
         std::pair{Load{"one at a time, spread", LedgerPlacement::kSpread, 1, 400, false},
-                  Cost{2.6, 20.7, 3530, 6, 630}},
+                  Limits{{2.6, 20.7, 3530, 6, 630}, {2.6, 23.2, 3950, 6, 735}}},
         std::pair{Load{"batches, together", LedgerPlacement::kTogether, 1000, 10, false},
-                  Cost{0.003, 0.014, 170, 0.007, 12}},
+                  Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}},
         std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
-                  Cost{0.009, 0.077, 985, 0.017, 69}},
+                  Limits{{0.009, 0.077, 985, 0.017, 69}, {0.009, 0.091, 985, 0.017, 76}}},
         std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10, true},
-                  Cost{0.003, 0.014, 170, 0.007, 12}}),
+                  Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}}),
     [](const auto& test) {
       std::string name;
       for (const char* c = test.param.first.name; *c != '\0'; ++c)

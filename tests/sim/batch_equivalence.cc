@@ -27,9 +27,16 @@ constexpr int kRounds = 4;
 // A blocked transfer waits for a random time, and the two forms draw those times in different orders. So nothing blocks in a spread ledger:
 // its only account with a limit is never credited.
 constexpr uint64_t kEmptyAccount = 5;
-constexpr const char* kWays[] = {
-    "txn.convoy_arrived",   "txn.convoy_left_for_a_vote", "txn.convoy_left_for_the_same_body",
-    "txn.convoy_dissolved", "txn.convoy_finished",        "txn.convoy_left_unfinished"};
+
+bool HasSpreadConvoys() { return IsActive(Feature::kShortfall, TestLevel()); }
+
+/// The marks of all that can happen to an item of a convoy.
+std::vector<const char*> Ways() {
+  std::vector<const char*> ways = {"txn.convoy_arrived", "txn.convoy_left_for_a_vote",
+                                   "txn.convoy_left_for_the_same_body", "txn.convoy_dissolved"};
+  if (HasSpreadConvoys()) ways.insert(ways.end(), {"txn.convoy_finished", "txn.convoy_left_unfinished"});
+  return ways;
+}
 
 enum class Form : uint8_t { kConvoys, kAlone };
 /// All that can be seen of a history, by what it is.
@@ -47,7 +54,7 @@ class Play {
  public:
   Play(uint64_t seed, Form form)
       : random_(seed),
-        is_spread_(seed % 2 == 0),
+        is_spread_(seed % 2 == 0 && HasSpreadConvoys()),
         ledger_(is_spread_ ? "main" : TogetherName("main", kShards)),
         cluster_(seed, 1, ShellCluster::Founders::kAll, kShards) {
     cluster_.convoys = form == Form::kConvoys;
@@ -123,11 +130,23 @@ class Play {
     ++unanswered_;
     cluster_.node(via).Execute(
         {sent_.begin() + static_cast<std::ptrdiff_t>(first), sent_.end()}, LogTime{}, cluster_.In(via, time),
-        [this, first](const std::vector<TransactionResult>& results) {
+        [this, first, via](const std::vector<TransactionResult>& results) {
           --unanswered_;
           for (size_t i = 0; i < results.size(); ++i)
             seen_[absl::StrCat("answer ", absl::Dec(first + i, absl::kZeroPad3))] = Describe(results[i]);
+          if (is_spread_ && results.back().state == TransactionState::kCommitted)
+            Repeat(first + results.size() - 1, via);
         });
+  }
+
+  /// Sends an item again that has just been committed, and whose Finish is therefore still on its way.
+  void Repeat(size_t item, uint32_t via) {
+    ++unanswered_;
+    cluster_.node(via).Execute({sent_[item]}, LogTime{}, cluster_.In(via, absl::Seconds(5)),
+                               [this, item](const std::vector<TransactionResult>& results) {
+                                 --unanswered_;
+                                 seen_[absl::StrCat("repeat ", item)] = Describe(results.front());
+                               });
   }
 
   void Checkpoint() {
@@ -199,7 +218,7 @@ int CompareBatchForms(uint64_t first_seed, uint64_t histories) {
     const Seen alone = Play(seed, Form::kAlone).Run();
     Play play(seed, Form::kConvoys);
     const Seen convoys = play.Run();
-    for (const char* way : kWays) ways[way] += play.Hits(way);
+    for (const char* way : Ways()) ways[way] += play.Hits(way);
     compared += alone.size();
     if (alone == convoys) continue;
     const auto [left, right] = std::mismatch(alone.begin(), alone.end(), convoys.begin(), convoys.end());
