@@ -7,7 +7,9 @@
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
 #include "base/digest.h"
+#include "base/json/json_document.h"
 #include "base/json/json_fields.h"
+#include "base/json/json_member.h"
 #include "base/json/json_time.h"
 #include "ledger/encoding.h"
 #include "services/runtime/event_id.h"
@@ -45,6 +47,14 @@ OutboundRequest SignedRequest(const DoorKey& door_key, const Subscription& subsc
   return request;
 }
 
+/// For an event without accounts, what it is ordered by instead; otherwise empty. The name has a space, so no account has it.
+std::string OrderedRecord(const Notice& notice) {
+  if (notice.type == EventType::kPeriodClosed) return "closed periods";
+  JsonDocument approval;
+  if (!IsAboutApproval(notice.type) || !approval.ParseRecord(notice.record).ok()) return "";
+  return absl::StrCat("approval ", ToAbsl(JsonMemberText(approval.root(), "id")));
+}
+
 }  // namespace
 
 EventKey KeyOf(const CommittedEvent& event) {
@@ -70,6 +80,10 @@ std::vector<uint32_t> OrderedAccounts(const Subscription& subscription, const Co
   }
   for (const std::string* key : {&event.notice->debit_account, &event.notice->credit_account}) {
     if (!key->empty()) add(SplitLedgerKey(*key));
+  }
+  if (const std::string name = OrderedRecord(*event.notice); !name.empty()) {
+    const std::string& ledger = event.ledger.empty() ? subscription.ledger : event.ledger;
+    accounts.push_back(static_cast<uint32_t>(PlacementHash64(absl::StrCat(ledger, " ", name))));
   }
   std::ranges::sort(accounts);
   accounts.erase(std::unique(accounts.begin(), accounts.end()), accounts.end());

@@ -147,6 +147,32 @@ class Webhooks(unittest.TestCase):
                              {("approval_requested", approval["id"], "pending"), ("approval_finished", approval["id"], "declined")})
             self.assertEqual({event["type"] for event in others.events()}, {"payment"})
 
+    def test_events_without_accounts_wait_for_an_earlier_one_that_fails(self):
+        self.begin(faster=1)
+        self.pay("sale")
+        attempts = {}
+
+        def label(event):
+            return event["period"]["through"] if "period" in event else (event["approval"]["id"], event["type"])
+
+        def answer(message):
+            """Fails the events that must come first, until they have been tried three times."""
+            name = label(message["data"][0])
+            attempts[name] = attempts.get(name, 0) + 1
+            return 503 if (name == "2020-01-31" or name[1] == "approval_requested") and attempts[name] < 3 else 200
+
+        with Receiver(answer) as checkers, Receiver(answer) as accountants:
+            self.create("checkers", checkers, types=["approval_requested", "approval_finished"])
+            self.create("accountants", accountants, types=["period_closed"])
+            for day in ("2020-01-31", "2020-02-29"):
+                self.cluster.ledgerctl("period", "close", day)
+            self.call("PUT", f"{LEDGER}/approval-rules", {"amounts": {"USD/2": "1"}})
+            approval = self.call("POST", f"{LEDGER}/transfers/sale/refund", {}, 409)["approval"]
+            self.call("POST", approval["url"] + "/decline", {})
+            until(lambda: len(checkers.events()) >= 2 and len(accountants.events()) >= 2, 60, "the events arrive")
+            self.assertEqual([event["type"] for event in checkers.events()[:2]] + [label(event) for event in accountants.events()[:2]],
+                             ["approval_requested", "approval_finished", "2020-01-31", "2020-02-29"])
+
     def test_the_senders_data_centre_is_killed_while_the_receiver_fails_every_third_time(self):
         self.begin(faster=50)
         payers, each = 4, 150
