@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/random.h"
+#include "txn/index/search/words.h"
 
 namespace paxledger {
 namespace {
@@ -88,6 +89,19 @@ TEST(SearchMerge, SortedIndexesGiveSortedPages) {
       all.insert(all.end(), page.begin(), page.end());
     ASSERT_TRUE(std::ranges::is_sorted(all, std::greater(), &SearchHit::at)) << "seed " << seed;
   }
+}
+
+TEST(SearchFilters, AMissingIndexIsNamedWithTheWholeSetting) {
+  const SearchRules search{.metadata = {"order"}, .refused = true};
+  const auto message = [&](const SearchFilters& filters) {
+    return std::string(RangesOf(filters, Collection::kTransfers, search).status().message());
+  };
+  SearchFilters by_amount;
+  by_amount.amount_min = 5;
+  EXPECT_TRUE(message(by_amount).ends_with(R"({"metadata": ["order"], "amount": true, "refused": true})"));
+  SearchFilters by_key;
+  by_key.metadata.emplace_back("a\"b", "1");
+  EXPECT_TRUE(message(by_key).ends_with(R"({"metadata": ["order", "a\"b"], "refused": true})"));
 }
 
 }  // namespace

@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "base/digest.h"
+#include "base/json/json_string.h"
 #include "base/text/utf8.h"
 #include "txn/shard/limits.h"
 
@@ -67,27 +69,42 @@ std::string DayWord(Date date) { return Number(kDay, DaysFromFirst(date)); }
 WordRange Between(std::string first, const std::string& last) { return {std::move(first), last + '\1'}; }
 WordRange Exactly(const std::string& word) { return Between(word, word); }
 
-absl::Status NotSearched(std::string_view what, std::string_view setting) {
+/// The message has the whole setting, because a PATCH replaces it.
+absl::Status NotSearched(std::string_view what, const SearchRules& needed) {
+  std::vector<std::string> members;
+  const auto quote = [](std::string* out, const std::string& key) { AppendJsonString(out, key); };
+  if (!needed.metadata.empty())
+    members.push_back(absl::StrCat(R"("metadata": [)", absl::StrJoin(needed.metadata, ", ", quote), "]"));
+  if (needed.reference) members.emplace_back(R"("reference": true)");
+  if (needed.amount) members.emplace_back(R"("amount": true)");
+  if (needed.refused) members.emplace_back(R"("refused": true)");
   return absl::InvalidArgumentError(absl::StrCat("this ledger has no search index for ", ToAbsl(what),
-                                                 ": PATCH the ledger with \"search\": {", ToAbsl(setting),
-                                                 "}"));
+                                                 R"(: PATCH the ledger with "search": {)",
+                                                 absl::StrJoin(members, ", "), "}"));
+}
+
+SearchRules With(SearchRules search, bool SearchRules::* index) {
+  search.*index = true;
+  return search;
 }
 
 absl::Status CheckRules(const SearchFilters& filters, Collection collection, const SearchRules& search) {
   if (collection == Collection::kRefused && !search.refused)
-    return NotSearched("declined transfers", R"("refused": true)");
+    return NotSearched("declined transfers", With(search, &SearchRules::refused));
   if (!filters.reference_prefix.empty() && !search.reference)
-    return NotSearched("reference prefixes", R"("reference": true)");
+    return NotSearched("reference prefixes", With(search, &SearchRules::reference));
   if ((filters.amount_min.has_value() || filters.amount_max.has_value()) && !search.amount)
-    return NotSearched("amounts", R"("amount": true)");
+    return NotSearched("amounts", With(search, &SearchRules::amount));
   for (const auto& [name, value] : filters.metadata) {
-    if (std::ranges::find(search.metadata, name) == search.metadata.end())
-      return NotSearched("that metadata key",
-                         R"("metadata": [the new key and all keys that are already indexed])");
+    if (std::ranges::find(search.metadata, name) != search.metadata.end()) continue;
+    SearchRules needed = search;
+    needed.metadata.push_back(name);
+    return NotSearched("that metadata key", needed);
   }
   const bool always_found = collection == Collection::kPlans || !filters.follows.empty() ||
                             !filters.follows_legs_of.empty() || !filters.subject.empty();
-  return always_found || search.any() ? absl::OkStatus() : NotSearched("business days", R"("amount": true)");
+  return always_found || search.any() ? absl::OkStatus()
+                                      : NotSearched("business days", With(search, &SearchRules::amount));
 }
 
 }  // namespace
