@@ -145,7 +145,7 @@ class TransferOnShortLinks : public testing::Test {
     return least;
   }
 
-  ShellCluster cluster{1, 1, ShellCluster::Founders::kAll, 1};
+  ShellCluster cluster{1, 1, ShellCluster::Founders::kAll, 1, {}, kLevelMax};
   uint32_t owner = 0;
   uint32_t follower = 0;
 
