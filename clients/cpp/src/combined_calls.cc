@@ -7,7 +7,7 @@
 namespace paxledger {
 
 Client::Pool::CallPtr Client::Pool::TakeNext(std::deque<CallPtr>& queue) const {
-  const CallPtr first = queue.front();
+  CallPtr first = queue.front();
   const auto fits = [&](const CallPtr& call) {
     return CombinedCalls::Fits(*call) && call->request.target == first->request.target;
   };
