@@ -113,7 +113,7 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
     if (write.value != nullptr) writes.rows().Need(PeekEnvelope(*write.value).level);
     rows_written_.push_back({shard.id, shard.life, event::Persisted{write.index, write.serial}});
     if (write.record.accepted.replica() == options.self && shard.proposed_at_us == 0) {
-      shard.timed_index = write.index;
+      if (IsActive(Feature::kPipeline, lineage.levels.min)) shard.timed_index = write.index;
       shard.proposed_at_us = ports.clock->MonotonicMicros();
     }
   }
