@@ -27,6 +27,7 @@ struct ListedAmount {
   Number amount{};
   std::string label{};
   bool has_balance = false;
+  bool has_reference = false;  // with a digit, so it is not a label
 };
 
 struct Turnover {
@@ -47,6 +48,13 @@ std::string LettersOf(const std::string& label) {
   return key;
 }
 
+/// It has at most two significant digits, such as 40.00 or 2,500.
+bool IsRound(const Number& amount) {
+  std::string digits = amount.Text();
+  std::erase_if(digits, [](char c) { return !IsDigit(c); });
+  return digits.find_last_not_of('0') - digits.find_first_not_of('0') < 2;
+}
+
 class SummaryRows {
  public:
   explicit SummaryRows(const File& file) : is_table_(file.table.statements.empty()) {
@@ -54,7 +62,7 @@ class SummaryRows {
       if (row.standing != Standing::kPayment || row.amount.sign() == 0) return true;
       const std::string& label = row.texts[row.texts[kText].empty() ? kCounterparty : kText];
       last_.push_back({row.position, file.turned ? -row.amount : row.amount, Clipped(label, kLabelBytesMax),
-                       row.balance.has_value()});
+                       row.balance.has_value(), std::ranges::any_of(row.texts[kReference], IsDigit)});
       all_.Add(last_.back().amount, 1);
       if (last_.size() == 1) first_ = last_.back();
       if (last_.size() > kLastRowsKept) last_.pop_front();
@@ -157,9 +165,21 @@ class SummaryRows {
     if (!balances && (opening.has_value() || additions < (is_striking || rows > 1 ? 2 : 4))) return {};
     if (opening.has_value() && rows == 1 && !is_striking) return {};
     if (opening.has_value()) found[first_.position] = {Summary::kOpening};
-    for (auto& [position, row] : found)
-      row.is_proven = balances && (additions > 1 || !balances_.findings.empty());
+    const bool is_proven = balances && (!balances_.findings.empty() ||
+                                        (additions > 1 && !MayBeChance(start, opening.has_value())));
+    for (auto& [position, row] : found) row.is_proven = is_proven;
     return found;
+  }
+
+  /// Whether the rows from `start` on, and perhaps the first row, may be payments although they add up like totals and balances.
+  bool MayBeChance(size_t start, bool with_first) const {
+    std::vector<const ListedAmount*> rows;
+    if (with_first) rows.push_back(&first_);
+    for (size_t i = start; i < last_.size(); ++i) rows.push_back(&last_[i]);
+    const auto is_named = [](const ListedAmount* row) { return SummaryOf(row->label) != Summary::kNone; };
+    if (std::ranges::any_of(rows, is_named)) return false;
+    return std::ranges::all_of(rows, &ListedAmount::has_reference) ||
+           std::ranges::all_of(rows, [](const ListedAmount* row) { return IsRound(row->amount); });
   }
 
   bool is_table_;

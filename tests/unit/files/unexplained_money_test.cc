@@ -85,6 +85,18 @@ TEST(Structure, ShowsTotalsAndBalancesInAnyLanguage) {
   });
 }
 
+// Found by model seed 10177.
+TEST(Structure, DropsNoPaymentsThatAddUpByChance) {
+  const std::string round = "b,30.00\nc,30.00\nd,40.00\ne,100.00\n";
+  ExpectResults({
+      {"text,sum\na,100.00\n" + round + "f,200.00\n", "", "so it may not be a payment"},
+      {"text,sum\nOpening balance,100.00\n" + round + "Closing balance,200.00\n", "",
+       "3 rows, balance 100.00"},
+      {"ref,sum\nr1,12.34\nr2,12.34\nr3,5.67\nr4,-5.67\nr5,12.34\nr6,24.68\n", "reference={ref}",
+       "so it may not be a payment"},
+  });
+}
+
 TEST(Structure, ShowsDebitsAndUnfinishedPayments) {
   const std::string without_signs = Ofx({"CREDIT 70.00 a", "DEBIT 4.00 b"}, "166.00");
   ExpectResults({
