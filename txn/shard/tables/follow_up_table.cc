@@ -377,11 +377,23 @@ absl::Status FollowUpTable::Recover() {
 }
 
 absl::Status FollowUpTable::RebuildIndexes() {
-  plans_by_time_.ForEach("", "\xff", [this](std::string_view place) {
-    const std::string_view key = place.substr(std::min(place.size(), sizeof(LogTime)));
-    if (const FollowUp* plan = FindStored(key)) plans_.Apply(StoredKeySet::Change::kAdd, key, *plan);
-    return true;
+  // Not through FindStored, which would stop the process. A state that is damaged at the start is replaced from a peer.
+  const auto index_plan = [this](std::string_view key) {
+    const absl::StatusOr<std::optional<std::string>> read =
+        engine_.Get(Table::kState, StateRowKey(shard_, StateRow::kFollowUp, key));
+    if (!read.ok()) return read.status();
+    const std::optional<std::string>& row = *read;
+    if (!row.has_value()) return absl::OkStatus();
+    const absl::StatusOr<FollowUp> plan = DecodeFollowUp(*row);
+    if (plan.ok()) plans_.Apply(StoredKeySet::Change::kAdd, key, *plan);
+    return plan.status();
+  };
+  absl::Status status;
+  plans_by_time_.ForEach("", "\xff", [&](std::string_view place) {
+    status = index_plan(place.substr(std::min(place.size(), sizeof(LogTime))));
+    return status.ok();
   });
+  if (!status.ok()) return status;
   const std::string begin = StateRowKey(shard_, StateRow::kHold, {});
   const std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
   for (; rows->valid(); rows->Next()) {

@@ -224,6 +224,23 @@ TEST(Checkpoint, DamagedRowOfAnAccountInDoubtIsDataLoss) {
   EXPECT_EQ(machine.Recover().code(), absl::StatusCode::kDataLoss);
 }
 
+TEST(Checkpoint, DamagedRowOfAScheduledTransferIsDataLossWhereTheStartIndexesIt) {
+  TestShard shard;
+  shard.level = LevelOf(Feature::kTenants) - 1;
+  shard.Apply({Open("a", Unlimited()), Open("b", Unlimited())});
+  Transaction plan = Pay("rent", "a", "b", 5);
+  plan.transfers[0].kind = TransferKind::kPlan;
+  plan.transfers[0].extras.Edit().execute_on = Date{3};
+  shard.Say(Execute(plan));
+  shard.CheckpointNow();
+  const std::string prefix = StateRowKey(ShardId{0}, StateRow::kFollowUp, {});
+  for (auto& [key, value] : shard.engine.rows(Table::kState)) {
+    if (key.starts_with(prefix)) value.resize(2);
+  }
+  ShardMachine machine({ShardId{0}, 1, "cluster"}, shard.engine, shard);
+  EXPECT_EQ(machine.Recover().code(), absl::StatusCode::kDataLoss);
+}
+
 // The state digest as docs/formats.md defines it, from the rows of a checkpoint with nothing in doubt.
 Digest DigestOfRows(TestShard& shard) {
   MultisetDigest digest("cluster");
