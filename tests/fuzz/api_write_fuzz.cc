@@ -1,4 +1,4 @@
-// Every call that writes, with any body: the answer is JSON and no fault of the server, and a node is handed only what a log takes.
+// Every call that writes, with any body: the answer is JSON or a binary audit page, and no fault of the server, and a node is handed only what a log takes.
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/str_cat.h"
 #include "absl/strings/str_replace.h"
 #include "api/http/routing/router.h"
 #include "api/v1/common/routes.h"
@@ -44,7 +45,9 @@ void Write(std::string_view input) {
   const HttpResponse response = door.Ask(
       HandlerDoor::Request(std::string(route.method), std::move(target), std::string(input.substr(2))));
   Check(response.status >= 200 && response.status < 500, "no body makes the server fail");
-  Check(response.body.empty() || JsonDocument().Parse(response.body).ok(), "an answer is JSON");
+  const bool is_audit_page = response.status == 200 && response.content_type == "application/octet-stream";
+  Check(response.body.empty() || is_audit_page || JsonDocument().Parse(response.body).ok(),
+        absl::StrCat("the response of ", ToAbsl(route.pattern), " is JSON: ", response.body));
   for (const Transaction& body : service.executed_transactions()) {
     const Try of{{body.ledger, body.id}, TransactionDigest(body), 1};
     Check(DecodeTxnCommand(EncodeTxnCommand(ExecuteCommand{of, body, {}})).ok(),
