@@ -89,4 +89,4 @@ paxledger_library(api_server
   http/server/refusals.cc http/server/api_loop.cc http/server/background.cc http/server/connection_list.cc http/server/exchange.cc
   http/server/combined_request.cc
   http/server/http_connection.cc http/server/server.cc)
-target_link_libraries(api_server PUBLIC api_handlers PRIVATE base_log Boost::headers OpenSSL::SSL Threads::Threads)
+target_link_libraries(api_server PUBLIC api_handlers base_io PRIVATE base_log Boost::headers OpenSSL::SSL Threads::Threads)

@@ -16,7 +16,7 @@ paxledger_library(base_log log.cc)
 target_link_libraries(base_log PUBLIC base_core)
 
 # The real Executor and Clock, which need Asio.
-paxledger_library(base_io async/asio_executor.cc)
+paxledger_library(base_io async/asio_executor.cc async/loop_waker.cc)
 target_link_libraries(base_io PUBLIC base_core absl::btree Boost::headers)
 
 # Policies for the methods of internal services.

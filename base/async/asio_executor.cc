@@ -8,10 +8,12 @@
 #include <cstdint>
 #include <deque>
 #include <mutex>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "absl/container/btree_set.h"
+#include "base/async/loop_waker.h"
 #include "base/async/timer_wheel.h"
 #include "base/limits.h"
 #include "base/metrics/turn_meter.h"
@@ -86,6 +88,7 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
   }
 
   void PostDrain() {
+    if (waker.has_value()) return waker->Wake();
     boost::asio::post(context, [self = shared_from_this()] { self->Drain(); });
   }
 
@@ -114,6 +117,7 @@ struct AsioExecutor::State : std::enable_shared_from_this<AsioExecutor::State> {
 
   boost::asio::io_context& context;
   SystemClock clock;
+  std::optional<LoopWaker> waker;
 
   std::mutex mutex;
   std::vector<Work> queue;    // guarded by mutex
@@ -143,6 +147,11 @@ AsioExecutor::~AsioExecutor() {
     dropped.swap(state.queue);
   }
   state.timer.cancel();
+  if (state.waker.has_value()) state.waker->Stop();
+}
+
+void AsioExecutor::KeepRunning() {
+  state_->waker.emplace(state_->context, [state = state_.get()] { state->shared_from_this()->Drain(); });
 }
 
 void AsioExecutor::Post(Work work) {

@@ -14,7 +14,7 @@ namespace paxledger {
 /// busy or asleep is gathered and run by one handler, so that a burst of closures costs one hop between
 /// threads; a long one gives way to the sockets every few milliseconds.
 /// Owns:    the queue and a timer wheel. Borrows the context, which must outlive it; what was not run by then
-///          is dropped. It does not keep `run()` from returning: the owner holds a work guard.
+///          is dropped. It does not keep `run()` from returning, unless `KeepRunning` was called.
 /// Threads: `Post` from any; all else from the thread that runs the context, or before it runs.
 class AsioExecutor : public Executor {
  public:
@@ -22,6 +22,10 @@ class AsioExecutor : public Executor {
   ~AsioExecutor() override;
   AsioExecutor(const AsioExecutor&) = delete;
   AsioExecutor& operator=(const AsioExecutor&) = delete;
+
+  /// Keeps `run()` from returning until the context is stopped, and makes `Post` from other threads cheaper (`LoopWaker`).
+  /// Call it before any other thread uses the executor.
+  void KeepRunning();
 
   void Post(absl::AnyInvocable<void()> work) override;
   void PostLowPriority(absl::AnyInvocable<void()> work) override;

@@ -103,6 +103,15 @@ def event_loop_seconds(pid: int) -> float:
     return float("nan")
 
 
+def context_switches(pid: int) -> int:
+    """Of the threads that exist now."""
+    total = 0
+    for thread in Path(f"/proc/{pid}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            total += sum(map(int, re.findall(r"ctxt_switches:\s+(\d+)", (thread / "status").read_text(encoding="utf-8"))))
+    return total
+
+
 def bytes_written(pid: int) -> int:
     """To files, in whole pages, as the kernel counts them."""
     counters = dict(line.split(": ") for line in Path(f"/proc/{pid}/io").read_text(encoding="utf-8").splitlines())
@@ -229,6 +238,7 @@ class PaxLedger(Contender):
 
         def work() -> tuple[float, float]:
             before, written, loops = self.transactions(), sum(map(bytes_written, nodes)), {pid: event_loop_seconds(pid) for pid in nodes}
+            switches = sum(map(context_switches, nodes))
             result = self.bench("--opened", *flags, "--warmup", f"{WARM_UP_S}s", "--duration", f"{seconds}s", "--batch", str(load.batch),
                                 "--connections", str(load.in_flight), *(["--combine"] if load.combined else []))
             if result["failed"]:
@@ -241,6 +251,7 @@ class PaxLedger(Contender):
             details.update({f"{cut}, ms": result["latency_us"][cut] / 1000 for cut in ("p50", "p99")})
             details["busiest event loop, CPU us per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
             details["bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
+            details["context switches of the nodes per transfer"] = (sum(map(context_switches, nodes)) - switches) / transfers
             return float(result["transfers_per_second"]) / slowdown, transfers
         figure = self.measure(nodes, work)
         return Figure(figure.per_second, figure.cpu_us, details)

@@ -3,7 +3,6 @@
 #include <pthread.h>
 #include <unistd.h>
 
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <future>
@@ -203,7 +202,9 @@ class NodeProcess::Parts {
         descriptors_max_(descriptors_max),
         on_failure_(std::move(on_failure)),
         random_(Seed()),
-        executor_(context_) {}
+        executor_(context_) {
+    executor_.KeepRunning();
+  }
 
   std::optional<Failure> Start();
   void Open();
@@ -242,7 +243,6 @@ class NodeProcess::Parts {
   Metrics metrics_;
   Monitor monitor_{metrics_};
   boost::asio::io_context context_{1};
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_{context_.get_executor()};
   AsioExecutor executor_;
   TurnMeter turns_{metrics_, "strand"};
   std::unique_ptr<RocksEngine> engine_;

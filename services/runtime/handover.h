@@ -16,7 +16,7 @@ namespace paxledger {
 /// How a node's strand hands answers to one thread of the HTTPS door: a burst of them costs one wake-up.
 /// Owns:    what was posted and has not run. Outlives both sides by being shared; what comes after Close is
 ///          dropped.
-/// Threads: `Post` from any; all else from the thread that serves the queue.
+/// Threads: `Post` from any that holds a share of the queue; all else from the thread that serves the queue.
 class HandoverQueue {
  public:
   /// Somebody who waits for an answer.
@@ -31,11 +31,15 @@ class HandoverQueue {
   explicit HandoverQueue(absl::AnyInvocable<void()> wake) : wake_(std::move(wake)) {}
 
   void Post(absl::AnyInvocable<void()> work) {
-    std::lock_guard lock(mutex_);
-    if (closed_) return;
-    work_.push_back(std::move(work));
-    // Under the lock, so that Close cannot come between.
-    if (work_.size() == 1) wake_();
+    {
+      std::lock_guard lock(mutex_);
+      if (closed_) return;
+      work_.push_back(std::move(work));
+      if (work_.size() > 1) return;
+    }
+    // Not under `mutex_`, on which the woken thread would block at once.
+    std::lock_guard lock(wake_mutex_);
+    if (!closed_) wake_();
   }
 
   /// Runs what was posted before the call.
@@ -59,7 +63,7 @@ class HandoverQueue {
 
   void Close() {
     std::vector<absl::AnyInvocable<void()>> dropped;
-    std::lock_guard lock(mutex_);
+    std::scoped_lock lock(mutex_, wake_mutex_);
     closed_ = true;
     dropped.swap(work_);
   }
@@ -69,9 +73,10 @@ class HandoverQueue {
 
  private:
   std::mutex mutex_;
+  std::mutex wake_mutex_;  // keeps Close from returning during a call of `wake_`
   absl::AnyInvocable<void()> wake_;
   std::vector<absl::AnyInvocable<void()>> work_;
-  bool closed_ = false;
+  bool closed_ = false;                              // written under both mutexes
   std::vector<absl::AnyInvocable<void()>> running_;  // kept for its capacity
   absl::flat_hash_set<Waiting*> waiting_;            // of the serving thread
 };

@@ -8,10 +8,12 @@
 #include <ctime>
 #include <functional>
 #include <memory>
+#include <semaphore>
 #include <string>
 #include <thread>
 #include <vector>
 
+#include "base/async/loop_waker.h"
 #include "base/metrics/metrics.h"
 #include "base/metrics/turn_meter.h"
 #include "gmock/gmock.h"
@@ -45,6 +47,37 @@ TEST(AsioExecutor, RunsWhatManyThreadsPostOneAtATimeAndInOrderOfEach) {
   for (std::thread& thread : threads) thread.join();
   EXPECT_EQ(total, kThreads * kPosts);
   for (const std::vector<int>& each : ran) EXPECT_TRUE(std::is_sorted(each.begin(), each.end()));
+}
+
+TEST(AsioExecutor, AKeptLoopMissesNoWakeUp) {
+  constexpr int kRounds = 2000;
+  boost::asio::io_context context(1);
+  AsioExecutor executor(context);
+  executor.KeepRunning();
+  std::thread loop([&] { context.run(); });
+  std::binary_semaphore ran(0);
+  int rounds = 0;
+  for (; rounds < kRounds; ++rounds) {
+    executor.Post([&] { executor.Post([&] { ran.release(); }); });
+    if (!ran.try_acquire_for(std::chrono::seconds(30))) break;
+  }
+  context.stop();
+  loop.join();
+  EXPECT_EQ(rounds, kRounds);
+}
+
+TEST(LoopWaker, ABurstOfWakeUpsRunsTheFunctionOnce) {
+  boost::asio::io_context context(1);
+  int runs = 0;
+  LoopWaker waker(context, [&] { ++runs; });
+  for (int i = 0; i < 100; ++i) waker.Wake();
+  EXPECT_EQ(runs, 0);
+  context.poll();
+  EXPECT_EQ(runs, 1);
+  waker.Wake();
+  waker.Stop();
+  context.run();
+  EXPECT_EQ(runs, 1);
 }
 
 TEST(AsioExecutor, LowPriorityWorkIsOvertakenButNotStarved) {

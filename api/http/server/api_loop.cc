@@ -42,12 +42,12 @@ std::string HttpDate(int64_t wall_us) {
 
 ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
     : http_metrics_(parts.api.metrics, thread),
-      queue_(std::make_shared<HandoverQueue>([this] {
-        asio::post(io_, [this] {
-          const Turn turn;
-          queue_->Run();
-        });
-      })),
+      waker_(io_,
+             [this] {
+               const Turn turn;
+               queue_->Run();
+             }),
+      queue_(std::make_shared<HandoverQueue>([this] { waker_.Wake(); })),
       shared_{ApiContext(parts.api, queue_, seed), parts.options, http_metrics_, parts.gate,
               parts.client_authorities},
       tls_(parts.tls),
@@ -55,7 +55,6 @@ ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
       connections_(parts.room),
       refusals_(parts.tls, parts.room.max,
                 (parts.options.refusals_max + parts.options.threads - 1) / parts.options.threads),
-      guard_(asio::make_work_guard(io_)),
       tick_(io_),
       beat_(io_) {
   const ApiServerOptions& options = parts.options;
@@ -188,7 +187,7 @@ void ApiLoop::FinishIfStopped() {
   if (!stopping_ || tasks_.running() > 0) return;
   tick_.cancel();
   beat_.cancel();
-  guard_.reset();
+  waker_.Stop();
 }
 
 }  // namespace paxledger

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <atomic>
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
@@ -17,6 +16,7 @@
 #include "api/http/server/exchange.h"
 #include "api/http/server/refusals.h"
 #include "api/middleware/overload/background.h"
+#include "base/async/loop_waker.h"
 
 namespace paxledger {
 
@@ -61,13 +61,13 @@ class ApiLoop : private BackgroundPace {
 
   boost::asio::io_context io_{1};
   HttpMetrics http_metrics_;
+  LoopWaker waker_;
   std::shared_ptr<HandoverQueue> queue_;
   ConnectionShared shared_;
   boost::asio::ssl::context& tls_;
   DoorRoom& room_;
   ConnectionList connections_;
   ConnectionRejections refusals_;
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   boost::asio::steady_timer tick_;
   boost::asio::steady_timer beat_;  // of probes
   TaskGroup tasks_;
