@@ -2,6 +2,7 @@
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 bin=$root/build/release/bin
+profile=$root/build/training/paxledger.profdata # of the package preset
 var=$root/var
 data_centres=(dc1 dc2 dc3)
 https_port=7100 # plus the number of the data centre, and 10 for each node of it before this one

@@ -1,6 +1,8 @@
 # `paxledger::client`, for programs outside: the client and base/ in one archive, so that they need no other library of ours.
 add_library(paxledger_client STATIC $<TARGET_OBJECTS:client_core> $<TARGET_OBJECTS:base_core> $<TARGET_OBJECTS:base_json>)
 set_target_properties(paxledger_client PROPERTIES OUTPUT_NAME paxledger EXPORT_NAME client LINKER_LANGUAGE CXX)
+# Other compilers cannot link LLVM bitcode.
+set_target_properties(client_core base_core base_json PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
 # What debuggers read names the folder of the build.
 add_custom_command(TARGET paxledger_client POST_BUILD COMMAND ${CMAKE_STRIP} --strip-debug $<TARGET_FILE:paxledger_client> VERBATIM)
 target_compile_features(paxledger_client INTERFACE cxx_std_20)
