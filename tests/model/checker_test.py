@@ -15,7 +15,7 @@ from harness.receiver import Receiver
 from harness.shrinker import shrink
 from harness.warehouse import Warehouse
 from patterns import differences
-from protocol import CHECK, Request, format_time, parse_time
+from protocol import CHECK, COMBINED, Request, format_time, parse_time
 from reference import rules
 from reference.business_days import Calendar
 from reference.events import Selection, events
@@ -114,6 +114,22 @@ class Detection(unittest.TestCase):
             for member, *fault in WRONG_ORDERS:
                 with self.subTest(fault), with_wrong_response(*fault, replayed=False):
                     self.assertIn(member, [difference.kind.rpartition(": ")[2] for difference in runner.replay(deployment, 0, ORDER).differences])
+
+    def test_a_wrong_part_of_a_combined_response_is_detected(self):
+        parts = [HISTORY[4].body, {"id": "new", "debit_account": "a", "credit_account": "b", "amount": "5"}]
+        steps = HISTORY[:5] + [Request(COMBINED, "/one{run}/transfers", {"parts": parts})]
+        send = Client.send_combined
+        faults = {
+            "expected 200, got 201": lambda old, new: [new, old],
+            "200: Idempotent-Replayed": lambda old, new: [dataclasses.replace(old, replayed=False), new],
+            "201: amount": lambda old, new: [old, dataclasses.replace(new, body=new.body | {"amount": "6"})],
+        }
+        with deploy(Options()) as deployment:
+            self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
+            for kind, fault in faults.items():
+                with self.subTest(kind), mock.patch.object(Client, "send_combined", lambda *arguments, fault=fault: fault(*send(*arguments))):
+                    (difference,) = runner.replay(deployment, 0, steps).differences
+                    self.assertIn(kind, difference.kind)
 
     def test_a_wrong_sum_of_an_audit_is_detected(self):
         with deploy(Options()) as deployment:

@@ -16,6 +16,8 @@ _MICROSECOND = datetime.timedelta(microseconds=1)
 CHECK = "CHECK"
 # Likewise: it waits until all earlier history has left the nodes.
 ARCHIVE = "ARCHIVE"
+# The method of a combined request. Its body is {"parts": [...]}, with the body of one POST for each part.
+COMBINED = "COMBINED"
 
 
 def wall_clock() -> int:

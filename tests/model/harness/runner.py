@@ -4,6 +4,7 @@ import dataclasses
 import threading
 from collections.abc import Callable, Iterator, Sequence
 
+from generator.combined import is_combining, with_combining
 from generator.histories import generate, with_archiving
 from harness.deployment import Deployment, Options, deploy
 from harness.history import Result, run_history
@@ -82,6 +83,8 @@ def _run_on(deployment: Deployment, seeds: Sequence[int], jobs: int, keep_going:
 
         def script(world: World, ids: dict[str, str]) -> Iterator[Request]:
             steps = generate(seed, world, ids, deployment.options.old_release)
+            if is_combining(seed) and not deployment.options.old_release:
+                steps = with_combining(seed, world, steps)
             return with_archiving(seed, steps) if deployment.options.archive else steps
 
         try:

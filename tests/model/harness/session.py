@@ -79,10 +79,19 @@ class Session:
         while (response := self.client.send(method, path, text)).code in _WAIT_CODES and time.monotonic() < deadline:
             time.sleep(pause)
             pause = min(0.3, pause * 2)
+        self._report_violations()
+        return response
+
+    def send_combined(self, path: str, bodies: list[Json]) -> list[Response]:
+        """A part that is asked to wait is sent again alone."""
+        responses = self.client.send_combined(path, [json.dumps(body, ensure_ascii=False) for body in bodies])
+        self._report_violations()
+        return [self.send("POST", path, body) if response.code in _WAIT_CODES else response for body, response in zip(bodies, responses)]
+
+    def _report_violations(self) -> None:
         while self.client.violations:
             where, _, detail = self.client.violations.pop().partition("\n")
             self.report(f"contract: {where}", detail)
-        return response
 
     def read(self, what: str, path: str) -> Response:
         response = self.send("GET", path)

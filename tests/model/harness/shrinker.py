@@ -10,7 +10,7 @@ Steps = list[Request]
 
 # Members that a valid request needs. Of those that need each other, the first of each pair cannot go while the second is there.
 _REQUIRED = {"debit_account", "credit_account", "transfers", "accounts", "through", "url", "sandbox", "account", "gte", "lte", "available", "balance",
-             "sources", "holds", "capture", "void", "classes"}
+             "sources", "holds", "capture", "void", "classes", "parts"}
 _NEEDED_BY = {("id", "amount"), ("id", "rest"), ("id", "asset"), ("amount", "debit_account"), ("amount", "final"), ("subject", "personal"),
               ("pending", "timeout_seconds"), ("timeout_seconds", "notice_seconds"), ("execute_on", "retry_until"), ("limit", "overdraft"),
               ("amount", "over_capture"), ("amount", "sources"), ("amount_mode", "min_balance"), ("id", "pending"), ("id", "timeout_seconds")}
@@ -64,7 +64,7 @@ def _smaller(value: Any, fixed: set[str]) -> Iterator[Any]:
         for name, member in value.items():
             if name not in fixed and not any((name, other) in _NEEDED_BY for other in value):
                 yield {other: kept for other, kept in value.items() if other != name}
-            if name in ("transfers", "accounts", "search", "metadata"):
+            if name in ("transfers", "accounts", "search", "metadata", "parts"):
                 yield from (value | {name: smaller} for smaller in _smaller(member, fixed))
     elif isinstance(value, list) and value and isinstance(value[0], dict):
         for n, item in enumerate(value):

@@ -1,14 +1,16 @@
 """Sends a write to the cluster, applies it to the model, and compares the response with the prediction."""
 import dataclasses
+import json
 import re
 
 from harness.session import Diverged, Session
 from harness.settling import await_expiries, await_scheduled_transfers
-from protocol import Json, Request, Response, parse_time
+from protocol import COMBINED, Json, Request, Response, parse_time
 from reference import background, routes
 from reference.outcome import Observed
 
 _LABEL = re.compile(r"\{(?!run\})([^{}]+)\}")
+_ACCOUNT = re.compile(r'account": "([^"]*)"')
 
 
 def execute(session: Session, step: Request) -> None:
@@ -16,18 +18,48 @@ def execute(session: Session, step: Request) -> None:
     if any(label not in session.generated_ids for label in _LABEL.findall(step.path)):
         return
     request = dataclasses.replace(step, path=_LABEL.sub(lambda label: session.generated_ids[label[1]], step.path))
+    if request.method == COMBINED:
+        return _execute_combined(session, request)
     if not routes.is_specified(session.world, request):
         return
     if not _resolves_expiring_hold(session, request):
         await_expiries(session)
-    response = _send(session, request)
+    _record(session, request, _send(session, request))
+    await_scheduled_transfers(session)
+
+
+def _execute_combined(session: Session, step: Request) -> None:
+    """The model takes the parts as plain requests: first the repeats, and then the new ones in the order of their commit times."""
+    ledger = session.world.ledgers.get(step.parts[0])
+    stored = ledger.transactions if ledger else {}
+    bodies = (step.body or {})["parts"]
+    new = [body for body in bodies if body.get("id") not in stored]
+    if ledger is None or not _are_independent(new):
+        return  # The history is being shrunk, and a repeat has lost its first request.
+    await_expiries(session)
+
+    def position(part: tuple[Json, Response]) -> tuple[bool, int]:
+        committed_at = part[1].body.get("committed_at")
+        return part[0] in new, parse_time(committed_at) if committed_at else 0
+
+    for body, response in sorted(zip(bodies, session.send_combined(step.path, bodies)), key=position):
+        _record(session, Request("POST", step.path, body, None if "id" in body else step.label), response)
+    await_scheduled_transfers(session)
+
+
+def _are_independent(bodies: list[Json]) -> bool:
+    """No two have the same id or a common account."""
+    names = [name for body in bodies for name in {("id", body.get("id")), *(("account", account) for account in _ACCOUNT.findall(json.dumps(body)))}]
+    return len(names) == len(set(names))
+
+
+def _record(session: Session, request: Request, response: Response) -> None:
     session.sent.append(request)
     _compare(session, request, response)
-    if step.label and response.status == 201:
-        session.generated_ids[step.label] = response.body["id"]
+    if request.label and response.status == 201:
+        session.generated_ids[request.label] = response.body["id"]
     if "secret" in response.body:
         session.webhook_secrets[request.parts[0], response.body["id"]] = response.body["secret"]
-    await_scheduled_transfers(session)
 
 
 def _resolves_expiring_hold(session: Session, request: Request) -> bool:
