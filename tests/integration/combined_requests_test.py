@@ -4,18 +4,55 @@ import contextlib
 import http.client
 import itertools
 import json
+import os
 import re
+import subprocess
+import sys
 import unittest
 
 import xxhash
 from client_case import ClientCase
-from cluster import KEY, Cluster, until
+from cluster import KEY, ROOT, Cluster, until
 from lossy_proxy import Forwarding, LossyProxy
 from proxy_servers import nginx
 
 TRANSFERS = "/v1/ledgers/main/transfers"
 SANDBOX = "/v1/ledgers/sandbox-a/transfers"
 CALLS = 70  # more than an SDK puts in one request
+
+# Four threads pay at the same time, and the process cannot start another thread.
+WITHOUT_THREADS = """
+import concurrent.futures, threading, httpx, paxledger
+from unittest import mock
+from paxledger._combining import Combiner
+
+ledger, media_types = paxledger.Client.from_env(combine=True).ledger(), []
+join, send, started, joined = Combiner.join, httpx.HTTPTransport.handle_request, threading.Event(), threading.Barrier(4)
+
+def join_together(*arguments):
+    key = join(*arguments)
+    joined.wait(60)
+    return key
+
+def record(transport, request):
+    if request.method == "POST":
+        media_types.append(request.headers["Content-Type"])
+    return send(transport, request)
+
+def pay(n):
+    started.wait(60)
+    try:
+        return ledger.post_transfer(id=f"t{n}", debit_account="missing" if n == 3 else "bank", credit_account="shop", amount=n).amount
+    except paxledger.DeclinedError as error:
+        return error.code
+
+Combiner.join, httpx.HTTPTransport.handle_request = join_together, record
+with concurrent.futures.ThreadPoolExecutor(4) as pool:
+    outcomes = pool.map(pay, range(1, 5))
+    with mock.patch.object(threading.Thread, "start", side_effect=RuntimeError("can't start new thread")) as start:
+        started.set()
+        print(*outcomes, *media_types, start.called)
+"""
 
 
 def part(name, target=TRANSFERS, header="Accept: */*", **fields):
@@ -95,6 +132,13 @@ class Server(unittest.TestCase):
         self.cluster.processes["dc1"].terminate()
         self.assertEqual(self.cluster.processes["dc1"].wait(60), 0)
 
+    def test_python_reports_each_outcome_when_no_thread_can_start(self):
+        settings = {"PYTHONPATH": os.path.join(ROOT, "clients", "python", "src"), "PAXLEDGER_CA": self.cluster.ca, "PAXLEDGER_API_KEY": KEY,
+                    "PAXLEDGER_ENDPOINTS": f"https://127.0.0.1:{self.cluster.https['dc1']}"}
+        done = subprocess.run([sys.executable, "-B", "-c", WITHOUT_THREADS], env=os.environ | settings, capture_output=True, text=True, timeout=200)
+        self.assertEqual(done.stdout.split(), ["1", "2", "debit_account_not_found", "4", "application/http", "True"], done.stderr)
+        self.assertEqual(self.cluster.balance("dc1", "shop"), 7)
+
 
 class Meddling(Forwarding):
     def forward(self, body):
@@ -172,6 +216,59 @@ class Sdks(ClientCase):
         for language, driver in self.sdks.items():
             homes = [int(one[-5:].removeprefix("@"), 36) for one in self.output(*driver, "ids", *accounts, ledger="wide").split()]
             self.assertEqual([home % 96 for home in homes], [one % 96 for one in hashes for _ in range(3)], language)
+
+
+class Killing(Forwarding):
+    """Kills the node as soon as it has responded to one part of a combined request. The client gets only that response."""
+
+    def do_POST(self):
+        body, cluster = self.rfile.read(int(self.headers["Content-Length"])), self.server.cluster
+        if self.headers["Content-Type"] != "application/http" or body.count(b"Host: part") < 2:
+            return self.respond(*self.forward(body))
+        with contextlib.closing(cluster.connect(self.server.node, timeout=60)) as upstream:
+            upstream.request("POST", self.path, body, dict(self.headers))
+            response = upstream.getresponse()
+            head = b"".join(iter(response.readline, b"\r\n"))
+            first = head + b"\r\n" + response.read(int(re.search(rb"Content-Length: (\d+)", head)[1]))
+            cluster.kill(self.server.node)
+        self.respond(200, first, {"Content-Type": "application/http"})
+
+
+class NodeDies(ClientCase):
+    def test_no_call_is_lost_or_doubled(self):
+        self.start(names=("dc1", "dc2", "dc3"))
+        self.proxy = self.enterContext(LossyProxy(self.cluster, "dc1"))
+        self.proxy.RequestHandlerClass = Killing
+        self.proxy.socket.listen(4 * CALLS)
+        self.accounts = (f"payee{number}" for number in itertools.count())
+        for language, driver in self.drivers.items():
+            with self.subTest(language):
+                until(lambda: self.pay_and_repeat(driver), 120, "calls are combined")  # noqa: B023
+
+    def pay_and_repeat(self, driver):
+        """Returns whether calls were combined, so that the node was killed."""
+        account = next(self.accounts)
+        self.cluster.open_account(account)
+
+        def pay(port):
+            return dict(map(str.split, self.output(*driver, "combine", account, str(CALLS), endpoints=f"https://127.0.0.1:{port}").splitlines()))
+
+        right = {str(n): str(n) if n % 10 else "debit_account_not_found" for n in range(1, CALLS + 1)}
+        outcomes = pay(self.proxy.server_port)
+        was_killed = self.cluster.processes["dc1"].poll() is not None
+        known = {n: outcome for n, outcome in outcomes.items() if outcome != "unknown"}
+        self.assertEqual(outcomes.keys(), right.keys())
+        self.assertEqual(known, {n: right[n] for n in known})
+        self.assertTrue(0 < len(known) < CALLS if was_killed else len(known) == CALLS, outcomes)
+        for n in filter(str.isdigit, known.values()):
+            status, transfer = self.cluster.call("dc2", "GET", f"{TRANSFERS}/{account}-{n}")
+            self.assertEqual((status, transfer.get("status"), transfer.get("amount")), (200, "posted", n))
+        if was_killed:
+            self.cluster.start("dc1")
+            self.cluster.wait_ready()
+        self.assertEqual(pay(self.cluster.https["dc2"]), right)
+        self.assertEqual(self.cluster.balance("dc1", account), sum(n for n in range(1, CALLS + 1) if n % 10))
+        return was_killed
 
 
 if __name__ == "__main__":

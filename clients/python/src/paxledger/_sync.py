@@ -53,7 +53,10 @@ class SyncTransport:
             steps.close()
 
     def _spawn(self, steps: Steps[None]) -> None:
-        threading.Thread(target=self.run, args=(steps,), name="paxledger", daemon=True).start()
+        try:
+            threading.Thread(target=self.run, args=(steps,), name="paxledger", daemon=True).start()
+        except RuntimeError:  # no thread can start; raising would hide that an attempt may have been booked
+            self.run(steps)
 
     def _exchange(self, send: Send) -> Reply | Silence:
         if send.has_token:
@@ -76,10 +79,7 @@ class SyncTransport:
                 time.sleep(0)  # lets the threads that are ready join
             finally:
                 for steps in combiner.close(key):
-                    try:
-                        self._spawn(steps)
-                    except RuntimeError:  # no thread can start; raising would hide that an earlier attempt may have been booked
-                        self.run(steps)
+                    self._spawn(steps)
         try:
             return outcome.result(send.timeout)
         except concurrent.futures.TimeoutError:
