@@ -10,6 +10,7 @@ import json
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -53,21 +54,33 @@ def print_row(lab: DistantLab, when: str, shard: int, seconds: int) -> None:
     print(f"| {' | '.join(cells)} |", flush=True)
 
 
+def slowest_during_kill_ms(lab: DistantLab, owner: str, survivor: str) -> float:
+    """Kills `owner` while 16 clients send single transfers to `survivor`."""
+    with ThreadPoolExecutor(1) as pool:
+        load = pool.submit(lab.bench, survivor, "--opened", "--connect-first", "--connections", 16, "--duration", "5s")
+        time.sleep(3)
+        if load.done():
+            raise DrillError(f"the load ended before the kill: {load.result()}")
+        lab.do_kill(owner)
+        return float(load.result()["latency_us"]["max"]) / 1000
+
+
 def measure(lab: DistantLab, seconds: int) -> None:
     lab.bench("dc1", "--duration", "2s")
     shard = max(lab.read("dc1", "/v1/cluster")["shards"], key=lambda one: int(one["newest"]))["shard"]
     print("| When | Owner | Via dc1, 1 in flight: p50, p99 in ms | Via dc1, 64 in flight | Via dc3, 1 in flight |\n| --- | --- | --- | --- | --- |")
     print_row(lab, "at the start", shard, seconds)
+    slowest_ms: list[float] = []
     for _ in range(2):
         owner = lab.shard_owners("dc1")[shard]
         survivor = next(node for node in lab.nodes if node != owner)
-        lab.do_kill(owner)
-        lab.bench(survivor, "--opened", "--connections", 1, "--duration", "1s")
+        slowest_ms.append(slowest_during_kill_ms(lab, owner, survivor))
         until(lambda: lab.shard_owners(survivor)[shard] != owner, 30, "another node owns the shard")
         interim = lab.shard_owners(survivor)[shard]
         lab.do_start(owner)
         lab.wait_ready()
         print_row(lab, f"{owner} is back after {interim} took over", shard, seconds)
+    print(f"\nSlowest request when the owner is killed, ms: {', '.join(f'{ms:.0f}' for ms in slowest_ms)}")
 
 
 def main() -> None:

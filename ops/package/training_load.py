@@ -57,6 +57,7 @@ def train(placement: str) -> None:
     with PaxLedger(spread=placement == "spread") as ledger:
         ledger.open(Books(ACCOUNTS, 0))
         marketplace.open_accounts(ledger.cluster)
+        audit(ledger)  # while the ledger is small, because audits run at low priority
         for load in LOADS:
             ledger.run(load, SECONDS)
         # The node then replays its log, and catches up.
@@ -68,7 +69,6 @@ def train(placement: str) -> None:
         with concurrent.futures.ThreadPoolExecutor(CLIENTS) as pool:
             list(pool.map(lambda client: run_orders(ledger, client), range(CLIENTS)))
         ledger.request("GET", "/main/export?format=csv&account=seller:1")
-        audit(ledger)
         for node in ledger.cluster.names:
             stop(ledger, node)
 
