@@ -114,9 +114,9 @@ rocksdb::ColumnFamilyOptions FilteredFamily(const std::shared_ptr<rocksdb::Cache
 }
 
 /// Each large checkpoint adds a file that overlaps all rows of its shard, so more files are gathered for one compaction.
-rocksdb::ColumnFamilyOptions ForCheckpoints(rocksdb::ColumnFamilyOptions family) {
-  family.level0_file_num_compaction_trigger = 8;
-  family.level0_slowdown_writes_trigger = 36;
+rocksdb::ColumnFamilyOptions ForCheckpoints(rocksdb::ColumnFamilyOptions family, int files) {
+  family.level0_file_num_compaction_trigger = files;
+  family.level0_slowdown_writes_trigger = files + 28;
   return family;
 }
 
@@ -207,8 +207,8 @@ RocksSetup MakeRocksSetup(size_t memory_budget_bytes) {
   setup.families = {{rocksdb::kDefaultColumnFamilyName, HistoryFamily(setup.cache)},
                     {"log", LogFamily(setup.cache)},
                     {"meta", plain},
-                    {"state", ForCheckpoints(StateFamily(setup.cache))},
-                    {"queues", ForCheckpoints(plain)},
+                    {"state", ForCheckpoints(StateFamily(setup.cache), 16)},
+                    {"queues", ForCheckpoints(plain, 8)},
                     {"tables", TablesFamily(setup.cache)}};
   for (rocksdb::ColumnFamilyDescriptor& family : setup.families)
     family.options.write_buffer_size = memtables / 4;
