@@ -25,14 +25,18 @@ SYNC_DELAY_US, CLOCK_AHEAD_S = 16, 19  # words of tests/integration/disk_shim.c
 EXT4_SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2
 
 
+def require_root() -> None:
+    if os.geteuid() != 0:
+        raise DrillError("this drill needs root to create namespaces and file systems; run it with sudo, or use --staging")
+
+
 def enter_namespaces() -> None:
     """Goes on with a network, mounts and processes of its own: nothing reaches the machine's, and all ends with the drill."""
     if os.getpid() == 1 and "PAXLEDGER_IN_LAB" in os.environ:
         return
-    if os.geteuid() != 0:
-        raise DrillError("this drill needs root to create namespaces and file systems; run it with sudo, or use --staging")
+    require_root()
     if not SHIM.exists():
-        raise DrillError(f"{SHIM} does not exist; build it with: cmake --build build/release --target all tamper")
+        raise DrillError(f"{SHIM} does not exist; it is the build target paxledger_disk_shim, which ops/drill builds unless PAXLEDGER_BIN is set")
     os.environ["PAXLEDGER_IN_LAB"] = "1"
     os.execvp("unshare", ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", sys.executable, *sys.argv])
 

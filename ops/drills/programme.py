@@ -1,6 +1,6 @@
 """Injects faults into a cluster under load, and writes a report that says whether the cluster passed.
 
-  ops/drill all                       inject each fault once
+  ops/drill all                       inject each fault once; without --staging, also run `ops/drill two-clusters`
   ops/drill run partition,slow-disk   inject the named faults
   ops/drill year --hours 6            inject each fault five times in random order, and estimate the yearly downtime
   ops/drill alerts [NAME,...]         trigger each alert, and run its commands from docs/operating/runbook.md
@@ -23,9 +23,11 @@ from pathlib import Path
 from typing import Any
 
 import faults
+import programs
 import report
 import runbook
-from lab import Lab, enter_namespaces
+import two_clusters
+from lab import Lab, enter_namespaces, require_root
 from page import page
 from payers import Payers
 from target import BIN, ROOT, DrillError, Staging, Target, until
@@ -94,13 +96,15 @@ def play_all(options: argparse.Namespace, names: list[str], target: Target, watc
 
 def drill(options: argparse.Namespace, rates: dict[str, Rate], target: Target, folder: Path, stack: contextlib.ExitStack) -> dict[str, Any]:
     names = playable(options, target)
+    # Before the load starts, because its two clusters would distort the measured gaps.
+    with_two_clusters = options.mode == "all" and not options.named and not options.staging
+    troubles = [f"two-clusters: {problem}" for problem in two_clusters.drill()] if with_two_clusters else []
     payers = Payers(target, options.rate, folder, stack)
     warm = time.monotonic() + WARM_UP_S
     watcher = Watcher(target, folder, 3 if options.mode == "year" else 1, stack)
     time.sleep(max(0, warm + 2 - time.monotonic()))
     began = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime())
     episodes: list[faults.Episode] = []
-    troubles = []
     try:
         play_all(options, [name for name in names if name != "restore"], target, watcher, episodes)
     except DrillError as error:
@@ -138,7 +142,11 @@ def main(words: list[str]) -> int:
     options = parse(words)
     try:
         rates = read_rates(options.rates)
-        if not options.staging:
+        if options.staging:
+            programs.build("chaos", "ledgerctl", "ledger-bench")
+        else:
+            require_root()
+            programs.build("chaos", *programs.CLUSTER, "paxledger_disk_shim", "tamper")
             enter_namespaces()
         options.out.mkdir(parents=True, exist_ok=True)
         for old in ("report.html", "report.json"):  # nobody is to take it for this drill's

@@ -51,6 +51,12 @@ class LosesADataCentreUnderLoad(unittest.TestCase):
                               env={**os.environ, "PAXLEDGER_BIN": BIN}, capture_output=True, text=True, timeout=300, check=False)
         self.assertEqual((done.returncode, done.stdout.count(", 0 problems")), (0, 2), done.stdout + done.stderr)
 
+    def test_a_payment_between_two_clusters_keeps_the_sum(self):
+        done = subprocess.run([sys.executable, os.path.join(ROOT, "ops", "drill"), "two-clusters"],
+                              env={**os.environ, "PAXLEDGER_BIN": BIN}, capture_output=True, text=True, timeout=600, check=False)
+        self.assertEqual((done.returncode, done.stdout.splitlines()[-1:]), (0, ["42 payments between two clusters, 2 audits, 0 problems"]),
+                         done.stdout + done.stderr)
+
     def test_freeze(self):
         self.assert_promises(self.drill("freeze", "--saturate"))
 
