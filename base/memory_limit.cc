@@ -24,9 +24,9 @@ std::string OwnGroup() {
 
 }  // namespace
 
-uint64_t MemoryLimit() {
+uint64_t MemoryLimit(uint32_t sharers) {
   const auto pages = static_cast<uint64_t>(std::max<long>(::sysconf(_SC_PHYS_PAGES), 0));
-  uint64_t limit = pages * static_cast<uint64_t>(::sysconf(_SC_PAGESIZE));
+  uint64_t limit = pages * static_cast<uint64_t>(::sysconf(_SC_PAGESIZE)) / sharers;
   // Each group is held to what those above it may use. In a container the outermost that is seen is its own.
   for (std::string group = OwnGroup(); !group.empty(); group.resize(group.rfind('/'))) {
     const std::string folder = group == "/" ? "" : group;

@@ -18,7 +18,7 @@ paxledger_program(ledgerd
     setup/init_command.cc main.cc restore_command.cc restored_genesis.cc try_command.cc
   GROUP COLD
     setup/certificate_authority.cc setup/new_cluster.cc setup/new_file.cc setup/setup_command.cc setup/setup_deploy.cc
-    setup/setup_folder.cc repeat_request.cc database_repair.cc)
+    setup/setup_folder.cc setup/machine_layout.cc repeat_request.cc database_repair.cc)
 target_sources(ledgerd PRIVATE config_help.cc ${CMAKE_CURRENT_BINARY_DIR}/server_steps.cc)
 # The linker keeps the first copy of an inline function, so fully optimised libraries come before those with COLD groups.
 target_link_libraries(ledgerd PRIVATE

@@ -53,7 +53,7 @@ install(CODE "
 
 # Units name the programs where they will be: known only when they are installed, and of a package not by the folder in which it is put together.
 # Each is filled in at its destination, because installations that run at the same time share the build tree.
-foreach(unit paxledger paxledger-backup paxledger-export@)
+foreach(unit paxledger paxledger@ paxledger-backup paxledger-export@)
   install(FILES ${unit}.service.in DESTINATION lib/systemd/system RENAME ${unit}.service COMPONENT server)
   install(CODE "
     set(programs \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")

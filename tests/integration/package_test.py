@@ -10,6 +10,7 @@ import unittest
 from cluster import BIN, ROOT, Cluster, by_size, until
 
 BUILD = os.path.dirname(BIN)
+UNITS = ("paxledger.service", "paxledger@.service", "paxledger-backup.service", "paxledger-export@.service")
 
 PROGRAM = r"""
 #include <cstdio>
@@ -61,13 +62,20 @@ class PackageTest(unittest.TestCase):
 
     def test_units_are_sound(self):
         units = []
-        for name in ("paxledger.service", "paxledger-backup.service", "paxledger-export@.service"):
+        for name in UNITS:
             path = self.installed("lib", "systemd", "system", name)
             with open(path, encoding="utf-8") as file:
                 self.assertIn(f"ExecStart={self.prefix}/bin/", file.read())
             units.append(path)
         done = subprocess.run(["systemd-analyze", "verify", "--man=no", *units], capture_output=True, text=True, check=False)
         self.assertEqual((done.returncode, done.stderr), (0, ""))
+
+    def test_the_two_units_of_a_node_differ_only_in_their_folders(self):
+        def settings(name):
+            with open(self.installed("lib", "systemd", "system", name), encoding="utf-8") as file:
+                return "".join(line for line in file if not line.startswith("#"))
+
+        self.assertEqual(re.sub("(-nodes/|/| )%i", "", settings("paxledger@.service")), settings("paxledger.service"))
 
     def test_installations_at_the_same_time_keep_their_own_prefixes(self):
         with tempfile.TemporaryDirectory() as folder:
@@ -76,7 +84,7 @@ class PackageTest(unittest.TestCase):
                        for prefix in prefixes]
             self.assertEqual([process.wait() for process in running], [0] * len(prefixes))
             for prefix in prefixes:
-                for name in ("paxledger.service", "paxledger-backup.service", "paxledger-export@.service"):
+                for name in UNITS:
                     with open(os.path.join(prefix, "lib", "systemd", "system", name), encoding="utf-8") as file:
                         self.assertIn(f"ExecStart={prefix}/bin/", file.read())
 

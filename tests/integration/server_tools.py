@@ -12,7 +12,8 @@ import subprocess
 import sys
 import time
 
-PID, LOG = pathlib.Path("/run/node.pid"), pathlib.Path("/run/node.log")
+UNIT = next((word for word in sys.argv[1:] if re.fullmatch(r"paxledger(@[\w-]+)?", word)), "")
+PID, LOG = pathlib.Path(f"/run/{UNIT}.pid"), pathlib.Path(f"/run/{UNIT}.log")
 SERVERS = pathlib.Path(os.environ["SERVERS"])
 
 
@@ -45,7 +46,8 @@ def ssh(words):
 def start():
     """Follows the unit's command, user and writable folders."""
     units = pathlib.Path("/etc/systemd/system")
-    unit = "".join(path.read_text() for path in [units / "paxledger.service", *units.glob("paxledger.service.d/*.conf")])
+    name, at, instance = UNIT.partition("@")
+    unit = "".join(path.read_text() for path in [units / f"{name}{at}.service", *units.glob(f"{UNIT}.service.d/*.conf")]).replace("%i", instance)
     settings = dict(re.findall(r"^(\w+)=(.*)$", unit, re.M))
     user = pwd.getpwnam(settings["User"])
     runtime = pathlib.Path("/run", settings["RuntimeDirectory"])
@@ -70,6 +72,8 @@ def start():
 def systemctl(words):
     if words[0] == "is-active":
         sys.exit(0 if is_active() else 3)
+    if words[0] == "is-enabled":
+        sys.exit(0 if PID.exists() else 1)
     if words[0] in ("disable", "restart") and is_active():
         os.kill(int(PID.read_text()), signal.SIGINT)
         while is_active():

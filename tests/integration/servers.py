@@ -32,6 +32,23 @@ HOSTS = {"db1.example": "localhost", "db2.example": "127.0.0.12", "db3.example":
          "db4.example": "127.0.0.14", "db5.example": "127.0.0.15", "db6.example": "127.0.0.16"}
 
 
+_held_ports = []
+
+
+def free_port_range(count):
+    """The first of `count` consecutive ports, for the nodes of one server. They are held as `free_ports` holds them."""
+    while True:
+        first, = free_ports(1)
+        try:
+            for port in range(first + 1, first + count):
+                _held_ports.append(socket.socket())
+                _held_ports[-1].bind(("127.0.0.1", port))
+                _held_ports[-1].setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        except OSError:
+            continue
+        return first
+
+
 def section(page, heading):
     return (ROOT / "docs" / page).read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n## ")[0]
 
@@ -45,7 +62,7 @@ class Servers:
             raise unittest.SkipTest("mount namespaces are not available")
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="paxledger-servers-"))
         self.work, self.mnt = self.folder / "work", self.folder / "mnt"
-        self.https_port, self.peer_port = free_ports(2)
+        self.https_port, self.peer_port = free_port_range(3), free_port_range(3)
         for folder in (self.work, self.mnt, self.folder / "tools"):
             folder.mkdir()
         (self.folder / "bin").symlink_to(BIN)
@@ -67,10 +84,11 @@ class Servers:
 
     def install(self, host):
         root = self.root(host)
-        unit = (ROOT / "ops/package/paxledger.service.in").read_text().replace("@programs@", "/usr/local/bin")
         files = {"passwd": f"root:x:0:0::/:/bin/sh\npaxledger:x:{SERVICE_USER}:{SERVICE_USER}::/var/lib/paxledger:/usr/sbin/nologin\n",
                  "group": f"root:x:0:\npaxledger:x:{SERVICE_USER}:\n", "hosts": "127.0.0.1 localhost\n", "nsswitch.conf": "hosts: files\n",
-                 "pam.d/runuser": "auth sufficient pam_rootok.so\nsession required pam_permit.so\n", "systemd/system/paxledger.service": unit}
+                 "pam.d/runuser": "auth sufficient pam_rootok.so\nsession required pam_permit.so\n"}
+        for unit in ("paxledger.service", "paxledger@.service"):
+            files[f"systemd/system/{unit}"] = (ROOT / f"ops/package/{unit}.in").read_text().replace("@programs@", "/usr/local/bin")
         for name, text in files.items():
             (root / "etc" / name).parent.mkdir(parents=True, exist_ok=True)
             (root / "etc" / name).write_text(text)
@@ -80,8 +98,7 @@ class Servers:
         self.on(host, f"sh -s configure <<'END'\n{(ROOT / 'ops/package/postinst').read_text()}\nEND")
 
     def kill(self, host):
-        pid = self.root(host) / "run/node.pid"
-        if pid.exists():
+        for pid in self.root(host).glob("run/paxledger*.pid"):
             try:
                 os.kill(int(pid.read_text()), signal.SIGKILL)
             except ProcessLookupError:

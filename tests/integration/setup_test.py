@@ -23,6 +23,7 @@ USAGE, DATA, UNREACHABLE, CONFIGURATION = 64, 65, 68, 78
 THREE = "dc1=db1.example,dc2=db2.example,dc3=db3.example"
 CREATE = section("operating/production.md", "Create the cluster")
 RESTORE = section("operating/restore.md", "Restore the cluster")
+SEVERAL = section("operating/production.md", "Run several nodes on each server")
 BACK_UP = """
 ledgerctl backup key --out backup.key > backup.pub
 mkdir /mnt/backup
@@ -170,6 +171,68 @@ class Files(unittest.TestCase):
             self.assertIn("already exists", self.setup(f"add-node {clash}", CONFIGURATION))
         self.assertEqual(changed(files, snapshot(self.folder)), [])
 
+    def config(self, node):
+        return read_json(self.folder / node / "ledgerd.json")
+
+    def test_only_a_new_folder_gets_96_shards(self):
+        self.assertIn("96 shards", self.setup(f"create --folder new --nodes {THREE}"))
+        self.setup(f"create --nodes {THREE} --shards 12")
+        before = snapshot(self.folder)
+        self.assertIn("12 shards", self.setup(f"create --nodes {THREE}"))
+        self.assertIn("Nothing was changed", self.setup(f"create --nodes {THREE} --shards 96", CONFIGURATION))
+        self.assertEqual(changed(before, snapshot(self.folder)), [])
+        self.assertIn("12 shards", self.bash(f"{pathlib.Path(program('ledgerd')).absolute()} init --data-centres dc1 --peers dc1=db1.example:7201"))
+
+    def test_nodes_of_one_host_share_nothing_but_its_label(self):
+        create = f"create --nodes {THREE},dc1=db4.example --nodes-per-host 3 --memory-mib 6000"
+        self.setup(create)
+        members = {node["name"]: node["peer_address"] for node in read_json(self.folder / "genesis.json")["nodes"]}
+        self.assertEqual(len(members), 12)
+        for machine, host in {"dc1-a": "db1.example", "dc2": "db2.example", "dc3": "db3.example", "dc1-b": "db4.example"}.items():
+            for number in (1, 2, 3):
+                node = f"{machine}-{number}"
+                config = self.config(node)
+                self.assertEqual((members[node], config["peers"]["listen"], config["https"]["advertise"]),
+                                 (f"{host}:720{number}", f"0.0.0.0:720{number}", f"{host}:710{number}"))
+                self.assertEqual([config[key] for key in ("machine", "nodes_on_machine", "memory_mib", "min_free_mib")], [machine, 3, 2000, 1536])
+                self.assertEqual((config["data_dir"], config["master_key_file"]),
+                                 (f"/var/lib/paxledger-nodes/{node}", f"/var/lib/paxledger-keys/{node}.master.key"))
+                self.assertIn(f"https://{host}:710{number}", (self.folder / "env.sh").read_text())
+        self.check_certificates("dc1-b-3", "db4.example")
+        before = snapshot(self.folder)
+        self.assertEqual(len({before[f"{node}/signing.key"] for node in members}), 3)
+        self.setup(create)
+        self.assertIn("Nothing was changed", self.setup(create.replace("host 3", "host 2"), CONFIGURATION))
+        self.setup("renew --only dc2,dc3-2")
+        self.assertEqual(changed(before, snapshot(self.folder)),
+                         [f"{node}/{use}.pem" for node in ("dc2-1", "dc2-2", "dc2-3", "dc3-2") for use in ("https", "peer")])
+        (self.folder / "dc2-2/ledgerd.json").write_bytes(before["dc2-2/ledgerd.json"].replace(b"dc2-2.master", b"dc2-1.master"))
+        self.assertIn("same data_dir or master_key_file as dc2-1", self.setup("deploy --only dc2-2", CONFIGURATION))
+
+    def test_hosts_get_more_nodes(self):
+        self.setup(f"create --nodes {THREE} --memory-mib 6000")
+        self.assertEqual(self.config("dc1").keys() & {"machine", "nodes_on_machine", "min_free_mib"}, set())
+        before = snapshot(self.folder)
+        output = self.setup("add-node dc1 --dc dc1 --host db1.example --nodes-per-host 3")
+        self.assertIn('set "machine": "dc1", "nodes_on_machine": 3, "min_free_mib": 1536, "memory_mib": 2000.', output)
+        self.assertIn("cluster add-node dc1-3 --dc dc1 --peer 'db1.example:7203'", output)
+        self.assertEqual([name for name in changed(before, snapshot(self.folder)) if name in before], ["env.sh"])
+        output = self.setup("add-node dc4 --dc dc4 --host db4.example --nodes-per-host 2 --peer-port 9000")
+        self.assertEqual(re.findall(r"ledgerctl cluster (.*) --dc", output), ["grow --node dc4-1", "add-node dc4-2"])
+        self.setup("add-node dc4 --dc dc4 --host db4.example --nodes-per-host 3")
+        self.setup("add-node dc4-b --dc dc4 --host db5.example")
+        for node, expected in {"dc1-2": ["dc1", 2000, 1536, "/var/lib/paxledger-nodes/dc1-2", "0.0.0.0:7202"],
+                               "dc4-2": ["dc4", 3000, 1024, "/var/lib/paxledger-nodes/dc4-2", "0.0.0.0:9001"],
+                               "dc4-3": ["dc4", 2000, 1536, "/var/lib/paxledger-nodes/dc4-3", "0.0.0.0:9002"],
+                               "dc4-b": [None, 6000, 512, "/var/lib/paxledger", "0.0.0.0:9000"]}.items():
+            config = self.config(node)
+            self.assertEqual([*map(config.get, ("machine", "memory_mib", "min_free_mib", "data_dir")), config["peers"]["listen"]], expected)
+        before = snapshot(self.folder)
+        for clash in ("dc4 --dc dc4 --host db6.example", "dc4 --dc dc2 --host db4.example --nodes-per-host 4",
+                      "dc2-b --dc dc2 --host db1.example --nodes-per-host 2", "dc2 --dc dc2 --host db6.example --nodes-per-host 2"):
+            self.assertIn("already exists", self.setup(f"add-node {clash}", CONFIGURATION))
+        self.assertEqual(changed(before, snapshot(self.folder)), [])
+
     def test_wrong_command_lines_write_nothing(self):
         for line in ("", "make", "create", "create --nodes dc1", "create --nodes ../up=db1.example", "create --nodes dc1=db1.example:7201",
                      "create --nodes dc1=-x", "create --nodes dc1=192.0.2.256", "create --nodes dc1=0.0.0.0", "create --nodes dc1=a..example",
@@ -178,6 +241,11 @@ class Files(unittest.TestCase):
                      "create --nodes " + ",".join(f"dc1=db{n}.example" for n in range(27)), "deploy --replace",
                      f"create --nodes {THREE} --listen db1.example", "restore --from x --identity y"):
             self.assertIn("ledgerd setup: ", self.setup(line, USAGE))
+        for flags, message in (("0", "1"), ("43", "42"), ("2 --peer-port 7102", "overlap"), ("2 --peer-port 65535", "65535"),
+                               ("4 --memory-mib 255", "256"), ("33 --nodes {},dc4=db4.example", "at most 128"),
+                               ("2 --nodes {},dc4=db1.example", "same port"), (f"2 --nodes {'d' * 31}=db1.example", "longer than 32")):
+            flags += "" if "--nodes" in flags else " --nodes {}"
+            self.assertIn(message, self.setup("create --nodes-per-host " + flags.format(THREE), USAGE))
         self.assertIn("genesis.json", self.setup("renew", CONFIGURATION))
         self.assertEqual(list(self.work.iterdir()), [])
 
@@ -246,6 +314,52 @@ class Manual(unittest.TestCase):
         for heading in ("Add a node", "Add a data centre"):
             servers.follow(section("operating/cluster-changes.md", heading), before="source paxledger-setup/env.sh")
         self.assertIn("verdict: pass", self.run_here("ledgerctl audit quick --ledger smoke-test --wait 60s"))
+
+    def running(self, host):
+        return sorted(path.stem for path in self.servers.root(host).glob("run/*.pid"))
+
+    def test_two_nodes_on_each_server_pay_renew_and_grow(self):
+        servers = self.servers
+        servers.follow(SEVERAL.replace("per-host 8", "per-host 2 --shards 6") + section("operating/production.md", "Make a test transfer"))
+        self.assertEqual(self.running("db2.example"), ["paxledger@dc2-1", "paxledger@dc2-2"])
+        root = servers.root("db2.example")
+        for node in ("dc2-1", "dc2-2"):
+            self.assertEqual(snapshot(root / "etc/paxledger" / node), snapshot(servers.work / "paxledger-setup" / node))
+            self.assertTrue((root / f"var/paxledger-nodes/{node}/db").is_dir())
+        labels = {f"dc{dc}-{n}": f"dc{dc}" for dc in "123" for n in "12"}
+        until(lambda: {node["name"]: node.get("machine") for node in json.loads(self.api("GET", "/v1/cluster"))["nodes"]} == labels, 30,
+              "each node has announced its machine")
+
+        self.assertIn("dc2-2: already running", servers.admin("ledgerd setup renew --only dc2 && ledgerd setup deploy --only dc2"))
+        renewed = (servers.work / "paxledger-setup/dc2-2/https.pem").read_text()
+        until(lambda: ssl.get_server_certificate((HOSTS["db2.example"], servers.https_port + 1)) == renewed, 30, "the certificate is new")
+        servers.admin(f"ledgerd setup create --folder other --nodes {THREE}")
+        self.assertIn("unrelated data", servers.admin("ledgerd setup deploy --folder other", CONFIGURATION))
+
+        output = servers.admin("ledgerd setup add-node dc2 --dc dc2 --host db2.example --nodes-per-host 3")
+        self.run_here("\n".join(re.findall(r"^next: (ledger.*)", output, re.M)) + "\nledgerctl cluster wait")
+        self.assertIn("paxledger@dc2-3", self.running("db2.example"))
+        self.run_here("ledgerctl cluster can-stop --machine dc1 && ledgerd setup stop --only dc1")
+        self.assertEqual(self.running("db1.example"), [])
+        self.run_here("ledgerctl transfer create --id test-2 --debit a --credit b --amount 1.00 --ledger smoke-test")
+
+    def test_restores_keep_or_change_the_nodes_of_each_server(self):
+        servers = self.servers
+        self.create()
+        self.run_here(BACK_UP)
+        source = "--from file:/mnt/backup --identity backup.key"
+        servers.admin(f"ledgerd setup restore --old paxledger-setup --folder two {source} --nodes-per-host 2", USAGE)
+        servers.admin(f"ledgerd setup restore --old paxledger-setup --folder two {source} --nodes-per-host 2 --nodes {THREE}")
+        self.assertIn("add --replace", servers.admin(f"ledgerd setup deploy --folder two {source}", CONFIGURATION))
+        self.assertEqual(self.running("db1.example"), ["paxledger"])
+        servers.admin(f"ledgerd setup deploy --folder two {source} --replace")
+        self.assertEqual(self.running("db1.example"), ["paxledger@dc1-1", "paxledger@dc1-2"])
+        for folder, flags in (("listed", f"--nodes {THREE}"), ("again", "")):
+            servers.admin(f"ledgerd setup restore --old two --folder {folder} {source} {flags}")
+            self.assertEqual(*(read_json(servers.work / name / "dc3-2/ledgerd.json") for name in (folder, "two")))
+        servers.admin(f"ledgerd setup deploy --folder again {source} --replace")
+        self.folder = "again"
+        self.run_here("ledgerctl transfer create --id restored --debit a1 --credit a2 --amount 1.00")
 
     def test_restore_on_the_old_servers_keeps_personal_data_without_a_mirror(self):
         servers = self.servers

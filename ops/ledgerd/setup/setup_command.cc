@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "base/durable_file.h"
 #include "base/limits.h"
@@ -17,21 +18,28 @@
 #include "ops/ledgerd/setup/new_file.h"
 #include "ops/ledgerd/setup/setup_deploy.h"
 #include "ops/ledgerd/setup/setup_folder.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {
 
 constexpr char kSetupHelp[] = R"(
-  ledgerd setup create --nodes dc1=HOST,dc2=HOST,dc3=HOST [--shards 12] [--mode leaderless]
+  ledgerd setup create --nodes dc1=HOST,dc2=HOST,dc3=HOST [--shards 96] [--mode leaderless]
                        [--main-ledger together] [--local] [NODE FLAGS]
       Creates a folder with the CA, the keys and the genesis file of a new cluster, and a subfolder with all
       files of each node. It never overwrites a key or a configuration file. Every `setup` command is safe to
       repeat, and takes --folder DIR (default: paxledger-setup). See docs/operating/production.md.
-      --nodes        The data centre and the DNS name or IP address of each node. If you list a data centre
-                     several times, its nodes are named dc1-a, dc1-b, and so on.
+      --nodes        The data centre and the DNS name or IP address of each server. If you list a data centre
+                     several times, its servers are named dc1-a, dc1-b, and so on.
+      --shards       Cannot be changed later. Default: 96, or the number in the folder's genesis file.
       --local        Keeps each node's data in its subfolder, so that you can practise on one machine.
-      --shards, --mode and --main-ledger are the same as for `ledgerd init`.
+      --mode and --main-ledger are the same as for `ledgerd init`.
       NODE FLAGS:
+      --nodes-per-host
+                     Runs up to 42 nodes on each server, with consecutive ports. Use one for about every four
+                     cores. The nodes of the server dc1 are named dc1-1, dc1-2, and so on. Default: 1.
+      --memory-mib   The memory for all nodes of a server together. Default: a quarter of the server's memory,
+                     or as much as the existing nodes have on each server.
       --https-port   Default: 7101, or the port of the existing nodes.
       --peer-port    Default: 7201, or the port of the existing nodes.
       --listen       The IP address to listen on. Default: 0.0.0.0, or :: for an IPv6 address.
@@ -42,7 +50,9 @@ constexpr char kSetupHelp[] = R"(
   ledgerd setup deploy [--only NODE,...] [--ssh-user root] [--overwrite] [--no-start] [--wait 60] [--ca FILE]
                        [--from URL --identity KEY [--replace] [--full-replay]]
       Installs each node's files in /etc/paxledger on its server through SSH, starts the service, and waits
-      until the nodes are ready. It checks all servers before it changes any, and never restarts a node.
+      until the nodes are ready. It checks all servers before it changes any, and never restarts a node. Nodes
+      that share a server use /etc/paxledger/NODE and the service paxledger@NODE.
+      --only         Names nodes, or servers with several nodes.
       --ssh-user     A user other than root needs sudo without a password.
       --overwrite    Replaces keys and configuration files that differ, and keeps each as NAME.previous.
       --wait         Seconds to wait for the nodes, or 0. --ca verifies them. Default: the folder's ca.pem.
@@ -53,6 +63,7 @@ constexpr char kSetupHelp[] = R"(
   ledgerd setup add-node NAME --dc DC --host HOST [NODE FLAGS]
       Creates the files of another node, with the configuration of an existing one. A new data centre gets a
       new signing key. Register the node with `ledgerctl cluster add-node` or `grow` before you deploy it.
+      With --nodes-per-host, NAME is a new or an existing server, and the command creates its missing nodes.
 
   ledgerd setup renew [--only NODE,...] [--https-names NAME,...] [--days 365]
       Issues new certificates for the existing keys. Install them with `ledgerd setup deploy`.
@@ -61,8 +72,8 @@ constexpr char kSetupHelp[] = R"(
                         [--pause] [--nodes dc1=HOST,...] [NODE FLAGS]
       Creates the folder of a cluster that starts from a backup. It keeps the CA, the signing keys, the signing
       secret and the configuration of the folder --old, and issues certificates for the new cluster id. Without
-      --nodes, it uses the old hosts. The other flags are the same as for `ledgerd init --restore`.
-      See docs/operating/restore.md.
+      --nodes, it uses the old hosts. With --nodes, the default of --nodes-per-host is the old cluster's number.
+      The other flags are the same as for `ledgerd init --restore`. See docs/operating/restore.md.
 
   ledgerd setup stop [--only NODE,...] [--ssh-user root]
       Stops and disables the service on the cluster's servers through SSH. Payments stop.
@@ -71,6 +82,10 @@ constexpr char kSetupHelp[] = R"(
 constexpr uint64_t kCertificateDaysMax = 3650;
 constexpr size_t kHttpsNamesMax = 32;
 constexpr uint64_t kWaitSecondsMax = 86'400;
+constexpr uint32_t kProductionShards = 96;
+constexpr uint64_t kNodesPerHostMax = limits::kNodesMax / 3;
+constexpr uint64_t kNodeMemoryMibMin = 64;  // the bounds of memory_mib
+constexpr uint64_t kNodeMemoryMibMax = 1 << 20;
 
 absl::Status FlagError(absl::string_view flag, const absl::Status& why) {
   return absl::InvalidArgumentError(absl::StrCat("--", flag, ": ", why.message()));
@@ -97,7 +112,14 @@ absl::StatusOr<NodeFileOptions> ReadCertificateFlags(const Arguments& line) {
 
 absl::StatusOr<NodeFileOptions> ReadNodeFlags(const Arguments& line) {
   absl::StatusOr<NodeFileOptions> options = ReadCertificateFlags(line);
-  if (!options.ok() || !line.Given("listen")) return options;
+  if (!options.ok()) return options;
+  if (line.Given("memory-mib")) {
+    const absl::StatusOr<uint64_t> memory =
+        line.GetNumber("memory-mib", kNodeMemoryMibMin, kNodeMemoryMibMax);
+    if (!memory.ok()) return memory.status();
+    options->machine_memory_mib = static_cast<uint32_t>(*memory);
+  }
+  if (!line.Given("listen")) return options;
   const absl::StatusOr<std::string> address = CanonicalHost(line.Get("listen"));
   if (!address.ok() || (address->find(':') == std::string::npos &&
                         address->find_first_not_of("0123456789.") != std::string::npos))
@@ -120,23 +142,59 @@ absl::Status CompleteSpec(const Arguments& line, const SetupFolder& folder, Node
     return absl::InvalidArgumentError(absl::StrCat(*host, " is not the address of a server"));
   spec.host = *host;
   if (!folder.nodes.empty()) {
-    spec.https_port = folder.ClosestTo(spec).spec.https_port;
-    spec.peer_port = folder.ClosestTo(spec).spec.peer_port;
+    const NodeSpec& closest = folder.ClosestTo(spec).spec;
+    spec.https_port = static_cast<uint16_t>(closest.https_port - PortOffset(closest) + PortOffset(spec));
+    spec.peer_port = static_cast<uint16_t>(closest.peer_port - PortOffset(closest) + PortOffset(spec));
   }
   for (const auto& [flag, port] :
        {std::pair("https-port", &spec.https_port), {"peer-port", &spec.peer_port}}) {
     if (!line.Given(flag)) continue;
-    const absl::StatusOr<uint64_t> number = line.GetNumber(flag, 1, UINT16_MAX);
+    const absl::StatusOr<uint64_t> number = line.GetNumber(flag, 1, UINT16_MAX - PortOffset(spec));
     if (!number.ok()) return number.status();
-    *port = static_cast<uint16_t>(*number);
+    *port = static_cast<uint16_t>(*number + PortOffset(spec));
   }
   if (spec.https_port == spec.peer_port)
     return absl::InvalidArgumentError("--https-port and --peer-port must differ");
   return absl::OkStatus();
 }
 
+/// Checks what is valid for each node alone, but not for the nodes of a host together.
+absl::Status CheckHosts(const Arguments& line, const std::vector<NodeSpec>& specs) {
+  for (const NodeSpec& spec : specs) {
+    for (const NodeSpec& other : specs) {
+      if (&other != &spec && SharePort(spec, other))
+        return absl::InvalidArgumentError(
+            absl::StrCat(spec.name, " and ", other.name, " would use the same port on ", spec.host,
+                         ". List each host once, and use --nodes-per-host for several nodes on it"));
+    }
+    if (!line.Given("memory-mib")) continue;
+    const absl::StatusOr<uint64_t> memory =
+        line.GetNumber("memory-mib", kNodeMemoryMibMin * spec.nodes_on_machine, kNodeMemoryMibMax);
+    if (!memory.ok()) return memory.status();
+  }
+  return absl::OkStatus();
+}
+
+/// `server` describes the node that the server would have if it had only one.
+absl::StatusOr<std::vector<NodeSpec>> NodesOfServer(const Arguments& line, const NodeSpec& server,
+                                                    uint32_t default_count) {
+  if (!line.Given("nodes-per-host")) return DivideMachine(server, default_count);
+  const absl::StatusOr<uint64_t> count = line.GetNumber("nodes-per-host", 1, kNodesPerHostMax);
+  if (!count.ok()) return count.status();
+  return DivideMachine(server, static_cast<uint32_t>(*count));
+}
+
+uint32_t NodesOnClosestMachine(const SetupFolder& folder, const NodeSpec& spec) {
+  if (folder.nodes.empty()) return 1;
+  const NodeSpec& closest = folder.ClosestTo(spec).spec;
+  if (closest.machine.empty()) return 1;
+  return static_cast<uint32_t>(std::ranges::count_if(folder.nodes, [&](const SetupNode& node) {
+    return node.spec.machine == closest.machine && node.spec.host == closest.host;
+  }));
+}
+
 absl::StatusOr<std::vector<NodeSpec>> ReadNodeList(const Arguments& line, const SetupFolder& old) {
-  std::vector<NodeSpec> specs;
+  std::vector<NodeSpec> servers;
   std::map<std::string, uint64_t> sizes;
   for (const absl::string_view item : absl::StrSplit(line.Get("nodes"), ',')) {
     const std::vector<std::string> parts = absl::StrSplit(item, '=');
@@ -145,18 +203,28 @@ absl::StatusOr<std::vector<NodeSpec>> ReadNodeList(const Arguments& line, const 
           absl::StrCat("--nodes: \"", item, "\" is not of the form DATA_CENTRE=HOST"));
     if (++sizes[parts[0]] > kNodesPerDataCentreMax)
       return absl::InvalidArgumentError(
-          absl::StrCat("--nodes: ", parts[0], " has more than ", kNodesPerDataCentreMax, " nodes"));
-    specs.push_back({"", parts[0], parts[1]});
+          absl::StrCat("--nodes: ", parts[0], " has more than ", kNodesPerDataCentreMax, " hosts"));
+    servers.push_back({"", parts[0], parts[1]});
   }
   std::map<std::string, uint64_t> named;
-  for (NodeSpec& spec : specs) {
-    spec.name = DefaultNodeName(spec.data_centre, named[spec.data_centre]++, sizes[spec.data_centre]);
-    if (absl::Status valid = CompleteSpec(line, old, spec); !valid.ok()) return valid;
+  std::vector<NodeSpec> specs;
+  for (NodeSpec& server : servers) {
+    server.name = DefaultNodeName(server.data_centre, named[server.data_centre]++, sizes[server.data_centre]);
+    if (absl::Status valid = CompleteSpec(line, old, server); !valid.ok()) return valid;
+    const auto nodes = NodesOfServer(line, server, NodesOnClosestMachine(old, server));
+    if (!nodes.ok()) return nodes.status();
+    specs.insert(specs.end(), nodes->begin(), nodes->end());
   }
+  if (specs.size() > limits::kNodesMax)
+    return absl::InvalidArgumentError(absl::StrCat("a cluster can have at most ", limits::kNodesMax,
+                                                   " nodes, and this one would have ", specs.size()));
+  if (absl::Status valid = CheckHosts(line, specs); !valid.ok()) return valid;
   return specs;
 }
 
 absl::StatusOr<std::vector<NodeSpec>> ReuseNodeList(const Arguments& line, const SetupFolder& old) {
+  if (line.Given("nodes-per-host"))
+    return absl::InvalidArgumentError("--nodes-per-host needs --nodes. Without both, the old nodes are kept");
   std::vector<NodeSpec> specs;
   for (const SetupNode& node : old.nodes) {
     const Member* member = old.genesis.FindNode(node.spec.name);
@@ -169,6 +237,7 @@ absl::StatusOr<std::vector<NodeSpec>> ReuseNodeList(const Arguments& line, const
     specs.push_back(node.spec);
     if (absl::Status valid = CompleteSpec(line, old, specs.back()); !valid.ok()) return valid;
   }
+  if (absl::Status valid = CheckHosts(line, specs); !valid.ok()) return valid;
   return specs;
 }
 
@@ -191,6 +260,7 @@ absl::StatusOr<SetupFolder> OpenNewFolder(const std::string& path, NewCluster pl
   if (!folder.ok()) return folder;
   planned.genesis.cluster_id = folder->genesis.cluster_id;
   planned.genesis.level = folder->genesis.level;
+  planned.genesis.even_placement = folder->genesis.even_placement;
   // The tag of a restore is random, like the id.
   const std::vector<BooksCut> earlier = folder->genesis.books().cuts;
   if (planned.genesis.restored.has_value() && !earlier.empty())
@@ -222,13 +292,27 @@ absl::StatusOr<SetupFolder> OpenExistingFolder(const std::string& path) {
 absl::StatusOr<std::vector<SetupNode>> SelectNodes(const Arguments& line, const SetupFolder& folder) {
   if (!line.Given("only")) return folder.nodes;
   const std::vector<std::string> names = absl::StrSplit(line.Get("only"), ',');
+  // A node can have the name of its machine. Stopping it must not stop the machine's other nodes.
+  const auto selects = [&](const std::string& name, const SetupNode& node) {
+    return !name.empty() && name == (folder.Find(name) != nullptr ? node.spec.name : node.spec.machine);
+  };
   for (const std::string& name : names) {
-    if (folder.Find(name) == nullptr)
-      return absl::InvalidArgumentError(absl::StrCat("--only: ", folder.path, " has no node \"", name, "\""));
+    if (std::ranges::none_of(folder.nodes, [&](const SetupNode& node) { return selects(name, node); }))
+      return absl::InvalidArgumentError(
+          absl::StrCat("--only: ", folder.path, " has no node or machine \"", name, "\""));
   }
   std::vector<SetupNode> nodes = folder.nodes;
-  std::erase_if(nodes, [&](const SetupNode& node) { return std::ranges::count(names, node.spec.name) == 0; });
+  std::erase_if(nodes, [&](const SetupNode& node) {
+    return std::ranges::none_of(names, [&](const std::string& name) { return selects(name, node); });
+  });
   return nodes;
+}
+
+/// A folder keeps its number, so that you can repeat a command from the time when the default was lower.
+absl::StatusOr<uint64_t> ReadShards(const Arguments& line) {
+  if (line.Given("shards")) return line.GetNumber("shards", 1, limits::kShardsMax);
+  const absl::StatusOr<SetupFolder> existing = ReadSetupFolder(line.Get("folder"));
+  return existing.ok() ? existing->genesis.shards : kProductionShards;
 }
 
 absl::Status CreateCommand(const Arguments& line) {
@@ -237,7 +321,7 @@ absl::Status CreateCommand(const Arguments& line) {
   options->local = line.Given("local");
   const absl::StatusOr<std::vector<NodeSpec>> specs = ReadNodeList(line, {});
   if (!specs.ok()) return specs.status();
-  const absl::StatusOr<uint64_t> shards = line.GetNumber("shards", 1, limits::kShardsMax);
+  const absl::StatusOr<uint64_t> shards = ReadShards(line);
   if (!shards.ok()) return shards.status();
   const absl::StatusOr<ShardMode> mode = ParseShardMode(line.Get("mode"));
   if (!mode.ok()) return FlagError("mode", mode.status());
@@ -305,31 +389,78 @@ absl::Status RestoreCommand(const Arguments& line) {
   return Finish(*folder, " --from URL --identity " + source.identity);
 }
 
+/// A node that is already in the folder must have the same data centre and address.
+absl::Status CheckFitsFolder(const SetupFolder& folder, const NodeSpec& spec) {
+  const std::string& machine = spec.machine.empty() ? spec.name : spec.machine;
+  for (const SetupNode& node : folder.nodes) {
+    const NodeSpec& other = node.spec;
+    const bool same_address =
+        EndpointOf(other) == EndpointOf(spec) || PeerAddressOf(other) == PeerAddressOf(spec);
+    const bool same_place = other.host == spec.host && other.data_centre == spec.data_centre;
+    if (other.name == spec.name ? !same_address || !same_place
+                                : SharePort(other, spec) || (other.machine == machine && !same_place))
+      return absl::FailedPreconditionError(absl::StrCat(
+          "node ", other.name, " already exists in ", other.data_centre, " at ", other.host,
+          ". Nothing was changed. Choose a name and a host that no node has. To add nodes to that host, use "
+          "the name ",
+          other.machine.empty() ? other.name : other.machine, " and raise --nodes-per-host"));
+  }
+  return absl::OkStatus();
+}
+
+/// Configuration files are never overwritten, so the operator updates a node whose machine gets more nodes.
+void PrintOutdatedKeys(const SetupFolder& folder, const SetupNode& node, const NodeSpec& spec,
+                       const NodeFileOptions& options) {
+  if (spec.nodes_on_machine <= node.spec.nodes_on_machine) return;
+  cluster::NodeDocument config = node.config;
+  FitToMachine(spec, node.spec, options.machine_memory_mib, config);
+  std::string keys = absl::StrCat("\"machine\": \"", config.machine(), "\"");
+  for (const auto& [key, value] : {std::pair("nodes_on_machine", config.nodes_on_machine()),
+                                   {"min_free_mib", config.min_free_mib()},
+                                   {"memory_mib", config.memory_mib()},
+                                   {"memory_budget_mib", config.memory_budget_mib()}}) {
+    if (value != 0) absl::StrAppend(&keys, ", \"", key, "\": ", value);
+  }
+  std::printf("next: in %s/%s/ledgerd.json, set %s. Deploy it with --overwrite, and restart the node\n",
+              folder.path.c_str(), spec.name.c_str(), keys.c_str());
+}
+
+absl::Status AddNode(SetupFolder& folder, const NodeSpec& spec, const NodeFileOptions& options) {
+  const SetupNode model = folder.ClosestTo(spec);
+  if (absl::Status written = WriteNode(folder, spec, model, options); !written.ok()) return written;
+  if (model.spec.name == spec.name) {
+    PrintOutdatedKeys(folder, model, spec, options);
+    return absl::OkStatus();
+  }
+  const std::string verb =
+      model.spec.data_centre == spec.data_centre ? "add-node " + spec.name : "grow --node " + spec.name;
+  std::printf("next: ledgerctl cluster %s --dc %s --peer '%s'\n", verb.c_str(), spec.data_centre.c_str(),
+              PeerAddressOf(spec).c_str());
+  return absl::OkStatus();
+}
+
 absl::Status AddNodeCommand(const Arguments& line) {
   const absl::StatusOr<NodeFileOptions> options = ReadNodeFlags(line);
   if (!options.ok()) return options.status();
   absl::StatusOr<SetupFolder> folder = OpenExistingFolder(line.Get("folder"));
   if (!folder.ok()) return folder.status();
   if (absl::Status complete = CheckSecrets(*folder); !complete.ok()) return complete;
-  NodeSpec spec{line.positional().front(), line.Get("dc"), line.Get("host")};
-  if (absl::Status valid = CompleteSpec(line, *folder, spec); !valid.ok()) return valid;
-  for (const SetupNode& node : folder->nodes) {
-    const NodeSpec& other = node.spec;
-    const bool same_address =
-        EndpointOf(other) == EndpointOf(spec) || PeerAddressOf(other) == PeerAddressOf(spec);
-    if (other.name == spec.name ? !same_address || other.data_centre != spec.data_centre : same_address)
-      return absl::FailedPreconditionError(
-          absl::StrCat("node ", other.name, " already exists in ", other.data_centre, " at ", other.host,
-                       ". Nothing was changed. Choose a name and a host that no node has"));
+  NodeSpec server{line.positional().front(), line.Get("dc"), line.Get("host")};
+  if (absl::Status valid = CompleteSpec(line, *folder, server); !valid.ok()) return valid;
+  absl::StatusOr<std::vector<NodeSpec>> specs = NodesOfServer(line, server, 1);
+  if (!specs.ok()) return specs.status();
+  // A node that had the server to itself becomes the machine's first node, and keeps its name and its unit.
+  if (folder->Find(server.name) != nullptr) specs->front().name = server.name;
+  if (absl::Status valid = CheckHosts(line, *specs); !valid.ok()) return valid;
+  for (const NodeSpec& spec : *specs) {
+    if (absl::Status fits = CheckFitsFolder(*folder, spec); !fits.ok()) return fits;
   }
-  const SetupNode model = folder->ClosestTo(spec);
-  if (absl::Status written = WriteNode(*folder, spec, model, *options); !written.ok()) return written;
-  const std::string verb =
-      model.spec.data_centre == spec.data_centre ? "add-node " + spec.name : "grow --node " + spec.name;
-  if (model.spec.name != spec.name)
-    std::printf("next: ledgerctl cluster %s --dc %s --peer '%s'\n", verb.c_str(), spec.data_centre.c_str(),
-                PeerAddressOf(spec).c_str());
-  return Finish(*folder, " --only " + spec.name);
+  std::vector<std::string> names;
+  for (const NodeSpec& spec : *specs) {
+    if (absl::Status added = AddNode(*folder, spec, *options); !added.ok()) return added;
+    names.push_back(spec.name);
+  }
+  return Finish(*folder, " --only " + absl::StrJoin(names, ","));
 }
 
 absl::Status RenewCommand(const Arguments& line) {
@@ -399,12 +530,12 @@ std::map<std::string, Subcommand> Subcommands() {
   const auto toggle = [](const char* name) { return Flag{name, "", "", ""}; };
   const auto with_node_flags = [&](std::vector<Flag> flags) {
     flags.insert(flags.end(), {value("https-port"), value("peer-port"), value("listen"), value("https-names"),
-                               value("days", "365")});
+                               value("days", "365"), value("nodes-per-host"), value("memory-mib")});
     return flags;
   };
   std::map<std::string, Subcommand> all;
   all["create"] = {CreateCommand,
-                   with_node_flags({value("nodes"), value("shards", "12"), value("mode", "leaderless"),
+                   with_node_flags({value("nodes"), value("shards"), value("mode", "leaderless"),
                                     value("main-ledger", "together"), toggle("local")}),
                    {"nodes"}};
   all["restore"] = {RestoreCommand,

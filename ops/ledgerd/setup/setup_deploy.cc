@@ -10,6 +10,8 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -30,7 +32,8 @@ const char* ServerSteps();
 
 namespace {
 
-constexpr int kSshFailed = 255;  // its exit code when the connection fails
+constexpr int kSshFailed = 255;               // its exit code when the connection fails
+constexpr size_t kConnectionsPerHostMax = 8;  // by default, sshd drops logins when ten are in progress
 constexpr const char* kStoreVariables[] = {"AWS_ACCESS_KEY_ID",  "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
                                            "AWS_REGION",         "AWS_DEFAULT_REGION",    "AWS_ENDPOINT_URL",
                                            "AWS_ENDPOINT_URL_S3"};
@@ -69,6 +72,14 @@ absl::Status CheckDeployable(const SetupFolder& folder, const SetupNode& node) {
                    absl::StrCat(": on a server, \"", place,
                                 "\" must be an absolute path of letters, digits and / . _ - +"));
   }
+  for (const SetupNode& other : folder.nodes) {
+    if (other.spec.host != node.spec.host || other.spec.name == node.spec.name) continue;
+    if (other.config.data_dir() == config.data_dir() ||
+        (!config.master_key_file().empty() && other.config.master_key_file() == config.master_key_file()))
+      return wrong("ledgerd.json",
+                   absl::StrCat(" has the same data_dir or master_key_file as ", other.spec.name,
+                                " on the same host. Give each node its own"));
+  }
   return absl::OkStatus();
 }
 
@@ -77,8 +88,15 @@ std::string ScriptFor(const std::string& step, const SetupFolder& folder, const 
                       const DeployOptions& options) {
   const Genesis& genesis = folder.genesis;
   const auto flag = [](bool value) { return value ? "yes" : ""; };
+  std::vector<std::string> host_nodes;
+  for (const SetupNode& other : folder.nodes) {
+    if (other.spec.host == node.spec.host) host_nodes.push_back(other.spec.name);
+  }
   const FileContents variables = {
       {"node", node.spec.name},
+      {"host_nodes", absl::StrJoin(host_nodes, " ")},
+      {"unit", UnitOf(node.spec)},
+      {"etc", ConfigFolderOf(node.spec)},
       {"cluster", genesis.cluster_id},
       {"origin", genesis.books().id},
       {"needs_data", flag(genesis.restored.has_value() && genesis.FindNode(node.spec.name) != nullptr)},
@@ -170,12 +188,31 @@ absl::Status RunInParallel(const std::string& step, const SetupFolder& folder,
   return all;
 }
 
-/// For the first contact with a server, when `ssh` may ask the operator to confirm its host key.
+/// Works on all servers at once, and on at most `per_host` nodes of each.
+absl::Status RunInWaves(const std::string& step, size_t per_host, const SetupFolder& folder,
+                        std::span<const SetupNode> nodes, const DeployOptions& options) {
+  std::map<std::string, size_t> counts;
+  std::map<size_t, std::vector<SetupNode>> waves;
+  for (const SetupNode& node : nodes) waves[counts[node.spec.host]++ / per_host].push_back(node);
+  absl::Status all;
+  for (const auto& [number, wave] : waves) AddError(all, RunInParallel(step, folder, wave, options));
+  return all;
+}
+
+/// Makes the first contact with each server alone, because `ssh` may ask the operator to confirm its host key.
 absl::Status RunInTurn(const std::string& step, const SetupFolder& folder, std::span<const SetupNode> nodes,
                        const DeployOptions& options) {
   absl::Status all;
-  for (size_t i = 0; i < nodes.size(); ++i)
-    AddError(all, RunInParallel(step, folder, nodes.subspan(i, 1), options));
+  std::set<std::string> contacted;
+  std::vector<SetupNode> others;
+  for (const SetupNode& node : nodes) {
+    if (contacted.insert(node.spec.host).second) {
+      AddError(all, RunInParallel(step, folder, {&node, 1}, options));
+    } else {
+      others.push_back(node);
+    }
+  }
+  AddError(all, RunInWaves(step, kConnectionsPerHostMax, folder, others, options));
   return all;
 }
 
@@ -200,9 +237,12 @@ absl::Status DeployNodes(const SetupFolder& folder, const std::vector<SetupNode>
   for (const SetupNode& node : nodes) AddError(status, CheckDeployable(folder, node));
   if (status.ok()) status = RunInTurn("check", folder, nodes, options);
   if (!status.ok()) return WithAdvice(status, "Nothing was changed");
-  status = RunInParallel("install", folder, nodes, options);
-  if (status.ok() && !options.backup_url.empty()) status = RunInParallel("restore", folder, nodes, options);
-  if (status.ok() && options.start) status = RunInParallel("start", folder, nodes, options);
+  // This step also changes what the nodes of a server share.
+  status = RunInWaves("install", 1, folder, nodes, options);
+  if (status.ok() && !options.backup_url.empty())
+    status = RunInWaves("restore", kConnectionsPerHostMax, folder, nodes, options);
+  if (status.ok() && options.start)
+    status = RunInWaves("start", kConnectionsPerHostMax, folder, nodes, options);
   if (!status.ok()) return WithAdvice(status, "Correct the problem, and run this command again to continue");
   if (!options.start || options.wait == absl::ZeroDuration()) return status;
   const absl::Time deadline = absl::Now() + options.wait;
@@ -210,7 +250,7 @@ absl::Status DeployNodes(const SetupFolder& folder, const std::vector<SetupNode>
   return WithAdvice(
       status,
       "The files are installed and the services were started. Check that the servers can reach each "
-      "other's peer port, and read `journalctl -u paxledger` there");
+      "other's peer port, and read `journalctl -u 'paxledger*'` there");
 }
 
 absl::Status StopNodes(const SetupFolder& folder, const std::vector<SetupNode>& nodes,

@@ -122,7 +122,13 @@ absl::StatusOr<SetupNode> ReadNode(const fs::path& folder, const Genesis& genesi
   const absl::StatusOr<HostPort> peer =
       HostPort::Parse(uses_default ? member->peer_address : config.peers().listen());
   if (!peer.ok()) return wrong("set peers.listen to address:port");
-  node.spec = {name, data_centre, *host, https->port, peer->port};
+  node.spec = {name,
+               data_centre,
+               *host,
+               https->port,
+               peer->port,
+               config.machine(),
+               std::max(config.nodes_on_machine(), 1u)};
   if (absl::Status read = ReadNodeFiles(folder, node); !read.ok()) return read;
   return node;
 }
@@ -152,6 +158,7 @@ cluster::NodeDocument ConfigFor(const Genesis& genesis, const NodeSpec& spec, co
     config.mutable_https()->set_advertise(HostPort{spec.host, spec.https_port}.Format());
     config.mutable_peers()->set_listen(HostPort{address, spec.peer_port}.Format());
   }
+  FitToMachine(spec, model.spec, options.machine_memory_mib, config);
   // A mirror belongs to one node. An erasure in a drill must never reach the mirror of the real cluster.
   if (!same_node || genesis.books().drill) {
     config.clear_key_mirror_dir();
@@ -264,12 +271,11 @@ const SetupNode* SetupFolder::Find(const std::string& name) const {
 }
 
 const SetupNode& SetupFolder::ClosestTo(const NodeSpec& spec) const {
-  const SetupNode* closest = nullptr;
-  for (const SetupNode& node : nodes) {
-    if (node.spec.data_centre != spec.data_centre) continue;
-    if (closest == nullptr || node.spec.name == spec.name) closest = &node;
-  }
-  return closest == nullptr ? nodes.front() : *closest;
+  return *std::ranges::max_element(nodes, {}, [&](const SetupNode& node) {
+    if (node.spec.data_centre != spec.data_centre) return 0;
+    if (node.spec.name == spec.name) return 3;
+    return node.spec.host == spec.host ? 2 : 1;
+  });
 }
 
 std::string EndpointOf(const NodeSpec& spec) {
@@ -308,8 +314,8 @@ absl::StatusOr<SetupNode> CreateSecrets(const SetupFolder& folder, const NodeFil
   model.files = {{"ca.pem", *ca}, {"signing-secret.key", *secret}};
   cluster::NodeDocument& config = model.config;
   config.set_genesis("genesis.json");
-  config.set_data_dir(options.local ? "data" : "/var/lib/paxledger");
-  config.set_master_key_file(options.local ? "master.key" : "/var/lib/paxledger-keys/master.key");
+  config.set_data_dir(options.local ? "data" : DefaultDataDir(model.spec));
+  config.set_master_key_file(options.local ? "master.key" : DefaultMasterKeyFile(model.spec));
   config.set_signing_secret_file("signing-secret.key");
   config.mutable_https()->set_certificate("https.pem");
   config.mutable_https()->set_private_key("https.key");

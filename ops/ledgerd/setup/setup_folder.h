@@ -11,6 +11,7 @@
 #include "base/host_port.h"
 #include "cluster/genesis.h"
 #include "cluster/node_config.pb.h"
+#include "ops/ledgerd/setup/machine_layout.h"
 
 /// The folder in which an operator keeps the files of a cluster (docs/operating/production.md). It has one subfolder for each node, and
 /// no other record of them. Nothing here overwrites a key or a configuration, so an interrupted call can be repeated.
@@ -19,14 +20,6 @@
 namespace paxledger {
 
 using FileContents = std::map<std::string, std::string>;  // by name
-
-struct NodeSpec {
-  std::string name;
-  std::string data_centre;
-  std::string host;
-  uint16_t https_port = 7101;
-  uint16_t peer_port = 7201;
-};
 
 struct SetupNode {
   NodeSpec spec;
@@ -40,16 +33,17 @@ struct SetupFolder {
   std::vector<SetupNode> nodes;  // sorted by name
 
   const SetupNode* Find(const std::string& name) const;
-  /// The node of that name, or else one in that data centre, or else any. The folder must have a node.
+  /// In that data centre, the node of that name, or else one on that host, or else the first. Otherwise any. The folder must have a node.
   const SetupNode& ClosestTo(const NodeSpec& spec) const;
 };
 
 struct NodeFileOptions {
   int days = 0;  // lifetime of certificates
   std::optional<std::vector<std::string>>
-      https_names;     // besides the node's host; default: those of the earlier certificate
-  std::string listen;  // default: chosen by the kind of host
-  bool local = false;  // a first node keeps its data in its own folder
+      https_names;                  // besides the node's host; default: those of the earlier certificate
+  std::string listen;               // default: chosen by the kind of host
+  bool local = false;               // a first node keeps its data in its own folder
+  uint32_t machine_memory_mib = 0;  // for all nodes of a host together; default: as on the model's host
 };
 
 [[nodiscard]] absl::StatusOr<SetupFolder> ReadSetupFolder(const std::string& path);

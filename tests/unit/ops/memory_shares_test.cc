@@ -1,5 +1,8 @@
 #include "cluster/memory_shares.h"
 
+#include <unistd.h>
+
+#include <algorithm>
 #include <cstddef>
 
 #include "gtest/gtest.h"
@@ -20,6 +23,15 @@ size_t AllCachesMib(size_t node_mib, size_t engine_mib = 0) {
 TEST(MemoryShares, FullCachesLeaveRoomForTheProgram) {
   EXPECT_EQ(AllCachesMib(512), 256U);
   EXPECT_EQ(AllCachesMib(8192), 6976U);
+}
+
+TEST(MemoryShares, NodesOfOneMachineDivideTheDefaultButNotAGivenSize) {
+  const auto machine = static_cast<size_t>(::sysconf(_SC_PHYS_PAGES) * ::sysconf(_SC_PAGESIZE));
+  NodeConfig config;
+  config.nodes_on_machine = 8;
+  EXPECT_EQ(ShareMemory(config).engine, CacheBytes(std::min<size_t>(machine / 8, MemoryLimit()) / 4) / 2);
+  config.memory_bytes = size_t{512} << 20;
+  EXPECT_EQ(ShareMemory(config).engine, size_t{128} << 20);
 }
 
 TEST(MemoryShares, SmallNodesKeepTheirCaches) {
