@@ -149,10 +149,35 @@ class WithHelm(unittest.TestCase):
                                 ("rejoin.zone=x", "one of: a, b, c"), ("rejoin.zone=b,rejoin.keepData=true", "needs rejoin.zone and rejoin.id"),
                                 ("rejoin.zone=b,rejoin.id=x", "only used with"), ("rejoin.zone=b,rejoin.keepData=true,rejoin.id=a/b", "id"),
                                 ("rejoin.zone=b,restore.from=file:/b", "both set"), ("extraArgs={--keep-data}", "extraArgs"),
-                                ("hostmemory=true", "hostmemory")):
+                                ("hostmemory=true", "hostmemory"), ("zones.a.nodes=0", "nodes"), ("zones.a.dataCentreOf=x", "Use the key"),
+                                ("zones.b.dataCentreOf=a", "its data centre is in zone-a"),
+                                ("zones.b.zone=zone-a,zones.b.dataCentreOf=a", "2 data centres"),
+                                (",".join(f"zones.{key}.zone={key}" for key in "defgh"), "8 data centres"),
+                                ("zones.d.zone=d," + ",".join(f"zones.{key}.nodes=33" for key in "abcd"), "132 nodes")):
             done = self.helm("template", "--set", values)
             self.assertNotEqual(done.returncode, 0, values)
             self.assertIn(message, done.stderr)
+
+    def test_a_pod_is_a_machine_with_several_nodes(self):
+        values = "zones.a2.zone=zone-a,zones.a2.dataCentreOf=a,zones.a2.nodes=2"
+        found, usual = objects(self.helm("template", "--set", values).stdout), objects((PACKAGE / "kubernetes.yaml").read_text())
+        for key in "abc":
+            self.assertEqual(found["StatefulSet", f"paxledger-zone-{key}"], usual["StatefulSet", f"paxledger-zone-{key}"], "no node restarts")
+        self.assertEqual([one["spec"]["minAvailable"] for (kind, _), one in found.items() if kind == "PodDisruptionBudget"], [3])
+        self.assertEqual([(port["port"], port.get("targetPort")) for port in found["Service", "paxledger"]["spec"]["ports"]],
+                         [(7101, None), (7102, "https-2")])
+        pod = found["StatefulSet", "paxledger-zone-a2"]["spec"]["template"]["spec"]
+        self.assertIn("podAntiAffinity", pod["affinity"])
+        for container, https, peers in zip(pod["containers"], (7101, 7102), (7201, 7202), strict=True):
+            ports = {port["name"]: port["containerPort"] for port in container["ports"]}
+            self.assertEqual(list(ports.values()), [https, peers])
+            self.assertEqual({ports[container[f"{probe}Probe"]["httpGet"]["port"]] for probe in ("startup", "liveness", "readiness")}, {https})
+        restoring = objects(self.helm("template", "--set", values + ",restore.from=file:/b").stdout)["StatefulSet", "paxledger-zone-a2"]
+        secrets = {volume["name"]: volume["secret"]["secretName"] for volume in pod["volumes"] if "secret" in volume}
+        for containers in (pod["containers"], restoring["spec"]["template"]["spec"]["initContainers"]):
+            mounts = [{mount["mountPath"]: mount["name"] for mount in container["volumeMounts"]} for container in containers]
+            self.assertEqual([(secrets[one["/etc/paxledger"]], one["/var/lib/paxledger-nodes"]) for one in mounts],
+                             [("paxledger-zone-a2.1", "data"), ("paxledger-zone-a2.2", "data")])
 
     def test_other_zones_are_on_hold_during_a_recovery(self):
         for values, held in (("image.tag=next", ""), ("rejoin.zone=b", "ac"), ("zones.c.state=stopped", "abc"), ("restore.from=file:/b", "abc")):

@@ -1,6 +1,7 @@
 """A real Kubernetes control plane on loopback, and a stand-in for the scheduler and the kubelet that runs the pods' commands as local processes."""
 import base64
 import contextlib
+import copy
 import http.client
 import json
 import os
@@ -97,9 +98,14 @@ class Pod:
         self.kubelet, self.spec, self.name, self.uid = kubelet, pod["spec"], pod["metadata"]["name"], pod["metadata"]["uid"]
         self.folder = kubelet.folder / self.uid
         self.folder.mkdir()
-        self.left = [*self.spec.get("initContainers", []), *self.spec["containers"]]  # the first one is running
+        self.left = [*self.spec.get("initContainers", []), self.spec["containers"][0]]  # the first one is running
         self.process, self.reported, self.stopping, self.exits = None, None, False, []
         self.volumes = {volume["name"]: self.mount(volume) for volume in self.spec["volumes"]}
+        self.index, self.others = 0, []  # each further container is a Pod with the same volumes
+        for index, container in enumerate(self.spec["containers"][1:], 1):
+            other = copy.copy(self)
+            other.index, other.left, other.others = index, [container], []
+            self.others.append(other)
 
     def mount(self, volume):
         kubelet, files, folder = self.kubelet, {}, self.folder / volume["name"]
@@ -129,7 +135,7 @@ class Pod:
         def local(text):
             return pattern.sub(lambda found: str(mounts[found[0]]), text)
 
-        folder, files = self.volumes.get("configuration", (None, {}))
+        folder, files = next((volume for volume in self.volumes.values() if volume[0] == mounts.get("/etc/paxledger")), (None, {}))
         if files:
             (folder / "ledgerd.json").write_text(local(files["ledgerd.json"].decode()))
         words = container.get("command", ["ledgerd"]) + container.get("args", [])
@@ -148,6 +154,8 @@ class Pod:
         return self.process is not None and self.process.poll() is None
 
     def advance(self):
+        for other in self.others if len(self.left) == 1 else []:
+            other.advance()
         if self.is_running() or self.left[0]["image"] == MISSING_IMAGE:
             return
         if self.process:
@@ -158,10 +166,10 @@ class Pod:
 
     def passes_probe(self):
         probe = self.left[0].get("readinessProbe")
-        if len(self.left) > 1 or not self.is_running():
+        if len(self.left) > 1 or not self.is_running() or not all(other.passes_probe() for other in self.others):
             return False
         try:
-            return not probe or self.kubelet.probe(self.name, probe["httpGet"]["path"])
+            return not probe or self.kubelet.probe(self.name, self.index, probe["httpGet"]["path"])
         except (OSError, http.client.HTTPException):
             return False
 
@@ -176,6 +184,8 @@ class Pod:
             self.reported = state
 
     def kill(self):
+        for other in self.others:
+            other.kill()
         if self.is_running():
             children = pathlib.Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text()  # of an idle pod's shell
             end(self.process)
@@ -184,8 +194,8 @@ class Pod:
 
 
 class Kubelet(contextlib.ExitStack):
-    """Runs the pods of the namespace paxledger. `probe(pod name, path)` says whether a probe passes. A deleted pod stays until this class
-    removes it, and only this class makes a pod ready, so `most_down` cannot miss a pod that was down."""
+    """Runs the pods of the namespace paxledger. `probe(pod name, container index, path)` says whether a probe passes. A deleted pod stays until
+    this class removes it, and only this class makes a pod ready, so `most_down` cannot miss a pod that was down."""
 
     def start(self, plane, probe):
         self.plane, self.probe = plane, probe
@@ -252,11 +262,13 @@ class Kubelet(contextlib.ExitStack):
             name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
             running = self.pods.get(uid)
             if "deletionTimestamp" in pod["metadata"]:
-                if not running or not running.is_running():
+                alive = [one for one in [running, *running.others] if one.is_running()] if running else []
+                if not alive:
                     self.call("DELETE", f"pods/{name}", {"gracePeriodSeconds": 0, "preconditions": {"uid": uid}})
                 elif not running.stopping:
                     running.stopping = True
-                    running.process.terminate()
+                    for one in alive:
+                        one.process.terminate()
             elif not pod["spec"].get("nodeName"):
                 self.call("POST", f"pods/{name}/binding", {"metadata": {"name": name}, "target": {"name": "machine"}})
             elif running:

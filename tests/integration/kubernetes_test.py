@@ -3,18 +3,22 @@
 
 usage: kubernetes_test.py [Class.test...], as unittest
 """
+import contextlib
+import http.client
 import json
 import pathlib
 import re
 import shutil
+import ssl
 import subprocess
 import textwrap
 import unittest
 
 from backups import Backup
-from cluster import ROOT, Cluster, until
+from cluster import BIN, ROOT, Cluster, until
 from kubernetes_cluster import MISSING_IMAGE, ControlPlane, Kubelet
 from payers import Payers, open_accounts, total
+from servers import free_port_range
 
 PACKAGE = pathlib.Path(ROOT, "ops/package")
 FIRST_MANIFEST = pathlib.Path(__file__).resolve().with_name("kubernetes_first_manifest.yaml")  # what people ran before the chart
@@ -42,7 +46,7 @@ class Kubernetes(unittest.TestCase):
             self.write_files(name)
         (self.work / "values.yaml").write_text(json.dumps({"rollout": {"minReadySeconds": 1}, **values}))
         self.kubelet = self.enterContext(Kubelet()).start(
-            self.plane, lambda pod, path: self.cluster.call(self.nodes[pod.split("-")[2]], "GET", path)[0] == 200)
+            self.plane, lambda pod, _, path: self.cluster.call(self.nodes[pod.split("-")[2]], "GET", path)[0] == 200)
         self.sh(NAMESPACE)
         for key in list(self.nodes)[3:]:
             self.sh(f"kubectl create secret generic paxledger-zone-{key} --from-file {self.nodes[key]}")
@@ -134,6 +138,39 @@ class Kubernetes(unittest.TestCase):
         self.assertEqual(self.replaced(blocks("Upgrade or restart")[0]), "ac")
         self.assertEqual(self.kubelet.most_down, 1)
         self.check_data()
+
+    def test_a_machine_with_two_nodes_goes_as_a_whole(self):
+        self.plane = self.enterContext(ControlPlane()).start()
+        self.work = self.plane.folder / "paxledger-setup"
+        port, hosts = free_port_range(2), {"a": "127.0.0.11", "b": "127.0.0.12", "c": "127.0.0.13"}
+        subprocess.run([f"{BIN}/ledgerd", "setup", "create", "--folder", self.work, "--shards=4", "--nodes-per-host=2", f"--https-port={port}",
+                        f"--peer-port={free_port_range(2)}", "--nodes=dc1={a},dc2={b},dc3={c}".format(**hosts)], check=True, capture_output=True)
+        for path in self.work.glob("*/ledgerd.json"):
+            path.write_text(json.dumps(json.loads(path.read_text()) | {"memory_dir": "/run/paxledger", "stop_notice_ms": 0}))
+        (self.work / "values.yaml").write_text(json.dumps({"rollout": {"minReadySeconds": 1}, "zones": dict.fromkeys("abc", {"nodes": 2})}))
+        tls = ssl.create_default_context(cafile=self.work / "ca.pem")
+
+        def probe(pod, index, path):
+            with contextlib.closing(http.client.HTTPSConnection(hosts[pod.split("-")[2]], port + index, context=tls, timeout=10)) as connection:
+                connection.request("GET", path)
+                return connection.getresponse().status == 200
+
+        self.kubelet = self.enterContext(Kubelet()).start(self.plane, probe)
+        namespace = NAMESPACE[:NAMESPACE.index("kubectl create secret")]
+        self.sh(namespace + blocks("Run several nodes in a data centre")[0].replace("1 2 3 4", "1 2") + START)
+        ledgerctl = f"./env.sh {BIN}/ledgerctl"
+        pay = ledgerctl + " transfer create --debit a --credit b --amount 1.00 --id "
+        self.sh("".join(f"{ledgerctl} account create {name} --asset USD/2\n" for name in "ab") + pay + "first")
+        self.kubelet.count_from_now()
+        self.await_budget(3)
+        self.assertEqual(self.eviction("a"), 201)
+        self.sh("deploy --set zones.a.state=stopped; kubectl wait pod/paxledger-zone-a-0 --for delete --timeout 5m")
+        self.await_budget(2)
+        self.assertEqual(self.eviction("b"), 429)
+        self.sh(pay + "second")
+        self.assertEqual(self.replaced("deploy --set image.tag=next; wait_for_pods"), "abc")
+        self.assertEqual(self.kubelet.most_down, 1)
+        self.assertIn("verdict: pass", self.sh(f"{ledgerctl} audit quick --wait 60s"))
 
     def test_a_bad_change_stops_at_the_first_zone(self):
         self.prepare()

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: paxledger
-description: A PaxLedger cluster with one node in each zone
+description: A PaxLedger cluster in three or more zones
 type: application
 version: 0.9.0
 appVersion: 0.9.0

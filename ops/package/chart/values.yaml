@@ -6,8 +6,11 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []  # names of Secrets
 
-# One node in each zone. The key "a" gives the StatefulSet, the Service and the Secret the name paxledger-zone-a.
-#   zone          the label topology.kubernetes.io/zone of the machines that may run the node
+# One pod for each entry. The key "a" gives the StatefulSet, the Service and the Secret the name paxledger-zone-a.
+#   zone          the label topology.kubernetes.io/zone of the machines that may run the pod
+#   nodes         how many nodes the pod runs, as in `ledgerd setup create --nodes-per-host`. Default: 1. You cannot change it later.
+#                 With several, their Secrets are paxledger-zone-a.1, paxledger-zone-a.2, and so on.
+#   dataCentreOf  for a further pod in a data centre: the key of that data centre's first pod
 #   state         running; maintenance (the pod mounts its volumes, but runs no node); or stopped (no pod)
 #   hold          true: the pod is not replaced automatically when its StatefulSet changes
 #   volumes       more volumes for the pod, for example for a key mirror
@@ -22,6 +25,7 @@ storage:
   data: {size: 100Gi, className: ""}
   masterKey: {size: 1Gi, className: ""}  # never take a snapshot of this volume
 
+# For each node.
 resources:
   requests: {cpu: "2", memory: 8Gi}
   limits: {memory: 8Gi}
@@ -45,7 +49,7 @@ rollout:
     requests: {cpu: 10m, memory: 64Mi}
     limits: {memory: 64Mi}
 
-# Starts one node with `ledgerd rejoin`. The pods of the other zones are not replaced until you remove this value.
+# Starts the nodes of one pod with `ledgerd rejoin`. The pods of the other zones are not replaced until you remove this value.
 rejoin:
   zone: ""  # a key of `zones`
   keepData: false

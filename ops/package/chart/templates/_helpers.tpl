@@ -42,14 +42,34 @@ storageClassName: {{ quote . }}
 {{- end }}
 {{- end }}
 
+{{/* Tells the containers, ports and volumes of a pod's nodes apart. The argument is the node's index, from 0. */}}
+{{- define "paxledger.suffix" -}}
+{{- if . }}-{{ add1 . }}{{ end }}
+{{- end }}
+
 {{/* The rules that values.schema.json cannot express. */}}
 {{- define "paxledger.validate" -}}
 {{- $used := dict }}
+{{- $nodes := 0 }}
 {{- range $key, $node := .Values.zones }}
-  {{- if hasKey $used $node.zone }}
-    {{- fail (printf "zones.%s and zones.%s are both in %s. Give each node its own zone." (get $used $node.zone) $key $node.zone) }}
+  {{- $nodes = add $nodes ($node.nodes | default 1) }}
+  {{- $first := $node.dataCentreOf | default $key }}
+  {{- if or (not (hasKey $.Values.zones $first)) (get $.Values.zones $first).dataCentreOf }}
+    {{- fail (printf "zones.%s.dataCentreOf is %s. Use the key of an entry that has no dataCentreOf." $key $first) }}
   {{- end }}
-  {{- $_ := set $used $node.zone $key }}
+  {{- if ne (get $.Values.zones $first).zone $node.zone }}
+    {{- fail (printf "zones.%s is in %s, but its data centre is in %s." $key $node.zone (get $.Values.zones $first).zone) }}
+  {{- end }}
+  {{- if ne (get $used $node.zone | default $first) $first }}
+    {{- fail (printf "zones.%s and zones.%s are both in %s. Give each data centre its own zone, or set dataCentreOf." (get $used $node.zone) $first $node.zone) }}
+  {{- end }}
+  {{- $_ := set $used $node.zone $first }}
+{{- end }}
+{{- if or (lt (len $used) 3) (gt (len $used) 7) }}
+  {{- fail (printf "zones has %d data centres. Use 3 to 7." (len $used)) }}
+{{- end }}
+{{- if gt $nodes 128 }}
+  {{- fail (printf "zones has %d nodes. A cluster can have at most 128." $nodes) }}
 {{- end }}
 {{- $rejoin := .Values.rejoin }}
 {{- if and $rejoin.zone (not (hasKey .Values.zones $rejoin.zone)) }}

@@ -5,6 +5,8 @@
 {{- range $key, $node := .Values.zones }}
 {{- $name := printf "paxledger-zone-%s" $key }}
 {{- $state := $node.state | default "running" }}
+{{- $count := $node.nodes | default 1 | int }}
+{{- $data := eq $count 1 | ternary "/var/lib/paxledger" "/var/lib/paxledger-nodes" }}
 {{- $restore := $.Values.restore }}
 {{- $rejoin := $.Values.rejoin }}
 {{- $idle := or $restore.from (eq $state "maintenance") }}
@@ -25,7 +27,11 @@ spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector: {app: paxledger, zone: {{ quote $key }}}
-  ports: [{name: https, port: 7101}, {name: peers, port: 7201}]
+  ports:
+    {{- range until $count }}
+    - {name: https{{ include "paxledger.suffix" . }}, port: {{ add 7101 . }}}
+    - {name: peers{{ include "paxledger.suffix" . }}, port: {{ add 7201 . }}}
+    {{- end }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -57,6 +63,11 @@ spec:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [{{ quote $node.zone }}]}]}]
+        {{- if $node.dataCentreOf }}
+        # The scheduler applies this in both directions, so the data centre's first pod needs no change.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: paxledger}}, topologyKey: kubernetes.io/hostname}]
+        {{- end }}
       {{- if or $.Values.hostMemory $restore.from }}
       initContainers:
       {{- end }}
@@ -69,7 +80,9 @@ spec:
           volumeMounts: [{name: memory, mountPath: /run/paxledger}]
         {{- end }}
         {{- if $restore.from }}
-        - name: restore
+        {{- range until $count }}
+        {{- $suffix := include "paxledger.suffix" . }}
+        - name: restore{{ $suffix }}
           {{- include "paxledger.container" $ | nindent 10 }}
           command: [python3, /opt/paxledger/recover.py]
           args: [--config, /etc/paxledger/ledgerd.json, restore, --from, {{ quote $restore.from }}, --identity, /etc/paxledger-restore/backup.key]
@@ -78,8 +91,8 @@ spec:
           {{- end }}
           resources: {{ toJson $.Values.resources }}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/paxledger}
-            - {name: configuration, mountPath: /etc/paxledger, readOnly: true}
+            - {name: data, mountPath: {{ $data }}}
+            - {name: configuration{{ $suffix }}, mountPath: /etc/paxledger, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: scripts, mountPath: /opt/paxledger, readOnly: true}
             - {name: restore, mountPath: /etc/paxledger-restore, readOnly: true}
@@ -87,8 +100,11 @@ spec:
             - {name: backup, mountPath: /mnt/backup, readOnly: true}
             {{- end }}
         {{- end }}
+        {{- end }}
       containers:
-        - name: ledgerd
+        {{- range $index := until $count }}
+        {{- $suffix := include "paxledger.suffix" $index }}
+        - name: ledgerd{{ $suffix }}
           {{- include "paxledger.container" $ | nindent 10 }}
           {{- if $idle }}
           command: [sh, -c, 'sleep infinity & trap "kill $!; exit 0" TERM; wait']
@@ -99,19 +115,19 @@ spec:
           {{- $arguments = list "--config" "/etc/paxledger/ledgerd.json" "rejoin-keep-data" (printf "--id=%v" $rejoin.id) }}
           {{- end }}
           args: {{ concat $arguments $.Values.extraArgs | toJson }}
-          startupProbe: {httpGet: {path: /livez, port: https, scheme: HTTPS}, periodSeconds: 5, failureThreshold: 720}
-          livenessProbe: {httpGet: {path: /livez, port: https, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
+          startupProbe: {httpGet: {path: /livez, port: https{{ $suffix }}, scheme: HTTPS}, periodSeconds: 5, failureThreshold: 720}
+          livenessProbe: {httpGet: {path: /livez, port: https{{ $suffix }}, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
           {{- end }}
           {{- with $.Values.envSecret }}
           envFrom: [{secretRef: {name: {{ quote . }}}}]
           {{- end }}
-          readinessProbe: {httpGet: {path: /readyz, port: https, scheme: HTTPS}, periodSeconds: 2, failureThreshold: 2}
-          ports: [{name: https, containerPort: 7101}, {name: peers, containerPort: 7201}]
+          readinessProbe: {httpGet: {path: /readyz, port: https{{ $suffix }}, scheme: HTTPS}, periodSeconds: 2, failureThreshold: 2}
+          ports: [{name: https{{ $suffix }}, containerPort: {{ add 7101 $index }}}, {name: peers{{ $suffix }}, containerPort: {{ add 7201 $index }}}]
           resources: {{ toJson $.Values.resources }}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/paxledger}
+            - {name: data, mountPath: {{ $data }}}
             - {name: master-key, mountPath: /var/lib/paxledger-keys}
-            - {name: configuration, mountPath: /etc/paxledger, readOnly: true}
+            - {name: configuration{{ $suffix }}, mountPath: /etc/paxledger, readOnly: true}
             - {name: memory, mountPath: /run/paxledger}
             - {name: tmp, mountPath: /tmp}
             {{- if $keepsData }}
@@ -120,8 +136,11 @@ spec:
             {{- range $node.volumeMounts }}
             - {{ toJson . }}
             {{- end }}
+        {{- end }}
       volumes:
-        - {name: configuration, secret: {secretName: {{ $name }}, defaultMode: 288}}  # 0440
+        {{- range until $count }}
+        - {name: configuration{{ include "paxledger.suffix" . }}, secret: {secretName: {{ $name }}{{ if gt $count 1 }}.{{ add1 . }}{{ end }}, defaultMode: 288}}  # 0440
+        {{- end }}
         # The node records its last disk write here, to verify its disk at the next start.
         {{- if $.Values.hostMemory }}
         - {name: memory, hostPath: {path: /run/paxledger, type: DirectoryOrCreate}}
