@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <optional>
+#include <queue>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -230,25 +231,36 @@ void Auditor::Refill() {
 }
 
 void Auditor::FoldUp() {
-  for (;;) {
+  do {
     Refill();
-    Lane* next = nullptr;
-    for (Lane& lane : lanes_) {
-      const bool wanted = lane.ready && fold_->at(lane.shard) < lane.until;
-      if (wanted && (next == nullptr || lane.at_us < next->at_us)) next = &lane;
-    }
-    if (next == nullptr) return ShowProgress();
-    const JournalEntry& entry = next->page.entries[next->next++];
-    if (next->readable) {
-      fold_->Add(next->shard, entry, next->value);
+  } while (FoldPages());
+  ShowProgress();
+}
+
+bool Auditor::FoldPages() {
+  const auto is_wanted = [this](const Lane& lane) { return fold_->at(lane.shard) < lane.until; };
+  using Head = std::pair<int64_t, uint32_t>;  // the time of a lane's next entry, and its shard
+  std::priority_queue<Head, std::vector<Head>, std::greater<>> heads;
+  for (const Lane& lane : lanes_) {
+    if (lane.ready && is_wanted(lane)) heads.emplace(lane.at_us, lane.shard.value);
+  }
+  while (!heads.empty()) {
+    Lane& lane = lanes_[heads.top().second];
+    heads.pop();
+    const JournalEntry& entry = lane.page.entries[lane.next++];
+    if (lane.readable) {
+      fold_->Add(lane.shard, entry, lane.value);
     } else {
-      fold_->AddUnreadable(next->shard, entry);
+      fold_->AddUnreadable(lane.shard, entry);
     }
-    Ready(*next);
+    Ready(lane);
     if (fold_->in_flight_bytes() > in_flight_bytes_max_)
       LoseAll("more transactions are in flight between the shards than the audit can keep in memory");
     if (++entries_ % kEntriesBetweenProgress == 0) ShowProgress();
+    if (lane.lost || (!lane.ready && is_wanted(lane))) return true;
+    if (is_wanted(lane)) heads.emplace(lane.at_us, lane.shard.value);
   }
+  return false;
 }
 
 void Auditor::ShowProgress() {

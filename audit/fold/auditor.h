@@ -75,6 +75,8 @@ class Auditor {
   absl::Status Begin(std::string_view saved);
   /// Folds every lane up to where it is wanted.
   void FoldUp();
+  /// Folds the entries that have been read, in the order of time. Returns true if it stopped because a lane needs its next page or was lost.
+  bool FoldPages();
   void Refill();
   /// The next page of each.
   void Read(const std::vector<Lane*>& lanes);
