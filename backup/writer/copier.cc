@@ -19,6 +19,8 @@ constexpr int64_t kDoubtUs = 10 * kSecondUs;  // then the history was changed
 constexpr int64_t kHeadsEveryUs = 60 * kSecondUs;
 constexpr int64_t kNoteEveryUs = 10 * kSecondUs;
 constexpr int64_t kCheckEveryUs = 10 * kSecondUs;
+// Only a page shows that a journal was replaced by another of the same length, so idle shards are still read in rotation.
+constexpr size_t kIdleShardsPerRound = 16;
 
 bool MayPass(const absl::Status& status) {
   return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status);
@@ -64,7 +66,15 @@ absl::StatusOr<int64_t> Copier::Turn() {
   if (copy_->gathered_bytes() >= kSliceBytes) {
     if (absl::Status cut = Cut(writer_->standing().complete_at_us); !cut.ok()) return WaitForStore(cut);
   }
+  while (shard_ < copy_->shards() && MaySkip(ShardId{shard_})) ++shard_;
   return shard_ < copy_->shards() ? ReadNext() : EndRound();
+}
+
+bool Copier::MaySkip(ShardId shard) const {
+  const size_t rounds_apart = (copy_->shards() + kIdleShardsPerRound - 1) / kIdleShardsPerRound;
+  const auto end = ends_.find(shard);
+  return end != ends_.end() && end->second == copy_->marks()[shard.value].index &&
+         doubted_us_[shard.value] == 0 && (shard.value + rounds_) % rounds_apart != 0;
 }
 
 absl::StatusOr<int64_t> Copier::Begin() {
@@ -187,6 +197,9 @@ absl::StatusOr<int64_t> Copier::EndRound() {
   round_whole_ = true;
   round_began_us_ = now_us;
   round_at_us_ = clock_.WallMicros();
+  ++rounds_;
+  // Until one round has compared every journal with the backup, no shard is skipped.
+  if (copy_->shards() > kIdleShardsPerRound && complete_at_us_ != 0) ends_ = source_.ReadJournalEnds();
   return 0;
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <future>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -30,6 +31,8 @@ class JournalSource {
   /// What `GET /v1/audit/tree-heads` answers.
   /// Errors: as of `ReadPage`
   [[nodiscard]] virtual absl::StatusOr<std::string> ReadTreeHeads() = 0;
+  /// The last entry that each shard has applied, from one request. A shard that is missing is not known.
+  virtual std::map<ShardId, LogIndex> ReadJournalEnds() { return {}; }
   /// From now on asks the next one.
   virtual void TakeAnother() = 0;
   /// What all of its replicas that can be asked say of the last entry that was copied.
@@ -82,6 +85,8 @@ class Copier {
   absl::StatusOr<int64_t> Begin();
   absl::StatusOr<int64_t> ReadNext();
   absl::StatusOr<int64_t> EndRound();
+  /// Whether this round needs no page of the shard, because it has no new entry.
+  bool MaySkip(ShardId shard) const;
   /// Notes that the endpoint could not help with the shard.
   absl::StatusOr<int64_t> Doubt(ShardId shard, JournalCopy::Taken why);
   absl::StatusOr<int64_t> WaitForServer(const absl::Status& why);
@@ -101,12 +106,14 @@ class Copier {
   std::string writer_name_;
   std::optional<JournalCopy> copy_;
   std::optional<SliceWriter> writer_;
-  uint32_t shard_ = 0;               // that is read now
-  int64_t round_at_us_ = 0;          // by the wall clock, when the first shard of this round was asked
-  int64_t round_began_us_ = 0;       // the same by the monotonic clock, like all below
-  bool round_whole_ = true;          // every shard so far was read to its end
-  std::vector<int64_t> doubted_us_;  // by shard, since when; 0: not
-  int64_t heads_us_ = 0;             // when tree heads were read last
+  uint32_t shard_ = 0;                // that is read now
+  int64_t round_at_us_ = 0;           // by the wall clock, when the first shard of this round was asked
+  int64_t round_began_us_ = 0;        // the same by the monotonic clock, like all below
+  bool round_whole_ = true;           // every shard so far was read to its end
+  std::vector<int64_t> doubted_us_;   // by shard, since when; 0: not
+  std::map<ShardId, LogIndex> ends_;  // of the journals, when this round began
+  uint64_t rounds_ = 0;
+  int64_t heads_us_ = 0;  // when tree heads were read last
   int64_t noted_us_ = 0;
   int64_t next_check_us_ = 0;
   int64_t complete_at_us_ = 0;

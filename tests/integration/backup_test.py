@@ -80,6 +80,36 @@ class BackupTest(unittest.TestCase):
         (cluster,) = self.status(folder)
         self.assertTrue(cluster["whole"])
 
+    def test_with_96_shards_it_follows_the_journals_that_grow(self):
+        with Cluster(shards=96, nodes_per_dc=2) as self.cluster:
+            self.cluster.start()
+            self.cluster.wait_ready()
+            node = self.cluster.names[0]
+
+            def get(path):
+                status, body = self.cluster.call(node, "GET", path)
+                self.assertEqual(status, 200, body)
+                return body["data"]
+
+            def entries():
+                ends = get("/v1/audit/journal")
+                self.assertEqual([end["shard"] for end in ends], list(range(96)))
+                return sum(end["applied"] for end in ends)
+
+            self.assertEqual([head["shard"] for head in get("/v1/audit/tree-heads")], list(range(96)))
+            self.assertEqual([head["shard"] for head in get("/v1/audit/tree-heads?shard=70")], [70])
+            folder = self.folder("many")
+            with self.writer("file:" + folder):
+                until(lambda: self.status(folder) and self.status(folder)[0]["complete_at"], 30, "the first copy is there")
+                before = entries()
+                for number in range(10):
+                    status, body = self.cluster.call(node, "POST", "/v1/ledgers/main/accounts", {"id": f"a{number}", "asset": "USD/2"})
+                    self.assertEqual(status, 201, body)
+                until(lambda: entries() >= before + 10, 10, "the journals have the accounts")
+                written = entries()
+                until(lambda: self.status(folder)[0]["entries"] >= written, 10, "the accounts are in the backup")
+            self.assertTrue(self.status(folder)[0]["whole"])
+
     def test_another_program_reads_it_with_the_key_alone(self):
         folder = self.folder("readable")
         subprocess.run(self.arguments("file:" + folder, "--once"), check=True, capture_output=True)

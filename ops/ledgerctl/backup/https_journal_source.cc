@@ -7,6 +7,7 @@
 #include "base/status/cause.h"
 #include "clients/cpp/src/requests.h"
 #include "ops/ledgerctl/cli/connection.h"
+#include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/node_status.h"
 
 namespace paxledger {
@@ -53,6 +54,19 @@ absl::StatusOr<std::string> HttpsJournalSource::ReadPage(ShardId shard, LogIndex
 }
 
 absl::StatusOr<std::string> HttpsJournalSource::ReadTreeHeads() { return Get("/v1/audit/tree-heads"); }
+
+// An older release does not have this operation. The copier then reads a page of every shard.
+std::map<ShardId, LogIndex> HttpsJournalSource::ReadJournalEnds() {
+  const absl::StatusOr<boost::json::object> body = ParseJsonObject(Get("/v1/audit/journal").value_or(""));
+  std::map<ShardId, LogIndex> ends;
+  if (!body.ok()) return ends;
+  for (const boost::json::value& end : JsonArray(*body, "data")) {
+    if (!end.is_object()) continue;
+    ends.emplace(ShardId{static_cast<uint32_t>(JsonInteger(end.get_object(), "shard"))},
+                 LogIndex{static_cast<uint64_t>(JsonInteger(end.get_object(), "applied"))});
+  }
+  return ends;
+}
 
 absl::StatusOr<BooksId> HttpsJournalSource::ReadBooks() {
   absl::Status failure = absl::UnavailableError("no data centre responds");

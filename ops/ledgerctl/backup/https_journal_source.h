@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,7 @@ class HttpsJournalSource : public backup::JournalSource {
   absl::StatusOr<std::string> ReadPage(ShardId shard, LogIndex from) override;
   absl::StatusOr<BooksId> ReadBooks() override;
   absl::StatusOr<std::string> ReadTreeHeads() override;
+  std::map<ShardId, LogIndex> ReadJournalEnds() override;
   void TakeAnother() override;
   std::optional<Hearsay> AskAll(ShardId shard, const backup::Mark& last) override;
   /// Continues with another client for the same endpoints.

@@ -115,6 +115,34 @@ TEST_F(CopierTest, ASecondInWhichNothingIsNewWritesNothing) {
   EXPECT_LE(store_.puts, puts + 1);  // how far it is, every ten seconds
 }
 
+TEST_F(CopierTest, ReadsAsManyPagesWith1024ShardsAsWith16) {
+  std::vector<int> reads;
+  for (const uint32_t shards : {16U, 1024U}) {
+    store_.objects.clear();
+    cluster_ = FakeCluster(shards);
+    Start();
+    ASSERT_TRUE(Run(4).ok());
+    cluster_.reads = 0;
+    for (int second = 0; second < 20; ++second) {
+      cluster_.Append(shards - 1, 1);
+      ASSERT_TRUE(Run(1).ok());
+    }
+    reads.push_back(cluster_.reads);
+    ASSERT_TRUE(Run(2).ok());
+    EXPECT_EQ(Stored(), cluster_.journals);
+  }
+  EXPECT_LE(reads[1], reads[0] * 6 / 5);
+}
+
+TEST_F(CopierTest, FindsAReplacedJournalOfTheSameLengthAmongManyIdleShards) {
+  cluster_ = FakeCluster(96);
+  cluster_.Append(50, 5);
+  ASSERT_TRUE(Run(3).ok());
+  cluster_.GoBack(50, 4);
+  cluster_.Append(50, 1, "other ");
+  EXPECT_EQ(Run(20).code(), absl::StatusCode::kAborted);
+}
+
 TEST_F(CopierTest, TheNextProcessGoesOnWhereTheLastOneEnded) {
   cluster_.Append(0, 10);
   ASSERT_TRUE(Run(2).ok());

@@ -72,8 +72,7 @@ class FakeCluster : public JournalSource {
     ++reads;
     if (!failure.ok()) return failure;
     const std::vector<std::string>& journal = journals[shard.value];
-    const uint64_t there = seen.empty() ? journal.size() : seen[shard.value];
-    const uint64_t applied = there - std::min<uint64_t>(there, late_by);
+    const uint64_t applied = Applied(shard);
     std::string page;
     ByteWriter out(&page);
     out.U8(1);
@@ -95,6 +94,12 @@ class FakeCluster : public JournalSource {
   }
   absl::StatusOr<BooksId> ReadBooks() override { return BooksId{kCluster, 0}; }
   absl::StatusOr<std::string> ReadTreeHeads() override { return std::string("heads"); }
+  std::map<ShardId, LogIndex> ReadJournalEnds() override {
+    std::map<ShardId, LogIndex> ends;
+    for (ShardId shard; failure.ok() && shard.value < journals.size(); ++shard.value)
+      ends[shard] = LogIndex{Applied(shard)};
+    return ends;
+  }
   void TakeAnother() override { ++moves; }
   std::optional<Hearsay> AskAll(ShardId shard, const Mark& last) override {
     if (!has_majority) return std::nullopt;
@@ -130,6 +135,11 @@ class FakeCluster : public JournalSource {
   int moves = 0;
 
  private:
+  uint64_t Applied(ShardId shard) const {
+    const uint64_t there = seen.empty() ? journals[shard.value].size() : seen[shard.value];
+    return there - std::min<uint64_t>(there, late_by);
+  }
+
   mutable std::map<uint32_t, std::vector<Digest>> chains_;  // by shard, as far as they were asked for
 };
 
