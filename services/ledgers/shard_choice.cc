@@ -17,13 +17,14 @@ constexpr int64_t kTransferCountsUsMax = 1'000'000;
 /// Without it, the few entries of the access journal would decide on an idle cluster.
 constexpr uint64_t kTransfersPerLedgerMin = 1000;
 
-/// All zero if a shard cannot tell, because that shard would otherwise look idle.
-Task<std::vector<ShardLoad>> CountTransfers(NodeClient& node, Deadline deadline) {
+/// In the order of `shards`. All zero if a shard cannot tell, because that shard would otherwise look idle.
+Task<std::vector<ShardLoad>> CountTransfers(NodeClient& node, std::vector<ShardId> shards,
+                                            Deadline deadline) {
   const Deadline soon{std::min(deadline.monotonic_us, node.clock().MonotonicMicros() + kTransferCountsUsMax)};
-  std::vector<ShardLoad> loads(node.service().shards());
+  std::vector<ShardLoad> loads(shards.size());
   const auto read = [&](size_t shard, auto done) {
     TreeRequest request;
-    request.shard = ShardId{static_cast<uint32_t>(shard)};
+    request.shard = shards[shard];
     node.service().ReadTree(std::move(request), soon, std::move(done));
   };
   const auto trees = co_await Gather<absl::StatusOr<TreeRead>>(node.queue(), loads.size(), read);
@@ -63,13 +64,17 @@ Task<absl::StatusOr<ShardId>> ShardChooser::Choose(std::string ledger, Deadline 
                                  kLedgersCountedMax, ReadMode::kStrong, deadline);
   if (!entries.ok()) co_return entries.status();
   has_many_ledgers_ = entries->has_more;
-  std::vector<ShardLoad> loads = co_await CountTransfers(node_, deadline);
   const ShardId hashed = HashedShardOfLedger(ledger, shards);
   if (entries->has_more) {
     // Counting all ledgers would slow down every creation. The lesser of two candidates still keeps so many ledgers level.
     const ShardId other = HashedShardOfLedger(ledger + "!", shards);
-    co_return loads[other.value].transfers < loads[hashed.value].transfers ? other : hashed;
+    const std::vector<ShardId> candidates = {hashed, other};
+    const std::vector<ShardLoad> two = co_await CountTransfers(node_, candidates, deadline);
+    co_return two[1].transfers < two[0].transfers ? other : hashed;
   }
+  std::vector<ShardId> all;
+  for (uint32_t shard = 0; shard < shards; ++shard) all.push_back(ShardId{shard});
+  std::vector<ShardLoad> loads = co_await CountTransfers(node_, std::move(all), deadline);
   if (node_.service().main_placement() == LedgerPlacement::kTogether)
     ++loads[HashedShardOfLedger(kMainLedger, shards).value].ledgers;
   for (const AccountRow& entry : entries->accounts) {
