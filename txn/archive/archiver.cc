@@ -217,17 +217,18 @@ Task<void> Archiver::SupplyLineSums(ShardId shard) {
 
 // By the age of the history, so that work which is too slow shows as well as work which fails.
 void Archiver::Measure(ShardId shard) {
-  ShardWork& own = work_[shard];
-  own.overdue_us = 0;
-  if (enabled() && WorkOf(shard, 0).has_value() && own.tail.first.has_value())
-    own.overdue_us = node_.wall_us() - own.tail.first->value -
-                     std::min(KeepLocalMicros(), node_.options().archive.delay_us_max);
+  const Tail& tail = work_[shard].tail;
+  int64_t own_us = 0;
+  if (enabled() && WorkOf(shard, 0).has_value() && tail.first.has_value())
+    own_us = node_.wall_us() - tail.first->value -
+             std::min(KeepLocalMicros(), node_.options().archive.delay_us_max);
   if (const ArchiveCatalog::Segment* next = pruner_.Next(shard); enabled() && next != nullptr)
-    own.overdue_us = std::max(own.overdue_us, node_.wall_us() - next->until.value - KeepLocalMicros());
-  int64_t overdue_us = 0;
-  for (const auto& [other, work] : work_) {
-    if (node_.Hosts(other)) overdue_us = std::max(overdue_us, work.overdue_us);
-  }
+    own_us = std::max(own_us, node_.wall_us() - next->until.value - KeepLocalMicros());
+  by_overdue_.erase({std::exchange(work_[shard].overdue_us, own_us), shard});
+  if (own_us > 0) by_overdue_.emplace(own_us, shard);
+  while (!by_overdue_.empty() && !node_.Hosts(by_overdue_.rbegin()->second))
+    by_overdue_.erase(std::prev(by_overdue_.end()));
+  const int64_t overdue_us = by_overdue_.empty() ? 0 : by_overdue_.rbegin()->first;
   node_.ports().metrics->gauge("paxledger_archive_overdue_seconds").Set(overdue_us / kMicrosPerSecond);
 }
 

@@ -78,6 +78,7 @@ class Archiver {
   SegmentWriter writer_;
   Pruner pruner_;
   std::map<ShardId, ShardWork> work_;
+  std::set<std::pair<int64_t, ShardId>> by_overdue_;  // the shards whose `overdue_us` is above 0
   std::set<ShardId> summing_;
   bool sweeping_ = false;
   bool stopped_ = false;

@@ -102,7 +102,7 @@ Task<absl::StatusOr<BalancesPage>> BalancesReader::Read(BalancesRequest request,
     if (oldest->rules_version >= rules.version) continue;
     // Whoever changes the rules has not brought them to every shard yet, or has died.
     const absl::StatusOr<std::vector<KeptRules>> spread =
-        co_await rules_.Spread(request.ledger, rules, deadline);
+        co_await rules_.Spread(request.ledger, rules, RulesKeeper::Reach::kOwnShards, deadline);
     if (!spread.ok()) co_return spread.status();
   }
   co_return absl::UnavailableError("the shards of the ledger could not be read at one moment");

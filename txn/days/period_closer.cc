@@ -165,7 +165,7 @@ Task<absl::Status> PeriodCloser::Advance(CloseRequest request) {
 
 Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules) {
   const absl::StatusOr<std::vector<KeptRules>> gates =
-      co_await rules_.Spread(period.ledger, std::move(rules), Soon());
+      co_await rules_.Spread(period.ledger, std::move(rules), RulesKeeper::Reach::kAllShards, Soon());
   if (!gates.ok()) co_return gates.status();
   for (const KeptRules& gate : *gates) {
     if (gate.rules.closed_through != period.through)

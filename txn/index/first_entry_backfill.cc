@@ -36,6 +36,7 @@ Task<void> FirstEntryBackfill::Run(ShardId shard) {
     size_t unwritten = 0;
     entry->ForEachCommand([&](const CommandView& command) {
       if (command.kind != CommandKind::kClose) ledgers.insert(command.ledger);
+      if (command.kind == CommandKind::kPrepare) machine.first_entries().NotePrepare(command);
       if (command.kind <= CommandKind::kPrepare)
         unwritten = std::max(unwritten, machine.AddMissingCaptures(command, index));
     });

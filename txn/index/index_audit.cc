@@ -71,8 +71,7 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
   std::set<std::string> ledgers;
   const RulesTable::All& all = node_.machine(shard).rules().all();
   for (auto at = all.upper_bound(request.after); at != all.end() && ledgers.size() < kLedgersPerList; ++at) {
-    if (std::ranges::binary_search(ShardsOfLedger(at->first, node_.shards()), shard))
-      ledgers.insert(at->first);
+    if (IsShardOfLedger(shard, at->first, node_.shards())) ledgers.insert(at->first);
   }
   ledgers.merge(indexer_.Ledgers(shard, request.after + '\0', kLedgersPerList));
   while (ledgers.size() > kLedgersPerList) ledgers.erase(std::prev(ledgers.end()));

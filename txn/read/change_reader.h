@@ -12,5 +12,7 @@ Task<absl::StatusOr<ChangesAnswer>> ReadChangesHere(NodeContext& node, ChangesQu
                                                     Deadline deadline);
 /// The same without a read barrier.
 ChangesAnswer AppliedChanges(ShardMachine& machine, const ChangesQuestion& question);
+/// The ledgers that got an event, over those shards of the question that are on this node.
+HostChangesAnswer AppliedChangesOfHost(NodeContext& node, const HostChangesQuestion& question);
 
 }  // namespace paxledger

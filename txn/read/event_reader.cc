@@ -7,6 +7,7 @@
 
 #include "base/async/join.h"
 #include "base/level.h"
+#include "base/mark.h"
 #include "ledger/limits.h"
 #include "replication/core/limits.h"
 #include "txn/shard/command_view.h"
@@ -20,6 +21,9 @@ namespace {
 
 constexpr size_t kReadAheadMin = 4;
 constexpr size_t kReadAheadMax = 64;
+// These two bound the memory of a feed's page, whatever the number of shards.
+constexpr size_t kShardsAskedAtOnce = 32;
+constexpr size_t kReadAheadBytesMax = 4 << 20;
 // Of one shard, where all that was read is of other ledgers, which may go on for as long as these are busy.
 constexpr size_t kSkippedReadsMax = 1000;
 // Of spans, on one shard.
@@ -34,12 +38,18 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 
 Deadline Soon(NodeContext& node) { return Deadline{node.now_us() + limits::kRequestTimeoutDefaultUs}; }
 
+/// The shard of kBookOfPeriods and kBookOfAccess.
+ShardId ShardOfRecords(uint32_t shards) { return ShardOfAccount(kBookOfPeriods, "", shards); }
+
+bool WantsRecords(const EventFilter& filter) {
+  return filter.Has(EventType::kPeriodClosed) || filter.HasApprovals();
+}
+
+/// The shard of a `together` ledger comes first.
 std::vector<ShardId> ShardsThatTell(std::string_view ledger, const EventFilter& filter, uint32_t shards) {
   std::vector<ShardId> telling = ShardsOfLedger(filter.ledgers.empty() ? ledger : "", shards);
-  const ShardId of_records = ShardOfAccount(kBookOfPeriods, "", shards);  // also of kBookOfAccess
-  if ((filter.Has(EventType::kPeriodClosed) || filter.HasApprovals()) &&
-      std::ranges::find(telling, of_records) == telling.end())
-    telling.push_back(of_records);
+  if (WantsRecords(filter) && std::ranges::find(telling, ShardOfRecords(shards)) == telling.end())
+    telling.push_back(ShardOfRecords(shards));
   return telling;
 }
 
@@ -60,12 +70,24 @@ std::vector<ShardId> ShardsWithNoticesOnly(const EventsRequest& request, uint32_
 }
 
 bool HasNoticesOnly(const OutboxQuestion& question, uint32_t shards) {
-  return std::ranges::count(ShardsThatTell(question.ledger, question.filter, shards), question.shard) == 0;
+  return question.filter.ledgers.empty() && !IsShardOfLedger(question.shard, question.ledger, shards) &&
+         !(WantsRecords(question.filter) && question.shard == ShardOfRecords(shards));
 }
 
-bool HoldsLedger(ShardId shard, const EventsRequest& request, uint32_t shards) {
-  const std::vector<ShardId> own = ShardsOfLedger(request.ledger, shards);
-  return std::ranges::find(own, shard) != own.end();
+/// A cursor does not keep the filter, so a feed follows the shard of records with any filter.
+bool IsAlwaysRead(ShardId shard, std::string_view ledger, uint32_t shards) {
+  return IsShardOfLedger(shard, ledger, shards) || shard == ShardOfRecords(shards);
+}
+
+/// Whether the ledger was local when the positions were made, or may be so if there are none.
+bool MayBeLocal(const EventsRequest& request, uint32_t shards) {
+  if (!IsTogetherName(request.ledger)) return false;
+  if (request.start != EventsRequest::Start::kPositions) return true;
+  for (ShardId shard; shard.value < shards; ++shard.value) {
+    if (request.from[shard.value] != QueuePosition{} && !IsAlwaysRead(shard, request.ledger, shards))
+      return false;
+  }
+  return true;
 }
 
 std::vector<CommittedEvent> InOrder(std::vector<OutboxPage>* parts, LogTime until) {
@@ -172,8 +194,11 @@ Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, 
 Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) {
   const Outbox& outbox = node_.machine(question.shard).outbox();
   OutboxPage page;
+  page.is_local_ledger = node_.machine(question.shard).IsLocalLedger(question.ledger);
   page.from = question.from;
-  if (question.start == EventsRequest::Start::kOldest) page.from = outbox.head();
+  const bool was_local =
+      page.from == QueuePosition{} && !IsAlwaysRead(question.shard, question.ledger, node_.shards());
+  if (question.start == EventsRequest::Start::kOldest || was_local) page.from = outbox.head();
   if (question.start == EventsRequest::Start::kNewest) page.from = outbox.tail();
   page.next = page.from = PastArchive(node_.machine(question.shard), page.from);
   // Another data centre may have been ahead of this one.
@@ -239,71 +264,119 @@ Task<absl::StatusOr<size_t>> EventReader::Tell(const OutboxEvent* event, const O
   co_return bytes;
 }
 
-Task<absl::Status> EventReader::Refill(const EventsRequest* request, Ahead* ahead, EventsPage* page) {
-  bool first = ahead->next.batch == LogIndex{0};
+Task<absl::Status> EventReader::Refill(Merging* merging, Ahead* ahead) {
+  const EventsRequest& request = merging->request;
+  EventsPage& page = merging->page;
+  const size_t even_part = 2 * request.limit / (IsTogetherName(request.ledger) ? 1 : node_.shards());
   for (size_t skipped = 0; ahead->empty() && !ahead->over; ++skipped) {
     if (skipped > 0) co_await LetOthersRun(*node_.ports().executor);
-    size_t even_part = 2 * request->limit / ShardsOfLedger(request->ledger, node_.shards()).size();
+    const bool first = !std::exchange(ahead->has_begun, true);
     OutboxQuestion question;
     question.shard = ahead->shard;
-    question.ledger = request->ledger;
-    question.filter = request->filter;
-    question.start = first ? request->start : EventsRequest::Start::kPositions;
-    bool given = first && request->start == EventsRequest::Start::kPositions;
-    question.from = given ? request->from[ahead->shard.value] : ahead->next;
+    question.ledger = request.ledger;
+    question.filter = request.filter;
+    question.start = first ? request.start : EventsRequest::Start::kPositions;
+    bool given = first && request.start == EventsRequest::Start::kPositions;
+    question.from = given ? request.from[ahead->shard.value] : ahead->next;
     question.limit = static_cast<uint32_t>(skipped > 0 ? kReadAheadMax
                                                        : std::clamp(even_part, kReadAheadMin, kReadAheadMax));
     absl::StatusOr<OutboxPage> read =
         co_await AskShard(node_, ahead->shard, std::move(question), Soon(node_));
     if (!read.ok()) co_return read.status();
     if (first) {
-      page->from[ahead->shard.value] = read->from;
-      page->next[ahead->shard.value] = read->from;
+      page.from[ahead->shard.value] = read->from;
+      page.next[ahead->shard.value] = read->from;
+      merging->is_local_ledger = merging->is_local_ledger || read->is_local_ledger;
     }
-    first = false;
     ahead->events = std::move(read->events);
     ahead->taken = 0;
+    merging->bytes -= std::exchange(ahead->bytes, 0);
+    for (const CommittedEvent& event : ahead->events) ahead->bytes += RoughBytes(event.transaction);
+    merging->bytes += ahead->bytes;
     ahead->next = read->next;
     ahead->cut = read->has_more && ahead->empty() && skipped == kSkippedReadsMax;
     ahead->over = !read->has_more || ahead->cut;
     // What was of other ledgers is behind us.
-    if (ahead->empty()) page->next[ahead->shard.value] = ahead->next;
+    if (ahead->empty()) page.next[ahead->shard.value] = ahead->next;
   }
   co_return absl::OkStatus();
 }
 
+void EventReader::Merging::Enqueue(size_t index, size_t bytes_max) {
+  Ahead& ahead = shards[index];
+  if (ahead.empty()) return;
+  heads.emplace(ahead.events[ahead.taken].committed_at, index);
+  if (bytes <= bytes_max) return;
+  Mark("feed.read_ahead_dropped");
+  bytes -= ahead.bytes;
+  ahead = {.shard = ahead.shard, .next = ahead.events[ahead.taken].at, .has_begun = true};
+}
+
+Task<absl::Status> EventReader::BeginInTurn(Merging* merging) {
+  while (merging->begun < merging->shards.size()) {
+    const size_t index = merging->begun++;
+    const absl::Status read = co_await Refill(merging, &merging->shards[index]);
+    if (!read.ok()) {
+      merging->begun = merging->shards.size();
+      co_return read;
+    }
+    merging->Enqueue(index, kReadAheadBytesMax);
+  }
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> EventReader::BeginInParallel(Merging* merging) {
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (size_t i = 0; i < kShardsAskedAtOnce && merging->begun < merging->shards.size(); ++i)
+    all.Spawn(BeginInTurn(merging));
+  const absl::Status failure = co_await all.Done();
+  co_return failure;
+}
+
+Task<absl::Status> EventReader::Begin(Merging* merging) {
+  const std::string& ledger = merging->request.ledger;
+  const bool is_parallel = IsActive(Feature::kTenants, node_.level());
+  const bool may_be_local = is_parallel && MayBeLocal(merging->request, node_.shards());
+  if (may_be_local) {
+    for (const ShardId shard : std::set{ShardOfRules(ledger, node_.shards()), ShardOfRecords(node_.shards())})
+      merging->shards.push_back({shard});
+    const absl::Status read = co_await BeginInParallel(merging);
+    if (!read.ok() || merging->is_local_ledger) co_return read;
+  }
+  for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
+    if (!may_be_local || !IsAlwaysRead(shard, ledger, node_.shards())) merging->shards.push_back({shard});
+  }
+  Task<absl::Status> reading = is_parallel ? BeginInParallel(merging) : BeginInTurn(merging);
+  const absl::Status failure = co_await std::move(reading);
+  co_return failure;
+}
+
 Task<absl::StatusOr<EventsPage>> EventReader::Merge(EventsRequest request) {
-  EventsPage page;
+  Merging merging{request};
+  EventsPage& page = merging.page;
   page.from.resize(node_.shards());
   page.next.resize(node_.shards());
-  std::vector<Ahead> shards(node_.shards());
-  for (uint32_t shard = 0; shard < node_.shards(); ++shard) shards[shard].shard = ShardId{shard};
-  size_t bytes = 0;
-  while (true) {
-    Ahead* earliest = nullptr;
-    for (Ahead& ahead : shards) {
-      if (ahead.empty() && !ahead.over) {
-        absl::Status refilled = co_await Refill(&request, &ahead, &page);
-        if (!refilled.ok()) co_return refilled;
-      }
-      if (ahead.empty()) continue;
-      bool first = earliest == nullptr ||
-                   ahead.events[ahead.taken].committed_at < earliest->events[earliest->taken].committed_at;
-      if (first) earliest = &ahead;
-    }
-    if (earliest == nullptr) break;
+  absl::Status read = co_await Begin(&merging);
+  for (size_t bytes = 0; read.ok() && !merging.heads.empty();) {
     page.has_more = page.events.size() == request.limit || bytes >= limits::kEventsPageBytesMax;
     if (page.has_more) break;
-    CommittedEvent& event = earliest->events[earliest->taken++];
-    event.shard = earliest->shard;
-    page.next[earliest->shard.value] = Behind(event.at);
+    const size_t index = merging.heads.extract(merging.heads.begin()).value().second;
+    Ahead& earliest = merging.shards[index];
+    if (earliest.empty()) read = co_await Refill(&merging, &earliest);  // its events were dropped
+    if (earliest.empty()) continue;
+    CommittedEvent& event = earliest.events[earliest.taken++];
+    event.shard = earliest.shard;
+    page.next[earliest.shard.value] = Behind(event.at);
     bytes += RoughBytes(event.transaction);
     page.events.push_back(std::move(event));
+    if (earliest.empty()) read = co_await Refill(&merging, &earliest);
+    // A higher bound, or a shard that was just read again would be dropped after each event.
+    merging.Enqueue(index, 2 * kReadAheadBytesMax);
   }
-  page.has_more =
-      page.has_more || std::any_of(shards.begin(), shards.end(), [](const Ahead& a) { return a.cut; });
+  if (!read.ok()) co_return read;
+  page.has_more = page.has_more || std::ranges::any_of(merging.shards, &Ahead::cut);
   co_await Complete(&page.events);
-  co_return page;
+  co_return std::move(page);
 }
 
 Task<void> EventReader::Complete(std::vector<CommittedEvent>* events) {
@@ -348,8 +421,6 @@ EventsPage EventReader::Owe(LogTime after) {
 Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, EventSpan span) {
   const std::vector<ShardId> telling = ShardsThatTell(request.ledger, request.filter, node_.shards());
   const std::vector<ShardId> others = ShardsWithNoticesOnly(request, node_.shards());
-  std::vector<ShardId> shards = telling;
-  shards.insert(shards.end(), others.begin(), others.end());
   EventsPage page;
   page.next = std::move(request.from);
   page.next.resize(node_.shards());
@@ -366,14 +437,15 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
                           OutboxQuestion::Step::kLook,
                           span.after,
                           std::min(span.until, LogTime{kLogTimeMaxUs})};  // other nodes take no later time
-  std::vector<OutboxPage> parts(shards.size());
-  JoinAll looks(node_.tasks(), *node_.ports().executor);
-  for (size_t i = 0; i < shards.size(); ++i) {
-    question.shard = shards[i];
-    question.from = page.next[shards[i].value];
-    looks.Spawn(AskShard(node_, shards[i], question, Soon(node_), &parts[i]));
+  const bool may_be_local = !others.empty() && IsActive(Feature::kTenants, node_.level());
+  std::vector<ShardId> shards = telling;
+  if (!may_be_local) shards.insert(shards.end(), others.begin(), others.end());
+  std::vector<OutboxPage> parts;
+  absl::Status failure = co_await LookAt(shards, question, &page, &parts);
+  if (failure.ok() && may_be_local && !parts.front().is_local_ledger) {
+    shards.insert(shards.end(), others.begin(), others.end());
+    failure = co_await LookAt(others, question, &page, &parts);
   }
-  absl::Status failure = co_await looks.Done();
   if (!failure.ok()) co_return failure;
   LogTime latest = std::min(span.at_least, LogTime{node_.wall_us()});
   for (size_t i = 0; i < shards.size(); ++i) {
@@ -399,7 +471,8 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
   if (!failure.ok()) co_return failure;
   // Only now: each hold that was committed within the span is finished at its home, so its debit account's shard has voted on it.
   question.until = std::ranges::min_element(parts, {}, &OutboxPage::until)->until;
-  if (!others.empty()) failure = co_await TakeFrom(others, &request, question, &page, &parts);
+  if (!others.empty() && !(may_be_local && parts.front().is_local_ledger))
+    failure = co_await TakeFrom(others, &request, question, &page, &parts);
   if (!failure.ok()) co_return failure;
   page.until = std::max(span.after, std::ranges::min_element(parts, {}, &OutboxPage::until)->until);
   page.has_more = page.has_more && page.until > span.after;
@@ -408,12 +481,26 @@ Task<absl::StatusOr<EventsPage>> EventReader::ReadSpan(EventsRequest request, Ev
   co_return page;
 }
 
+Task<absl::Status> EventReader::LookAt(std::vector<ShardId> shards, OutboxQuestion question,
+                                       const EventsPage* page, std::vector<OutboxPage>* parts) {
+  size_t next = parts->size();
+  parts->resize(next + shards.size());
+  JoinAll looks(node_.tasks(), *node_.ports().executor);
+  for (const ShardId shard : shards) {
+    question.shard = shard;
+    question.from = page->next[shard.value];
+    looks.Spawn(AskShard(node_, shard, question, Soon(node_), &(*parts)[next++]));
+  }
+  const absl::Status failure = co_await looks.Done();
+  co_return failure;
+}
+
 // Rule 19: a time that is ahead raises the ledger's shards only if it is the time of an event on one of them, or they are ahead already.
 bool EventReader::MovesSpanEnd(ShardId shard, const EventsRequest& request, const EventSpan& span,
                                const OutboxPage& look) {
   if (!node_.IsAhead(look.until) || !request.filter.ledgers.empty()) return true;
   return look.passed < kLookedAtMax &&
-         (node_.IsAhead(span.after) || HoldsLedger(shard, request, node_.shards()));
+         (node_.IsAhead(span.after) || IsShardOfLedger(shard, request.ledger, node_.shards()));
 }
 
 // A period that is closed later has a gate after `until`, and raises the shard of periods to that gate before its entry is written.
@@ -441,7 +528,7 @@ Task<absl::Status> EventReader::TakeFrom(std::vector<ShardId> shards, const Even
     question.from = page->next[shard.value];
     if (node_.IsAhead(question.until)) {
       const bool skips = HasNoticesOnly(question, node_.shards()) ||
-                         (*skips_periods && !HoldsLedger(shard, *request, node_.shards()));
+                         (*skips_periods && !IsShardOfLedger(shard, request->ledger, node_.shards()));
       question.if_ahead = skips ? OutboxQuestion::IfAhead::kSkip : OutboxQuestion::IfAhead::kRaise;
     }
     takes.Spawn(TakeAll(question, &(*parts)[next++]));
@@ -456,6 +543,7 @@ Task<absl::Status> EventReader::TakeAll(OutboxQuestion question, OutboxPage* tak
     absl::StatusOr<OutboxPage> page = co_await AskShard(node_, question.shard, question, Soon(node_));
     if (!page.ok()) co_return page.status();
     more = page->has_more;
+    taken->is_local_ledger = page->is_local_ledger;
     question.from = page->next;
     question.until = std::min(question.until, page->until);
     for (CommittedEvent& event : page->events) {
@@ -480,6 +568,7 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
   const Outbox& outbox = machine.outbox();
   OutboxPage page;
   if (HasNoticesOnly(question, node_.shards()) && !machine.MayHaveNoticesOf(question.ledger)) return page;
+  page.is_local_ledger = machine.IsLocalLedger(question.ledger);
   page.from = question.from;
   if (page.from < outbox.head()) {
     const absl::StatusOr<Outbox::Place> place = outbox.Seek(question.after);
@@ -570,6 +659,8 @@ Task<absl::StatusOr<OutboxPage>> EventReader::TakeHere(OutboxQuestion question, 
   OutboxPage page;
   page.from = page.next = question.from;
   page.until = std::min(*closed, question.until);
+  // A Prepare that this shard applies later commits after `page.until`, and its notices are later still.
+  page.is_local_ledger = node_.machine(question.shard).IsLocalLedger(question.ledger);
   const Outbox& outbox = node_.machine(question.shard).outbox();
   page.next = outbox.Skip(OnlyLedger(question), page.from);
   if (page.until <= question.after || page.next >= outbox.tail()) co_return page;

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <memory>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -16,7 +18,8 @@
 
 namespace paxledger {
 
-/// The feed of committed transactions over the outboxes of all shards, hosted here or not.
+/// The feed of committed transactions over the outboxes of all shards, hosted here or not. A local ledger (ShardMachine::IsLocalLedger)
+/// needs only its own shard and the shard of periods and approvals. Its position on the others is `QueuePosition{}`.
 /// Threads: the node's strand, which it gives up between a few events.
 class EventReader {
  public:
@@ -34,17 +37,38 @@ class EventReader {
   /// What was read of one shard's outbox and not yet taken.
   struct Ahead {
     ShardId shard;
-    QueuePosition next;  // behind `events`
-    std::vector<CommittedEvent> events;
+    QueuePosition next{};  // behind `events`
+    std::vector<CommittedEvent> events{};
     size_t taken = 0;
+    size_t bytes = 0;
+    bool has_begun = false;
     bool over = false;  // there was no more...
     bool cut = false;   // ...or too much of other ledgers, which is behind `next` now
     bool empty() const { return taken == events.size(); }
   };
+  /// One page of a feed while it is being merged.
+  struct Merging {
+    const EventsRequest& request;
+    EventsPage page{};
+    std::vector<Ahead> shards{};
+    size_t begun = 0;              // of `shards`
+    size_t bytes = 0;              // read ahead by all of them
+    bool is_local_ledger = false;  // see OutboxPage
+    /// The time of each shard's next event, and the shard's index in `shards`.
+    std::set<std::pair<LogTime, size_t>> heads{};
+
+    /// Adds the next event of that shard to `heads`. Above `bytes_max`, it drops the shard's events, which are read again in their turn.
+    void Enqueue(size_t index, size_t bytes_max);
+  };
 
   Task<absl::StatusOr<EventsPage>> Merge(EventsRequest request);
-  /// Reads on where everything was taken; says in `page` where the first reading began.
-  Task<absl::Status> Refill(const EventsRequest* request, Ahead* ahead, EventsPage* page);
+  /// Reads the first events of every shard that can have any.
+  Task<absl::Status> Begin(Merging* merging);
+  /// Reads from those of `merging->shards` that have not begun, several at a time.
+  Task<absl::Status> BeginInParallel(Merging* merging);
+  Task<absl::Status> BeginInTurn(Merging* merging);
+  /// Reads on where everything was taken; says in the page where the first reading began.
+  Task<absl::Status> Refill(Merging* merging, Ahead* ahead);
   /// Adds what the bodies do not say.
   Task<void> Complete(std::vector<CommittedEvent>* events);
 
@@ -55,6 +79,9 @@ class EventReader {
 
   // A span is read in two steps: all shards say how far it should go, then each gives what it has up to there.
   Task<absl::StatusOr<EventsPage>> ReadSpan(EventsRequest request, EventSpan span);
+  /// The first step, for `shards`. Adds their pages to `parts`.
+  Task<absl::Status> LookAt(std::vector<ShardId> shards, OutboxQuestion question, const EventsPage* page,
+                            std::vector<OutboxPage>* parts);
   /// Whether the span should go as far as `look` of this shard says.
   bool MovesSpanEnd(ShardId shard, const EventsRequest& request, const EventSpan& span,
                     const OutboxPage& look);

@@ -1,8 +1,11 @@
 #include "txn/read/feed_watch.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "base/level.h"
+#include "base/mark.h"
 #include "txn/read/change_reader.h"
 #include "txn/shard/placement.h"
 
@@ -39,20 +42,38 @@ void FeedWatch::Wake(const std::vector<std::string>& ledgers) {
   }
 }
 
+void FeedWatch::LookAt(ShardId shard) {
+  Mark("feed.shard_looked_at");
+  if (!node_.Hosts(shard)) {
+    has_remote_shards_ = true;
+    if (node_.now_us() >= poll_at_us_) node_.tasks().Spawn(PollRemote());
+  } else if (next_[shard.value] <= node_.machine(shard).applied()) {
+    const ChangesAnswer changes = AppliedChanges(node_.machine(shard), {shard, "", next_[shard.value]});
+    next_[shard.value] = changes.next;
+    changes.is_complete ? Wake(changes.ledgers) : WakeAll();
+  }
+}
+
+// A shard also changes without applying an entry: it can move, or get a snapshot.
+bool FeedWatch::IsScanDue() {
+  return node_.now_us() >= scan_at_us_ || (has_remote_shards_ && node_.now_us() >= poll_at_us_) ||
+         !IsActive(Feature::kTenants, node_.level());
+}
+
 Task<void> FeedWatch::Run() {
   Wakeup applied(node_.wakes());
-  const VoteBoard::EntryWatch watch(node_.board(), applied);
+  std::set<ShardId> changed;
+  const VoteBoard::EntryWatch watch(node_.board(), applied, &changed);
   next_.resize(node_.shards());
   while (!waiters_.empty()) {
-    for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
-      if (!node_.Hosts(shard)) {
-        if (node_.now_us() >= poll_at_us_) node_.tasks().Spawn(PollRemote());
-      } else if (next_[shard.value] <= node_.machine(shard).applied()) {
-        const ChangesAnswer changes = AppliedChanges(node_.machine(shard), {shard, "", next_[shard.value]});
-        next_[shard.value] = changes.next;
-        changes.is_complete ? Wake(changes.ledgers) : WakeAll();
-      }
+    if (IsScanDue()) {
+      scan_at_us_ = node_.now_us() + kPollEveryUs;
+      has_remote_shards_ = false;
+      for (ShardId shard; shard.value < node_.shards(); ++shard.value) LookAt(shard);
+    } else {
+      for (const ShardId shard : changed) LookAt(shard);
     }
+    changed.clear();
     const bool woken = co_await applied.Wait(node_.now_us() + kPollEveryUs);
     (void)woken;
   }

@@ -9,7 +9,8 @@
 
 namespace paxledger {
 
-/// Wakes the feeds that wait for a ledger when that ledger gets an event, on any shard. Its cost does not depend on how many wait.
+/// Wakes the feeds that wait for a ledger when that ledger gets an event, on any shard. Its cost does not depend on how many wait,
+/// and its cost for each entry does not depend on the number of shards.
 /// Threads: the event loop.
 class FeedWatch {
   using Waiters = std::multimap<std::string, Wakeup*>;  // by the clients' name of the ledger
@@ -40,6 +41,8 @@ class FeedWatch {
 
  private:
   Task<void> Run();
+  bool IsScanDue();
+  void LookAt(ShardId shard);
   Task<void> PollRemote();
   void Wake(const std::vector<std::string>& ledgers);
   void WakeAll();
@@ -48,6 +51,8 @@ class FeedWatch {
   Waiters waiters_;
   std::vector<LogIndex> next_;  // by shard
   bool running_ = false;
+  bool has_remote_shards_ = false;
+  int64_t scan_at_us_ = 0;
   int64_t poll_at_us_ = 0;
   bool has_ended_ = false;
 };

@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
-#include "base/async/join.h"
 #include "base/text/fields.h"
 #include "ledger/order_terms.h"
+#include "txn/context/ledger_lookup.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -109,22 +109,19 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnShards(Transfe
   question.range.value = request.reference.empty() ? request.code : request.reference;
   question.range.after = request.after;
   question.range.limit = request.limit + 1;
-  std::vector<LookupAnswer> answers(node_.shards());
-  JoinAll all(node_.tasks(), *node_.ports().executor);
-  uint32_t end = node_.shards();
+  Found found;
   if (OnlyOpenHolds(request) && !request.account.empty() && IsActive(Feature::kTenants, node_.level())) {
     question.range.kind = LookupKind::kOpenHoldsOfAccount;
     question.range.value = request.account;
     question.shard = ShardOfAccount(request.ledger, request.account, node_.shards());
-    end = question.shard.value + 1;
+    absl::StatusOr<LookupAnswer> holds = co_await AskShard(node_, question.shard, question, deadline);
+    if (!holds.ok()) co_return holds.status();
+    found.places = std::move(holds->places);
+  } else {
+    absl::StatusOr<std::vector<LineKey>> places = co_await LookUpInLedger(node_, question.range, deadline);
+    if (!places.ok()) co_return places.status();
+    found.places = *std::move(places);
   }
-  for (ShardId& shard = question.shard; shard.value < end; ++shard.value)
-    all.Spawn(AskShard(node_, shard, question, deadline, &answers[shard.value]));
-  absl::Status failure = co_await all.Done();
-  if (!failure.ok()) co_return failure;
-  Found found;
-  for (LookupAnswer& answer : answers)
-    std::move(answer.places.begin(), answer.places.end(), std::back_inserter(found.places));
   found.KeepFirst(request.limit);
   co_return found;
 }
@@ -139,7 +136,8 @@ Task<absl::StatusOr<LookupAnswer>> TransferLister::FindHere(LookupQuestion quest
       co_await settler_.FinishDecided(shard, node_.machine(shard).DoubtsOf(question.range), deadline);
   if (!finished.ok()) co_return finished;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
-  co_return LookupAnswer{node_.machine(shard).FindTransfers(question.range)};
+  const ShardMachine& machine = node_.machine(shard);
+  co_return LookupAnswer{machine.FindTransfers(question.range), machine.IsLocalLedger(question.range.ledger)};
 }
 
 Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnAccount(TransferListRequest request,

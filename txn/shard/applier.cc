@@ -102,6 +102,7 @@ void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
   at_ = at;
   if (command.kind != CommandKind::kClose)
     state_.first_entries.Note(command.ledger, {state_.applied, state_.clock});
+  if (command.kind == CommandKind::kPrepare) state_.first_entries.NotePrepare(command);
   switch (command.kind) {
     case CommandKind::kExecute:
     case CommandKind::kPrepare:

@@ -144,6 +144,13 @@ std::string PlacedTransactionId(std::string_view stem, ShardId home) {
   return WithShard(stem, kHomeMark, home);
 }
 
+bool IsTogetherName(std::string_view ledger) { return NamedShard(ledger, kTogetherMark).has_value(); }
+
+bool IsShardOfLedger(ShardId shard, std::string_view ledger, uint32_t shards) {
+  const std::optional<uint32_t> own = NamedShard(ledger, kTogetherMark);
+  return !own.has_value() || *own % shards == shard.value;
+}
+
 std::vector<ShardId> ShardsOfLedger(std::string_view ledger, uint32_t shards) {
   if (std::optional<uint32_t> shard = NamedShard(ledger, kTogetherMark)) return {ShardId{*shard % shards}};
   std::vector<ShardId> all;

@@ -49,6 +49,10 @@ inline ShardId ShardOfRules(std::string_view ledger, uint32_t shards) {
 /// `stem` with the suffix that makes `home` the shard of the id, whatever the number of shards is.
 std::string PlacedTransactionId(std::string_view stem, ShardId home);
 
+/// Whether the name is that of a ledger that stays on one shard.
+bool IsTogetherName(std::string_view ledger);
+/// Whether `shard` is one of `ShardsOfLedger`.
+bool IsShardOfLedger(ShardId shard, std::string_view ledger, uint32_t shards);
 /// Those that can have accounts of the ledger, ascending.
 std::vector<ShardId> ShardsOfLedger(std::string_view ledger, uint32_t shards);
 

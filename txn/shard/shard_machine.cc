@@ -250,6 +250,11 @@ void ShardMachine::IngestDerivedRows(EngineBatch batch, absl::AnyInvocable<void(
 
 FirstEntries& ShardMachine::first_entries() { return state_->shard.first_entries; }
 
+bool ShardMachine::IsLocalLedger(std::string_view ledger) const {
+  return IsTogetherName(ledger) && IsShardOfLedger(options_.shard, ledger, options_.shards) &&
+         (applied() == LogIndex{} || !state_->shard.first_entries.MayHavePrepareOf(ledger));
+}
+
 absl::Status ShardMachine::Reload(RowsCheck* seen) {
   generation_ += 1 + generation_ % 2;
   state_ = std::make_unique<State>(options_, state_->engine, state_->observer);

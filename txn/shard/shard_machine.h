@@ -248,6 +248,9 @@ class ShardMachine : public StateMachine {
   JournalPosition PositionBefore(std::string_view ledger) {
     return first_entries().Before(ledger, {applied(), clock()});
   }
+  /// True only if this is the shard of a `together` ledger that no transaction across shards has named so far. This shard votes on every
+  /// transaction of the ledger, so no other shard has a committed transfer, hold or scheduled transfer of it.
+  bool IsLocalLedger(std::string_view ledger) const;
   /// Writes a large batch of the shard's rows that belong to no checkpoint. It takes effect after all earlier writes, and before a `Release`
   /// ends. One at a time.
   void IngestDerivedRows(EngineBatch batch, absl::AnyInvocable<void()> done);

@@ -1,9 +1,11 @@
 #include "txn/write/rules_keeper.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/level.h"
 #include "base/status/cause.h"
 #include "replication/core/envelope.h"
 #include "txn/shard/command_view.h"
@@ -11,6 +13,15 @@
 #include "txn/shard/placement.h"
 
 namespace paxledger {
+namespace {
+
+/// Whether a shard without accounts of the ledger would vote differently with these rules than with none. The period lock does not count,
+/// because PeriodCloser brings it to every shard.
+bool AffectsOtherShards(const LedgerRules& rules) {
+  return rules.search.refused || rules.calendar.day_us != Calendar().day_us;
+}
+
+}  // namespace
 
 Task<absl::StatusOr<LedgerRules>> RulesKeeper::Read(std::string ledger, Deadline deadline) {
   const ShardId shard = ShardOfRules(ledger, node_.shards());
@@ -34,6 +45,8 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Dead
   if (!request.calendar.has_value() && !request.search.has_value() && !request.chart.has_value())
     co_return rules;
   bool may_be_applied = false;
+  bool has_proposed = false;
+  bool affects_others = false;
   while (rules.ok() && !(request.only_first && rules->version != 0)) {
     LedgerRules next = *rules;
     if (request.search.has_value()) next.search = *request.search;
@@ -54,23 +67,30 @@ Task<absl::StatusOr<LedgerRules>> RulesKeeper::Change(RulesRequest request, Dead
     if (request.made_of.value_or(rules->version) != rules->version)
       co_return absl::AbortedError("another request changed the ledger's settings at the same time");
     const uint64_t proposed = ++next.version;
+    has_proposed = true;
+    affects_others = affects_others || AffectsOtherShards(*rules);
     rules = co_await Propose(request.ledger, std::move(next), deadline);
     may_be_applied = may_be_applied || (rules.ok() && rules->version > proposed);
   }
   if (!rules.ok() || rules->version == 0) co_return rules;
-  const absl::StatusOr<std::vector<KeptRules>> spread = co_await Spread(request.ledger, *rules, deadline);
+  // A request that changes nothing may be the retry of one that switched `search.refused` off and reached only some shards.
+  affects_others =
+      affects_others || AffectsOtherShards(*rules) || (request.search.has_value() && !has_proposed);
+  const absl::StatusOr<std::vector<KeptRules>> spread = co_await Spread(
+      request.ledger, *rules, affects_others ? Reach::kAllShards : Reach::kOwnShards, deadline);
   if (!spread.ok()) co_return spread.status();
   co_return rules;
 }
 
 Task<absl::StatusOr<std::vector<KeptRules>>> RulesKeeper::Spread(std::string ledger, LedgerRules rules,
-                                                                 Deadline deadline) {
-  const std::vector<ShardId> own = ShardsOfLedger(ledger, node_.shards());
+                                                                 Reach reach, Deadline deadline) {
+  if (!IsActive(Feature::kTenants, node_.level())) reach = Reach::kAllShards;
   std::vector<KeptRules> kept(node_.shards());
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
-    RulesQuestion question{shard, ledger,
-                           std::ranges::binary_search(own, shard) ? rules : ForOtherShards(rules)};
+    const bool is_own = IsShardOfLedger(shard, ledger, node_.shards());
+    if (!is_own && reach == Reach::kOwnShards) continue;
+    RulesQuestion question{shard, ledger, is_own ? rules : ForOtherShards(rules)};
     all.Spawn(AskShard(node_, shard, std::move(question), deadline, &kept[shard.value]));
   }
   absl::Status failure = co_await all.Done();
@@ -80,7 +100,7 @@ Task<absl::StatusOr<std::vector<KeptRules>>> RulesKeeper::Spread(std::string led
 
 Task<absl::Status> RulesKeeper::Mend(std::string ledger, LedgerRules rules, Deadline deadline) {
   const absl::StatusOr<std::vector<KeptRules>> spread =
-      co_await Spread(std::move(ledger), std::move(rules), deadline);
+      co_await Spread(std::move(ledger), std::move(rules), Reach::kOwnShards, deadline);
   co_return spread.ok() ? absl::UnavailableError("the ledger's settings are being changed") : spread.status();
 }
 
@@ -108,7 +128,14 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
   }
   const SetRulesCommand command{question.ledger, question.set.value_or(LedgerRules{})};
   Wakeup wakeup(node_.wakes());
-  const VoteBoard::EntryWatch watch(node_.board(), wakeup);
+  // A period lock waits on every shard at once, so each wait must wake only for its own shard. Older simulations keep their schedule.
+  std::optional<VoteBoard::ClockWatch> own_entries;
+  std::optional<VoteBoard::EntryWatch> all_entries;
+  if (IsActive(Feature::kTenants, node_.level())) {
+    own_entries.emplace(node_.board(), shard, LogTime{}, wakeup);
+  } else {
+    all_entries.emplace(node_.board(), wakeup);
+  }
   int64_t again_us = 0;
   for (uint32_t round = 0;;) {
     if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");

@@ -93,7 +93,7 @@ void IndexSet::Update(ShardMachine& machine, uint32_t level) {
 }
 
 void IndexSet::UpdateLedger(ShardMachine& machine, const std::string& ledger) {
-  if (!std::ranges::binary_search(ShardsOfLedger(ledger, shards_), shard_)) return;
+  if (!IsShardOfLedger(shard_, ledger, shards_)) return;
   const auto rules = std::make_shared<const LedgerRules>(machine.rules().Of(ledger).rules);
   for (const IndexKind kind : {IndexKind::kDays, IndexKind::kWords, IndexKind::kClasses})
     UpdateIndex(machine, {{kind, ledger}, rules, EditionOf(kind, *rules, level_)});

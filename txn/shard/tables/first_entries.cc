@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/bytes.h"
+#include "txn/shard/command_view.h"
+#include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
@@ -30,6 +32,25 @@ JournalPosition FirstEntries::Before(std::string_view ledger, JournalPosition ap
   return {};
 }
 
+void FirstEntries::NotePrepare(const CommandView& prepare) {
+  if (!is_started_) return;
+  AddPrepare(prepare.ledger);
+  for (const TransferView& transfer : prepare.body.transfers) {
+    if (!transfer.debit_ledger.empty()) AddPrepare(transfer.debit_ledger);
+    if (!transfer.credit_ledger.empty()) AddPrepare(transfer.credit_ledger);
+  }
+}
+
+void FirstEntries::AddPrepare(std::string_view ledger) {
+  if (!IsTogetherName(ledger) || with_prepare_.contains(ledger)) return;
+  with_prepare_.emplace(ledger);
+  unwritten_prepares_.emplace_back(ledger);
+}
+
+bool FirstEntries::MayHavePrepareOf(std::string_view ledger) const {
+  return !is_started_ || unknown_until_ != LogIndex{} || with_prepare_.contains(ledger);
+}
+
 void FirstEntries::NoteOlder(const std::set<std::string_view>& ledgers) {
   // The time of an entry depends on all before it, so these ledgers start at the first one.
   for (const std::string_view ledger : ledgers) Add(ledger, {});
@@ -45,12 +66,19 @@ void FirstEntries::AppendRows(EngineBatch* batch) {
     batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kFirstEntry, ledger),
                                 std::move(value)});
   }
+  for (const std::string& ledger : std::exchange(unwritten_prepares_, {}))
+    batch->Add(
+        EngineBatch::Put{Table::kState, StateRowKey(shard_, StateRow::kFirstEntry, ledger + '\0'), ""});
 }
 
 absl::Status FirstEntries::Recover(Engine& engine) {
   const std::string prefix = StateRowKey(shard_, StateRow::kFirstEntry, "");
   const std::unique_ptr<EngineCursor> row = engine.Scan(Table::kState, prefix, PrefixEnd(prefix));
   for (; row->valid(); row->Next()) {
+    if (const std::string_view name = row->key().substr(prefix.size()); name.ends_with('\0')) {
+      with_prepare_.emplace(name.substr(0, name.size() - 1));
+      continue;
+    }
     ByteReader in(row->value());
     const JournalPosition position{LogIndex{in.Varint()}, LogTime{in.I64()}};
     if (!in.AtEnd()) return absl::DataLossError("the row of a ledger's first entry is damaged");
