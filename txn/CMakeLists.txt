@@ -43,7 +43,7 @@ add_custom_command(
   VERBATIM)
 
 # node_messages.cc is alone in its group: a unity file would move the include of the generated codecs out of their struct.
-paxledger_library(txn_messages COLD context/node_messages.cc GROUP COLD context/node_values.cc)
+paxledger_library(txn_messages COLD context/node_messages.cc GROUP context/node_values.cc context/watch_lists.cc)
 target_sources(txn_messages PRIVATE ${node_calls})
 target_include_directories(txn_messages PUBLIC ${PROJECT_BINARY_DIR}/gen)
 target_link_libraries(txn_messages PUBLIC txn_core base_service PRIVATE txn_proto)
@@ -56,7 +56,7 @@ paxledger_library(txn_shell
   GROUP
     compare/digest_survey.cc compare/digest_watch.cc compare/divergence_finder.cc context/neighbours.cc context/node_context.cc
     context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc
-    index/first_entry_backfill.cc index/lookup_backfill.cc index/search/search_merge.cc index/searcher.cc ledger_names.cc node.cc
+    index/first_entry_backfill.cc index/lookup_backfill.cc index/search/search_merge.cc index/searcher.cc ledger_names.cc list_watches.cc node.cc
   GROUP
     index/day_index.cc index/day_rows.cc index/day_run.cc index/day_tail.cc index/search/hit_order.cc index/index_head.cc index/row_overlay.cc
     index/search/text_words.cc index/search/word_index.cc index/search/word_rows.cc index/search/word_writer.cc index/search/words.cc
@@ -71,7 +71,7 @@ paxledger_library(txn_shell
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
     orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP
-    orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
+    context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
     index/index_audit.cc index/index_probes.cc index/posted_lines.cc

@@ -29,7 +29,8 @@ ShardHost::ShardHost(NodeParts parts)
       parts_(parts),
       questions_(node_.counter("paxledger_host_questions_total")),
       refused_(node_.counter("paxledger_host_refused_total")),
-      watches_(node_.ports().metrics->gauge("paxledger_host_watches")) {}
+      watches_(node_.ports().metrics->gauge("paxledger_host_watches")),
+      lists_(node_, watches_, refused_) {}
 
 // --- watches --------------------------------------------------------------------------------------------------------
 
@@ -45,21 +46,24 @@ void ShardHost::OnWatch(ReplicaId from, WatchTry watch) {
     return Refuse(from, watch.watch);
   ++watches_of_[from];
   names_.emplace(name, watch.of.digest);
-  watches_.Set(static_cast<int64_t>(names_.size()));
+  watches_.Add(1);
   TimerId timer = node_.timers().Set(node_.now_us() + limits::kVoteWatchUs, [this, name] { Forget(name); });
   watchers_[watch.of.digest].push_back({from, watch.watch, watch.shard, timer});
   std::optional<Vote> vote = node_.machine(watch.shard).FindVote(watch.of);
   node_.mail().Send(from, ToldVote{watch.watch, ToldVote::Why::kAsked, std::move(vote)});
 }
 
-void ShardHost::OnEndWatch(ReplicaId from, EndWatch end) { Forget({from, end.watch}); }
+void ShardHost::OnEndWatch(ReplicaId from, EndWatch end) {
+  Forget({from, end.watch});
+  lists_.End(from, end.watch);
+}
 
 void ShardHost::Forget(WatchName name) {
   auto named = names_.find(name);
   if (named == names_.end()) return;
   auto of = watchers_.find(named->second);
   names_.erase(named);
-  watches_.Set(static_cast<int64_t>(names_.size()));
+  watches_.Add(-1);
   --watches_of_[name.first];
   std::erase_if(of->second, [&](const Watcher& watcher) {
     if (watcher.gateway != name.first || watcher.watch != name.second) return false;
@@ -70,6 +74,7 @@ void ShardHost::Forget(WatchName name) {
 }
 
 void ShardHost::OnVote(ShardId shard, const Vote& vote) {
+  lists_.OnVote(shard, vote);
   if (watchers_.empty()) return;
   auto it = watchers_.find(vote.of.digest);
   if (it == watchers_.end()) return;
@@ -80,6 +85,7 @@ void ShardHost::OnVote(ShardId shard, const Vote& vote) {
 }
 
 void ShardHost::OnDistrusted(ShardId shard) {
+  lists_.OnDistrusted(shard);
   std::vector<WatchName> waiting;
   for (const auto& [digest, watchers] : watchers_) {
     for (const Watcher& watcher : watchers) {
@@ -250,6 +256,9 @@ auto Handle(NodeParts& to, OutboxQuestion q, Deadline until) {
 }
 auto Handle(NodeParts& to, ChangesQuestion q, Deadline until) {
   return ReadChangesHere(to.node, std::move(q), until);
+}
+absl::StatusOr<HostChangesAnswer> Handle(NodeParts& to, const HostChangesQuestion& q, Deadline) {
+  return AppliedChangesOfHost(to.node, q);
 }
 auto Handle(NodeParts& to, ChangeAccountRequest q, Deadline until) {
   return to.changer.Change(std::move(q), until);

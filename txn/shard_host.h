@@ -18,6 +18,7 @@
 #include "txn/days/day_books.h"
 #include "txn/index/index_audit.h"
 #include "txn/index/searcher.h"
+#include "txn/list_watches.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
 #include "txn/read/last_change.h"
@@ -71,6 +72,7 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   ShardHost& operator=(const ShardHost&) = delete;
 
   void OnWatch(ReplicaId from, WatchTry watch);
+  void OnWatch(ReplicaId from, const WatchTries& watch) { lists_.Begin(from, watch); }
   void OnEndWatch(ReplicaId from, EndWatch end);
   void OnQuestion(ReplicaId from, Question question);
   /// A planned stop: questions are refused from now on.
@@ -84,8 +86,9 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   // VoteRelay
   void OnVote(ShardId shard, const Vote& vote) override;
   bool Awaits(const Digest& digest) const override {
-    return !watchers_.empty() && watchers_.contains(digest);
+    return lists_.Awaits(digest) || (!watchers_.empty() && watchers_.contains(digest));
   }
+  void OnApplied() override { lists_.OnApplied(); }
   void OnDistrusted(ShardId shard) override;
 
  private:
@@ -116,6 +119,7 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   Counter& questions_;
   Counter& refused_;
   Gauge& watches_;
+  ListWatches lists_;
 };
 
 }  // namespace paxledger

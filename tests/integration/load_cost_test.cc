@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <new>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
@@ -38,6 +39,8 @@ struct Load {
   size_t requests;          // one after the other
   bool hot;                 // one account is in all
   bool is_distant = false;  // the owner's vote is sent too (consensus.md rule 3)
+  bool is_remote =
+      false;  // each data centre has two nodes, and the coordinator does not host the first account
 };
 
 /// Of the whole cluster, for one transfer.
@@ -55,11 +58,13 @@ struct Limits {
   Cost older;  // below format level 13
 };
 
-struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>> {
-  LoadCost()
-      : ledger_(GetParam().first.placement == LedgerPlacement::kTogether
-                    ? TogetherName("main", ShellCluster::kShards)
-                    : "main") {
+struct LoadedCluster {
+  explicit LoadedCluster(const Load& load)
+      : ledger_(load.placement == LedgerPlacement::kTogether ? TogetherName("main", ShellCluster::kShards)
+                                                             : "main"),
+        cluster_(1, load.is_remote ? 2 : 1),
+        host_(cluster_.HostIn(1, ShardOfAccount(ledger_, "a0", ShellCluster::kShards))),
+        via_(load.is_remote && host_ == 1 ? 4 : 1) {
     std::vector<OpenAccountRequest> accounts;
     for (uint32_t i = 0; i < kAccounts; ++i) {
       accounts.push_back({{ledger_, absl::StrCat("a", i)}, {}});
@@ -69,11 +74,11 @@ struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>> {
     cluster_.node(1).OpenAccounts(std::move(accounts), cluster_.In(1, absl::Seconds(5)),
                                   [&](const std::vector<OpenAccountResult>&) { opened = true; });
     EXPECT_TRUE(cluster_.RunUntil([&] { return opened; }));
-    if (GetParam().first.is_distant) cluster_.FixTimes(absl::Milliseconds(3), absl::Microseconds(500));
-    cluster_.RunFor(absl::Seconds(GetParam().first.is_distant ? 45 : 5));
+    if (load.is_distant) cluster_.FixTimes(absl::Milliseconds(3), absl::Microseconds(500));
+    cluster_.RunFor(absl::Seconds(load.is_distant ? 45 : 5));
   }
 
-  void Pay(const Load& load, uint64_t* sent) {
+  std::vector<Transaction> NextRequest(const Load& load, uint64_t* sent) const {
     std::vector<Transaction> transactions;
     for (size_t i = 0; i < load.in_request; ++i, ++*sent) {
       const uint64_t debit = *sent * 7919 % kAccounts;
@@ -83,7 +88,11 @@ struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>> {
                                      absl::StrCat("a", credit), 5));
       transactions.back().ledger = ledger_;
     }
-    for (const TransactionResult& result : cluster_.Execute(1, std::move(transactions)))
+    return transactions;
+  }
+
+  void Pay(uint32_t via, std::vector<Transaction> transactions) {
+    for (const TransactionResult& result : cluster_.Execute(via, std::move(transactions)))
       EXPECT_EQ(result.state, TransactionState::kCommitted);
   }
 
@@ -93,22 +102,30 @@ struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>> {
   Counts CountsNow() {
     uint64_t syncs = 0;
     for (uint32_t id = 1; id <= cluster_.nodes(); ++id) syncs += cluster_.Syncs(id);
-    return {cluster_.Metric(1, "paxledger_log_entries_total"), cluster_.network().messages(),
-            cluster_.network().bytes(), syncs, allocations.load()};
+    uint64_t entries = 0;
+    for (uint32_t id = 1; id <= cluster_.nodes(); id += ShellCluster::kDataCentres)
+      entries += cluster_.Metric(id, "paxledger_log_entries_total");
+    return {entries, cluster_.network().messages(), cluster_.network().bytes(), syncs, allocations.load()};
   }
 
   std::string ledger_;
   ShellCluster cluster_;
+  uint32_t host_;
+  uint32_t via_;
+};
+
+struct LoadCost : public testing::TestWithParam<std::pair<Load, Limits>>, public LoadedCluster {
+  LoadCost() : LoadedCluster(GetParam().first) {}
 };
 
 TEST_P(LoadCost, IsWithinItsLimits) {
   const auto& [load, limits] = GetParam();
   const Cost& most = IsActive(Feature::kPipeline, TestLevel()) ? limits.newest : limits.older;
   uint64_t sent = 0;
-  Pay(load, &sent);  // what is learnt once
+  Pay(via_, NextRequest(load, &sent));  // what is learnt once
   const uint64_t warm = sent;
   const Counts before = CountsNow();
-  for (size_t i = 0; i < load.requests; ++i) Pay(load, &sent);
+  for (size_t i = 0; i < load.requests; ++i) Pay(via_, NextRequest(load, &sent));
   const Counts after = CountsNow();
   const auto each = [transfers = static_cast<double>(sent - warm)](uint64_t from, uint64_t to) {
     return static_cast<double>(to - from) / transfers;
@@ -123,12 +140,52 @@ TEST_P(LoadCost, IsWithinItsLimits) {
   EXPECT_LE(cost.bytes_sent, most.bytes_sent);
   EXPECT_LE(cost.syncs, most.syncs);
   EXPECT_LE(cost.allocations, most.allocations);
+  if (load.is_remote) return;
   // `ledgerctl capacity` plans for distant data centres.
   if (load.placement != LedgerPlacement::kTogether || (load.in_request == 1 && !load.is_distant)) return;
   const Capacity planned =
       PlanCapacity({.transfers = 1, .batched_percent = load.in_request > 1 ? 100.0 : 0.0}, {}, {});
   EXPECT_NEAR(planned.wire_bytes_per_second, cost.bytes_sent, cost.bytes_sent / 10)
       << "as `ledgerctl capacity` has it";
+}
+
+TEST(RemoteBatch, CostsTheHostNoMoreThanALocalOne) {
+  if (!IsActive(Feature::kPipeline, TestLevel())) GTEST_SKIP() << "each item has its own watch at this level";
+  const Load load{"remote", LedgerPlacement::kTogether, 1000, 10, false, false, true};
+  LoadedCluster world(load);
+  uint64_t counted = 0;
+  uint64_t of_host = 0;
+  for (uint32_t id = 1; id <= world.cluster_.nodes(); ++id) {
+    world.cluster_.strand(id).set_after_work([&, id] {
+      const uint64_t before = std::exchange(counted, allocations.load());
+      if (id == world.host_) of_host += counted - before;
+    });
+  }
+  uint64_t sent = 0;
+  const auto host_allocations = [&](uint32_t via) {
+    world.Pay(via, world.NextRequest(load, &sent));
+    of_host = 0;
+    for (size_t i = 0; i < load.requests; ++i) {
+      std::vector<Transaction> request = world.NextRequest(load, &sent);
+      counted = allocations.load();
+      world.Pay(via, std::move(request));
+    }
+    return static_cast<double>(of_host) / static_cast<double>(load.requests * load.in_request);
+  };
+  const double local = host_allocations(world.host_);
+  const uint64_t sent_locally = sent;
+  const auto messages = [&] {
+    const char* name = "paxledger_node_messages_sent_total";
+    return world.cluster_.Metric(world.host_, name) + world.cluster_.Metric(world.via_, name);
+  };
+  const uint64_t messages_before = messages();
+  const double remote = host_allocations(world.via_);
+  const double per_transfer =
+      static_cast<double>(messages() - messages_before) / static_cast<double>(sent - sent_locally);
+  std::printf("allocations on the host: local %.1f, remote %.1f; watch messages %.4f\n", local, remote,
+              per_transfer);
+  EXPECT_LE(remote, 1.1 * local);
+  EXPECT_LE(per_transfer, 0.02) << "four messages for each convoy of 250";
 }
 
 // A tenth above what was counted.
@@ -145,6 +202,10 @@ INSTANTIATE_TEST_SUITE_P(
                   Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}},
         std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
                   Limits{{0.009, 0.077, 985, 0.017, 69}, {0.009, 0.091, 985, 0.017, 76}}},
+        std::pair{Load{"batches, together, remote", LedgerPlacement::kTogether, 1000, 10, false, false, true},
+                  Limits{{0.002, 0.024, 335, 0.005, 16}, {0.003, 0.036, 425, 0.007, 69}}},
+        std::pair{Load{"batches, spread, remote", LedgerPlacement::kSpread, 1000, 10, false, false, true},
+                  Limits{{0.009, 0.114, 1285, 0.027, 77}, {0.01, 0.15, 1410, 0.03, 147}}},
         std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10, true},
                   Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}}),
     [](const auto& test) {

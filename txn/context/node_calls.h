@@ -100,7 +100,8 @@ struct OutboxPage {
   LogTime until{};
   LogTime gone_until{};  // kLook: see EventsPage
   uint32_t passed = 0;
-  bool cut = false;  // kLook: it did not look at all
+  bool cut = false;              // kLook: it did not look at all
+  bool is_local_ledger = false;  // see ShardMachine::IsLocalLedger
 };
 
 /// One shard's part of a ChangesRequest.
@@ -141,6 +142,7 @@ struct LookupQuestion {
 };
 struct LookupAnswer {
   std::vector<LineKey> places;  // see ShardMachine::FindTransfers
+  bool is_local_ledger = false;  // see ShardMachine::IsLocalLedger
 };
 
 /// The accounts of a ledger on one shard at `at`; no ledger: only by when the shard is closed.
@@ -173,6 +175,17 @@ struct ShardDigests {
 };
 struct DigestsAnswer {
   std::vector<ShardDigests> said;  // one for each point
+};
+
+/// Which ledgers got an event, over several shards of one host.
+struct HostChangesQuestion {
+  ShardId shard;  // one of them; the receiver must host it
+  std::vector<DigestsQuestion::Point> from{};
+};
+struct HostChangesAnswer {
+  bool is_complete = false;
+  std::vector<DigestsQuestion::Point> next{};  // only of the shards that are hosted there
+  std::vector<std::string> ledgers{};
 };
 
 /// What an entry posted to the accounts of its shard, as the host has it.

@@ -15,6 +15,7 @@
 #include "replication/core/limits.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_values.h"
+#include "txn/context/watch_lists.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/tables/follow_up_table.h"
@@ -98,6 +99,8 @@ template <>
 constexpr Form<LedgerKey> kForm<LedgerKey> = {WriteKey, ReadKey};
 template <>
 constexpr Form<Try> kForm<Try> = {WriteTry, ReadTry};
+template <>
+constexpr Form<std::vector<Try>> kForm<std::vector<Try>> = {WriteTryList, ReadTryList};
 template <>
 constexpr Form<Blocker> kForm<Blocker> = {WriteBlocker, ReadBlocker};
 template <>
@@ -369,7 +372,8 @@ struct Messages {
            range.limit > 0 && range.limit <= limits::kPageItemsMax + 1;
   }
   static bool Both(Wire<wire::LookupAnswer>& w, Of<LookupAnswer>& m) {
-    return LIST(places, m.places, limits::kPageItemsMax + 1, ReadPlace);
+    return LIST(places, m.places, limits::kPageItemsMax + 1, ReadPlace) &&
+           FIELD(is_local_ledger, m.is_local_ledger);
   }
 
   static bool Both(Wire<wire::ShardDigests>& w, Of<ShardDigests>& m) {
@@ -418,6 +422,8 @@ struct Messages {
     KIND(told, ToldVote)
     KIND(question, Question)
     KIND(answer, NodeReply)
+    KIND(watch_tries, WatchTries)
+    KIND(told_votes, ToldVotes)
     return kWrites || kinds == 1;
   }
 };

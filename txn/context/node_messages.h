@@ -46,6 +46,20 @@ struct ToldVote {
   std::optional<Vote> vote;  // of `of` only the attempt; nullopt: nothing is known
 };
 
+/// Like WatchTry, for several tries on one shard. EndWatch ends it too. From level 13 on.
+struct WatchTries {
+  uint64_t watch = 0;
+  ShardId shard;
+  std::vector<Try> tries;  // 1 to limits::kTriesAskedMax
+};
+
+/// The votes on the tries of a WatchTries that were known when it arrived, or that one entry produced.
+struct ToldVotes {
+  uint64_t watch = 0;
+  ToldVote::Why why = ToldVote::Why::kAsked;
+  std::string votes;  // see watch_lists.h
+};
+
 /// The response type of a request type. NodeCall, QuestionBody and AnswerBody are generated from node.proto.
 template <class Kind>
 using AnswerTo = NodeCall<Kind>::Response;
@@ -73,7 +87,7 @@ struct NodeReply {
   absl::StatusOr<AnswerBody> body;
 };
 
-using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, NodeReply>;
+using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, NodeReply, WatchTries, ToldVotes>;
 
 /// Adds `message` to a frame that is empty or was made by earlier calls.
 /// Format:  docs/formats.md#node-messages

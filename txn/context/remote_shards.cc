@@ -132,7 +132,23 @@ void RemoteShards::SendWatch(uint64_t id, Watched& watched) {
   node_.mail().Send(watched.host, WatchTry{id, watched.shard, watched.watch->tally().of()});
 }
 
+std::optional<uint64_t> RemoteShards::WatchList(ShardId shard, std::vector<Try> tries,
+                                                ListListener listener) {
+  std::vector<ReplicaId> hosts = HostsOf(shard);
+  if (hosts.empty()) return std::nullopt;
+  const uint64_t id = next_id_++;
+  WatchedList list{std::move(listener), std::move(hosts), WatchTries{id, shard, std::move(tries)},
+                   node_.now_us()};
+  node_.mail().Send(list.hosts.front(), *list.request);
+  lists_.emplace(id, std::move(list));
+  return id;
+}
+
 void RemoteShards::EndWatch(uint64_t id) {
+  if (const auto list = lists_.find(id); list != lists_.end()) {
+    node_.mail().Send(list->second.hosts.front(), paxledger::EndWatch{id});
+    return lists_.erase(list);
+  }
   auto it = watches_.find(id);
   if (it == watches_.end()) return;
   if (it->second.host != ReplicaId{}) node_.mail().Send(it->second.host, paxledger::EndWatch{id});
@@ -140,10 +156,15 @@ void RemoteShards::EndWatch(uint64_t id) {
 }
 
 void RemoteShards::DoubtUnheard(uint64_t id) {
-  auto it = watches_.find(id);
-  if (it == watches_.end() || it->second.next != VoteBoard::TallyWatch::Hearing::kFirst) return;
+  std::optional<ReplicaId> silent;
+  if (const auto it = watches_.find(id); it != watches_.end()) {
+    if (it->second.next == VoteBoard::TallyWatch::Hearing::kFirst) silent = it->second.host;
+  } else if (const auto list = lists_.find(id); list != lists_.end() && list->second.request.has_value()) {
+    silent = list->second.hosts.front();
+  }
+  if (!silent.has_value()) return;
   Mark("txn.host_kept_waiting");
-  Doubt(it->second.host);
+  Doubt(*silent);
 }
 
 void RemoteShards::OnTold(ReplicaId from, const ToldVote& told) {
@@ -163,6 +184,24 @@ void RemoteShards::OnTold(ReplicaId from, const ToldVote& told) {
   if (hearing == VoteBoard::TallyWatch::Hearing::kFirst)
     Average(node_.now_us() - watched.asked_at_us, &heard_us_);
   watched.watch->Hear(watched.shard, told.vote, hearing);
+}
+
+void RemoteShards::OnTold(ReplicaId from, const ToldVotes& told) {
+  const auto found = lists_.find(told.watch);
+  if (found == lists_.end() || found->second.hosts.front() != from) return;
+  WatchedList& list = found->second;
+  if (told.why == ToldVote::Why::kRefused) {
+    if (list.request.has_value() && list.hosts.size() > 1) {
+      Mark("txn.list_watch_redirected");
+      list.hosts.erase(list.hosts.begin());
+      return node_.mail().Send(list.hosts.front(), *list.request);
+    }
+    list.listener(told);
+    return lists_.erase(found);
+  }
+  if (list.request.has_value()) Average(node_.now_us() - list.asked_at_us, &heard_us_);
+  list.request.reset();
+  list.listener(told);
 }
 
 int64_t RemoteShards::PatienceMicros() const { return std::clamp(4 * heard_us_, kHearMinUs, kHearMaxUs); }
@@ -353,9 +392,14 @@ Task<absl::Status> RemoteShards::AskAssetsOf(AssetsQuestion question, Deadline d
 Task<void> RemoteShards::LearnAssets(std::vector<LedgerKey> accounts, Freshness freshness,
                                      Deadline deadline) {
   std::map<ShardId, std::vector<LedgerKey>> by_shard;
-  for (LedgerKey& account : accounts)
-    by_shard[ShardOfAccount(account.ledger, account.id, node_.shards())].push_back(std::move(account));
   JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (LedgerKey& account : accounts) {
+    const ShardId shard = ShardOfAccount(account.ledger, account.id, node_.shards());
+    std::vector<LedgerKey>& keys = by_shard[shard];
+    if (keys.size() == limits::kDerivedTransfersMax)
+      all.Spawn(AskAssetsOf({shard, std::exchange(keys, {}), freshness}, deadline));
+    keys.push_back(std::move(account));
+  }
   for (auto& [shard, keys] : by_shard) all.Spawn(AskAssetsOf({shard, std::move(keys), freshness}, deadline));
   absl::Status failure = co_await all.Done();
   (void)failure;

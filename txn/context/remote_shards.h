@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
+#include "absl/functional/any_invocable.h"
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/clock.h"
@@ -40,6 +41,12 @@ class RemoteShards : public VoteSource {
   uint64_t Watch(VoteBoard::TallyWatch& watch, ShardId shard, uint32_t round) override;
   void EndWatch(uint64_t id) override;
   void DoubtUnheard(uint64_t id) override;
+  /// Receives each list of votes. A rejection comes last: no host accepts the watch, or the earlier votes may be wrong. It must not begin or
+  /// end a watch.
+  using ListListener = absl::AnyInvocable<void(const ToldVotes&)>;
+  /// Watches `tries` at one host of `shard` until `EndWatch`. Lost messages are not repeated. From level 13 on.
+  /// Returns the id of the watch, or nullopt if no host is up.
+  std::optional<uint64_t> WatchList(ShardId shard, std::vector<Try> tries, ListListener listener);
   /// How long a host may take to say what it knows of a try before nobody waits for it.
   int64_t PatienceMicros() const;
 
@@ -74,6 +81,7 @@ class RemoteShards : public VoteSource {
   void set_hedges(bool hedges) { hedges_ = hedges; }
 
   void OnTold(ReplicaId from, const ToldVote& told);
+  void OnTold(ReplicaId from, const ToldVotes& told);
   void OnAnswer(ReplicaId from, NodeReply answer);
 
  private:
@@ -85,6 +93,12 @@ class RemoteShards : public VoteSource {
     uint32_t refusals = 0;
     int64_t asked_at_us = 0;
     VoteBoard::TallyWatch::Hearing next = VoteBoard::TallyWatch::Hearing::kFirst;
+  };
+  struct WatchedList {
+    ListListener listener;
+    std::vector<ReplicaId> hosts;        // the first is asked, and the others follow if it rejects the watch
+    std::optional<NodeMessage> request;  // until a host has accepted it
+    int64_t asked_at_us = 0;
   };
   struct Inquiry;
 
@@ -104,6 +118,7 @@ class RemoteShards : public VoteSource {
   NodeContext& node_;
   uint64_t next_id_;  // of watches and calls; a new process begins elsewhere
   absl::flat_hash_map<uint64_t, Watched> watches_;
+  absl::flat_hash_map<uint64_t, WatchedList> lists_;
   absl::flat_hash_map<uint64_t, Inquiry*> calls_;
   std::map<ReplicaId, int64_t> doubted_until_us_;
   absl::flat_hash_map<LedgerKey, std::string> assets_;

@@ -80,10 +80,14 @@ void VoteBoard::OnChanged(ShardId shard, const LedgerKey& key, uint64_t version,
 }
 
 void VoteBoard::OnApplied(ShardId shard, LogIndex, LogTime at) {
+  if (relay_ != nullptr) relay_->OnApplied();
   for (ClockWatch* watch = clock_watches_[shard.value]; watch != nullptr; watch = watch->next_) {
     if (at >= watch->at_) watch->wakeup_.Set();
   }
-  for (EntryWatch* watch = entry_watches_; watch != nullptr; watch = watch->next_) watch->wakeup_.Set();
+  for (EntryWatch* watch = entry_watches_; watch != nullptr; watch = watch->next_) {
+    if (watch->shards_ != nullptr) watch->shards_->insert(shard);
+    watch->wakeup_.Set();
+  }
 }
 
 VoteBoard::TallyWatch::TallyWatch(VoteBoard& board, WakeQueue& wakes, Try of,

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -24,6 +25,8 @@ class VoteRelay {
   /// Inside Apply, as ShardObserver::OnVote.
   virtual void OnVote(ShardId shard, const Vote& vote) = 0;
   virtual bool Awaits(const Digest& digest) const = 0;
+  /// All votes of an entry were given to `OnVote`.
+  virtual void OnApplied() {}
   /// See VoteBoard::Forget: whoever waits for votes of `shard` must ask another host.
   virtual void OnDistrusted(ShardId shard) = 0;
 };
@@ -214,7 +217,9 @@ class VoteBoard::ClockWatch {
 /// Wakes when an entry was applied, of whatever shard.
 class VoteBoard::EntryWatch {
  public:
-  EntryWatch(VoteBoard& board, Wakeup& wakeup) : board_(board), wakeup_(wakeup), next_(board.entry_watches_) {
+  /// The shard of each entry is added to `shards`, if that is not null.
+  EntryWatch(VoteBoard& board, Wakeup& wakeup, std::set<ShardId>* shards = nullptr)
+      : board_(board), wakeup_(wakeup), shards_(shards), next_(board.entry_watches_) {
     board.entry_watches_ = this;
   }
   EntryWatch(const EntryWatch&) = delete;
@@ -225,6 +230,7 @@ class VoteBoard::EntryWatch {
   friend class VoteBoard;
   VoteBoard& board_;
   Wakeup& wakeup_;
+  std::set<ShardId>* shards_;
   EntryWatch* next_;
 };
 

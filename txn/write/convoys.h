@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include "absl/container/flat_hash_map.h"
 #include "base/async/task.h"
@@ -14,22 +15,24 @@
 namespace paxledger {
 
 /// The batch items that start in one turn travel as a convoy, with one task and one timer for all. A convoy handles only the usual case: a new id,
-/// shards that are all hosted here, and a first attempt that is committed or refused. An item that meets anything else leaves the convoy, and the
-/// coordinator continues with it. Shards see the same commands either way.
+/// and a first attempt that is committed or refused. An item that meets anything else leaves the convoy, and the coordinator continues with it.
+/// Shards see the same commands either way. Items with a shard on another node form a *remote* convoy, which has one watch for each such shard.
 /// Borrows: the node and the owner.
 /// Threads: the node's strand.
-/// Source:  ADR 0024, ADR 0061
+/// Source:  ADR 0024, ADR 0061, ADR 0065
 class Convoys : private VoteRelay {
  public:
-  /// Each order that was taken ends with one of the last three calls. None comes inside Apply.
+  /// Each order that was taken ends with OnFinished, OnLeft or OnLeftUnfinished. No call comes inside Apply.
   class Owner {
    public:
     virtual ~Owner() = default;
     virtual void OnDecided(TransactionOrder& order, TransactionResult result) = 0;
     /// No shard has a reservation of the order any more.
     virtual void OnFinished() = 0;
-    /// Its first attempt was sent, and its caller has no response yet.
-    virtual void OnLeft(TransactionOrder order, Sending sending) = 0;
+    /// Its caller has no response yet. `sending` describes its first attempt; nullopt: nothing was sent.
+    virtual void OnLeft(TransactionOrder order, std::optional<Sending> sending) = 0;
+    /// The home's vote on the first attempt of an order arrived after the order had left. See Vote::made_by.
+    virtual void OnLateVote(const Digest& digest, ReplicaId made_by) = 0;
     /// It was decided, and Finish was sent. `round` is 1 if that may have been lost, and otherwise 0.
     virtual void OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) = 0;
   };
@@ -39,7 +42,7 @@ class Convoys : private VoteRelay {
   Convoys& operator=(const Convoys&) = delete;
   ~Convoys() override;
 
-  /// Sends the order with the convoy that is being gathered. False: it must go alone; nothing was sent, and `order` is as it was.
+  /// Adds the order to a convoy that is being gathered. False: it must go alone; nothing was sent, and `order` is as it was.
   bool Take(TransactionOrder& order);
   /// Ends the gathering. In the same turn as `Take`.
   void Depart();
@@ -53,10 +56,21 @@ class Convoys : private VoteRelay {
     Convoy* convoy;
     size_t number;
   };
-  /// Both return false if nothing was sent.
+  /// All three return false if nothing was sent.
+  bool Send(TransactionOrder& order);
   bool SendExecute(TransactionOrder& order);
   bool SendPrepare(TransactionOrder& order);
   Task<void> Follow(std::unique_ptr<Convoy> convoy);
+  /// Asks the hosts what they know of a remote convoy's members, and then sends the commands of those that are new.
+  Task<void> AskAndSend(Convoy& convoy);
+  void WatchHosts(Convoy& convoy);
+  void OnTold(Convoy& convoy, ShardId shard, const ToldVotes& told);
+  /// Fills in the assets for a remote member's response. False if one is not known here.
+  bool FindAssets(Member& member);
+  /// False if votes may have been lost or withdrawn.
+  bool IsIntact(const Convoy& convoy) const;
+  /// Only records the vote, so it may run inside Apply.
+  static void Record(Seat seat, ShardId shard, const Vote& vote);
   /// Acts on the votes that have come.
   void Advance(Seat seat);
   void Respond(Convoy& convoy, Member& member, const Decision& decision);
@@ -72,6 +86,7 @@ class Convoys : private VoteRelay {
   NodeContext& node_;
   Owner& owner_;
   std::unique_ptr<Convoy> gathering_;
+  std::unique_ptr<Convoy> gathering_remote_;
   absl::flat_hash_map<Digest, Seat> seats_;
 };
 

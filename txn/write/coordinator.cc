@@ -330,10 +330,16 @@ void Coordinator::OnDecided(TransactionOrder& order, TransactionResult result) {
   caller.batch->Answer(caller.item, std::move(result));
 }
 
-void Coordinator::OnLeft(TransactionOrder order, Sending sending) {
+void Coordinator::OnLeft(TransactionOrder order, std::optional<Sending> sending) {
   std::unique_ptr<Run> run = NewRun(std::move(order), sending);
-  run->watch.set_made_by(1, sending.made_by);
+  if (sending.has_value()) run->watch.set_made_by(1, sending->made_by);
   node_.tasks().Spawn(Drive(std::move(run)));
+}
+
+void Coordinator::OnLateVote(const Digest& digest, ReplicaId made_by) {
+  const auto found = running_.find(digest);
+  if (found != running_.end() && found->second->tally().of().attempt == 1)
+    found->second->watch.set_made_by(1, made_by);
 }
 
 void Coordinator::OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) {
@@ -345,6 +351,7 @@ void Coordinator::OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t
 }
 
 Task<void> Coordinator::FinishAfterConvoy(std::unique_ptr<Run> run, uint32_t first_round) {
+  if (first_round == 0) run->watch.AskHosts(Whom::kSame);  // later rounds ask by themselves
   co_await AwaitFinish(*run, first_round);
   Leave(*run);
   --in_flight_;

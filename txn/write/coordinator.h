@@ -106,7 +106,8 @@ class Coordinator : private Convoys::Owner {
   // Convoys::Owner
   void OnDecided(TransactionOrder& order, TransactionResult result) override;
   void OnFinished() override { --in_flight_; }
-  void OnLeft(TransactionOrder order, Sending sending) override;
+  void OnLeft(TransactionOrder order, std::optional<Sending> sending) override;
+  void OnLateVote(const Digest& digest, ReplicaId made_by) override;
   void OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t round) override;
 
   NodeContext& node_;

@@ -69,7 +69,7 @@ struct Sending {
   int64_t at_us = 0;
   uint64_t peer_losses = 0;  // see NodeContext
   int64_t patience_us = 0;
-  bool voted = false;   // a vote came since
+  bool voted = false;   // a vote came since, or only another node can tell
   ReplicaId made_by{};  // of the home's vote; see Vote
 };
 

@@ -6,6 +6,7 @@
 #include "gtest/gtest.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_messages.h"
+#include "txn/context/watch_lists.h"
 #include "txn/shard/archive/history_block.h"
 #include "txn/shard/limits.h"
 
@@ -431,6 +432,90 @@ TEST(NodeMessages, TheBytesOfASegmentCheckStayAsTheyAre) {
   AppendNodeMessage(Question{5, 1'000, SegmentQuestion{ShardId{2}, "record"}, 77}, &frame);
   AppendNodeMessage(NodeReply{5, AnswerBody(SegmentAnswer{"defect"})}, &frame);
   EXPECT_EQ(DigestAfterRoundTrip(frame), "010c6c3d14686cb382e1298489bb02f3e9ad59fd80b0a1321536b020e9d23d0e");
+}
+
+TEST(NodeMessages, TheBytesOfListWatchesStayAsTheyAre) {
+  Vote prepared = VoteOf(VoteKind::kPrepared);
+  prepared.made_by = ReplicaId{4};
+  prepared.expansion = 0xee;
+  prepared.at = LogTime{0x55};
+  prepared.amount = 0x0102;
+  Vote declined = VoteOf(VoteKind::kRefused);
+  declined.refusal = Outcome::kInsufficientFunds;
+  declined.transfer = 3;
+  Vote finished = VoteOf(VoteKind::kFinished);
+  finished.finished = {DecisionKind::kCommitted, Outcome::kCommitted, 0, LogTime{0x66}};
+  Vote blocked = VoteOf(VoteKind::kBlocked);
+  blocked.blockers.push_back({kTry, {ShardId{1}}, 12345});
+  std::string votes;
+  uint32_t position = 0;
+  for (const Vote& vote : {prepared, declined, finished, blocked}) AppendListedVote(position++, vote, &votes);
+
+  std::string frame;
+  AppendNodeMessage(WatchTries{5, ShardId{9}, {kTry}}, &frame);
+  AppendNodeMessage(ToldVotes{5, ToldVote::Why::kApplied, votes}, &frame);
+  const std::string watch = "080112353233080510091a2d01046d61696e057061792d31" + kTry.digest.hex() + "07";
+  const std::string told = std::string("12263a24080510011a1e") + "0001070401ee55020201" + "0102070000020b03" +
+                           "02070700000166" + "0303070000";
+  EXPECT_EQ(ToHex(frame), watch + told);
+  EXPECT_EQ(DigestAfterRoundTrip(frame), Sha256(frame).hex());
+}
+
+TEST(NodeMessages, AListOfVotesKeepsWhatDecidesATry) {
+  Vote prepared = VoteOf(VoteKind::kPrepared);
+  prepared.made_by = ReplicaId{65535};
+  prepared.at = LogTime{1'700'000'000'000'000};
+  prepared.amount = Amount{1} << 100;
+  prepared.expansion = ~Uint128{0};
+  Vote declined = VoteOf(VoteKind::kRefused);
+  declined.refusal = Outcome::kInsufficientFunds;
+  declined.transfer = 999;
+  declined.figures.Edit().at = LogTime{8};
+  declined.figures.Edit().left = 3;
+  const auto listed = [](const Vote& vote) {
+    std::string list;
+    AppendListedVote(limits::kTriesAskedMax - 1, vote, &list);
+    Vote read;
+    EXPECT_TRUE(ReadVoteList(Again(ToldVotes{1, ToldVote::Why::kAsked, list}).votes,
+                             [&](uint32_t position, const Vote& one) {
+                               EXPECT_EQ(position, limits::kTriesAskedMax - 1);
+                               read = one;
+                             }));
+    EXPECT_EQ(read.kind, vote.kind);
+    EXPECT_EQ(read.of.attempt, vote.of.attempt);
+    EXPECT_EQ(read.made_by, vote.made_by);
+    return read;
+  };
+  for (const Vote& vote : {prepared, declined}) {
+    Vote finished = VoteOf(VoteKind::kFinished);
+    finished.finished = Decide({{ShardId{0}, vote}, {ShardId{1}, vote}});
+    EXPECT_EQ(Decide({{ShardId{0}, listed(vote)}, {ShardId{1}, vote}}), finished.finished);
+    EXPECT_EQ(listed(finished).finished, finished.finished);
+  }
+}
+
+TEST(NodeMessages, TheListsOfWatchesAreBounded) {
+  const auto accepted = [](const NodeMessage& message) {
+    std::string frame;
+    AppendNodeMessage(message, &frame);
+    return DecodeNodeMessages(frame).ok();
+  };
+  const auto votes = [](size_t count, uint32_t position) {
+    ToldVotes told;
+    for (size_t i = 0; i < count; ++i) AppendListedVote(position, VoteOf(VoteKind::kPrepared), &told.votes);
+    return told;
+  };
+  constexpr uint32_t kMost = limits::kTriesAskedMax;
+  EXPECT_TRUE(accepted(WatchTries{1, {}, std::vector(kMost, kTry)}));
+  EXPECT_FALSE(accepted(WatchTries{1, {}, std::vector(kMost + 1, kTry)}));
+  EXPECT_FALSE(accepted(WatchTries{1, {}, {}}));
+  EXPECT_TRUE(accepted(votes(0, 0)));
+  EXPECT_TRUE(accepted(votes(kMost, kMost - 1)));
+  EXPECT_FALSE(accepted(votes(kMost + 1, 0)));
+  EXPECT_FALSE(accepted(votes(1, kMost)));
+  ToldVotes cut = votes(1, 0);
+  cut.votes.pop_back();
+  EXPECT_FALSE(accepted(cut));
 }
 
 TEST(NodeMessages, EachKindOfBoundInTheProtoIsChecked) {
