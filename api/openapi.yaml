@@ -2449,6 +2449,24 @@ paths:
       description: Requires the scope `audit:read`. Works like `GET /v1/audit/reports/{id}`.
       tags: [operations]
       responses: *audit-report
+  /v1/audit/journal:
+    get:
+      operationId: readJournalEnds
+      x-route: {handler: GetJournalEnds, id: kJournalEnds, scope: "audit:read", priority: vital}
+      summary: Get the last entry of each journal
+      description: |
+        Requires the scope `audit:read`. Returns the index of the last entry that each shard has applied, so that you need to read only the journals that
+        have grown. A replica may be behind. A shard that does not respond within a second is left out.
+      tags: [operations]
+      responses:
+        "200":
+          description: The last entries
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/JournalEnds"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/journal/{id}:
     parameters:
       - $ref: "#/components/parameters/Shard"
@@ -2881,6 +2899,50 @@ paths:
         content:
           application/json:
             schema: {$ref: "#/components/schemas/ShardWish"}
+      responses:
+        "200": {$ref: "#/components/responses/ClusterChange"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/rebalance:
+    get:
+      operationId: planRebalance
+      x-route: {handler: GetRebalance, scope: "cluster:read", priority: vital, level: 13}
+      summary: Get the load and a rebalance plan
+      description: |
+        Requires the scope `cluster:read`. Returns the load of each node and shard, and the moves that would even it out. It changes nothing.
+        Load is the number of commands in the last ten minutes. The request waits up to a second for nodes that do not respond.
+      tags: [operations]
+      responses:
+        "200":
+          description: The load and the plan
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RebalancePlan"}
+              example:
+                version: 7
+                queued_moves: 0
+                nodes:
+                  - {name: dc1-a, data_centre: dc1, shards: 2, load: 9000, planned_shards: 1, planned_load: 5000, has_disk_space: true}
+                  - {name: dc1-b, data_centre: dc1, shards: 0, load: 0, planned_shards: 1, planned_load: 4000, has_disk_space: true}
+                shards: [{shard: 0, load: 5000}, {shard: 1, load: 4000}]
+                moves: [{shard: 1, from: dc1-a, to: dc1-b}]
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: startRebalance
+      x-route: {handler: PostRebalance, scope: "cluster:write", priority: vital, level: 13}
+      summary: Start a rebalance
+      description: |
+        Requires the scope `cluster:write`. Queues the moves of a plan. The cluster makes them one at a time, and `GET /v1/cluster` shows the progress.
+        A move has no effect if an operator has pinned its shard in that data centre. After a 503, the outcome is unknown. It is safe to repeat the request.
+      tags: [operations]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RebalanceRequest"}
+            example: {moves: [{shard: 1, to: dc1-b}]}
       responses:
         "200": {$ref: "#/components/responses/ClusterChange"}
         4XX: {$ref: "#/components/responses/Problem"}
@@ -6552,6 +6614,17 @@ components:
               log_index: {description: The index of the shard's last restored entry, type: integer, format: int64}
               complete_until: {description: The restore includes everything that was confirmed up to this time, type: string, format: date-time}
               signature: {description: A signature in the same format as that of the head, type: [string, "null"]}
+    JournalEnd:
+      type: object
+      required: [shard, applied]
+      properties:
+        shard: {type: integer, format: int64}
+        applied: {type: integer, format: int64, description: "The index of the last entry, or 0 if the journal is empty"}
+    JournalEnds:
+      type: object
+      required: [data]
+      properties:
+        data: {type: array, items: {$ref: "#/components/schemas/JournalEnd"}}
     TreeHeads:
       type: object
       required: [data, public_key]
@@ -6619,6 +6692,7 @@ components:
                   shard: {type: integer, format: int64}
                   node: {type: string}
             shards: {type: array, items: {$ref: "#/components/schemas/ShardPlace"}}
+            queued_moves: {description: The number of planned moves that have not started. Absent if there are none, type: integer, format: int64}
             trusted_disks: {$ref: "#/components/schemas/TrustedDisks"}
     TrustedDisks:
       description: |
@@ -6643,6 +6717,7 @@ components:
         state: {type: string, enum: [active, draining]}
         peer_address: {description: Empty if the address is only in the genesis file, type: string}
         https_address: {description: Empty if unknown, type: string}
+        machine: {description: The label that the nodes of one machine share. Absent if the node has a machine of its own, type: string}
         up: {description: True if the responding node can reach this node, type: boolean}
         replicas: {description: The number of shards for which the node is a member, type: integer, format: int64}
         level_max: {description: The highest format level that the node's release supports. Absent if the node has been silent for a minute, type: integer, format: int64}
@@ -6682,6 +6757,48 @@ components:
       properties:
         number: {description: "The node's number, or 0 if the change is not about a node", type: integer, format: int64}
         version: {description: The cluster's `version` after the change, type: integer, format: int64}
+    RebalancePlan:
+      type: object
+      required: [version, queued_moves, nodes, shards, moves]
+      properties:
+        version: {description: The cluster's `version` that the plan is based on, type: integer, format: int64}
+        queued_moves: {description: The number of earlier moves that have not started. The plan assumes that they will be made, type: integer, format: int64}
+        nodes: {type: array, items: {$ref: "#/components/schemas/NodeLoad"}}
+        shards: {type: array, items: {$ref: "#/components/schemas/ShardLoad"}}
+        moves: {description: Empty if no move would help, type: array, items: {$ref: "#/components/schemas/ShardMove"}}
+    NodeLoad:
+      type: object
+      required: [name, data_centre, shards, load, planned_shards, planned_load]
+      properties:
+        name: {type: string}
+        data_centre: {type: string}
+        shards: {description: The number of shards that are assigned to the node now, type: integer, format: int64}
+        load: {description: The sum of the loads of those shards, type: integer, format: int64}
+        planned_shards: {description: The number of shards after all moves, type: integer, format: int64}
+        planned_load: {description: The load after all moves, type: integer, format: int64}
+        has_disk_space: {description: False if the node has too little disk space to take a shard. Absent if the node did not respond, type: boolean}
+    ShardLoad:
+      type: object
+      required: [shard, load]
+      properties:
+        shard: {type: integer, format: int64}
+        load: {description: The number of commands in the last ten minutes, type: integer, format: int64}
+    ShardMove:
+      type: object
+      additionalProperties: false
+      required: [shard, to]
+      properties:
+        shard: {type: integer, format: int64}
+        from: {description: The node that gives up its replica. It is ignored in a request, type: string}
+        to: {description: The node that gets the replica of its data centre, type: string}
+    RebalanceRequest:
+      type: object
+      additionalProperties: false
+      required: [moves]
+      properties:
+        moves: {type: array, maxItems: 7168, items: {$ref: "#/components/schemas/ShardMove"}}
+        if_version: {description: Returns 412 unless the cluster's `version` has this value, type: integer, format: int64}
+        request: {$ref: "#/components/schemas/Id"}
     NodeWish:
       type: object
       additionalProperties: false

@@ -20,7 +20,9 @@ enum class Kind : uint8_t {
   kDone = 5,
   kHost = 6,
   kAskCounts = 7,
-  kCounts = 8
+  kCounts = 8,
+  kAskLoad = 9,
+  kLoad = 10
 };
 
 struct Writer {
@@ -71,6 +73,21 @@ struct Writer {
     out.Varint(told.counts.unlucky.size());
     for (uint64_t lot : told.counts.unlucky) out.U64(lot);
   }
+  void operator()(const AskLoad& ask) const {
+    Begin(Kind::kAskLoad);
+    out.Varint(ask.ticket);
+  }
+  void operator()(const ToldLoad& told) const {
+    Begin(Kind::kLoad);
+    out.Varint(told.ticket);
+    out.U8(told.has_disk_space ? 1 : 0);
+    out.Varint(told.samples.size());
+    for (const LoadSample& sample : told.samples) {
+      out.Varint(sample.shard.value);
+      out.Varint(sample.minute);
+      out.Varint(sample.commands);
+    }
+  }
 };
 
 Directory ReadDirectory(ByteReader& in) {
@@ -115,6 +132,21 @@ PaymentCounts ReadCounts(ByteReader& in) {
   return counts;
 }
 
+ToldLoad ReadToldLoad(ByteReader& in) {
+  constexpr uint64_t kCommandsMax = uint64_t{1} << 40;  // so that sums of samples cannot overflow
+  ToldLoad told{.ticket = in.Varint()};
+  const uint8_t has_disk_space = in.U8();
+  told.has_disk_space = has_disk_space == 1;
+  const uint64_t samples = in.Varint();
+  if (has_disk_space > 1 || samples > limits::kShardsMax * kLoadMinutes) in.Fail();
+  for (uint64_t i = 0; i < samples && in.ok(); ++i) {
+    const uint64_t shard = in.Varint();
+    told.samples.push_back({ShardId{static_cast<uint32_t>(shard)}, in.Varint(), in.Varint()});
+    if (shard >= limits::kShardsMax || told.samples.back().commands > kCommandsMax) in.Fail();
+  }
+  return told;
+}
+
 }  // namespace
 
 std::string EncodeClusterMessage(const ClusterMessage& message) {
@@ -129,7 +161,7 @@ absl::StatusOr<ClusterMessage> DecodeClusterMessage(std::string_view bytes) {
   ByteReader in(bytes);
   if (in.U8() != kVersion) return absl::InvalidArgumentError("not a cluster message of a known version");
   uint8_t kind = in.U8();
-  if (kind < 1 || kind > 8) return absl::InvalidArgumentError("not a cluster message of a known kind");
+  if (kind < 1 || kind > 10) return absl::InvalidArgumentError("not a cluster message of a known kind");
   ClusterMessage message;
   switch (static_cast<Kind>(kind)) {
     case Kind::kHave:
@@ -152,6 +184,12 @@ absl::StatusOr<ClusterMessage> DecodeClusterMessage(std::string_view bytes) {
       break;
     case Kind::kCounts:
       message = ToldCounts{{in.Varint(), in.U8()}, ReadCounts(in)};
+      break;
+    case Kind::kAskLoad:
+      message = AskLoad{in.Varint()};
+      break;
+    case Kind::kLoad:
+      message = ReadToldLoad(in);
       break;
     case Kind::kHost: {
       ShardId shard{in.U32()};

@@ -5,11 +5,13 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "base/strong_id.h"
 #include "cluster/directory.h"
 #include "cluster/directory_command.h"
+#include "cluster/load_meter.h"
 #include "cluster/payment_counts.h"
 
 namespace paxledger {
@@ -57,10 +59,21 @@ struct ToldCounts {
   PaymentCounts counts;
   friend bool operator==(const ToldCounts&, const ToldCounts&) = default;
 };
+/// Only where `HasAutomaticPlacement` is true. The response repeats `ticket`.
+struct AskLoad {
+  uint64_t ticket = 0;
+  friend bool operator==(const AskLoad&, const AskLoad&) = default;
+};
+struct ToldLoad {
+  uint64_t ticket = 0;
+  bool has_disk_space = false;
+  std::vector<LoadSample> samples{};
+  friend bool operator==(const ToldLoad&, const ToldLoad&) = default;
+};
 
 /// What nodes say to each other about the cluster: messages of machine 2 between peers.
 using ClusterMessage = std::variant<HaveDirectory, AskDirectory, DirectoryNews, ProposeCommand, CommandDone,
-                                    HostShard, AskCounts, ToldCounts>;
+                                    HostShard, AskCounts, ToldCounts, AskLoad, ToldLoad>;
 
 /// Format:  docs/formats.md#cluster-messages
 std::string EncodeClusterMessage(const ClusterMessage& message);

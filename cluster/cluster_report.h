@@ -37,4 +37,11 @@ struct ClusterReport {
       levels;  // the highest that the release of a node knows, of those heard lately
 };
 
+/// What the nodes report about their load.
+struct LoadReport {
+  Directory directory;
+  std::vector<uint64_t> loads;               // by shard: see `ShardLoads`
+  std::map<ReplicaId, bool> has_disk_space;  // of each node that responded
+};
+
 }  // namespace paxledger

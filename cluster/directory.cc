@@ -1,6 +1,7 @@
 #include "cluster/directory.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -17,11 +18,63 @@ namespace {
 
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithLevel = 2;
+constexpr uint8_t kVersionWithPlacement = 3;
 constexpr size_t kAddressBytesMax = 255;
 constexpr size_t kPinsMax = limits::kShardsMax * limits::kReplicasMax;
 
 bool IsAddressOrNone(std::string_view address) {
   return address.empty() || (address.size() <= kAddressBytesMax && IsHostPort(address));
+}
+
+bool NeedsPlacementVersion(const Directory& directory) {
+  return !directory.automatic_pins.empty() || !directory.queued_moves.empty() ||
+         std::ranges::any_of(directory.nodes, [](const NodeEntry& node) { return !node.machine.empty(); });
+}
+
+void WritePlacement(const Directory& directory, ByteWriter& out) {
+  for (const NodeEntry& node : directory.nodes) out.Bytes(node.machine);
+  out.Varint(directory.automatic_pins.size());
+  for (const std::vector<ReplicaId>& nodes : directory.automatic_pins) {
+    out.Varint(nodes.size());
+    for (const ReplicaId node : nodes) out.Varint(node.value);
+  }
+  out.Varint(directory.queued_moves.size());
+  for (const QueuedMove& move : directory.queued_moves) {
+    out.Varint(move.shard.value);
+    out.Varint(move.to.value);
+  }
+}
+
+void ReadPlacement(ByteReader& in, Directory& directory) {
+  const auto read_up_to = [&in](uint64_t most) -> uint64_t {
+    const uint64_t number = in.Varint();
+    if (number > most) in.Fail();
+    return in.ok() ? number : 0;
+  };
+  const auto read_node = [&] {
+    const ReplicaId node{static_cast<uint16_t>(read_up_to(directory.next_number - 1))};
+    if (node == ReplicaId{}) in.Fail();
+    return node;
+  };
+  for (NodeEntry& node : directory.nodes) {
+    node.machine = in.Bytes();
+    if (!IsMachineLabel(node.machine)) in.Fail();
+  }
+  directory.automatic_pins.resize(read_up_to(limits::kShardsMax));
+  for (std::vector<ReplicaId>& nodes : directory.automatic_pins) {
+    nodes.resize(read_up_to(limits::kReplicasMax));
+    std::ranges::generate(nodes, read_node);
+    if (std::ranges::adjacent_find(nodes, std::greater_equal()) != nodes.end()) in.Fail();
+  }
+  std::vector<QueuedMove>& moves = directory.queued_moves;
+  moves.resize(read_up_to(kPinsMax));
+  for (QueuedMove& move : moves) {
+    move.shard = ShardId{static_cast<uint32_t>(read_up_to(limits::kShardsMax))};
+    move.to = read_node();
+    if (move.shard.value >= directory.automatic_pins.size()) in.Fail();
+  }
+  if (std::ranges::adjacent_find(moves, std::greater_equal()) != moves.end()) in.Fail();
+  if (!HasAutomaticPlacement(directory.level) || !NeedsPlacementVersion(directory)) in.Fail();
 }
 
 /// Whether `directory` is one that commands can make.
@@ -50,6 +103,16 @@ bool IsSound(const Directory& directory) {
 }
 
 }  // namespace
+
+bool ShareMachine(const NodeEntry& a, const NodeEntry& b) {
+  return a.name == b.name || (!a.machine.empty() && a.machine == b.machine && a.data_centre == b.data_centre);
+}
+
+bool IsMachineLabel(std::string_view label) {
+  return label.size() <= kAddressBytesMax && std::ranges::all_of(label, [](char c) {
+           return absl::ascii_isgraph(static_cast<unsigned char>(c));
+         });
+}
 
 const NodeEntry* Directory::Find(ReplicaId number) const {
   auto at = std::lower_bound(nodes.begin(), nodes.end(), number,
@@ -89,7 +152,8 @@ TrustedDisk ReadTrustedDisk(ByteReader& in) {
 std::string EncodeDirectory(const Directory& directory) {
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(directory.level > 1 ? kVersionWithLevel : kVersion);
+  const bool placed = NeedsPlacementVersion(directory);
+  out.U8(placed ? kVersionWithPlacement : directory.level > 1 ? kVersionWithLevel : kVersion);
   out.Varint(directory.version);
   out.Varint(directory.next_number);
   out.Varint(directory.nodes.size());
@@ -111,6 +175,7 @@ std::string EncodeDirectory(const Directory& directory) {
   out.Varint(directory.level);
   out.Varint(directory.trusted_disks.size());
   for (const TrustedDisk& disk : directory.trusted_disks) WriteTrustedDisk(disk, out);
+  if (placed) WritePlacement(directory, out);
   if (directory.settings == SettingLog{} && directory.drills.empty()) return bytes;
   WriteRecord(directory.settings, out);
   out.Varint(directory.drills.size());
@@ -122,7 +187,7 @@ absl::StatusOr<Directory> DecodeDirectory(std::string_view bytes) {
   ByteReader in(bytes);
   Directory directory;
   const uint8_t version = in.U8();
-  if (version != kVersion && version != kVersionWithLevel)
+  if (version < kVersion || version > kVersionWithPlacement)
     return absl::InvalidArgumentError("not a directory of a known version");
   directory.version = in.Varint();
   uint64_t next_number = in.Varint();
@@ -155,7 +220,7 @@ absl::StatusOr<Directory> DecodeDirectory(std::string_view bytes) {
     if (shard >= limits::kShardsMax) in.Fail();
     directory.pins.push_back(Pin{ShardId{static_cast<uint32_t>(shard)}, std::string(in.Bytes())});
   }
-  if (version == kVersionWithLevel) {
+  if (version >= kVersionWithLevel) {
     const uint64_t level = in.Varint();
     if (level < 2 || level > UINT32_MAX) in.Fail();  // one directory has one encoding
     directory.level = static_cast<uint32_t>(level);
@@ -163,6 +228,7 @@ absl::StatusOr<Directory> DecodeDirectory(std::string_view bytes) {
     if (disks > limits::kTrustedDisksKept) in.Fail();
     for (uint64_t i = 0; i < disks && in.ok(); ++i) directory.trusted_disks.push_back(ReadTrustedDisk(in));
   }
+  if (version == kVersionWithPlacement) ReadPlacement(in, directory);
   if (IsActive(Feature::kSettings, directory.level) && in.remaining() > 0) {
     directory.settings = ReadRecord<SettingLog>(in);
     const uint64_t drills = in.Varint();

@@ -7,6 +7,7 @@
 
 #include "absl/status/statusor.h"
 #include "base/bytes.h"
+#include "base/level.h"
 #include "base/node_name.h"  // IsNodeName
 #include "base/strong_id.h"
 #include "cluster/setting_log.h"
@@ -46,7 +47,26 @@ struct NodeEntry {
   std::string https_address{};  // host:port; empty: not known
   NodeState state = NodeState::kActive;
   std::string request{};  // the command that gave out the number; empty: the creation document did
+  std::string machine{};  // the label in its configuration; empty: it has a machine of its own
   friend bool operator==(const NodeEntry&, const NodeEntry&) = default;
+};
+
+/// True for one node, and for two nodes of one data centre with the same label.
+bool ShareMachine(const NodeEntry& a, const NodeEntry& b);
+/// At most 255 visible ASCII characters, so that a host name or an address fits. It may be empty.
+bool IsMachineLabel(std::string_view label);
+
+/// Whether the directory can hold automatic pins, queued moves and machine labels at this format level (ADR 0063).
+constexpr bool HasAutomaticPlacement(uint32_t level) { return IsActive(Feature::kTenants, level); }
+
+/// For each shard, the sorted numbers of its nodes: at most one in each data centre.
+using Placement = std::vector<std::vector<ReplicaId>>;
+
+/// A move that has not started. When it starts, `to` gets the shard's automatic pin in its data centre.
+struct QueuedMove {
+  ShardId shard;
+  ReplicaId to;
+  friend auto operator<=>(const QueuedMove&, const QueuedMove&) = default;
 };
 
 /// The wish that a shard's replica in the data centre of `node` be on that node.
@@ -77,6 +97,8 @@ struct Directory {
   std::vector<TrustedDisk> trusted_disks{};  // the latest words, in their order; from level 2 on
   SettingLog settings{};                     // from level 4 on, as are...
   std::vector<DrillRecord> drills{};         // ...the latest drills, oldest first
+  Placement automatic_pins{};                // they rank below `pins`; empty: a hash places the replicas
+  std::vector<QueuedMove> queued_moves{};    // sorted
   friend bool operator==(const Directory&, const Directory&) = default;
 
   /// nullptr: no such node, or one that is gone for so long that it is not named any more.

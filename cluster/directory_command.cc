@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/level.h"
 #include "base/limits.h"
+#include "cluster/balance/placement_planner.h"
 #include "cluster/limits.h"
 #include "replication/core/limits.h"
 
@@ -27,7 +28,10 @@ enum class Kind : uint8_t {
   kChangeSetting = 9,
   kUndoChange = 10,
   kReleaseVerdict = 11,
-  kNoteDrill = 12
+  kNoteDrill = 12,
+  kSetMachine = 13,
+  kRebalance = 14,
+  kStartMove = 15
 };
 
 /// Carries out one kind of change. What it changes it counts, so that what is so already leaves the version.
@@ -45,6 +49,9 @@ class Change {
   DirectoryOutcome operator()(const RaiseLevel& raise);
   DirectoryOutcome operator()(const NoteTrustedDisk& note);
   DirectoryOutcome operator()(const DrillRecord& drill);
+  DirectoryOutcome operator()(const SetNodeMachine& set);
+  DirectoryOutcome operator()(const Rebalance& rebalance);
+  DirectoryOutcome operator()(const StartMove& start);
   /// The commands of setting_log.h.
   template <class Command>
   DirectoryOutcome operator()(const Command& command) {
@@ -69,6 +76,13 @@ class Change {
   }
   DirectoryOutcome OutcomeOf(SettingOutcome outcome);
   bool HasRoom(std::string_view data_centre) const;
+  /// Calls `change`, which changes the active nodes of a data centre, and plans that data centre again.
+  void ChangeNodesOf(const std::string& data_centre, const auto& change) {
+    if (!HasAutomaticPlacement(directory_.level)) return change();
+    PinCurrentPlacement(shards_, directory_);
+    change();
+    PlanByCount(data_centre, shards_, directory_);
+  }
   void GiveNumber(NodeEntry node);
   void MakeGone(NodeEntry& node);
   bool IsLastOfDataCentre(const NodeEntry& node) const;
@@ -135,11 +149,13 @@ DirectoryOutcome Change::operator()(const AddNode& add) {
     return same ? DirectoryOutcome::kDone : DirectoryOutcome::kNameTaken;
   }
   if (!HasRoom(add.data_centre)) return DirectoryOutcome::kFull;
-  GiveNumber(NodeEntry{.number = {},  // given below
-                       .name = add.name,
-                       .data_centre = add.data_centre,
-                       .peer_address = add.peer_address,
-                       .https_address = add.https_address});
+  ChangeNodesOf(add.data_centre, [&] {
+    GiveNumber(NodeEntry{.number = {},  // given below
+                         .name = add.name,
+                         .data_centre = add.data_centre,
+                         .peer_address = add.peer_address,
+                         .https_address = add.https_address});
+  });
   return DirectoryOutcome::kDone;
 }
 
@@ -154,8 +170,10 @@ DirectoryOutcome Change::operator()(const ReplaceNode& replace) {
   NodeEntry fresh = *old;
   Set(&fresh.peer_address, replace.peer_address);
   Set(&fresh.https_address, replace.https_address);
+  const ReplicaId old_number = old->number;
   MakeGone(*old);
   GiveNumber(std::move(fresh));
+  RenumberPlacement(old_number, number_, directory_);
   return DirectoryOutcome::kDone;
 }
 
@@ -179,7 +197,7 @@ DirectoryOutcome Change::operator()(const SetNodeState& set) {
       return DirectoryOutcome::kLastOfDataCentre;
     }
   }
-  node->state = set.state;
+  ChangeNodesOf(node->data_centre, [&] { node->state = set.state; });
   changed_ = true;
   return DirectoryOutcome::kDone;
 }
@@ -215,9 +233,16 @@ DirectoryOutcome Change::operator()(const PinShard& pin) {
 
 DirectoryOutcome Change::operator()(const UnpinShard& unpin) {
   if (unpin.shard.value >= shards_) return DirectoryOutcome::kUnknownShard;
-  changed_ = std::erase_if(directory_.pins, [&](const Pin& pin) {
-               return pin.shard == unpin.shard && (unpin.node.empty() || pin.node == unpin.node);
-             }) > 0;
+  const auto is_removed = [&](const Pin& pin) {
+    return pin.shard == unpin.shard && (unpin.node.empty() || pin.node == unpin.node);
+  };
+  std::vector<std::string> data_centres;
+  for (const Pin& pin : directory_.pins) {
+    if (is_removed(pin)) data_centres.push_back(Find(pin.node)->data_centre);
+  }
+  changed_ = std::erase_if(directory_.pins, is_removed) > 0;
+  if (directory_.automatic_pins.empty()) return DirectoryOutcome::kDone;
+  for (const std::string& data_centre : data_centres) PlanByCount(data_centre, shards_, directory_);
   return DirectoryOutcome::kDone;
 }
 
@@ -242,6 +267,33 @@ DirectoryOutcome Change::operator()(const DrillRecord& drill) {
   if (directory_.drills.size() == limits::kDrillsKept) directory_.drills.erase(directory_.drills.begin());
   directory_.drills.push_back(drill);
   changed_ = true;
+  return DirectoryOutcome::kDone;
+}
+
+DirectoryOutcome Change::operator()(const SetNodeMachine& set) {
+  if (!IsMachineLabel(set.machine)) return DirectoryOutcome::kMalformedField;
+  NodeEntry* node = Find(set.name);
+  if (node == nullptr) return DirectoryOutcome::kUnknownNode;
+  number_ = node->number;
+  changed_ = std::exchange(node->machine, set.machine) != set.machine;
+  return DirectoryOutcome::kDone;
+}
+
+DirectoryOutcome Change::operator()(const Rebalance& rebalance) {
+  std::vector<QueuedMove> moves;
+  for (const Pin& move : rebalance.moves) {
+    if (move.shard.value >= shards_) return DirectoryOutcome::kUnknownShard;
+    const NodeEntry* node = Find(move.node);
+    if (node == nullptr) return DirectoryOutcome::kUnknownNode;
+    if (node->state != NodeState::kActive) return DirectoryOutcome::kNotActive;
+    moves.push_back({move.shard, node->number});
+  }
+  changed_ = QueueMoves(moves, shards_, directory_);
+  return DirectoryOutcome::kDone;
+}
+
+DirectoryOutcome Change::operator()(const StartMove& start) {
+  changed_ = StartQueuedMove(start.move, directory_);
   return DirectoryOutcome::kDone;
 }
 
@@ -311,6 +363,24 @@ struct Writer {
   void operator()(const UndoChange& undo) const { Whole(Kind::kUndoChange, undo); }
   void operator()(const ReleaseVerdict& verdict) const { Whole(Kind::kReleaseVerdict, verdict); }
   void operator()(const DrillRecord& drill) const { Whole(Kind::kNoteDrill, drill); }
+  void operator()(const SetNodeMachine& set) const {
+    Begin(Kind::kSetMachine);
+    out.Bytes(set.name);
+    out.Bytes(set.machine);
+  }
+  void operator()(const Rebalance& rebalance) const {
+    Begin(Kind::kRebalance);
+    out.Varint(rebalance.moves.size());
+    for (const Pin& move : rebalance.moves) {
+      out.Varint(move.shard.value);
+      out.Bytes(move.node);
+    }
+  }
+  void operator()(const StartMove& start) const {
+    Begin(Kind::kStartMove);
+    out.Varint(start.move.shard.value);
+    out.U16(start.move.to.value);
+  }
   void Whole(Kind kind, const auto& record) const {
     Begin(kind);
     WriteRecord(record, out);
@@ -346,6 +416,14 @@ RaiseLevel ReadRaiseLevel(ByteReader& in) {
   return raise;
 }
 
+Rebalance ReadRebalance(ByteReader& in) {
+  Rebalance rebalance;
+  const uint64_t moves = in.Varint();
+  if (moves > limits::kShardsMax * limits::kReplicasMax) in.Fail();
+  for (uint64_t i = 0; i < moves && in.ok(); ++i) rebalance.moves.push_back({ReadShard(in), ReadText(in)});
+  return rebalance;
+}
+
 }  // namespace
 
 bool NeedsLevelOfSettings(const DirectoryCommand& command) {
@@ -355,12 +433,20 @@ bool NeedsLevelOfSettings(const DirectoryCommand& command) {
          std::holds_alternative<DrillRecord>(command.change);
 }
 
+bool IsKnownAtLevel(const DirectoryCommand& command, uint32_t level) {
+  if (NeedsLevelOfSettings(command)) return IsActive(Feature::kSettings, level);
+  const bool is_placement = std::holds_alternative<SetNodeMachine>(command.change) ||
+                            std::holds_alternative<Rebalance>(command.change) ||
+                            std::holds_alternative<StartMove>(command.change);
+  return !is_placement || HasAutomaticPlacement(level);
+}
+
 DirectoryResult ApplyDirectoryCommand(const DirectoryCommand& command, uint32_t shards,
                                       Directory& directory) {
   if (command.if_version != 0 && command.if_version != directory.version) {
     return {DirectoryOutcome::kVersionMismatch, ReplicaId{}, directory.version};
   }
-  if (NeedsLevelOfSettings(command) && !IsActive(Feature::kSettings, directory.level))
+  if (!IsKnownAtLevel(command, directory.level))
     return {DirectoryOutcome::kLevelTooLow, ReplicaId{}, directory.version};
   Change change(command, shards, directory);
   DirectoryOutcome outcome = std::visit(change, command.change);
@@ -386,7 +472,7 @@ absl::StatusOr<DirectoryCommand> DecodeDirectoryCommand(std::string_view bytes) 
   if (command.request.empty() || command.request.size() > limits::kIdBytesMax) in.Fail();
   command.if_version = in.Varint();
   uint8_t kind = in.U8();
-  if (kind < 1 || kind > 12) return absl::InvalidArgumentError("not a directory command of a known kind");
+  if (kind < 1 || kind > 15) return absl::InvalidArgumentError("not a directory command of a known kind");
   switch (static_cast<Kind>(kind)) {
     case Kind::kAdd:  // braces are read from the left
       command.change = AddNode{ReadText(in), ReadText(in), ReadText(in), ReadText(in)};
@@ -431,6 +517,15 @@ absl::StatusOr<DirectoryCommand> DecodeDirectoryCommand(std::string_view bytes) 
     case Kind::kNoteDrill:
       command.change = ReadRecord<DrillRecord>(in);
       break;
+    case Kind::kSetMachine:
+      command.change = SetNodeMachine{ReadText(in), ReadText(in)};
+      break;
+    case Kind::kRebalance:
+      command.change = ReadRebalance(in);
+      break;
+    case Kind::kStartMove:
+      command.change = StartMove{{ReadShard(in), ReplicaId{in.U16()}}};
+      break;
   }
   if (!in.AtEnd()) return absl::InvalidArgumentError("malformed directory command");
   return command;
@@ -464,6 +559,8 @@ std::string_view DirectoryOutcomeText(DirectoryOutcome outcome) {
       return "none of the last 100 changes has this version";
     case DirectoryOutcome::kLevelTooLow:
       return "settings and drill records need format level 4: finish the upgrade first";
+    case DirectoryOutcome::kNotActive:
+      return "a shard cannot move to a node that is draining. Nothing was changed. Plan the rebalance again";
   }
   return "";
 }

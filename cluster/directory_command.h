@@ -69,12 +69,30 @@ struct NoteTrustedDisk {
   friend bool operator==(const NoteTrustedDisk&, const NoteTrustedDisk&) = default;
 };
 
+/// A node announces the machine label of its configuration.
+struct SetNodeMachine {
+  std::string name;
+  std::string machine;
+  friend bool operator==(const SetNodeMachine&, const SetNodeMachine&) = default;
+};
+/// Queues a move of each shard to the named node: see `QueueMoves`.
+struct Rebalance {
+  std::vector<Pin> moves;
+  friend bool operator==(const Rebalance&, const Rebalance&) = default;
+};
+/// The owner of shard 0 starts a queued move.
+struct StartMove {
+  QueuedMove move;
+  friend bool operator==(const StartMove&, const StartMove&) = default;
+};
+
 /// A wish to change the directory: a command of machine 2 in shard 0's log.
 struct DirectoryCommand {
   std::string request;      // names the wish, however often it is written: 1..64 bytes
   uint64_t if_version = 0;  // the version that it is made for; 0: any
   std::variant<AddNode, ReplaceNode, SetNodeState, SetNodeAddresses, PinShard, UnpinShard, RaiseLevel,
-               NoteTrustedDisk, SettingChange, UndoChange, ReleaseVerdict, DrillRecord>
+               NoteTrustedDisk, SettingChange, UndoChange, ReleaseVerdict, DrillRecord, SetNodeMachine,
+               Rebalance, StartMove>
       change;
   friend bool operator==(const DirectoryCommand&, const DirectoryCommand&) = default;
 };
@@ -94,11 +112,14 @@ enum class DirectoryOutcome : uint8_t {
   kChangedSince = 11,    // what was to be undone
   kUnknownChange = 12,
   kLevelTooLow = 13,
+  kNotActive = 14,  // the target of a move is draining
 };
-inline constexpr DirectoryOutcome kLastDirectoryOutcome = DirectoryOutcome::kLevelTooLow;
+inline constexpr DirectoryOutcome kLastDirectoryOutcome = DirectoryOutcome::kNotActive;
 
 /// It may be proposed only from Feature::kSettings on: a replica that cannot decode it would skip it.
 bool NeedsLevelOfSettings(const DirectoryCommand& command);
+/// Whether every release that supports this format level can decode the command.
+bool IsKnownAtLevel(const DirectoryCommand& command, uint32_t level);
 
 struct DirectoryResult {
   DirectoryOutcome outcome = DirectoryOutcome::kDone;

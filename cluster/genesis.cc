@@ -9,6 +9,7 @@
 #include "base/level.h"
 #include "base/limits.h"
 #include "base/text/hex.h"
+#include "cluster/balance/placement_planner.h"
 #include "cluster/books_cuts.h"
 #include "cluster/genesis.pb.h"
 #include "cluster/json_document.h"
@@ -23,6 +24,8 @@ constexpr uint32_t kFormatOfNodes = 2;
 constexpr uint32_t kFormatOfRestored = 3;  // nodes, and the books that they begin with
 constexpr std::string_view kTogether = "together";
 constexpr std::string_view kSpread = "spread";
+constexpr std::string_view kEvenPlacement = "even";
+constexpr std::string_view kHashPlacement = "hash";
 
 uint32_t FormatOf(const Genesis& genesis) {
   if (genesis.restored.has_value()) return kFormatOfRestored;
@@ -101,6 +104,10 @@ absl::StatusOr<Genesis> CreateGenesis(uint32_t shards, std::vector<Member> membe
   for (Member& member : genesis.members) member.replica = ReplicaId{next++};
   std::string broken = BrokenRule(genesis, FormatOf(genesis));
   if (!broken.empty()) return absl::InvalidArgumentError(broken);
+  genesis.even_placement = std::ranges::any_of(genesis.members, [&](const Member& member) {
+    return genesis.InDataCentre(member.data_centre).size() > 1;
+  });
+  if (genesis.even_placement) genesis.level = kLevelMax;
   return genesis;
 }
 
@@ -157,7 +164,17 @@ absl::Status ReadModes(const cluster::GenesisDocument& document, Genesis& genesi
   return absl::OkStatus();
 }
 
-// Likewise.
+absl::Status ReadReplicaPlacement(const cluster::GenesisDocument& document, Genesis& genesis) {
+  const std::string& name = document.replica_placement();
+  genesis.even_placement = name == kEvenPlacement;
+  if (!genesis.even_placement && !name.empty() && name != kHashPlacement)
+    return absl::InvalidArgumentError("replica_placement: must be even or hash");
+  if (genesis.even_placement && !HasAutomaticPlacement(genesis.level))
+    return absl::InvalidArgumentError("replica_placement: even needs a level of at least 13");
+  return absl::OkStatus();
+}
+
+// `genesis` holds everything else already.
 absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& genesis) {
   if (document.has_restored() != (document.format_version() == kFormatOfRestored))
     return absl::InvalidArgumentError("restored: is required in format 3, and not allowed in other formats");
@@ -232,6 +249,9 @@ absl::StatusOr<Genesis> ParseGenesis(std::string_view json, std::string_view sou
   if (!genesis.main_together && !document.main_ledger().empty() && document.main_ledger() != kSpread) {
     return absl::InvalidArgumentError(absl::StrCat(where, ": main_ledger: must be together or spread"));
   }
+  if (absl::Status read = ReadReplicaPlacement(document, genesis); !read.ok()) {
+    return absl::InvalidArgumentError(absl::StrCat(where, ": ", read.message()));
+  }
   if (absl::Status read = ReadModes(document, genesis); !read.ok()) {
     return absl::InvalidArgumentError(absl::StrCat(where, ": ", read.message()));
   }
@@ -264,6 +284,7 @@ std::string FormatGenesis(const Genesis& genesis) {
   }
   if (genesis.level > 1) document.set_level(genesis.level);
   if (genesis.main_together) document.set_main_ledger(std::string(kTogether));
+  if (genesis.even_placement) document.set_replica_placement(std::string(kEvenPlacement));
   if (genesis.restored.has_value()) {
     cluster::RestoredBooks& restored = *document.mutable_restored();
     restored.set_books(genesis.restored->books.id);
@@ -296,18 +317,14 @@ Directory CreationDirectory(const Genesis& genesis) {
   }
   directory.next_number = static_cast<uint32_t>(genesis.members.size()) + 1;
   directory.level = genesis.level;
+  if (genesis.even_placement) PlaceEvenly(genesis.shards, directory);
   if (genesis.restored.has_value() && genesis.restored->paused)
     directory.settings.values.push_back({{.name = std::string(kTimersPausedName)}, "1"});
   return directory;
 }
 
 std::vector<std::vector<ReplicaId>> CreationPlacement(const Genesis& genesis) {
-  Directory directory = CreationDirectory(genesis);
-  std::vector<std::vector<ReplicaId>> placement;
-  for (uint32_t shard = 0; shard < genesis.shards; ++shard) {
-    placement.push_back(WantedMembers(directory, ShardId{shard}));
-  }
-  return placement;
+  return WantedPlacement(CreationDirectory(genesis), genesis.shards);
 }
 
 std::vector<ShardRouting> CreationRouting(const Genesis& genesis) {
@@ -342,6 +359,7 @@ Digest GenesisDigest(const Genesis& genesis) {
   }
   if (genesis.level > 1) out.Varint(genesis.level);
   if (genesis.main_together) out.Bytes(kTogether);
+  if (genesis.even_placement) out.Bytes(kEvenPlacement);
   if (genesis.restored.has_value()) {
     out.Bytes(genesis.restored->books.id);
     out.Varint(genesis.restored->books.generation);

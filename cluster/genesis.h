@@ -54,6 +54,8 @@ struct Genesis {
   uint32_t level = 1;          // at which the cluster begins
   bool main_together = false;  // the ledger `main` stays on one shard (ADR 0021); else it is spread over all
   std::optional<RestoredBooks> restored{};
+  bool even_placement =
+      false;  // the cluster begins with automatic pins (ADR 0063); else a hash places the replicas
   friend bool operator==(const Genesis&, const Genesis&) = default;
 
   BooksId books() const { return restored.has_value() ? restored->books : BooksId{cluster_id, 0}; }
@@ -63,7 +65,8 @@ struct Genesis {
 };
 
 /// Invents a cluster: its id from `random`, nodes 1..n in the order of `members` (whose ids are ignored). A document
-/// of one node in each data centre, which bears the name of that, is of format 1, any other of format 2.
+/// of one node in each data centre, which bears the name of that, is of format 1, any other of format 2. If a data centre has several nodes, the
+/// cluster begins with an even placement, and therefore at the newest format level.
 /// Errors: kInvalidArgument  the result would not be valid; the text says why
 absl::StatusOr<Genesis> CreateGenesis(uint32_t shards, std::vector<Member> members, Random& random);
 

@@ -26,7 +26,8 @@ inline size_t CacheBytes(size_t node_bytes) {
 }
 
 inline MemoryShares ShareMemory(const NodeConfig& config) {
-  const size_t all = CacheBytes(config.memory_bytes != 0 ? config.memory_bytes : MemoryLimit() / 4);
+  const size_t all =
+      CacheBytes(config.memory_bytes != 0 ? config.memory_bytes : MemoryLimit(config.nodes_on_machine) / 4);
   const size_t engine = config.memory_budget_bytes != 0 ? config.memory_budget_bytes : all / 2;
   const size_t rest = std::clamp(all - std::min(all, engine), all / 8, all / 2);
   const size_t archive = config.archive.url.empty() ? 0 : rest / 8;

@@ -99,6 +99,12 @@ struct Describe {
         return "waiting: no node is active";
       case move::Obstacle::kNotHeard:
         return "unknown: this node has heard from too few of the shard's replicas";
+      case move::Obstacle::kQueued:
+        return absl::StrCat("queued: it moves to ", NameOf(directory, step.node),
+                            " after earlier moves, if that node has disk space");
+      case move::Obstacle::kQueueStopped:
+        return absl::StrCat("queued: no move starts while ", NameOf(directory, step.node),
+                            " is not responding");
     }
     return "";
   }
@@ -146,6 +152,36 @@ MoveStep NextStep(const Directory& directory, const ShardView& view) {
     return move::Host{member};
   }
   return later;
+}
+
+// It does not wait until the leaving replica is gone: that copies nothing, and other nodes need two seconds to notice it.
+bool IsSettled(const Directory& directory, const ShardView& view) {
+  // A new member reports when it applies the change, and its last entries are not durable yet at that moment.
+  constexpr uint64_t kEntriesInFlight = limits::kWindowMax;
+  return view.members.members == WantedMembers(directory, view.shard) &&
+         std::ranges::all_of(view.members.members, [&](ReplicaId member) {
+           const auto host = view.hosts.find(member);
+           return host != view.hosts.end() &&
+                  host->second.value + kEntriesInFlight >= view.members.since.value;
+         });
+}
+
+ReplicaId FirstNodeDown(const Directory& directory, const std::set<ReplicaId>& up) {
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state == NodeState::kActive && !up.contains(node.number)) return node.number;
+  }
+  return ReplicaId{};
+}
+
+MoveStep ReportedStep(const Directory& directory, const ShardView& view) {
+  if (!IsHeard(view)) return move::Waiting{move::Obstacle::kNotHeard, ReplicaId{}};
+  const MoveStep step = NextStep(directory, view);
+  const auto queued = std::ranges::lower_bound(directory.queued_moves, view.shard, {}, &QueuedMove::shard);
+  const bool is_queued = queued != directory.queued_moves.end() && queued->shard == view.shard;
+  if (!is_queued || !std::holds_alternative<move::InPlace>(step)) return step;
+  const ReplicaId down = FirstNodeDown(directory, view.up);
+  return down == ReplicaId{} ? move::Waiting{move::Obstacle::kQueued, queued->to}
+                             : move::Waiting{move::Obstacle::kQueueStopped, down};
 }
 
 bool MayDrop(const Directory& directory, const ShardView& view, ReplicaId node) {

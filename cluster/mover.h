@@ -52,7 +52,9 @@ enum class Obstacle : uint8_t {
   kJoinerDown,    // `node` does not answer
   kNoMajority,    // too few of those who would be members answer
   kNobodyIsLeft,  // the directory wants no replica at all
-  kNotHeard       // who holds the shard is not known here yet, see `IsHeard`
+  kNotHeard,      // who holds the shard is not known here yet, see `IsHeard`
+  kQueued,        // a move to `node` has not started
+  kQueueStopped   // no queued move starts, because `node` is down
 };
 struct Waiting {
   Obstacle obstacle = Obstacle::kJoinerDown;
@@ -72,6 +74,15 @@ bool IsHeard(const ShardView& view);
 /// Compares wanted with actual. One replica joins or leaves per step, or one takes the place of another, preferably of its
 /// own data centre, so that no more of them are needed for a majority than before. Joins come before removals.
 MoveStep NextStep(const Directory& directory, const ShardView& view);
+
+/// The wanted nodes are the members, and no other node still holds a replica.
+bool IsSettled(const Directory& directory, const ShardView& view);
+
+/// An active node that is not in `up`; 0: there is none.
+ReplicaId FirstNodeDown(const Directory& directory, const std::set<ReplicaId>& up);
+
+/// The step to show to an operator. Unlike `NextStep`, it is not `InPlace` while the shard has a queued move, or too little is known of it.
+MoveStep ReportedStep(const Directory& directory, const ShardView& view);
 
 /// Whether `node` may give up its replica of the shard: it is neither a member in force nor wanted, and a majority of the
 /// members in force durably holds everything up to the  change that brought them (consensus.md rule 16).

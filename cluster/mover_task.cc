@@ -13,6 +13,8 @@ namespace paxledger {
 namespace {
 
 constexpr absl::Duration kLookInterval = absl::Milliseconds(200);
+// Queued moves follow one another, so the waits between their steps add up.
+constexpr absl::Duration kQueueLookInterval = absl::Milliseconds(40);
 constexpr size_t kMovesMax = 4;     // at a time, of the shards that this node moves
 constexpr size_t kLearnersMax = 4;  // at a time, of those that this node holds
 
@@ -31,9 +33,13 @@ MoverTask::MoverTask(ReplicaId self, uint32_t shards, ReplicaPorts ports, Replic
 }
 
 void MoverTask::Start() {
-  ports_.executor->After(kLookInterval, [this] {
+  const Directory& directory = registrar_.directory();
+  const bool queue_runs =
+      !directory.queued_moves.empty() && FirstNodeDown(directory, registrar_.Up()) == ReplicaId{};
+  ports_.executor->After(queue_runs ? kQueueLookInterval : kLookInterval, [this] {
     if (stopped_) return;
     Look();
+    if (observer_) observer_();
     Start();
   });
 }

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "base/metrics/metrics.h"
 #include "base/strong_id.h"
@@ -21,6 +23,8 @@ class MoverTask {
  public:
   MoverTask(ReplicaId self, uint32_t shards, ReplicaPorts ports, Replica& replica, Registrar& registrar);
   void Start();
+  /// Called after each look at the shards.
+  void set_observer(std::function<void()> observer) { observer_ = std::move(observer); }
   void Stop() { stopped_ = true; }
 
   /// How much of a shard counts as held: what it takes to vote, or the whole journal.
@@ -42,6 +46,7 @@ class MoverTask {
   Registrar& registrar_;
   Counter& changes_;
   Gauge& moving_gauge_;
+  std::function<void()> observer_;
   std::map<ShardId, MoveStep> logged_;
   size_t moving_ = 0;  // of this look
   bool stopped_ = false;

@@ -14,6 +14,7 @@
 #include "base/text/hex.h"
 #include "cluster/json_document.h"
 #include "cluster/node_config.pb.h"
+#include "replication/core/limits.h"
 
 namespace paxledger {
 namespace {
@@ -280,6 +281,9 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   config.node = document.node();
   config.data_centre = document.data_centre();
   if (config.node.empty()) findings.Text("data_centre", document.data_centre());
+  config.machine = document.machine();
+  if (!IsMachineLabel(config.machine))
+    findings.Wrong("machine", "must have at most 255 visible ASCII characters, without spaces");
   config.data_dir = findings.Path("data_dir", document.data_dir());
 
   findings.Address("https.listen", document.https().listen(), config.https);
@@ -309,6 +313,8 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
   config.memory_bytes = memory("memory_mib", document.memory_mib(), kMemoryMibMin);
   config.memory_budget_bytes = memory("memory_budget_mib", document.memory_budget_mib(), kEngineMemoryMibMin);
   config.memory_dir = document.memory_dir();
+  config.nodes_on_machine =
+      findings.Number("nodes_on_machine", std::max(document.nodes_on_machine(), 1u), 1, limits::kNodesMax);
   uint32_t min_free = document.min_free_mib() == 0 ? kMinFreeMibDefault : document.min_free_mib();
   config.min_free_bytes = uint64_t{findings.Number("min_free_mib", min_free, kMinFreeMibMin, kMinFreeMibMax)}
                           << 20;
@@ -390,6 +396,7 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("genesis", started.genesis_path, now.genesis_path);
   note("node", started.node, now.node);
   note("data_centre", started.data_centre, now.data_centre);
+  note("machine", started.machine, now.machine);
   note("data_dir", started.data_dir, now.data_dir);
   note("https", of(started.https), of(now.https));
   note("peers", of(started.peers), of(now.peers));
@@ -400,6 +407,7 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("memory_mib", started.memory_bytes, now.memory_bytes);
   note("memory_budget_mib", started.memory_budget_bytes, now.memory_budget_bytes);
   note("memory_dir", started.memory_dir, now.memory_dir);
+  note("nodes_on_machine", started.nodes_on_machine, now.nodes_on_machine);
   note("min_free_mib", started.min_free_bytes, now.min_free_bytes);
   note("api_threads", started.api_threads, now.api_threads);
   note("https.advertise", started.advertise, now.advertise);

@@ -113,6 +113,7 @@ struct NodeConfig {
   uint32_t checkpoint_commands_for_tests = 0;  // 0: by the size of the memory
   size_t memory_budget_bytes = 0;              // of them; 0: a share
   std::string memory_dir;                      // empty: the usual ones
+  uint32_t nodes_on_machine = 1;               // they share its memory
   uint64_t min_free_bytes = 0;  // on the disk of the data directory, below which nothing is written
   LogLevel log_level = LogLevel::kInfo;
   size_t api_threads = 1;
@@ -133,6 +134,7 @@ struct NodeConfig {
   WebhookReachConfig webhooks;
   CollectorConfig traces;
   ArchiveConfig archive;
+  std::string machine;  // empty: the node has a machine of its own
 };
 
 /// A node's configuration and the cluster that it names.

@@ -15,7 +15,10 @@ namespace paxledger {
 /// Format:  docs/formats.md#placement
 uint64_t PlacementScore(ShardId shard, std::string_view node);
 
-/// The replicas that `shard` is to have: one node of each data centre that has an active one, pins before scores. Sorted.
+/// The replicas that `shard` is to have: one node of each data centre that has an active one, sorted. An operator's pin comes first,
+/// then an automatic pin, then the score.
 std::vector<ReplicaId> WantedMembers(const Directory& directory, ShardId shard);
+/// `WantedMembers` of every shard.
+Placement WantedPlacement(const Directory& directory, uint32_t shards);
 
 }  // namespace paxledger

@@ -164,6 +164,10 @@ void Node::OnMessage(ReplicaId from, AppMessage message) {
       host_.OnEndWatch(from, *end);
     } else if (auto* told = std::get_if<ToldVote>(&one)) {
       node_.remote().OnTold(from, *told);
+    } else if (auto* list = std::get_if<WatchTries>(&one)) {
+      host_.OnWatch(from, *list);
+    } else if (auto* votes = std::get_if<ToldVotes>(&one)) {
+      node_.remote().OnTold(from, *votes);
     } else if (auto* question = std::get_if<Question>(&one)) {
       host_.OnQuestion(from, std::move(*question));
     } else if (auto* answer = std::get_if<NodeReply>(&one)) {
@@ -575,6 +579,8 @@ void Node::CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>>
 void Node::ReadCluster(Done<ClusterReport> done) {
   node_.ports().executor->Post([this, done = std::move(done)]() mutable { done(cluster_.Report()); });
 }
+
+void Node::ReadLoad(Done<LoadReport> done) { Run(cluster_.ReadLoad(), std::move(done)); }
 
 void Node::ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) {
   Run(cluster_.Propose(std::move(command), deadline), std::move(done));

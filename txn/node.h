@@ -143,6 +143,7 @@ class Node : public LedgerService {
   void Report(std::vector<LogIndex> indexes, Done<NodeReport> done) override;
   void CompareReplicas(Deadline deadline, Done<std::vector<ShardComparison>> done) override;
   void ReadCluster(Done<ClusterReport> done) override;
+  void ReadLoad(Done<LoadReport> done) override;
   void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) override;
   void TrustDisk(std::string node, DoneOr<DiskStanding> done) override;
   void AcceptClock(std::string node, DoneOr<int64_t> done) override;

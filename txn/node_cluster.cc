@@ -29,17 +29,18 @@ Directory CreationOf(const NodeOptions& options) {
 
 }  // namespace
 
-LogIndex NodeCluster::ShardZero::applied() const { return ledger_->applied(); }
+LogIndex NodeCluster::HostedShard::applied() const { return ledger_->applied(); }
 
-void NodeCluster::ShardZero::Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) {
-  directory_.Apply(index, entry);
+void NodeCluster::HostedShard::Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) {
+  cluster_.survey_.meter().Count(shard_, index, entry);
+  if (shard_ == ShardId{0}) cluster_.machine_.Apply(index, entry);
   ledger_->Apply(index, entry, value_digest);
 }
 
-void NodeCluster::ShardZero::Release(absl::AnyInvocable<void()> done) { ledger_->Release(std::move(done)); }
+void NodeCluster::HostedShard::Release(absl::AnyInvocable<void()> done) { ledger_->Release(std::move(done)); }
 
-absl::Status NodeCluster::ShardZero::Reload(RowsCheck* seen) {
-  absl::Status read = directory_.Recover();
+absl::Status NodeCluster::HostedShard::Reload(RowsCheck* seen) {
+  absl::Status read = shard_ == ShardId{0} ? cluster_.machine_.Recover() : absl::OkStatus();
   if (!read.ok()) return read;
   return ledger_->Reload(seen);
 }
@@ -50,7 +51,6 @@ NodeCluster::NodeCluster(NodeContext& node)
                node.options().begun_at.empty() || Bug("restore.old_identity")
                    ? LogIndex{}
                    : node.options().begun_at.front()),
-      shard_zero_(machine_),
       registrar_(RegistrarOptions{.self = node.options().self,
                                   .creation = CreationOf(node.options()),
                                   .creation_addresses = node.options().creation_addresses,
@@ -58,7 +58,11 @@ NodeCluster::NodeCluster(NodeContext& node)
                                   .on_unknown_level = node.options().on_unknown_level},
                  node.ports(), node.replica(), machine_),
       mover_(node.options().self, node.shards(), node.ports(), node.replica(), registrar_),
-      fleet_(node, registrar_) {}
+      survey_(node.options().self, node.shards(), node.ports(), registrar_),
+      scheduler_(node.options().self, node.ports(), node.replica(), registrar_, mover_, survey_),
+      fleet_(node, registrar_) {
+  mover_.set_observer([this] { scheduler_.Look(); });
+}
 
 absl::Status NodeCluster::Recover() {
   absl::Status read = registrar_.Recover(node_.options().heard);
@@ -99,20 +103,21 @@ Task<void> NodeCluster::ProposeWord(DiskWord word) {
 }
 
 StateMachine& NodeCluster::MachineOf(ShardId shard, StateMachine& ledger) {
-  if (shard != ShardId{0}) return ledger;
-  shard_zero_.set_ledger(ledger);
-  return shard_zero_;
+  HostedShard& hosted = hosted_.try_emplace(shard, *this, shard).first->second;
+  hosted.set_ledger(ledger);
+  return hosted;
 }
 
 void NodeCluster::Handle(ReplicaId from, const AppMessage& message) {
   absl::StatusOr<ClusterMessage> decoded = DecodeClusterMessage(message.bytes);
   if (!decoded.ok()) return node_.counter("paxledger_cluster_messages_malformed_total").Add();
   fleet_.Handle(from, *decoded);
+  survey_.Handle(from, *decoded);
   registrar_.Handle(*decoded, [this, from](const ClusterMessage& answer) { registrar_.Send(from, answer); });
 }
 
 Task<absl::StatusOr<DirectoryResult>> NodeCluster::Propose(DirectoryCommand command, Deadline deadline) {
-  if (NeedsLevelOfSettings(command) && !IsActive(Feature::kSettings, registrar_.directory().level))
+  if (!IsKnownAtLevel(command, registrar_.directory().level))
     co_return DirectoryResult{DirectoryOutcome::kLevelTooLow, ReplicaId{}, registrar_.directory().version};
   if (const auto* raise = std::get_if<RaiseLevel>(&command.change)) {
     if (absl::Status may = MayRaise(*raise); !may.ok()) co_return may;
@@ -173,8 +178,7 @@ ClusterReport NodeCluster::Report() {
     place.applied = status.chosen;
     place.voting = status.voting;
     place.wanted = WantedMembers(directory, shard);
-    place.step = IsHeard(place.view) ? NextStep(directory, place.view)
-                                     : move::Waiting{move::Obstacle::kNotHeard, ReplicaId{}};
+    place.step = ReportedStep(directory, place.view);
     place.step_text = DescribeStep(place.step, directory);
     report.shards.push_back(std::move(place));
   }

@@ -8,6 +8,8 @@
 
 #include "absl/functional/any_invocable.h"
 #include "absl/status/status.h"
+#include "cluster/balance/load_survey.h"
+#include "cluster/balance/move_scheduler.h"
 #include "cluster/cluster_machine.h"
 #include "cluster/cluster_report.h"
 #include "cluster/mover_task.h"
@@ -41,16 +43,17 @@ class NodeCluster {
   NodeFleet& fleet() { return fleet_; }
   const NodeFleet& fleet() const { return fleet_; }
   ClusterReport Report();
+  Task<LoadReport> ReadLoad() { return survey_.Run(); }
   /// Registrar::Propose, of what can be asked for now.
   /// Errors: kFailedPrecondition  not now; says what to do first
   Task<absl::StatusOr<DirectoryResult>> Propose(DirectoryCommand command, Deadline deadline);
 
  private:
-  /// The entries of shard 0 go to the directory's machine first: its row is older than any checkpoint of the ledger
+  /// Counts the load of a shard. The entries of shard 0 go to the directory's machine first: its row is older than any checkpoint of the ledger
   /// that holds the same entry.
-  class ShardZero : public StateMachine {
+  class HostedShard : public StateMachine {
    public:
-    explicit ShardZero(ClusterMachine& directory) : directory_(directory) {}
+    HostedShard(NodeCluster& cluster, ShardId shard) : cluster_(cluster), shard_(shard) {}
     void set_ledger(StateMachine& ledger) { ledger_ = &ledger; }
     LogIndex applied() const override;
     void Apply(LogIndex index, const Envelope& entry, const Digest& value_digest) override;
@@ -67,7 +70,8 @@ class NodeCluster {
     absl::Status Reload(RowsCheck* seen) override;
 
    private:
-    ClusterMachine& directory_;
+    NodeCluster& cluster_;
+    ShardId shard_;
     StateMachine* ledger_ = nullptr;
   };
 
@@ -78,9 +82,11 @@ class NodeCluster {
 
   NodeContext& node_;
   ClusterMachine machine_;
-  ShardZero shard_zero_;
+  std::map<ShardId, HostedShard> hosted_;
   Registrar registrar_;
   MoverTask mover_;
+  LoadSurvey survey_;
+  MoveScheduler scheduler_;
   NodeFleet fleet_;
   TaskGroup tasks_;
 };

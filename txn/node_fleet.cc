@@ -47,6 +47,10 @@ std::shared_ptr<const FleetView> NodeFleet::view() const {
 void NodeFleet::Follow() {
   release_.Follow();
   Show();
+  // The format level may be raised while the node runs.
+  if (HasAutomaticPlacement(view_->directory.level) && view_->self.machine != node_.options().machine &&
+      !std::exchange(announced_machine_, true))
+    tasks_.Spawn(AnnounceMachine());
 }
 
 void NodeFleet::Show() {
@@ -56,7 +60,6 @@ void NodeFleet::Show() {
   view->books = options.books.id.empty() || options.books.drill ? options.cluster_id : options.books.id;
   view->doors_version = (uint64_t{options.books.generation} << kGenerationShift) + view->directory.version;
   if (const NodeEntry* self = view->directory.Find(options.self)) view->self = *self;
-  const NodeEntry* resting = options.default_settings ? nullptr : RestingNode(view->directory);
   if (!options.default_settings)
     view->settings = Settings(ValuesInForce(view->directory), release_.in_force(), view->self);
 
@@ -73,7 +76,7 @@ void NodeFleet::Show() {
                                                          {.name = std::string(kTimersPausedName)}) == "1"
                                                    : view->settings.Of(Setting::kTimersPaused) != 0);
   node_.ports().metrics->gauge("paxledger_timers_paused").Set(node_.timers_paused() ? 1 : 0);
-  node_.replica().Spare(resting == nullptr ? ReplicaId{} : resting->number);
+  node_.replica().Spare(options.default_settings ? std::set<ReplicaId>() : CordonedNodes(view->directory));
   std::lock_guard lock(mutex_);
   view_ = std::move(view);
 }
@@ -86,6 +89,19 @@ Task<void> NodeFleet::Announce() {
     absl::StatusOr<DirectoryResult> told =
         co_await registrar_.Propose(command, DeadlineAfter(*node_.ports().clock, kAnnouncePatience));
     if (told.ok()) break;
+  }
+}
+
+Task<void> NodeFleet::AnnounceMachine() {
+  const DirectoryCommand command{.request = absl::StrCat("machine-", node_.options().self.value, "-",
+                                                         node_.replica().incarnation().value),
+                                 .change = SetNodeMachine{view_->self.name, node_.options().machine}};
+  // It may have been called while the directory's machine applies an entry, and must not submit from there.
+  co_await SleepFor(*node_.ports().executor, absl::Milliseconds(1));
+  for (;;) {
+    const absl::StatusOr<DirectoryResult> told =
+        co_await registrar_.Propose(command, DeadlineAfter(*node_.ports().clock, kAnnouncePatience));
+    if (told.ok()) co_return;
   }
 }
 

@@ -41,6 +41,7 @@ class NodeFleet {
   void Follow();
   void Show();
   Task<void> Announce();
+  Task<void> AnnounceMachine();
   uint64_t LagEntries(ShardId shard) const;
 
   NodeContext& node_;
@@ -48,6 +49,7 @@ class NodeFleet {
   ReleaseTask release_;
   mutable std::mutex mutex_;
   std::shared_ptr<const FleetView> view_;  // the strand writes it under `mutex_`, and reads it without
+  bool announced_machine_ = false;
   TaskGroup tasks_;
 };
 

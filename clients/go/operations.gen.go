@@ -734,6 +734,15 @@ func (l *Ledger) ReadLedgerAuditReport(ctx context.Context, reportID string, opt
 	return callForStruct[AuditReport](ctx, l.client, request{route: routeReadLedgerAuditReport, path: []any{l.name, reportID}, options: options})
 }
 
+var routeReadJournalEnds = &route{method: "GET", path: "/v1/audit/journal", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: -1}
+
+// ReadJournalEnds calls GET /v1/audit/journal. Get the last entry of each journal. Requires the scope `audit:read`. Returns the
+// index of the last entry that each shard has applied, so that you need to read only the journals that have grown. A replica may
+// be behind. A shard that does not respond within a second is left out.
+func (c *Client) ReadJournalEnds(ctx context.Context, options ...Option) (*JournalEnds, error) {
+	return callForStruct[JournalEnds](ctx, c, request{route: routeReadJournalEnds, options: options})
+}
+
 var routeReadAuditJournal = &route{method: "GET", path: "/v1/audit/journal/{shard}", writes: false, identity: identityItself, shape: shapeAny, accepts202: false, priority: -1}
 
 // ReadAuditJournal calls GET /v1/audit/journal/{shard}. Read a shard's raw journal. Requires the scope `audit:read`. Returns a
@@ -908,6 +917,24 @@ var routePutShard = &route{method: "PUT", path: "/v1/cluster/shards/{shard}", wr
 // that holds the shard within its data centre. It applies while that node is active. Without a pin, the cluster chooses the node.
 func (c *Client) PutShard(ctx context.Context, shard int64, body ShardRequest, options ...Option) (*ClusterChange, error) {
 	return callForStruct[ClusterChange](ctx, c, request{route: routePutShard, path: []any{shard}, body: body, options: options})
+}
+
+var routePlanRebalance = &route{method: "GET", path: "/v1/cluster/rebalance", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: -1}
+
+// PlanRebalance calls GET /v1/cluster/rebalance. Get the load and a rebalance plan. Requires the scope `cluster:read`. Returns
+// the load of each node and shard, and the moves that would even it out. It changes nothing. Load is the number of commands in
+// the last ten minutes. The request waits up to a second for nodes that do not respond.
+func (c *Client) PlanRebalance(ctx context.Context, options ...Option) (*RebalancePlan, error) {
+	return callForStruct[RebalancePlan](ctx, c, request{route: routePlanRebalance, options: options})
+}
+
+var routeStartRebalance = &route{method: "POST", path: "/v1/cluster/rebalance", writes: true, identity: identityRequest, shape: shapeObject, accepts202: false, priority: -1}
+
+// StartRebalance calls POST /v1/cluster/rebalance. Start a rebalance. Requires the scope `cluster:write`. Queues the moves of a
+// plan. The cluster makes them one at a time, and `GET /v1/cluster` shows the progress. A move has no effect if an operator has
+// pinned its shard in that data centre. After a 503, the outcome is unknown. It is safe to repeat the request.
+func (c *Client) StartRebalance(ctx context.Context, body RebalanceRequest, options ...Option) (*ClusterChange, error) {
+	return callForStruct[ClusterChange](ctx, c, request{route: routeStartRebalance, body: body, options: options})
 }
 
 var routeListEndpoints = &route{method: "GET", path: "/v1/endpoints", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: -1}

@@ -1038,6 +1038,9 @@ type Cluster struct {
 
 	Shards []ShardPlace `json:"shards"`
 
+	// The number of planned moves that have not started. Absent if there are none.
+	QueuedMoves int64 `json:"queued_moves,omitempty"`
+
 	// Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
 	// lost. Absent if it was never used.
 	TrustedDisks []TrustedDisksItem `json:"trusted_disks,omitempty"`
@@ -1069,6 +1072,9 @@ type ClusterNode struct {
 
 	// Empty if unknown.
 	HTTPSAddress string `json:"https_address"`
+
+	// The label that the nodes of one machine share. Absent if the node has a machine of its own.
+	Machine string `json:"machine,omitempty"`
 
 	// True if the responding node can reach this node.
 	Up bool `json:"up"`
@@ -1818,6 +1824,19 @@ type JobProgress struct {
 	Total int64 `json:"total"`
 }
 
+// JournalEnd is part of a response.
+type JournalEnd struct {
+	Shard int64 `json:"shard"`
+
+	// The index of the last entry, or 0 if the journal is empty.
+	Applied int64 `json:"applied"`
+}
+
+// JournalEnds is part of a response.
+type JournalEnds struct {
+	Data []JournalEnd `json:"data"`
+}
+
 // Key is part of a response.
 type Key struct {
 	Name string `json:"name"`
@@ -2421,6 +2440,28 @@ type NewWebhook struct {
 	Ledgers []string `json:"ledgers,omitempty"`
 }
 
+// NodeLoad is part of a response.
+type NodeLoad struct {
+	Name string `json:"name"`
+
+	DataCentre string `json:"data_centre"`
+
+	// The number of shards that are assigned to the node now.
+	Shards int64 `json:"shards"`
+
+	// The sum of the loads of those shards.
+	Load int64 `json:"load"`
+
+	// The number of shards after all moves.
+	PlannedShards int64 `json:"planned_shards"`
+
+	// The load after all moves.
+	PlannedLoad int64 `json:"planned_load"`
+
+	// False if the node has too little disk space to take a shard. Absent if the node did not respond.
+	HasDiskSpace bool `json:"has_disk_space,omitempty"`
+}
+
 // NodeReplacement is part of a request.
 type NodeReplacement struct {
 	// An address as `host:port`. Unchanged if omitted.
@@ -2912,6 +2953,32 @@ type ReadBalanceResult struct {
 	At *time.Time `json:"at"`
 
 	Balances AccountBalances `json:"balances"`
+}
+
+// RebalancePlan is part of a response.
+type RebalancePlan struct {
+	// The cluster's `version` that the plan is based on.
+	Version int64 `json:"version"`
+
+	// The number of earlier moves that have not started. The plan assumes that they will be made.
+	QueuedMoves int64 `json:"queued_moves"`
+
+	Nodes []NodeLoad `json:"nodes"`
+
+	Shards []ShardLoad `json:"shards"`
+
+	// Empty if no move would help.
+	Moves []ShardMove `json:"moves"`
+}
+
+// RebalanceRequest is part of a request.
+type RebalanceRequest struct {
+	Moves []ShardMove `json:"moves"`
+
+	// Returns 412 unless the cluster's `version` has this value.
+	IfVersion *int64 `json:"if_version,omitempty"`
+
+	Request string `json:"request,omitempty"`
 }
 
 // RebuildIndexResult is part of a response.
@@ -3511,6 +3578,25 @@ type ShardArchive struct {
 
 	// True if history is waiting to be archived, or to be removed from this node. Updated about once a second.
 	Due bool `json:"due"`
+}
+
+// ShardLoad is part of a response.
+type ShardLoad struct {
+	Shard int64 `json:"shard"`
+
+	// The number of commands in the last ten minutes.
+	Load int64 `json:"load"`
+}
+
+// ShardMove is part of a request.
+type ShardMove struct {
+	Shard int64 `json:"shard"`
+
+	// The node that gives up its replica. It is ignored in a request.
+	From string `json:"from,omitempty"`
+
+	// The node that gets the replica of its data centre.
+	To string `json:"to"`
 }
 
 // ShardPlace is part of a response.

@@ -39,7 +39,14 @@ absl::Status CheckPlace(const SettingKey& key, const Directory& directory) {
 
 absl::Status NobodyRests(const Directory& directory, std::string_view but = {}) {
   const NodeEntry* resting = RestingNode(directory);
-  if (resting == nullptr || resting->name == but) return absl::OkStatus();
+  const NodeEntry* allowed = directory.FindName(but);
+  if (resting == nullptr || (allowed != nullptr && ShareMachine(*resting, *allowed))) return absl::OkStatus();
+  if (!resting->machine.empty())
+    return absl::FailedPreconditionError(absl::StrCat(
+        resting->name,
+        " is cordoned, and only one machine may be out of service at a time. Nothing was changed. "
+        "Fix that node, then run `ledgerctl cluster uncordon --machine ",
+        resting->machine, "`"));
   return absl::FailedPreconditionError(
       absl::StrCat(resting->name,
                    " is cordoned, and only one node may be out of service at a time. Nothing was changed. "
@@ -145,7 +152,8 @@ const NodeEntry* NextToUpgrade(std::string_view program, const Directory& direct
     if (node.state != NodeState::kActive) continue;
     if (directory.settings.ValueOf({.name = std::string(kProgramOfNode), .node = node.name}) == program)
       continue;
-    if (next == nullptr || std::tie(node.data_centre, node.name) < std::tie(next->data_centre, next->name))
+    if (next == nullptr || std::tie(node.data_centre, node.machine, node.name) <
+                               std::tie(next->data_centre, next->machine, next->name))
       next = &node;
   }
   return next;
@@ -159,11 +167,25 @@ const NodeEntry* RestingNode(const Directory& directory) {
   return nullptr;
 }
 
+std::set<ReplicaId> CordonedNodes(const Directory& directory) {
+  std::set<ReplicaId> cordoned;
+  const NodeEntry* first = RestingNode(directory);
+  if (first == nullptr) return cordoned;
+  for (const NodeEntry& node : directory.nodes) {
+    if (node.state != NodeState::kGone && ShareMachine(*first, node) &&
+        directory.settings.ValueOf({.name = std::string(kRestOfNode), .node = node.name}) == "1")
+      cordoned.insert(node.number);
+  }
+  return cordoned;
+}
+
 std::vector<SettingValue> ValuesInForce(const Directory& directory) {
   std::vector<SettingValue> values = directory.settings.values;
   if (const NodeEntry* resting = RestingNode(directory))
     std::erase_if(values, [&](const SettingValue& value) {
-      return value.key.name == kRestOfNode && value.key.node != resting->name;
+      if (value.key.name != kRestOfNode) return false;
+      const NodeEntry* node = directory.FindName(value.key.node);
+      return node == nullptr || !ShareMachine(*resting, *node);
     });
   return values;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "absl/status/statusor.h"
@@ -24,15 +25,17 @@ struct SettingWish {
 absl::StatusOr<SettingChange> PlanChange(const SettingWish& request, const Directory& directory);
 
 /// The node that gets `program` next: a whole data centre comes before the next one, so that each shard keeps a majority of old replicas to
-/// compare the first new one with. nullptr: all have it.
+/// compare the first new one with. Within it, a whole machine comes before the next one. nullptr: all have it.
 const NodeEntry* NextToUpgrade(std::string_view program, const Directory& directory);
 
 /// nullptr: no node rests.
 const NodeEntry* RestingNode(const Directory& directory);
-/// Those of the directory. Of several nodes that are to rest, by requests that met, one does: else no node might be ready.
+/// `RestingNode`, and the other cordoned nodes of its machine.
+std::set<ReplicaId> CordonedNodes(const Directory& directory);
+/// Those of the directory. If concurrent requests cordoned several machines, only one counts: else no node might be ready.
 std::vector<SettingValue> ValuesInForce(const Directory& directory);
 
-/// Errors: kFailedPrecondition  the old value would have a second node rest
+/// Errors: kFailedPrecondition  the old value would cordon a second machine
 absl::Status CheckUndo(uint64_t version, const Directory& directory);
 
 }  // namespace paxledger

@@ -126,6 +126,7 @@ NodeOptions NodeOptionsOf(const NodeSetup& setup) {
   // It comes out of the reserve. A larger run would keep reads of indexes waiting for too long.
   options.index_memory_bytes = std::clamp(memory.accounts / 8, size_t{4} << 20, size_t{48} << 20);
   options.door = setup.config.advertise;
+  options.machine = setup.config.machine;
   options.default_settings = setup.default_settings;
   return options;
 }

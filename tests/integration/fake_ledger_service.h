@@ -407,6 +407,14 @@ class FakeService : public StubLedgerService {
       done(std::move(report));
     });
   }
+  void ReadLoad(absl::AnyInvocable<void(LoadReport)> done) override {
+    Post([done = std::move(done)]() mutable {
+      LoadReport report{.directory = {}, .loads = {0, 0}, .has_disk_space = {{ReplicaId{1}, true}}};
+      report.directory.nodes.push_back(
+          NodeEntry{.number = ReplicaId{1}, .name = "dc1", .data_centre = "dc1"});
+      done(std::move(report));
+    });
+  }
   void ChangeCluster(DirectoryCommand command, Deadline,
                      absl::AnyInvocable<void(absl::StatusOr<DirectoryResult>)> done) override {
     Post([command = std::move(command), done = std::move(done)]() mutable {

@@ -8,6 +8,7 @@
 #include "api/v1/responses/render.h"
 #include "base/bytes.h"
 #include "base/text/fields.h"
+#include "cluster/balance/placement_planner.h"
 #include "cluster/limits.h"
 #include "cluster/settings.h"
 
@@ -37,6 +38,7 @@ std::optional<HttpResponse> RefusalOf(const DirectoryResult& result, std::string
     case DirectoryOutcome::kAnotherRelease:
     case DirectoryOutcome::kChangedSince:
     case DirectoryOutcome::kLevelTooLow:
+    case DirectoryOutcome::kNotActive:
       return ProblemAt(ApiCode::kClusterChangeRefused, path, std::move(text));
   }
   return std::nullopt;
@@ -139,6 +141,19 @@ Task<HttpResponse> PutClusterShard(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kNotFound, call.path);
   ParsedWish wish = ParseShardWish(context.json.root(), ShardId{static_cast<uint32_t>(*shard)});
   HttpResponse response = co_await Change(context, std::move(call), std::move(wish));
+  co_return response;
+}
+
+Task<HttpResponse> GetRebalance(ApiContext& context, Call call) {
+  const absl::StatusOr<LoadReport> report = co_await context.node.Ask(&ClusterService::ReadLoad);
+  if (!report.ok()) co_return AbandonedProblem(call.path);
+  co_return RenderRebalancePlan(*report, PlanRebalance(report->directory, report->loads));
+}
+
+Task<HttpResponse> PostRebalance(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> malformed = ReadJson(context, call)) co_return *std::move(malformed);
+  ParsedWish parsed = ParseRebalance(context.json.root());
+  HttpResponse response = co_await Change(context, std::move(call), std::move(parsed));
   co_return response;
 }
 

@@ -2,9 +2,12 @@
 
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
 
+#include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
+#include "base/limits.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
 #include "cluster/setting_words.h"
@@ -82,6 +85,15 @@ class Body {
     if (!member.mapped().is_array()) Wrong(name, "must be a list of whole numbers");
     for (JsonValue part : member.mapped()) numbers.push_back(ParseUint64(part.raw()).value_or(0));
     return numbers;
+  }
+  std::vector<JsonValue> Items(std::string_view name, size_t most) {
+    std::vector<JsonValue> items;
+    const auto member = members_.extract(name);
+    if (member.empty()) return items;
+    for (JsonValue item : member.mapped()) items.push_back(item);
+    if (member.mapped().is_array() && items.size() <= most) return items;
+    Wrong(name, absl::StrCat("must be a list of at most ", most, " items"));
+    return {};
   }
   void Need(std::string_view name) {
     if (!Has(name)) Wrong(name, "is missing");
@@ -167,6 +179,32 @@ ParsedWish ParseReplacement(JsonValue value, std::string_view name) {
   wish.command.change = std::move(replace);
   body.End();
   return wish;
+}
+
+ParsedWish ParseRebalance(JsonValue value) {
+  ParsedWish parsed;
+  Body body(value, &parsed.errors);
+  ReadCommon(body, &parsed.command, &parsed.errors);
+  body.Need("moves");
+  Rebalance rebalance;
+  for (JsonValue item : body.Items("moves", limits::kShardsMax * limits::kReplicasMax)) {
+    const size_t earlier_errors = parsed.errors.size();
+    Body move(item, &parsed.errors);
+    move.Need("shard");
+    const uint64_t shard = move.Number("shard");
+    if (shard >= limits::kShardsMax) move.Wrong("shard", "must be the number of a shard");
+    std::string to = move.Text("to");
+    if (!IsNodeName(to)) move.Wrong("to", "must be the name of a node");
+    move.Text("from");  // so that the moves of a plan can be sent as they are
+    move.End();
+    for (FieldError& error : std::span(parsed.errors).subspan(earlier_errors))
+      error.name = absl::StrCat("/moves/", rebalance.moves.size(), error.name);
+    if (!parsed.errors.empty()) break;
+    rebalance.moves.push_back({ShardId{static_cast<uint32_t>(shard)}, std::move(to)});
+  }
+  parsed.command.change = std::move(rebalance);
+  body.End();
+  return parsed;
 }
 
 std::vector<FieldError> ParseNothing(JsonValue value) {

@@ -27,6 +27,8 @@ std::vector<FieldError> ParseNothing(JsonValue value);
 ParsedWish ParseLevelWish(JsonValue value);
 /// `{"pin":NAME}`, `{"unpin":NAME}` or `{"unpin":""}`.
 ParsedWish ParseShardWish(JsonValue value, ShardId shard);
+/// `{"moves":[{"shard":N,"to":NAME},…]}`.
+ParsedWish ParseRebalance(JsonValue value);
 
 /// Fills `setting` but for name and author. The command is left without its change, which must be planned.
 ParsedWish ParseSettingWish(JsonValue value, SettingWish* setting);

@@ -136,6 +136,8 @@ HttpResponse RenderConsistency(uint64_t from, uint64_t to, const merkle::Path& p
 /// `GET /v1/cluster`, `GET /v1/cluster/nodes`, and what a change of the directory answers.
 HttpResponse RenderCluster(const ClusterReport& report);
 HttpResponse RenderClusterNodes(const ClusterReport& report);
+struct RebalancePlan;
+HttpResponse RenderRebalancePlan(const LoadReport& report, const RebalancePlan& plan);
 HttpResponse RenderDirectoryResult(const DirectoryResult& result);
 
 }  // namespace paxledger

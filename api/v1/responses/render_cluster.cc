@@ -1,6 +1,9 @@
 #include <algorithm>
+#include <map>
 
 #include "api/v1/responses/render.h"
+#include "cluster/balance/placement_planner.h"
+#include "cluster/placement.h"
 
 namespace paxledger {
 
@@ -13,17 +16,22 @@ void AppendNode(std::string* out, const ClusterReport& report, const NodeEntry& 
   JsonFields to(out);
   to.Text("name", node.name).Number("number", node.number.value).Text("data_centre", node.data_centre);
   to.Text("state", NodeStateName(node.state)).Text("peer_address", node.peer_address);
-  to.Text("https_address", node.https_address).Flag("up", up);
+  to.Text("https_address", node.https_address).TextIfAny("machine", node.machine).Flag("up", up);
   to.Number("replicas", std::count_if(report.shards.begin(), report.shards.end(), holds));
   if (auto known = report.levels.find(node.number); known != report.levels.end())
     to.Number("level_max", known->second);
 }
 
 /// Those that are gone are left out: nothing can be asked of them.
-void AddNodes(JsonFields& to, std::string_view name, const ClusterReport& report) {
-  std::vector<NodeEntry> nodes = report.directory.nodes;
+std::vector<NodeEntry> ListedNodes(const Directory& directory) {
+  std::vector<NodeEntry> nodes = directory.nodes;
   std::erase_if(nodes, [](const NodeEntry& node) { return node.state == NodeState::kGone; });
-  to.List(name, nodes, [&](const NodeEntry& node, std::string* out) { AppendNode(out, report, node); });
+  return nodes;
+}
+
+void AddNodes(JsonFields& to, std::string_view name, const ClusterReport& report) {
+  to.List(name, ListedNodes(report.directory),
+          [&](const NodeEntry& node, std::string* out) { AppendNode(out, report, node); });
 }
 
 std::string_view StateOf(const MoveStep& step) {
@@ -47,6 +55,22 @@ void AppendShard(const ShardPlace& place, std::string* out) {
   });
   to.Number("newest", place.view.newest.value).Text("state", StateOf(place.step));
   to.Text("step", place.step_text);
+}
+
+struct NodeLoad {
+  size_t shards = 0;
+  uint64_t load = 0;
+};
+
+std::map<ReplicaId, NodeLoad> LoadByNode(const Placement& placement, const std::vector<uint64_t>& loads) {
+  std::map<ReplicaId, NodeLoad> nodes;
+  for (size_t shard = 0; shard < placement.size(); ++shard) {
+    for (const ReplicaId node : placement[shard]) {
+      ++nodes[node].shards;
+      nodes[node].load += loads[shard];
+    }
+  }
+  return nodes;
 }
 
 void AppendPin(const Pin& pin, std::string* out) {
@@ -75,6 +99,8 @@ HttpResponse RenderCluster(const ClusterReport& report) {
     to.Number("level", report.directory.level);
     AddNodes(to, "nodes", report);
     to.List("pins", report.directory.pins, AppendPin).List("shards", report.shards, AppendShard);
+    if (!report.directory.queued_moves.empty())
+      to.Number("queued_moves", report.directory.queued_moves.size());
     AddTrustedDisks(to, report.directory.trusted_disks);
   }
   return response;
@@ -86,6 +112,36 @@ HttpResponse RenderClusterNodes(const ClusterReport& report) {
     JsonFields to(&response.body);
     AddNodes(to, "data", report);
     to.Number("version", report.directory.version);
+  }
+  return response;
+}
+
+HttpResponse RenderRebalancePlan(const LoadReport& report, const RebalancePlan& plan) {
+  const Directory& directory = report.directory;
+  const auto shards = static_cast<uint32_t>(report.loads.size());
+  std::map<ReplicaId, NodeLoad> now = LoadByNode(WantedPlacement(directory, shards), report.loads);
+  std::map<ReplicaId, NodeLoad> planned = LoadByNode(plan.result, report.loads);
+  HttpResponse response;
+  {
+    JsonFields to(&response.body);
+    to.Number("version", directory.version).Number("queued_moves", directory.queued_moves.size());
+    to.List("nodes", ListedNodes(directory), [&](const NodeEntry& node, std::string* out) {
+      JsonFields one(out);
+      one.Text("name", node.name).Text("data_centre", node.data_centre);
+      one.Number("shards", now[node.number].shards).Number("load", now[node.number].load);
+      one.Number("planned_shards", planned[node.number].shards)
+          .Number("planned_load", planned[node.number].load);
+      if (const auto disk = report.has_disk_space.find(node.number); disk != report.has_disk_space.end())
+        one.Flag("has_disk_space", disk->second);
+    });
+    to.List("shards", report.loads, [shard = 0](uint64_t load, std::string* out) mutable {
+      JsonFields(out).Number("shard", shard++).Number("load", load);
+    });
+    to.List("moves", plan.moves, [&](const RebalanceMove& move, std::string* out) {
+      JsonFields one(out);
+      one.Number("shard", move.shard.value).Text("from", directory.Find(move.from)->name);
+      one.Text("to", directory.Find(move.to)->name);
+    });
   }
   return response;
 }

@@ -58,11 +58,10 @@ void AppendShardArchive(const ShardArchiveReport& archive, std::string* out) {
 HttpResponse RenderEndpoints(const FleetView& fleet) {
   std::vector<NodeEntry> nodes = fleet.directory.nodes;
   std::erase_if(nodes, [](const NodeEntry& node) { return node.state == NodeState::kGone; });
-  const NodeEntry* resting = RestingNode(fleet.directory);
+  const std::set<ReplicaId> cordoned = CordonedNodes(fleet.directory);
   const auto add = [&](const NodeEntry& node, JsonFields& to) {
     to.Text("node", node.name).Number("number", node.number.value).Text("data_centre", node.data_centre);
-    to.Text("state",
-            resting != nullptr && resting->number == node.number ? "resting" : NodeStateName(node.state));
+    to.Text("state", cordoned.contains(node.number) ? "resting" : NodeStateName(node.state));
     if (!node.https_address.empty()) to.Text("url", "https://" + node.https_address);
   };
   return Listed(fleet, nodes, add, [&](JsonFields& to) {

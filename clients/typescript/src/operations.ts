@@ -144,6 +144,16 @@ export abstract class ClientOperations {
   }
 
   /**
+   * Get the last entry of each journal. Requires the scope `audit:read`. Returns the index of the last entry that each shard has
+   * applied, so that you need to read only the journals that have grown. A replica may be behind. A shard that does not respond
+   * within a second is left out.
+   * `GET /v1/audit/journal`
+   */
+  async readJournalEnds(options?: CallOptions): Promise<Result<"readJournalEnds">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/audit/journal`, identity: "itself", shape: "list" }, options);
+  }
+
+  /**
    * Read a shard's raw journal. Requires the scope `audit:read`. Returns a binary page (`docs/internals/formats.md#audit-pages`).
    * It contains journal entries as they are hashed, the effect of each according to this data centre, and the digests at the last
    * applied index. `ledgerctl audit run` uses these pages to recompute the totals.
@@ -329,6 +339,26 @@ export abstract class ClientOperations {
    */
   async putShard(shard: number, body: Body<"putShard"> = {}, options?: CallOptions): Promise<Written<Result<"putShard">>> {
     return await perform(this.calls, { method: "PUT", path: `/v1/cluster/shards/${segment(shard)}`, identity: "request", shape: "object", body }, options);
+  }
+
+  /**
+   * Get the load and a rebalance plan. Requires the scope `cluster:read`. Returns the load of each node and shard, and the moves
+   * that would even it out. It changes nothing. Load is the number of commands in the last ten minutes. The request waits up to a
+   * second for nodes that do not respond.
+   * `GET /v1/cluster/rebalance`
+   */
+  async planRebalance(options?: CallOptions): Promise<Result<"planRebalance">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/cluster/rebalance`, identity: "itself", shape: "object" }, options);
+  }
+
+  /**
+   * Start a rebalance. Requires the scope `cluster:write`. Queues the moves of a plan. The cluster makes them one at a time, and
+   * `GET /v1/cluster` shows the progress. A move has no effect if an operator has pinned its shard in that data centre. After a
+   * 503, the outcome is unknown. It is safe to repeat the request.
+   * `POST /v1/cluster/rebalance`
+   */
+  async startRebalance(body: Body<"startRebalance">, options?: CallOptions): Promise<Written<Result<"startRebalance">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/cluster/rebalance`, identity: "request", shape: "object", body }, options);
   }
 
   /**

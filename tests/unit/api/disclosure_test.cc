@@ -69,6 +69,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
     rows.push_back({route, {Scope::kTransfersRead}, ""});
   for (RouteId route : {kForgetSubject, kListPeriods, kAccountPersonal, kReadSubjectKey})
     rows.push_back({route, {}, ""});
+  for (RouteId route : {kClusterNodes, kPlanRebalance}) rows.push_back({route, {}, ""});
+  rows.push_back({kStartRebalance, {}, R"({"moves":[]})"});
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
   for (RouteId route : {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement})
     rows.push_back({route, {Scope::kAccountsRead}, ""});
@@ -149,6 +151,7 @@ const std::vector<Row>& Table() {
       {RouteId::kExport, kBooks, ""},
       {RouteId::kListReconciliations, kBooks, ""},
       {RouteId::kReadReconciliation, kBooks, ""},
+      {RouteId::kJournalEnds, kBooks, ""},
       {RouteId::kTreeHeads, kBooks, ""},
       {RouteId::kTreeConsistency, kBooks, ""},
       {RouteId::kTransferProof, kBooks, ""},
@@ -156,7 +159,6 @@ const std::vector<Row>& Table() {
       {RouteId::kListLedgers, kNothing, ""},
       {RouteId::kReadLedger, kNothing, ""},
       {RouteId::kCluster, kNothing, ""},
-      {RouteId::kClusterNodes, kNothing, ""},
       {RouteId::kLive, kNothing, ""},
       {RouteId::kReady, kNothing, ""},
       {RouteId::kMetrics, kNothing, ""},
@@ -331,7 +333,7 @@ std::vector<Doorway> Doorways() {
         kReadAuditReport, kTreeHeads, kTreeConsistency, kPostReconciliation, kListReconciliations,
         kReadReconciliation, kPostStatement, kPostDecisions, kInDoubt, kPutBackup, kAccessJournal,
         kArchiveSegments}},
-      {"auditor", About::kAllLedgers, {kReadAuditIndexes, kProbeAuditIndex, kRunFullAudit}},
+      {"auditor", About::kAllLedgers, {kReadAuditIndexes, kProbeAuditIndex, kRunFullAudit, kJournalEnds}},
       {"operator", About::kAllLedgers, {kRebuildIndex}},
       {"operator",
        About::kAllLedgers,
@@ -343,6 +345,8 @@ std::vector<Doorway> Doorways() {
         kAcceptClock,
         kPutClusterLevel,
         kPutClusterShard,
+        kPlanRebalance,
+        kStartRebalance,
         kMetrics,
         kSettings,
         kPutSetting,

@@ -54,6 +54,7 @@ class ClusterInChange : public ShellCluster {
     for (uint32_t id = 1; id <= nodes(); ++id) {
       if (!Alive(id)) continue;
       const Directory& directory = node(id).registrar().directory();
+      if (!directory.queued_moves.empty()) return false;
       for (uint32_t i = 0; i < kShards; ++i) {
         ShardId shard{i};
         std::vector<ReplicaId> wanted = WantedMembers(directory, shard);
@@ -118,6 +119,45 @@ TEST(Membership, ANewNodeGetsItsPartAndADrainedOneLosesAll) {
       cluster.RunUntil([&] { return cluster.InPlace() && cluster.node(4).replica().Hosted().empty(); }));
   cluster.Pay(3, 5);
   cluster.ExpectMoneyAndDigests(1);
+}
+
+TEST(Membership, QueuedMovesWaitForAllNodesAndStartOneAtATime) {
+  ClusterInChange cluster(1, kLevelMax);
+  cluster.Kill(3);
+  cluster.AddFour();
+  cluster.RunFor(absl::Seconds(10));
+  const Directory& directory = cluster.node(2).registrar().directory();
+  ASSERT_EQ(directory.queued_moves.size(), 2U);
+  EXPECT_THAT(cluster.node(4).replica().Hosted(), testing::IsEmpty());
+  EXPECT_EQ(cluster.Report(2).shards[3].step_text, "queued: no move starts while dc3 is not responding");
+
+  cluster.StartNode(3);
+  size_t most_moving = 0;
+  ASSERT_TRUE(cluster.RunUntil([&] {
+    size_t moving = 0;
+    for (const ShardId shard : cluster.node(4).replica().Hosted())
+      moving += cluster.node(2).replica().MembersOf(shard).Contains(kFour) ? 0 : 1;
+    most_moving = std::max(most_moving, moving);
+    return cluster.InPlace();
+  }));
+  EXPECT_EQ(most_moving, 1U);
+  EXPECT_EQ(cluster.node(4).replica().Hosted().size(), 2U);
+  cluster.ExpectMoneyAndDigests(4);
+}
+
+TEST(Membership, ANodeReportsTheLoadOfShardsThatItDoesNotHost) {
+  ClusterInChange cluster(1, kLevelMax);
+  cluster.AddFour();
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.InPlace(); }));
+  ASSERT_FALSE(cluster.node(4).replica().Hosts(ShardId{1}));
+  const auto read_load = [&] {
+    return cluster.Await<LoadReport>([&](auto done) { cluster.node(4).ReadLoad(done); }).value();
+  };
+  const uint64_t before = read_load().loads[1];
+  for (int i = 0; i < 20; ++i) cluster.Open(AccountOn(ShardId{1}, 1 + i));
+  const LoadReport report = read_load();
+  EXPECT_EQ(report.loads[1], before + 20);
+  EXPECT_EQ(report.has_disk_space.size(), 4U);
 }
 
 TEST(Membership, ANodeThatHoldsNothingAndHasJustStartedDoesNotSayWhoHoldsWhat) {
@@ -267,6 +307,9 @@ TEST(Membership, WhoLeavesKeepsItsJournalUntilAMajorityHasAllOfIt) {
   const std::vector<ReplicaId> wanted{ReplicaId{3}, kFour, ReplicaId{5}};
   ASSERT_TRUE(
       cluster.RunUntil([&] { return cluster.node(3).replica().MembersOf(kMoved).members == wanted; }));
+  // A node can become a member of so short a log before it has the state.
+  ASSERT_TRUE(
+      cluster.RunUntil([&] { return cluster.node(4).Hosts(kMoved) && cluster.node(5).Hosts(kMoved); }));
   EXPECT_GE(cluster.Hits("snapshot.received"), 2u);
   cluster.Pay(4, 5);  // they serve all the while
   EXPECT_FALSE(cluster.HasWhole(4, kMoved) || cluster.HasWhole(5, kMoved));

@@ -436,6 +436,23 @@ class AsyncClientOperations(AsyncCaller):
         )
         return result
 
+    async def read_journal_ends(
+        self,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.JournalEnds:
+        """Get the last entry of each journal. Requires the scope `audit:read`. Returns the index of the last entry that each shard
+        has applied, so that you need to read only the journals that have grown. A replica may be behind. A shard that does not
+        respond within a second is left out.
+
+        GET /v1/audit/journal
+        """
+        result: models.JournalEnds = await self._call(
+            _routes.READ_JOURNAL_ENDS,
+            options,
+        )
+        return result
+
     async def read_audit_journal(
         self,
         shard: int,
@@ -987,6 +1004,51 @@ class AsyncClientOperations(AsyncCaller):
             body={
                 "pin": given(pin),
                 "unpin": given(unpin),
+                "if_version": given(if_version),
+                "request": given(request),
+            },
+        )
+        return result
+
+    async def plan_rebalance(
+        self,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.RebalancePlan:
+        """Get the load and a rebalance plan. Requires the scope `cluster:read`. Returns the load of each node and shard, and the
+        moves that would even it out. It changes nothing. Load is the number of commands in the last ten minutes. The request
+        waits up to a second for nodes that do not respond.
+
+        GET /v1/cluster/rebalance
+        """
+        result: models.RebalancePlan = await self._call(
+            _routes.PLAN_REBALANCE,
+            options,
+        )
+        return result
+
+    async def start_rebalance(
+        self,
+        *,
+        moves: Sequence[params.ShardMoveParams | models.ShardMove],
+        if_version: int | None = None,
+        request: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.ClusterChange:
+        """Start a rebalance. Requires the scope `cluster:write`. Queues the moves of a plan. The cluster makes them one at a time,
+        and `GET /v1/cluster` shows the progress. A move has no effect if an operator has pinned its shard in that data centre.
+        After a 503, the outcome is unknown. It is safe to repeat the request.
+
+        POST /v1/cluster/rebalance
+
+        Args:
+            if_version: Returns 412 unless the cluster's `version` has this value.
+        """
+        result: models.ClusterChange = await self._call(
+            _routes.START_REBALANCE,
+            options,
+            body={
+                "moves": moves,
                 "if_version": given(if_version),
                 "request": given(request),
             },

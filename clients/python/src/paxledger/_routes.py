@@ -225,6 +225,9 @@ RUN_LEDGER_AUDIT = Route(
 READ_LEDGER_AUDIT_REPORT = Route(
     "GET", "/v1/ledgers/{ledger}/audit/reports/{report_id}", models.AuditReport, None,
     writes=False, identity="itself", shape="object", accepts_202=False, priority=4)
+READ_JOURNAL_ENDS = Route(
+    "GET", "/v1/audit/journal", models.JournalEnds, None,
+    writes=False, identity="itself", shape="list", accepts_202=False, priority=-1)
 READ_AUDIT_JOURNAL = Route(
     "GET", "/v1/audit/journal/{shard}", bytes, None,
     writes=False, identity="itself", shape="any", accepts_202=False, priority=-1)
@@ -284,6 +287,12 @@ SET_FORMAT_LEVEL = Route(
     writes=True, identity="request", shape="object", accepts_202=False, priority=-1)
 PUT_SHARD = Route(
     "PUT", "/v1/cluster/shards/{shard}", models.ClusterChange, params.ShardRequest,
+    writes=True, identity="request", shape="object", accepts_202=False, priority=-1)
+PLAN_REBALANCE = Route(
+    "GET", "/v1/cluster/rebalance", models.RebalancePlan, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=-1)
+START_REBALANCE = Route(
+    "POST", "/v1/cluster/rebalance", models.ClusterChange, params.RebalanceRequest,
     writes=True, identity="request", shape="object", accepts_202=False, priority=-1)
 LIST_ENDPOINTS = Route(
     "GET", "/v1/endpoints", models.EndpointList, None,

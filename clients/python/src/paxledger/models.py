@@ -722,6 +722,8 @@ class ClusterNode(Model):
     """Empty if the address is only in the genesis file."""
     https_address: str
     """Empty if unknown."""
+    machine: str | None = None
+    """The label that the nodes of one machine share. Absent if the node has a machine of its own."""
     up: bool
     """True if the responding node can reach this node."""
     replicas: int
@@ -787,6 +789,8 @@ class Cluster(Model):
     nodes: list[ClusterNode]
     pins: list[ClusterPinsItem]
     shards: list[ShardPlace]
+    queued_moves: int | None = None
+    """The number of planned moves that have not started. Absent if there are none."""
     trusted_disks: list[TrustedDisksItem] | None = None
     """Each use of `trust-disk`, in which an operator declared a disk current. If that was wrong, payments confirmed earlier were
     lost. Absent if it was never used.
@@ -1611,6 +1615,18 @@ class Job(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class JournalEnd(Model):
+    shard: int
+    applied: int
+    """The index of the last entry, or 0 if the journal is empty."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class JournalEnds(Model):
+    data: list[JournalEnd]
+
+
+@dataclass(frozen=True, kw_only=True)
 class KeyProof(Model):
     number: int
     """Increases with each rotation."""
@@ -2026,6 +2042,50 @@ class ReadBalanceResult(Model):
     at: dt.datetime | None = None
     """The time to which the balances refer."""
     balances: AccountBalances
+
+
+@dataclass(frozen=True, kw_only=True)
+class NodeLoad(Model):
+    name: str
+    data_centre: str
+    shards: int
+    """The number of shards that are assigned to the node now."""
+    load: int
+    """The sum of the loads of those shards."""
+    planned_shards: int
+    """The number of shards after all moves."""
+    planned_load: int
+    """The load after all moves."""
+    has_disk_space: bool | None = None
+    """False if the node has too little disk space to take a shard. Absent if the node did not respond."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardLoad(Model):
+    shard: int
+    load: int
+    """The number of commands in the last ten minutes."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ShardMove(Model):
+    shard: int
+    from_: str | None = None
+    """The node that gives up its replica. It is ignored in a request."""
+    to: str
+    """The node that gets the replica of its data centre."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RebalancePlan(Model):
+    version: int
+    """The cluster's `version` that the plan is based on."""
+    queued_moves: int
+    """The number of earlier moves that have not started. The plan assumes that they will be made."""
+    nodes: list[NodeLoad]
+    shards: list[ShardLoad]
+    moves: list[ShardMove]
+    """Empty if no move would help."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -554,6 +554,21 @@ class PostTransfersRequest(TypedDict, total=False):
     transfers: Required[Sequence[NewTransfer]]
 
 
+class ShardMoveParams(TypedDict, total=False):
+    shard: Required[int]
+    from_: Text
+    """The node that gives up its replica. It is ignored in a request."""
+    to: Required[Text]
+    """The node that gets the replica of its data centre."""
+
+
+class RebalanceRequest(TypedDict, total=False):
+    moves: Required[Sequence[ShardMoveParams]]
+    if_version: int
+    """Returns 412 unless the cluster's `version` has this value."""
+    request: Text
+
+
 class ReconciliationInputColumns(TypedDict, total=False):
     """Templates with column names in braces, such as `{booking}-{number}`."""
     reference: Text

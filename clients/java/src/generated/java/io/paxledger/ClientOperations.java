@@ -30,6 +30,7 @@ import io.paxledger.model.FormatLevelRequest;
 import io.paxledger.model.InDoubtList;
 import io.paxledger.model.IndexRebuild;
 import io.paxledger.model.Job;
+import io.paxledger.model.JournalEnds;
 import io.paxledger.model.Key;
 import io.paxledger.model.KeyPage;
 import io.paxledger.model.KeyRotation;
@@ -57,6 +58,8 @@ import io.paxledger.model.ReadAuditJournalQuery;
 import io.paxledger.model.ReadAuditStatusQuery;
 import io.paxledger.model.ReadTreeConsistencyQuery;
 import io.paxledger.model.ReadTreeHeadsQuery;
+import io.paxledger.model.RebalancePlan;
+import io.paxledger.model.RebalanceRequest;
 import io.paxledger.model.RebuildIndexResult;
 import io.paxledger.model.ReconcileFileQuery;
 import io.paxledger.model.Reconciliation;
@@ -386,6 +389,24 @@ public abstract class ClientOperations {
    */
   public AuditReport readAuditReport(String reportId, RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_AUDIT_REPORT, options, reportId), Json.type(AuditReport.class));
+  }
+
+  /**
+   * Get the last entry of each journal. Requires the scope <code>audit:read</code>. Returns the index of the last entry that each
+   * shard has applied, so that you need to read only the journals that have grown. A replica may be behind. A shard that does not
+   * respond within a second is left out. Calls <code>GET /v1/audit/journal</code>.
+   */
+  public JournalEnds readJournalEnds() {
+    return readJournalEnds(new RequestOptions());
+  }
+
+  /**
+   * Get the last entry of each journal. Requires the scope <code>audit:read</code>. Returns the index of the last entry that each
+   * shard has applied, so that you need to read only the journals that have grown. A replica may be behind. A shard that does not
+   * respond within a second is left out. Calls <code>GET /v1/audit/journal</code>.
+   */
+  public JournalEnds readJournalEnds(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_JOURNAL_ENDS, options), Json.type(JournalEnds.class));
   }
 
   /**
@@ -829,6 +850,44 @@ public abstract class ClientOperations {
    */
   public ClusterChange putShard(long shard, ShardRequest body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.PUT_SHARD, options, shard).body(body.toJson()), Json.type(ClusterChange.class));
+  }
+
+  /**
+   * Get the load and a rebalance plan. Requires the scope <code>cluster:read</code>. Returns the load of each node and shard, and
+   * the moves that would even it out. It changes nothing. Load is the number of commands in the last ten minutes. The request
+   * waits up to a second for nodes that do not respond. Calls <code>GET /v1/cluster/rebalance</code>.
+   */
+  public RebalancePlan planRebalance() {
+    return planRebalance(new RequestOptions());
+  }
+
+  /**
+   * Get the load and a rebalance plan. Requires the scope <code>cluster:read</code>. Returns the load of each node and shard, and
+   * the moves that would even it out. It changes nothing. Load is the number of commands in the last ten minutes. The request
+   * waits up to a second for nodes that do not respond. Calls <code>GET /v1/cluster/rebalance</code>.
+   */
+  public RebalancePlan planRebalance(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.PLAN_REBALANCE, options), Json.type(RebalancePlan.class));
+  }
+
+  /**
+   * Start a rebalance. Requires the scope <code>cluster:write</code>. Queues the moves of a plan. The cluster makes them one at a
+   * time, and <code>GET /v1/cluster</code> shows the progress. A move has no effect if an operator has pinned its shard in that
+   * data centre. After a 503, the outcome is unknown. It is safe to repeat the request. Calls <code>POST
+   * /v1/cluster/rebalance</code>.
+   */
+  public ClusterChange startRebalance(RebalanceRequest body) {
+    return startRebalance(body, new RequestOptions());
+  }
+
+  /**
+   * Start a rebalance. Requires the scope <code>cluster:write</code>. Queues the moves of a plan. The cluster makes them one at a
+   * time, and <code>GET /v1/cluster</code> shows the progress. A move has no effect if an operator has pinned its shard in that
+   * data centre. After a 503, the outcome is unknown. It is safe to repeat the request. Calls <code>POST
+   * /v1/cluster/rebalance</code>.
+   */
+  public ClusterChange startRebalance(RebalanceRequest body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.START_REBALANCE, options).body(body.toJson()), Json.type(ClusterChange.class));
   }
 
   /**

@@ -150,6 +150,8 @@ final class Routes {
       true, Route.Identity.HEADER, Route.Shape.RESOURCE, true, 4);
   static final Route READ_LEDGER_AUDIT_REPORT = new Route("GET", "/v1/ledgers/{ledger}/audit/reports/{report_id}",
       false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
+  static final Route READ_JOURNAL_ENDS = new Route("GET", "/v1/audit/journal",
+      false, Route.Identity.ITSELF, Route.Shape.LIST, false, -1);
   static final Route READ_AUDIT_JOURNAL = new Route("GET", "/v1/audit/journal/{shard}",
       false, Route.Identity.ITSELF, Route.Shape.ANY, false, -1);
   static final Route READ_AUDIT_ACCOUNTS = new Route("GET", "/v1/audit/accounts/{shard}",
@@ -189,6 +191,10 @@ final class Routes {
   static final Route SET_FORMAT_LEVEL = new Route("PUT", "/v1/cluster/format-level",
       true, Route.Identity.REQUEST, Route.Shape.OBJECT, false, -1);
   static final Route PUT_SHARD = new Route("PUT", "/v1/cluster/shards/{shard}",
+      true, Route.Identity.REQUEST, Route.Shape.OBJECT, false, -1);
+  static final Route PLAN_REBALANCE = new Route("GET", "/v1/cluster/rebalance",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, -1);
+  static final Route START_REBALANCE = new Route("POST", "/v1/cluster/rebalance",
       true, Route.Identity.REQUEST, Route.Shape.OBJECT, false, -1);
   static final Route LIST_ENDPOINTS = new Route("GET", "/v1/endpoints",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, -1);

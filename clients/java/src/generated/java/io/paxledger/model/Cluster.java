@@ -12,6 +12,7 @@ import java.util.List;
  * @param node The name of the responding node.
  * @param version The version of the cluster's list of nodes and settings.
  * @param level The format level. <code>PUT /v1/cluster/format-level</code> raises it.
+ * @param queuedMoves The number of planned moves that have not started. Absent if there are none. May be null.
  * @param trustedDisks Each use of <code>trust-disk</code>, in which an operator declared a disk current. If that was wrong,
  * payments confirmed earlier were lost. Absent if it was never used. May be null.
  */
@@ -29,5 +30,6 @@ public record Cluster(
     @JsonProperty("nodes") List<ClusterNode> nodes,
     @JsonProperty("pins") List<ClusterPinsItem> pins,
     @JsonProperty("shards") List<ShardPlace> shards,
+    @JsonProperty("queued_moves") Long queuedMoves,
     @JsonProperty("trusted_disks") List<TrustedDisksItem> trustedDisks) {
 }
