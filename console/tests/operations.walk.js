@@ -118,6 +118,9 @@ walk("Health follows the loss of the data centre that served it, of a second, an
     }, String(wanted));
   await soon(/Payments are working.*dc1 Serving.*dc2 Serving.*dc3 Serving.*Payments per second/);
   await page.locator("html[data-loaded]").waitFor();
+  await sees(page.getByRole("table", { name: "Load by node" }), /dc1 3 [1-9].*dc2 3 [1-9].*dc3 3 [1-9]/);
+  await page.getByText("Show the load of 3 shards").click();
+  await sees(page.getByRole("table", { name: "Load by shard" }), /\d [1-9][\d,]* dc1, dc2,? and dc3/);
   await check(page, "now");
   await page.getByRole("img", { name: "Payments per second" }).hover();
   await sees(page, /dc2: (no data|\d)/);

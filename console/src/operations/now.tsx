@@ -14,6 +14,7 @@ import { timeText, zoneText } from "../words/days";
 import { Charts } from "./charts";
 import { type History, lately, remember, type Sums } from "./metrics";
 import { type Health, healthOf, type Standing, type Survey, verdictOf } from "./health";
+import { Load } from "./load";
 import "./operations.css";
 import { askEach, survey, unheard } from "./survey";
 import { metricText, listText } from "./words";
@@ -22,6 +23,8 @@ const EVERY_MS = 5000;
 // A day of metrics is a large response, and it changes only once a minute.
 const METRICS_EVERY_MS = 15_000;
 const DOUBTS_SHOWN = 100;
+// Nodes report their load from this format level on.
+const LOAD_LEVEL = 13;
 
 // It outlives a look into the runbook.
 const history: History = new Map();
@@ -96,6 +99,7 @@ function Places({ health, said }: { health: Health; said: Survey }) {
         columns={[
           { head: "Data centre", cell: ({ node }) => node.data_centre },
           health.nodes.some(({ node }) => node.name !== node.data_centre) && { head: "Node", cell: ({ node }) => node.name },
+          health.nodes.some(({ node }) => node.machine) && { head: "Machine", cell: ({ node }) => node.machine },
           { head: "Status", cell: ({ standing }) => <Badge tone={STANDINGS[standing][1]}>{STANDINGS[standing][0]}</Badge> },
           { head: "Replicas", numeric: true, cell: ({ node }) => `${node.replicas} of ${counted(health.shards.length, "shard")}` },
           said.alerts !== undefined && { head: "Active alerts", numeric: true, cell: ({ node }) => alertsOf(node.name) ?? "Unknown" },
@@ -171,6 +175,7 @@ export default function Now({ ledger, query, zone }: PageProps) {
             <Alerts health={health} ledger={ledger} zone={zone} />
             <Doubts said={said} zone={zone} />
             {!read.problem && <Places health={health} said={said} />}
+            {!read.problem && said.views[0].level >= LOAD_LEVEL && <Load cluster={said.views[0]} />}
             {may("metrics:read") ? (
               <Shown read={metrics} doing="Loading metrics">
                 {(measured) => (

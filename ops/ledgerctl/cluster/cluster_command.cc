@@ -20,6 +20,7 @@
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/cluster/accept_clock.h"
 #include "ops/ledgerctl/cluster/cluster_view.h"
+#include "ops/ledgerctl/cluster/rebalance_plan.h"
 #include "ops/ledgerctl/cluster/settings_command.h"
 #include "ops/version.h"
 
@@ -56,6 +57,8 @@ std::vector<Flag> ClusterFlags() {
        {"peer", "HOST:PORT", "", "the address where the node listens for other nodes"},
        {"https", "HOST:PORT", "", "the address where the node listens for clients"},
        {"to", "NAME", "", "the node to move the replica to (required)"},
+       {"machine", "NAME", "", "act on all nodes with this machine label, instead of one node"},
+       {"apply", "", "", "make the moves, instead of only showing them"},
        {"yes", "", "", "do not ask for confirmation"},
        {"except", "NAME,...", "",
         "skip these nodes, which are down; they will need the new release to return"},
@@ -84,6 +87,7 @@ class ClusterSession {
   ExitCode SetAddress();
   ExitCode Pin();
   ExitCode Unpin();
+  ExitCode Rebalance();
   ExitCode Wait();
   ExitCode Upgrade();
   ExitCode TrustDisk();
@@ -331,6 +335,34 @@ ExitCode ClusterSession::Unpin() {
   return Finish(absl::StrCat("shard ", shard, " is unpinned: the cluster chooses its nodes again"));
 }
 
+ExitCode ClusterSession::Rebalance() {
+  const absl::StatusOr<boost::json::object> plan =
+      ReadObject(client_.Call({.target = "/v1/cluster/rebalance", .timeout = kTimeout}));
+  if (!plan.ok()) return ReportFailure(kName, plan.status());
+  const boost::json::array& moves = JsonArray(*plan, "moves");
+  const int64_t queued = JsonInteger(*plan, "queued_moves");
+  if (!arguments_.Given("json")) {
+    WriteDocument(RenderRebalanceTables(*plan));
+    if (queued > 0) Say("Earlier moves that are still queued: %d. The plan includes their effect.\n", queued);
+    if (moves.empty()) Say("No further move would make the cluster more even.\n");
+  }
+  if (!arguments_.Given("apply")) {
+    if (arguments_.Given("json")) {
+      WriteJson(ExactJsonText(*plan));
+    } else if (!moves.empty()) {
+      Say("This was a dry run. To make these moves, run: ledgerctl cluster rebalance --apply\n");
+    }
+    return ExitCode::kOk;
+  }
+  if (const absl::Status known = CheckAllNodesReported(*plan); !known.ok())
+    return ReportFailure(kName, known);
+  boost::json::object body;
+  body["moves"] = moves;
+  const ExitCode changed = Change(HttpMethod::kPost, "/v1/cluster/rebalance", ExactJsonText(body));
+  if (changed != ExitCode::kOk) return changed;
+  return Finish(absl::StrCat("Moves added to the queue: ", moves.size()));
+}
+
 ExitCode ClusterSession::Finish(const std::string& said) {
   if (!arguments_.Given("json")) Say("%s\n", said);
   if (!arguments_.Given("no-wait")) return Wait();
@@ -348,6 +380,7 @@ void ClusterSession::ShowProgress(const ClusterView& view, size_t total) {
   std::string bar(kWidth * done / total, '#');
   bar.resize(kWidth, '.');
   std::string step = view.next_step();
+  if (view.queued_moves > 0) step = absl::StrCat("queued moves: ", view.queued_moves, "; ", step);
   Redraw(
       absl::StrCat("[", bar, "] ", done, " of ", total, " shards in place", step.empty() ? "" : "; ", step));
   if (terminal && done == total) Complain("\n");
@@ -420,11 +453,13 @@ ExitCode ClusterSession::Upgrade() {
 }
 
 ExitCode ClusterSession::CanStop() {
-  const std::string& name = operand();
+  const absl::StatusOr<std::string> named = NodeOrMachine(arguments_);
+  if (!named.ok()) return ReportUsage(kName, named.status());
+  const std::string& name = *named;
   absl::StatusOr<ClusterView> view = ReadHolders();
   if (!view.ok()) return ReportFailure(kName, view.status());
-  if (view->FindNode(name) == nullptr)
-    return ReportFailure(kName, absl::NotFoundError("the cluster has no node named " + name));
+  absl::StatusOr<std::vector<std::string>> absent = SelectNodes(*view, name, arguments_.Get("machine"));
+  if (!absent.ok()) return ReportFailure(kName, absent.status());
   // Who runs and does not vote is as good as stopped.
   std::vector<std::string> in_doubt;
   for (const NodeStatus& node : ReadNodeHealth(client_)) {
@@ -434,9 +469,10 @@ ExitCode ClusterSession::CanStop() {
   for (const ClusterView::Node& node : view->nodes) {
     const bool votes =
         node.up && std::find(in_doubt.begin(), in_doubt.end(), node.data_centre) == in_doubt.end();
-    if (!votes && node.name != name) missing.push_back(node.name);
+    if (!votes && std::ranges::find(*absent, node.name) == absent->end()) missing.push_back(node.name);
   }
-  const size_t stopped = view->ShardsWithout(name, missing);
+  absent->insert(absent->end(), missing.begin(), missing.end());
+  const size_t stopped = view->ShardsWithout(absent->front(), *absent);
   if (arguments_.Given("json")) {
     std::string said;
     JsonFields(&said).Flag("can_stop", stopped == 0).Number("shards_without_majority", stopped);
@@ -530,8 +566,12 @@ CliCommand ClusterCommand() {
       {"set-address NAME", "peer", RunCluster<&ClusterSession::SetAddress>},
       {"move SHARD", "to no-wait timeout", RunCluster<&ClusterSession::Pin>, {kWaitOrNot}},
       {"unpin SHARD", "no-wait timeout", RunCluster<&ClusterSession::Unpin>, {kWaitOrNot}},
+      {"rebalance",
+       "apply no-wait timeout",
+       RunCluster<&ClusterSession::Rebalance>,
+       {kWaitOrNot, Needs("no-wait timeout", "apply")}},
       {"wait", "timeout", RunCluster<&ClusterSession::Wait>},
-      {"can-stop NAME", "", RunCluster<&ClusterSession::CanStop>},
+      {"can-stop [NAME]", "machine", RunCluster<&ClusterSession::CanStop>},
       {"trust-disk NAME", "yes", RunCluster<&ClusterSession::TrustDisk>},
       {"accept-clock [NAME]", "yes", AcceptClock},
       {"upgrade status", "except", RunCluster<&ClusterSession::Upgrade>, {Needs("except", "json")}},

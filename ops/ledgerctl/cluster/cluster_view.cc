@@ -27,7 +27,8 @@ ClusterView::Node ReadNode(const json::object& object) {
           .peer_address = JsonText(object, "peer_address"),
           .up = JsonTrue(object, "up"),
           .replicas = Number(object, "replicas"),
-          .level_max = Number(object, "level_max")};
+          .level_max = Number(object, "level_max"),
+          .machine = JsonText(object, "machine")};
 }
 
 ClusterView::Shard ReadShard(const json::object& object) {
@@ -80,6 +81,14 @@ const ClusterView::Node* ClusterView::FindNumber(uint64_t number) const {
   return nullptr;
 }
 
+std::vector<const ClusterView::Node*> ClusterView::OnMachine(std::string_view machine) const {
+  std::vector<const Node*> found;
+  for (const Node& each : nodes) {
+    if ((each.machine.empty() ? each.name : each.machine) == machine) found.push_back(&each);
+  }
+  return found;
+}
+
 size_t ClusterView::ReplicasOf(uint64_t number) const {
   return static_cast<size_t>(std::count_if(shards.begin(), shards.end(), [number](const Shard& shard) {
     bool holds = std::any_of(shard.replicas.begin(), shard.replicas.end(),
@@ -121,8 +130,11 @@ const ClusterView::Shard* ClusterView::FirstUnheard() const {
 }
 
 std::string ClusterView::next_step() const {
+  // A shard that is moving says more than one whose move is queued.
+  const bool any_moving =
+      std::ranges::any_of(shards, [](const Shard& shard) { return shard.state == "moving"; });
   for (const Shard& shard : shards) {
-    if (shard.in_place()) continue;
+    if (shard.in_place() || (any_moving && shard.state != "moving")) continue;
     bool kept = shard.state == "in_place";
     return absl::StrCat(
         "shard ", shard.shard, ": ",
@@ -138,6 +150,7 @@ absl::StatusOr<ClusterView> ParseClusterView(std::string_view text) {
   view.node = JsonText(*object, "node");
   view.version = Number(*object, "version");
   view.level = std::max(Number(*object, "level"), uint64_t{1});
+  view.queued_moves = Number(*object, "queued_moves");
   for (const json::value& node : JsonArray(*object, "nodes")) {
     if (node.is_object()) view.nodes.push_back(ReadNode(node.get_object()));
   }
@@ -149,6 +162,20 @@ absl::StatusOr<ClusterView> ParseClusterView(std::string_view text) {
     return absl::InternalError("the response does not list the nodes and shards of a cluster");
   }
   return view;
+}
+
+absl::StatusOr<std::vector<std::string>> SelectNodes(const ClusterView& view, const std::string& name,
+                                                     const std::string& machine) {
+  if (machine.empty()) {
+    if (view.FindNode(name) == nullptr) return absl::NotFoundError("the cluster has no node named " + name);
+    return std::vector{name};
+  }
+  std::vector<std::string> names;
+  for (const ClusterView::Node* node : view.OnMachine(machine)) names.push_back(node->name);
+  if (names.empty())
+    return absl::NotFoundError(absl::StrCat("the cluster has no machine named ", machine,
+                                            ". `ledgerctl cluster status` shows the machine of each node"));
+  return names;
 }
 
 std::string RenderLevels(const ClusterView& view) {
@@ -174,11 +201,13 @@ std::string RenderLevels(const ClusterView& view) {
 }
 
 std::string RenderClusterView(const ClusterView& view) {
-  TextTable nodes({"node", "number", "data centre", "state", "up", "replicas", "peer address"});
+  TextTable nodes({"node", "number", "data centre", "machine", "state", "up", "replicas", "peer address"});
   for (const ClusterView::Node& node : view.nodes) {
-    nodes.Add({node.name, absl::StrCat(node.number), node.data_centre, node.state, node.up ? "yes" : "NO",
-               absl::StrCat(node.replicas), node.peer_address.empty() ? "-" : node.peer_address});
+    nodes.Add({node.name, absl::StrCat(node.number), node.data_centre, node.machine, node.state,
+               node.up ? "yes" : "NO", absl::StrCat(node.replicas),
+               node.peer_address.empty() ? "-" : node.peer_address});
   }
+  nodes.DropEmptyColumns();
   TextTable shards({"shard", "owner", "members", "entries", "also held by", "step"});
   for (const ClusterView::Shard& shard : view.shards) {
     std::string members;

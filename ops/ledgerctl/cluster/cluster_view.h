@@ -21,6 +21,7 @@ struct ClusterView {
     bool up = false;
     uint64_t replicas = 0;
     uint64_t level_max = 0;  // of formats, that its release knows; 0: it was not heard for a minute
+    std::string machine{};   // empty: it has one of its own
   };
   struct Replica {
     uint64_t number = 0;
@@ -45,6 +46,7 @@ struct ClusterView {
   std::string node;  // that answered
   uint64_t version = 0;
   uint64_t level = 1;  // of formats, in force
+  uint64_t queued_moves = 0;
   std::vector<Node> nodes;
   std::vector<Shard> shards;
   std::vector<audit::TrustedDiskFacts> trusted_disks;
@@ -52,6 +54,8 @@ struct ClusterView {
   /// nullptr: there is none.
   const Node* FindNode(std::string_view name) const;
   const Node* FindNumber(uint64_t number) const;
+  /// The nodes with this machine label. A node without a label is a machine with its own name.
+  std::vector<const Node*> OnMachine(std::string_view machine) const;
   /// That vote, and that it keeps for the others although it left.
   size_t ReplicasOf(uint64_t number) const;
   size_t in_place() const;
@@ -61,12 +65,18 @@ struct ClusterView {
   size_t ShardsWithout(std::string_view name, const std::vector<std::string>& missing) const;
   /// nullptr: of every shard it is known who holds it.
   const Shard* FirstUnheard() const;
-  /// Of the first shard that is not in place: "shard 3: dc1-b fetches, at 120 of 300"; empty: all are.
+  /// Of the first shard that is moving, or else not in place: "shard 3: dc1-b fetches, at 120 of 300"; empty: all are.
   std::string next_step() const;
 };
 
 /// Errors: kInternal  not such a document
 [[nodiscard]] absl::StatusOr<ClusterView> ParseClusterView(std::string_view json);
+
+/// The names of the nodes that a command is about: the node `name`, or else all nodes of `machine`.
+/// Errors: kNotFound
+[[nodiscard]] absl::StatusOr<std::vector<std::string>> SelectNodes(const ClusterView& view,
+                                                                   const std::string& name,
+                                                                   const std::string& machine);
 
 /// For a person.
 std::string RenderClusterView(const ClusterView& view);

@@ -81,6 +81,17 @@ Usage: ledgerctl cluster unpin SHARD [flags]
 Examples:
   ledgerctl cluster unpin 3
 )"},
+    {"ledgerctl cluster rebalance", R"(Show the load of each node, and move shards to even it out.
+
+Usage: ledgerctl cluster rebalance [flags]
+
+Without --apply, this is a dry run. With it, the cluster makes one move at a time, and the command shows the progress.
+Interrupting the command does not stop the moves. See docs/operating/cluster-changes.md.
+
+Examples:
+  ledgerctl cluster rebalance
+  ledgerctl cluster rebalance --apply --timeout 2h
+)"},
     {"ledgerctl cluster wait", R"(Wait until every shard is on its assigned nodes.
 
 Usage: ledgerctl cluster wait [flags]
@@ -97,14 +108,33 @@ The node keeps its data. Stop it first, and start it at the new address afterwar
 Examples:
   ledgerctl cluster set-address dc2 --peer db6.example:7201
 )"},
-    {"ledgerctl cluster can-stop", R"(Check whether payments continue if a node is stopped.
+    {"ledgerctl cluster can-stop", R"(Check whether payments continue if a node or a machine is stopped.
 
-Usage: ledgerctl cluster can-stop NAME [flags]
+Usage: ledgerctl cluster can-stop [NAME] [flags]
 
 The exit code is 0 if they continue, and 1 if they do not.
 
 Examples:
   ledgerctl cluster can-stop dc2
+  ledgerctl cluster can-stop --machine db1.example
+)"},
+    {"ledgerctl cluster cordon", R"(Keep clients away from a node or a machine.
+
+Usage: ledgerctl cluster cordon [NAME] [flags]
+
+A cordoned node reports "not ready" and leads the writes of no shard, but it still votes. Only one machine can be cordoned at a time.
+
+Examples:
+  ledgerctl cluster cordon dc2 --why 'slow disk'
+  ledgerctl cluster cordon --machine db1.example
+)"},
+    {"ledgerctl cluster uncordon", R"(Let a cordoned node or machine serve clients again.
+
+Usage: ledgerctl cluster uncordon [NAME] [flags]
+
+Examples:
+  ledgerctl cluster uncordon dc2 --why 'disk replaced'
+  ledgerctl cluster uncordon --machine db1.example
 )"},
     {"ledgerctl cluster trust-disk", R"(Declare that a node's disk is its latest one, and not an older copy.
 

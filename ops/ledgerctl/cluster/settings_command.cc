@@ -7,12 +7,15 @@
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "absl/time/clock.h"
+#include "base/json/json_fields.h"
 #include "cluster/setting_log.h"
 #include "cluster/setting_words.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/cluster/cluster_view.h"
 
 namespace paxledger {
 namespace {
@@ -73,6 +76,7 @@ class SettingsCommand {
   ExitCode List();
   ExitCode History();
   ExitCode Set();
+  ExitCode Cordon();
   ExitCode Undo();
   ExitCode Release();
   ExitCode UpgradeNext();
@@ -238,6 +242,37 @@ ExitCode SettingsCommand::Set() {
   return Show(absl::IsNotFound(change.status()) ? Json() : change);
 }
 
+ExitCode SettingsCommand::Cordon() {
+  const bool cordons = word(0) == "cordon";
+  const absl::StatusOr<std::string> name = NodeOrMachine(arguments_);
+  if (!name.ok()) return ReportUsage(kName, name.status());
+  const ClientAnswer answer = client_.Call({.target = "/v1/cluster"});
+  if (const absl::Status read = AnswerStatus(answer); !read.ok()) return ReportFailure(kName, read);
+  const absl::StatusOr<ClusterView> view = ParseClusterView(answer.body);
+  if (!view.ok()) return ReportFailure(kName, view.status());
+  const absl::StatusOr<std::vector<std::string>> nodes = SelectNodes(*view, *name, arguments_.Get("machine"));
+  if (!nodes.ok()) return ReportFailure(kName, nodes.status());
+  for (const std::string& node : *nodes) {
+    if (cordons && view->FindNode(node)->data_centre != view->FindNode(nodes->front())->data_centre)
+      return ReportFailure(
+          kName, absl::FailedPreconditionError(absl::StrCat(
+                     "machine ", *name, " has nodes in several data centres: ", absl::StrJoin(*nodes, ", "),
+                     ". Nothing was changed. Give each machine its own label, or cordon the nodes by name")));
+  }
+  for (const std::string& node : *nodes) {
+    const absl::StatusOr<int64_t> version =
+        Put(kRestOfNode, {{"value", cordons ? "1" : "0"}, {"node", node}});
+    if (!version.ok()) return ReportFailure(kName, version.status());
+    if (!arguments_.Given("json")) Say("%s is %s\n", node, cordons ? "cordoned" : "not cordoned");
+  }
+  if (arguments_.Given("json")) {
+    std::string result;
+    JsonFields(&result).TextList("nodes", *nodes).Flag("cordoned", cordons);
+    WriteJson(result);
+  }
+  return ExitCode::kOk;
+}
+
 ExitCode SettingsCommand::Undo() {
   // So the same command again changes nothing.
   const auto of_an_operator = [](const Json& one) {
@@ -329,6 +364,13 @@ absl::Status CheckClusterDurations(const Arguments& arguments) {
   return status;
 }
 
+absl::StatusOr<std::string> NodeOrMachine(const Arguments& arguments) {
+  const Words& words = arguments.positional();
+  const std::string& machine = arguments.Get("machine");
+  if ((words.size() > 1) == machine.empty()) return machine.empty() ? words[1] : machine;
+  return absl::InvalidArgumentError(absl::StrCat(words[0], " needs either the NAME of a node or --machine"));
+}
+
 std::vector<Subcommand> SettingsSubcommands() {
   // A change is undone wherever it applies, so --ledger would not narrow it.
   return {
@@ -338,6 +380,8 @@ std::vector<Subcommand> SettingsSubcommands() {
        "why dc node step shares at-once",
        RunSettings<&SettingsCommand::Set>,
        {Excludes("at-once", "step shares")}},
+      {"cordon [NAME]", "machine why", RunSettings<&SettingsCommand::Cordon>, {}, "ledger"},
+      {"uncordon [NAME]", "machine why", RunSettings<&SettingsCommand::Cordon>, {}, "ledger"},
       {"undo VERSION", "why", RunSettings<&SettingsCommand::Undo>, {}, "ledger"},
       {"release status", "", RunSettings<&SettingsCommand::Release>},
       {"release wait", "timeout", RunSettings<&SettingsCommand::Release>},
