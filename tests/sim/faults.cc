@@ -1,5 +1,6 @@
 #include "tests/sim/faults.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "tests/sim/damaged_block.h"
@@ -23,11 +24,12 @@ void Faults::Start() {
   Every(plan_.node_state_every_us, "node drained", &Faults::ChangeNodeState);
   Every(plan_.planned_restart_every_us, "planned restart", &Faults::PlannedRestart);
   FailingReads();
+  CrashHostLater();
   Every(plan_.set_back_every_us, "disk copied", &Faults::CopyDisk);
   Every(plan_.damaged_block_every_us, "stop for a repair", &Faults::DamageBlock);
   if (plan_.clock_skew_us_max > 0) {
     for (uint32_t m = 1; m <= cluster_.size(); ++m) {
-      cluster_.clock(m).set_offset_us(random_.Between(-plan_.clock_skew_us_max, plan_.clock_skew_us_max));
+      SetClock(m, random_.Between(-plan_.clock_skew_us_max, plan_.clock_skew_us_max));
     }
   }
   if (plan_.witnesses_absent) {
@@ -93,6 +95,44 @@ void Faults::CrashMachine(uint32_t machine) {
   }
   // Sometimes it comes back before its peers have noticed.
   BootLater(machine, random_.Chance(1, 4) ? random_.Between(100, 5'000) : UpTo(plan_.down_us_max));
+}
+
+std::vector<uint32_t> Faults::OnHostOf(uint32_t machine) const {
+  if (machine > plan_.founders()) return {machine};
+  const uint32_t place = (machine - 1) % plan_.nodes_per_data_centre;
+  const uint32_t first = machine - place % plan_.nodes_per_host;
+  const uint32_t end = std::min(first + plan_.nodes_per_host, machine - place + plan_.nodes_per_data_centre);
+  std::vector<uint32_t> machines;
+  for (uint32_t other = first; other < end; ++other) machines.push_back(other);
+  return machines;
+}
+
+void Faults::CrashHostLater() {
+  if (plan_.host_crash_every_us == 0) return;
+  Later(hosts_.Between(plan_.host_crash_every_us / 2, plan_.host_crash_every_us * 3 / 2), [this] {
+    if (stopped_) return;
+    CrashHost();
+    CrashHostLater();
+  });
+}
+
+// As in a power cut: no connection is closed, and nothing in memory survives.
+void Faults::CrashHost() {
+  constexpr int64_t kStartSpreadUs = 50'000;
+  ++struck_["host crash"];
+  const int64_t down_us = hosts_.Between(plan_.down_us_max / 20, plan_.down_us_max);
+  for (const uint32_t machine : OnHostOf(1 + static_cast<uint32_t>(hosts_.Below(plan_.founders())))) {
+    cluster_.memory(machine).Forget();
+    if (!cluster_.running(machine)) continue;
+    cluster_.Crash(machine, SimNetwork::Death::kSilent);
+    BootLater(machine, down_us + hosts_.Between(0, kStartSpreadUs));
+  }
+}
+
+void Faults::SetClock(uint32_t machine, int64_t offset_us) {
+  const std::vector<uint32_t> machines = OnHostOf(machine);
+  if (machines.size() > 1 && !stopped_) ++struck_["clock of a host set"];
+  for (const uint32_t other : machines) cluster_.clock(other).set_offset_us(offset_us);
 }
 
 void Faults::BootLater(uint32_t machine, int64_t delay_us) {
@@ -184,7 +224,7 @@ void Faults::JumpClock() {
   int64_t offset_us = random_.Between(-plan_.clock_jump_us_max, plan_.clock_jump_us_max);
   cluster_.scheduler().Note(EventKind::kFault, machine, 0, "clock jumps to offset",
                             static_cast<uint64_t>(offset_us));
-  cluster_.clock(machine).set_offset_us(offset_us);
+  SetClock(machine, offset_us);
 }
 
 // Always the same machine: a majority that restarts with wrong clocks cannot know it. Its next jump ends this.
@@ -194,7 +234,7 @@ void Faults::FollowWrongSource() {
   const int64_t offset_us = random_.Between(kDayUs, 30 * kDayUs);
   cluster_.scheduler().Note(EventKind::kFault, machine, 0, "clock jumps to offset",
                             static_cast<uint64_t>(offset_us));
-  cluster_.clock(machine).set_offset_us(offset_us);
+  SetClock(machine, offset_us);
 }
 
 void Faults::SlowDisk() {
@@ -226,7 +266,11 @@ void Faults::MoveShard() {
   uint32_t via = AnyMachine();
   ShardId shard{static_cast<uint32_t>(random_.Below(cluster_.shards()))};
   uint32_t to = AnyMachine();
-  if (cluster_.serving(via)) cluster_.Wish(via, PinShard{shard, cluster_.NameOf(to)});
+  if (!cluster_.serving(via)) return;
+  if (plan_.queues_moves && hosts_.Chance(1, 2) &&
+      HasAutomaticPlacement(cluster_.node(via)->registrar().directory().level))
+    return cluster_.Wish(via, Rebalance{{{shard, cluster_.NameOf(to)}}});
+  cluster_.Wish(via, PinShard{shard, cluster_.NameOf(to)});
 }
 
 void Faults::ChangeNodeState() {
@@ -354,7 +398,7 @@ void Faults::StopAndHeal() {
     DiskTrouble& trouble = cluster_.disk(machine).trouble();
     trouble.slow_until_us = trouble.full_until_us = trouble.reads_fail_until_us = 0;
     trouble.next_write_fails = false;
-    cluster_.clock(machine).set_offset_us(random_.Between(-20'000, 20'000));
+    SetClock(machine, random_.Between(-20'000, 20'000));
     cluster_.Resume(machine);
     bool comes_back = cluster_.usable(machine) && !cluster_.lost(machine);
     if (comes_back && !cluster_.running(machine)) cluster_.Boot(machine);

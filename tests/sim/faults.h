@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/random.h"
 #include "tests/sim/absent_witnesses.h"
@@ -20,7 +21,7 @@ namespace paxledger::sim {
 class Faults {
  public:
   Faults(SimCluster& cluster, const Plan& plan, uint64_t seed)
-      : cluster_(cluster), plan_(plan), random_(seed), copies_(~seed + 1), reads_(~seed) {}
+      : cluster_(cluster), plan_(plan), random_(seed), copies_(~seed + 1), reads_(~seed), hosts_(~seed + 2) {}
   void Start();
   void StopAndHeal();
   void Stop();
@@ -54,6 +55,12 @@ class Faults {
   void Crash();
   void CrashMachine(uint32_t machine);
   void CrashSoon(uint32_t machine, int64_t within_us);
+  /// The machines that share a host with `machine`, and itself.
+  std::vector<uint32_t> OnHostOf(uint32_t machine) const;
+  void CrashHostLater();
+  void CrashHost();
+  /// Of all machines on its host.
+  void SetClock(uint32_t machine, int64_t offset_us);
   void Pause();
   void CutLink();
   void Partition();
@@ -90,6 +97,7 @@ class Faults {
   Random random_;
   Random copies_;            // of its own, and so is the next
   Random reads_;             // of its own, so that what a seed does besides is as it was
+  Random hosts_;             // likewise
   uint32_t copied_ = 0;      // whose disk goes back in time; 0: none yet
   bool reads_fail_ = false;  // now and then, in this seed
   bool started_ = false;

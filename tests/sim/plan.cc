@@ -452,6 +452,22 @@ void DrawArchive(Plan& plan, const SimOptions& options) {
       .faults_per_thousand = options.profile == Profile::kCalm ? 0U : (1U << (2 * random.Below(5))) - 1};
 }
 
+// From numbers of its own. Tests pin low seeds, and seeds that draw their number of nodes, so those keep their course.
+void DrawHosts(Plan& plan, const SimOptions& options) {
+  if (!IsActive(Feature::kPipeline, options.level) || options.nodes_per_data_centre == 1 ||
+      options.seed <= kLastSeedWithoutArchive)
+    return;
+  Random random(options.seed ^ 0x405751U);
+  plan.even_placement = random.Chance(1, 2) && !plan.upgrade && !plan.converts;
+  plan.queues_moves = true;
+  // A snapshot resumes one node alone, and the scene with absent witnesses decides itself who is down.
+  if (options.profile == Profile::kCalm || plan.witnesses_absent || plan.resumed_after_us > 0 ||
+      random.Chance(1, 3))
+    return;
+  plan.nodes_per_host = 2 + static_cast<uint32_t>(random.Below(plan.nodes_per_data_centre - 1));
+  plan.host_crash_every_us = DrawInterval(random, 80, 3, 20);
+}
+
 }  // namespace
 
 Plan DrawPlan(const SimOptions& options, Random& random) {
@@ -503,6 +519,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
   if (IsActive(Feature::kArchive, options.level) &&
       (options.archive || options.seed > kLastSeedWithoutArchive))
     DrawArchive(plan, options);
+  DrawHosts(plan, options);
   return plan;
 }
 
@@ -514,6 +531,8 @@ std::string Plan::Describe() const {
   auto every = [&text](int64_t interval_us, absl::string_view what) {
     if (interval_us > 0) absl::StrAppend(&text, ", ", what, " every ", interval_us / 1'000, " ms");
   };
+  if (nodes_per_host > 1) absl::StrAppend(&text, ", ", nodes_per_host, " nodes on a host");
+  if (even_placement) absl::StrAppend(&text, ", placed evenly");
   if (network.far_node != 0) absl::StrAppend(&text, ", node ", network.far_node, " far away");
   if (together) absl::StrAppend(&text, ", all accounts on one");
   if (primary_shards > 0) absl::StrAppend(&text, ", ", primary_shards, " shards with a primary");
@@ -529,6 +548,7 @@ std::string Plan::Describe() const {
   if (richer_per_thousand > 0)
     absl::StrAppend(&text, ", ", richer_per_thousand, " of 1000 with holds and the like");
   every(crash_every_us, "crash");
+  every(host_crash_every_us, "host crash");
   every(pause_every_us, "pause");
   every(cut_every_us, "cut");
   every(partition_every_us, "partition");

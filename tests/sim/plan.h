@@ -53,7 +53,11 @@ struct SimOptions {
 struct Plan {
   uint32_t data_centres = 3;
   uint32_t nodes_per_data_centre = 1;
+  /// So many neighbouring founders of a data centre run on one host: they have one wall clock, and crash together when it does.
+  uint32_t nodes_per_host = 1;
   uint32_t shards = 4;
+  bool even_placement =
+      false;  // the cluster begins with automatic pins; otherwise a hash places the replicas
   uint32_t level = kLevelMax;
   bool together = false;        // the ledger is on one shard (docs/adr/0021)
   uint32_t primary_shards = 0;  // the first so many are in mode primary (consensus.md rule 15)
@@ -65,6 +69,7 @@ struct Plan {
   ArchiveProfile archive;
 
   int64_t crash_every_us = 0;
+  int64_t host_crash_every_us = 0;
   int64_t down_us_max = 3'000'000;
   int64_t pause_every_us = 0;
   int64_t pause_us_max = 2'000'000;
@@ -86,6 +91,7 @@ struct Plan {
   int64_t failing_write_every_us = 0;
   int64_t hand_over_every_us = 0;        // by an operator
   int64_t move_every_us = 0;             // of a shard between the nodes of a data centre, by an operator
+  bool queues_moves = false;             // half of those go through the queue, as those of a rebalance do
   int64_t node_state_every_us = 0;       // a node is drained, or active again, by an operator
   int64_t planned_restart_every_us = 0;  // drained first
 

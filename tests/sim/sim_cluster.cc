@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "cluster/balance/placement_planner.h"
 #include "cluster/placement.h"
 #include "replication/driver/log_store.h"
 #include "txn/shard/placement.h"
@@ -39,6 +40,8 @@ SimCluster::SimCluster(const Plan& plan, uint64_t seed)
     machines_[machine].data_centre = absl::StrCat("dc", 1 + (machine - 1) / plan.nodes_per_data_centre);
     machines_[machine].usable = true;
   }
+  creation_ = Creation();
+  first_members_ = WantedPlacement(creation_, plan.shards);
   network_.on_rejected = [this](uint32_t machine) { OnRejected(machine); };
   network_.on_gone = [this](uint32_t machine) { OnGone(machine); };
   network_.on_too_old = [this](uint32_t machine) { EndSoon(machine, "ends: its release is too old"); };
@@ -76,6 +79,7 @@ Directory SimCluster::Creation() const {
   creation.next_number = plan_.founders() + 1;
   creation.level = plan_.upgrade ? 1 : plan_.level;
   if (plan_.converts) creation.level = LevelOf(Feature::kHistory) - 1;
+  if (plan_.even_placement) PlaceEvenly(plan_.shards, creation);
   return creation;
 }
 
@@ -85,12 +89,12 @@ NodeOptions SimCluster::OptionsOf(uint32_t machine) const {
   options.books.id = kFirstId;
   options.data_centre = DataCentreOf(machine);
   options.self = ReplicaId{static_cast<uint16_t>(machine)};
-  options.creation = Creation();
+  options.creation = creation_;
   for (const NodeEntry& founder : options.creation.nodes) options.members.push_back(founder.number);
   options.shards = plan_.shards;
+  options.placement = first_members_;
   for (uint32_t shard = 0; shard < plan_.shards; ++shard) {
-    const std::vector<ReplicaId>& members =
-        options.placement.emplace_back(WantedMembers(options.creation, ShardId{shard}));
+    const std::vector<ReplicaId>& members = first_members_[shard];
     bool primary = shard < plan_.primary_shards;
     options.routing.push_back(primary ? ShardRouting{ShardMode::kPrimary, members[shard % members.size()]}
                                       : ShardRouting{});
@@ -126,7 +130,7 @@ void SimCluster::BeginWith(const std::vector<std::vector<std::string>>& journals
   store_ = std::move(store);
   for (uint32_t shard = 0; shard < journals.size(); ++shard) {
     begun_at_.push_back(LogIndex{journals[shard].size()});
-    for (ReplicaId host : WantedMembers(Creation(), ShardId{shard})) {
+    for (ReplicaId host : first_members_[shard]) {
       EngineBatch batch;
       LogIndex index;
       for (const std::string& value : journals[shard]) {
@@ -410,6 +414,11 @@ bool SimCluster::InPlace() {
   for (uint32_t machine = 1; machine <= size(); ++machine) {
     if (!counts(machine)) continue;
     const Directory& directory = node(machine)->registrar().directory();
+    // Queued moves wait while an active node is down.
+    const bool all_count = std::ranges::all_of(directory.nodes, [this](const NodeEntry& entry) {
+      return entry.state != NodeState::kActive || counts(entry.number.value);
+    });
+    if (all_count && !directory.queued_moves.empty()) return false;
     for (uint32_t i = 0; i < shards(); ++i) {
       ShardId shard{i};
       std::vector<ReplicaId> wanted = WantedMembers(directory, shard);

@@ -224,6 +224,8 @@ class SimCluster {
   std::shared_ptr<SimObjectStore> store_;
   std::vector<Machine> machines_;  // [0] is unused
   std::vector<std::unique_ptr<Process>> dead_;
+  Directory creation_;
+  Placement first_members_;
   uint32_t size_ = 0;
   std::vector<LogIndex> begun_at_;  // see NodeOptions
   uint32_t level_ = 1;              // the highest that any node has seen in force
