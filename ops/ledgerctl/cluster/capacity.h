@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "absl/status/status.h"
+
 namespace paxledger {
 
 /// What is asked for. Rates are means a second.
@@ -38,6 +40,13 @@ struct UnitCosts {
   // What a time zone, search and a chart add.
   double index_cpu_us = 17;  // of one node
   double index_bytes = 272;  // of one node, also for an archived transfer
+  // CPU time of event loops. ops/bench/scale measures these on your machine.
+  double single_loop_us = 46;  // of a node that hosts the shard
+  double batched_loop_us = 12;
+  double single_hop_us = 520;  // what it adds, over both nodes, if the request arrives at another node
+  double batched_hop_us = 3;
+  double idle_loop_us = 17000;  // per second, of a node without peers
+  double frame_us = 80;         // to send a frame and to receive it
 };
 
 /// One node, and what things cost a month.
@@ -51,18 +60,33 @@ struct Offer {
   double wire_tb_price = 20;
 };
 
+/// The shape of one cluster. 0: the plan chooses.
+struct ClusterShape {
+  double nodes_per_data_centre = 0;
+  double nodes_per_machine = 1;
+  double shards = 0;
+  double busy_shards = 0;  // that divide the load equally; 0: all
+};
+
 /// At the end of the years.
 struct Capacity {
   uint64_t clusters = 0;
   uint64_t nodes_per_data_centre = 0;  // of each cluster
   uint64_t nodes = 0;
+  uint64_t machines = 0;
   uint64_t shards = 0;  // of each cluster
   std::string_view bound_by;
   double disk_tb_per_node = 0;
   double memory_gib_per_node = 0;
   double backup_tb = 0;
   double archive_tb = 0;
-  double wire_bytes_per_second = 0;
+  double wire_bytes_per_second = 0;     // between data centres, to replicate transfers
+  double traffic_bytes_per_second = 0;  // the same plus forwarded commands, reads and idle traffic
+  // At the average load, with all data centres up. Each includes the work of reads and of idle nodes.
+  double busiest_node_share = 0;  // of its data centre's load
+  double busiest_loop_us_per_transfer = 0;
+  double messages_per_transfer = 0;  // between any two nodes
+  double peer_bytes_per_transfer = 0;
   // What one node holds of such a demand, and so one ledger that stays together.
   double ledger_transfers_max = 0;  // a second, in the mean
   double ledger_accounts_max = 0;
@@ -70,6 +94,12 @@ struct Capacity {
 };
 
 /// Leaves room for the peak while a data centre is lost, and for compactions.
-Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer& offer);
+/// `shape` must pass `CheckShape`.
+Capacity PlanCapacity(const Demand& demand, const UnitCosts& costs, const Offer& offer,
+                      const ClusterShape& shape = {});
+
+/// Errors: kInvalidArgument  no cluster can have this shape, or idle work alone would overload its nodes; the text names the flag
+absl::Status CheckShape(const Demand& demand, const UnitCosts& costs, const Offer& offer,
+                        const ClusterShape& shape);
 
 }  // namespace paxledger
