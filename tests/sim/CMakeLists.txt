@@ -31,7 +31,7 @@ paxledger_library(sim_world
   GROUP
     archive_checker.cc damaged_block.cc sim_archive.cc
   GROUP
-    sim_api.cc
+    sim_api.cc scale_run.cc
   GROUP COLD
     warehouse_checker.cc)
 target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_handlers replication_codec sim_build_facts warehouse_core)
@@ -102,6 +102,10 @@ paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
 paxledger_simulation(Simulator.Scene.orders.equal_commit_times --scene orders --seeds 703460..703460)
 paxledger_simulation(Simulator.Scene.charts --scene charts --seeds 1..100)
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
+paxledger_add_test(Simulator.FreshSeedsOfSharedHosts simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 30 --nodes-per-dc 2)
+set(scale_test ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scale_test.py)
+paxledger_add_test(Simulator.Scale simulator NEEDS ledger-sim ledgerctl COMMAND ${scale_test} SmallClusters SharedHosts Shapes)
+paxledger_add_test(Simulator.ScaleOf96Nodes simulator FULL TIMEOUT 600 NEEDS ledger-sim ledgerctl COMMAND ${scale_test} LargeCluster)
 
 # Seeds that once failed.
 # A transfer that was answered is read while the vote of its other shard is slow to come.

@@ -13,12 +13,15 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
 #include "base/bytes.h"
+#include "base/limits.h"
 #include "base/log.h"
+#include "replication/core/limits.h"
 #include "tests/sim/batch_equivalence.h"
 #include "tests/sim/build_facts.h"
 #include "tests/sim/core_commands.h"
 #include "tests/sim/fleet_scenes.h"
 #include "tests/sim/runner.h"
+#include "tests/sim/scale_run.h"
 
 namespace paxledger::sim {
 namespace {
@@ -48,6 +51,9 @@ constexpr char kUsage[] =
     "overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders|charts|index-runs "
     "--seeds "
     "A..B  see fleet_scenes.h\n"
+    "ledger-sim --scale [--nodes-per-dc 32] [--shards 1024] [--dcs 3] [--seed N] [--report FILE]  counts "
+    "what "
+    "transfers cost in a large cluster, which then loses a data centre\n"
     "ledger-sim --revision  prints the git revision it was built from\n"
     "ledger-sim-bugs: likewise, with --bug NAME (tests/sim/planted_bugs.txt)\n"
     "exit code: 0 all held, 1 a seed failed or a mark was missed, 2 wrong usage\n";
@@ -58,6 +64,7 @@ struct Arguments {
   bool all_marks = false;
   uint64_t histories = 0;  // of --equivalence
   std::string scene;
+  bool scale = false;
 };
 
 template <class Number>
@@ -89,8 +96,12 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
   if (name == "--equivalence") return ReadNumber<uint64_t>(value, 1, 1'000'000'000, &arguments->histories);
   if (name == "--seconds") return ReadNumber<int64_t>(value, 1, 100'000, &sim.seconds);
   if (name == "--transfers") return ReadNumber<uint64_t>(value, 1, 1'000'000, &sim.transfers);
-  if (name == "--nodes-per-dc") return ReadNumber<uint32_t>(value, 1, 4, &sim.nodes_per_data_centre);
-  if (name == "--shards") return ReadNumber<uint32_t>(value, 1, 64, &sim.shards);
+  // The checkers of ordinary seeds look at every shard after every event.
+  if (name == "--nodes-per-dc")
+    return ReadNumber<uint32_t>(value, 1, arguments->scale ? limits::kNodesMax : 4,
+                                &sim.nodes_per_data_centre);
+  if (name == "--shards")
+    return ReadNumber<uint32_t>(value, 1, arguments->scale ? limits::kShardsMax : 64, &sim.shards);
   if (name == "--jobs") return ReadNumber<uint32_t>(value, 1, 256, &arguments->run.jobs);
   if (name == "--dcs") {
     bool number = ReadNumber<uint32_t>(value, 0, 5, &sim.data_centres);
@@ -114,7 +125,10 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
 
 std::optional<Arguments> Parse(int argc, char** argv) {
   Arguments arguments;
-  for (int i = 1; i < argc; ++i) {
+  SimOptions& sim = arguments.run.sim;
+  arguments.scale = argc > 1 && std::string_view(argv[1]) == "--scale";
+  if (arguments.scale) sim = {.data_centres = 3, .nodes_per_data_centre = 32, .shards = limits::kShardsMax};
+  for (int i = arguments.scale ? 2 : 1; i < argc; ++i) {
     std::string_view name = argv[i];
     if (name == "--verbose") {
       arguments.run.verbosity = Verbosity::kEveryEvent;
@@ -131,7 +145,25 @@ std::optional<Arguments> Parse(int argc, char** argv) {
     if (i + 1 >= argc || !ReadArgument(name, argv[i + 1], &arguments)) return std::nullopt;
     ++i;
   }
+  if (arguments.scale &&
+      (sim.data_centres == 0 || sim.data_centres * sim.nodes_per_data_centre > limits::kNodesMax))
+    return std::nullopt;
   return arguments;
+}
+
+bool WriteReport(const std::string& path, const std::string& json) {
+  std::ofstream file(path);
+  if (file << json << std::flush) return true;
+  absl::FPrintF(stderr, "cannot write %s\n", path);
+  return false;
+}
+
+int RunAtScale(const Arguments& arguments) {
+  SimOptions options = arguments.run.sim;
+  options.seed = arguments.run.first_seed;
+  const ScaleReport report = RunScale(options);
+  absl::PrintF("%s", report.Text());
+  return arguments.report_path.empty() || WriteReport(arguments.report_path, report.Json()) ? 0 : 2;
 }
 
 int PlayScenes(const Arguments& arguments) {
@@ -153,12 +185,7 @@ int RunAndReport(const Arguments& arguments, int argc, char** argv) {
   if (!arguments.report_path.empty()) {
     std::string command;
     for (int i = 0; i < argc; ++i) absl::StrAppend(&command, i > 0 ? " " : "", argv[i]);
-    std::ofstream file(arguments.report_path);
-    file << summary.Json(command);
-    if (!file.flush()) {
-      absl::FPrintF(stderr, "cannot write %s\n", arguments.report_path);
-      return 2;
-    }
+    if (!WriteReport(arguments.report_path, summary.Json(command))) return 2;
   }
   bool missed = arguments.all_marks && !summary.MarksMissed().empty();
   return summary.failed.empty() && !missed ? 0 : 1;
@@ -185,6 +212,7 @@ int main(int argc, char** argv) {
   }
   bool verbose = arguments->run.verbosity == paxledger::sim::Verbosity::kEveryEvent;
   if (!verbose) paxledger::SetLogLevel(paxledger::LogLevel::kError);
+  if (arguments->scale) return paxledger::sim::RunAtScale(*arguments);
   if (!arguments->scene.empty()) return paxledger::sim::PlayScenes(*arguments);
   if (arguments->histories > 0)
     return paxledger::sim::CompareBatchForms(arguments->run.first_seed, arguments->histories);

@@ -102,15 +102,17 @@ SimNetwork::SimNetwork(Scheduler& scheduler, NetworkProfile profile, uint32_t no
     : scheduler_(scheduler), profile_(profile), nodes_(nodes), random_(seed) {
   transports_.resize(nodes + 1);
   links_.resize((nodes + 1) * (nodes + 1));
+  connections_.resize(links_.size());
+  messages_of_.resize(nodes + 1);
 }
 
 SimNetwork::Connection& SimNetwork::ConnectionOf(uint32_t a, uint32_t b) {
-  return connections_[{std::min(a, b), std::max(a, b)}];
+  return connections_.at(std::min(a, b) * (nodes_ + 1) + std::max(a, b));
 }
 
 bool SimNetwork::SeesUp(uint32_t node, uint32_t peer) const {
-  auto at = connections_.find({std::min(node, peer), std::max(node, peer)});
-  return at != connections_.end() && at->second.up[node < peer ? 0 : 1];
+  const auto [lower, higher] = std::minmax(node, peer);
+  return higher <= nodes_ && connections_[lower * (nodes_ + 1) + higher].up[node < peer ? 0 : 1];
 }
 
 int64_t SimNetwork::Delay() {
@@ -365,6 +367,8 @@ void SimNetwork::SendFrame(const SimTransport& sender, uint32_t to, std::vector<
   }
   ++frames_;
   messages_ += messages.size();
+  messages_of_[from] += messages.size();
+  messages_of_[to] += messages.size();
   Frame frame = Encode(messages, sender.Times());
   frame.process = sender.lineage_.incarnation;
   frame.epoch = ConnectionOf(from, to).epoch;
@@ -511,12 +515,9 @@ void SimTransport::Send(ReplicaId to, PeerMessage message) {
 }
 
 void SimTransport::Flush() {
-  for (auto& [peer, messages] : queued_) {
-    if (messages.empty()) continue;
-    std::vector<PeerMessage> frame = std::move(messages);
-    messages.clear();
+  for (auto& [peer, messages] : std::exchange(queued_, {})) {
     sent_at_us_[peer] = network_->scheduler_.now_us();
-    network_->SendFrame(*this, peer, std::move(frame));
+    network_->SendFrame(*this, peer, std::move(messages));
   }
 }
 

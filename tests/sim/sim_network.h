@@ -83,6 +83,8 @@ class SimNetwork {
 
   uint64_t frames() const { return frames_; }
   uint64_t messages() const { return messages_; }
+  /// Those that were sent by the node or to it.
+  uint64_t messages_of(uint32_t node) const { return messages_of_[node]; }
   uint64_t messages_lost() const { return lost_; }
   uint64_t bytes() const { return bytes_; }
   uint64_t resets() const { return resets_; }
@@ -146,7 +148,8 @@ class SimNetwork {
   Random random_;
   std::vector<SimTransport*> transports_;  // by node; null: nobody listens
   std::vector<Link> links_;
-  std::map<std::pair<uint32_t, uint32_t>, Connection> connections_;
+  std::vector<Connection> connections_;  // as `links_`, from the lower node to the higher
+  std::vector<uint64_t> messages_of_;
   uint64_t frames_ = 0;
   uint64_t messages_ = 0;
   uint64_t lost_ = 0;
