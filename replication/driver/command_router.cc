@@ -20,7 +20,8 @@ CommandRouter::CommandRouter(const ReplicaOptions& options, const ReplicaPorts& 
       disk_(disk),
       turn_(turn),
       owners_(options.self, options.members, options.shards),
-      proposals_(options.shards) {
+      proposals_(options.shards),
+      proposing_(options.shards) {
   Check(options.routing.empty() || options.routing.size() == options.shards,
         "the creation document says of every shard how it is routed");
   for (const ShardReplica& shard : shards_) {
@@ -39,8 +40,7 @@ void CommandRouter::Route(ShardId id, PendingCommand command, uint32_t attempt) 
   }
   if (choice.to == options_.self || command.hops >= kHopsMax) {
     if (choice.takes_over) command.hops = kHopsMax;
-    proposals_[id.value].push_back(std::move(command));
-    return;
+    return Gather(id, std::move(command));
   }
   // Who is to take over does so, even where the owner looks well from there.
   if (choice.takes_over) command.hops = kHopsMax - 1;
@@ -60,9 +60,14 @@ void CommandRouter::Take(ReplicaId from, ForwardedCommands& forwarded) {
     } else if (command.hops < kHopsMax && shard.OwnedElsewhere(options_.self)) {
       Route(shard.id, std::move(command), 0);
     } else {
-      proposals_[shard.id.value].push_back(std::move(command));
+      Gather(shard.id, std::move(command));
     }
   }
+}
+
+void CommandRouter::Gather(ShardId shard, PendingCommand command) {
+  proposals_[shard.value].push_back(std::move(command));
+  proposing_.Add(shard);
 }
 
 // What came when this replica owned the shard, and has lost it in the same turn, must not take it back.
@@ -112,12 +117,14 @@ void CommandRouter::Forward(ReplicaId to, ShardId id, PendingCommand command) {
 }
 
 void CommandRouter::Propose() {
-  for (ShardReplica& shard : shards_) {
-    std::vector<PendingCommand>& proposals = proposals_[shard.id.value];
-    if (proposals.empty() || shard.frozen) continue;
+  proposing_.ForEach([this](ShardId id) {
+    ShardReplica& shard = shards_[id];
+    if (shard.frozen) return;
+    std::vector<PendingCommand>& proposals = proposals_[id.value];
     RouteAnew(shard);
     if (!proposals.empty()) turn_.Step(shard, event::Proposed{std::exchange(proposals, {})});
-  }
+    if (proposals.empty()) proposing_.Remove(id);
+  });
 }
 
 void CommandRouter::Send() {
@@ -222,7 +229,7 @@ bool CommandRouter::UpdateHealth(int64_t now_us) {
   bool lost = false;
   for (const auto& [id, peer] : peers_.all()) {
     const bool jammed = quickest != nullptr && peer.watch.JammedBeside(*quickest);
-    Health health = jammed || peer.watch.Silent(now_us) || !disk_.HasRoom(id) || id == spared_
+    Health health = jammed || peer.watch.Silent(now_us) || !disk_.HasRoom(id) || spared_.contains(id)
                         ? Health::kSuspected
                         : Health::kUp;
     if (!ports_.transport->IsUp(id)) health = Health::kDown;
@@ -234,7 +241,7 @@ bool CommandRouter::UpdateHealth(int64_t now_us) {
 
 // Rule 14: with the incarnation last heard from the receiver.
 void CommandRouter::HandOverNext(int64_t now_us) {
-  if (spared_ == options_.self) return HandOverAll();
+  if (spared_.contains(options_.self)) return HandOverAll();
   std::optional<Router::HandOver> next = owners_.NextHandOver(now_us);
   if (!next.has_value()) return;
   ShardReplica& shard = shards_[next->shard];

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -63,7 +64,7 @@ class CommandRouter {
 
   Router& owners() { return owners_; }
   /// See Replica::Spare.
-  void set_spared(ReplicaId node) { spared_ = node; }
+  void set_spared(std::set<ReplicaId> nodes) { spared_ = std::move(nodes); }
 
  private:
   /// Of a forwarded command: to a host, to the owner, who is none any more, and to the next one. One that has so many is proposed
@@ -71,6 +72,7 @@ class CommandRouter {
   static constexpr uint32_t kHopsMax = 4;
 
   int64_t ToMajority(const Configuration& members, int64_t (PeerWatch::*measure)() const) const;
+  void Gather(ShardId shard, PendingCommand command);
   void RouteAnew(ShardReplica& shard);
   std::optional<ReplicaId> ElsewhereWithRoom(ShardId shard, uint32_t attempt) const;
   void Forward(ReplicaId to, ShardId shard, PendingCommand command);
@@ -82,8 +84,9 @@ class CommandRouter {
   DiskWatch& disk_;
   ReplicaTurn& turn_;
   Router owners_;
-  ReplicaId spared_;
+  std::set<ReplicaId> spared_;
   std::vector<std::vector<PendingCommand>> proposals_;  // of this turn, by shard
+  ShardSet proposing_;                                  // includes every shard that has some
   std::map<std::pair<ReplicaId, uint64_t>, ForwardedCommands>
       forwards_;  // by peer, and shard with urgency and hops
 };

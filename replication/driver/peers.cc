@@ -112,6 +112,9 @@ void Peers::OnRoundTrip(ReplicaId id, int64_t took_us) {
   peer->second.watch.RoundTrip(took_us);
   peer->second.frame_age_us = took_us;
   peer->second.clock.RoundTrip(took_us);
+  // One clock hardly moves the median of many, so a large cluster updates it after several frames.
+  if (++round_trips_ * kCheckedPerFrameMax < peers_.size()) return;
+  round_trips_ = 0;
   UpdateClockOffset();
 }
 

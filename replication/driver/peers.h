@@ -35,6 +35,8 @@ class Peers {
     uint64_t heard_next = 0;           // will be that soon
     int64_t heard_next_at_us = 0;
   };
+  /// With more peers, checking all of them at each frame would cost more than the frame.
+  static constexpr size_t kCheckedPerFrameMax = 15;
   static constexpr int kIncarnationRandomBits = 20;  // below the counter of processes
   static constexpr int64_t kHeardWithinUs =
       1'000'000;  // without a majority for so long, requests are refused
@@ -89,6 +91,7 @@ class Peers {
   std::vector<ReplicaId> near_;                             // sorted; without this node
   PeerDataCentres data_centres_;
   int64_t clock_offset_us_ = 0;
+  size_t round_trips_ = 0;  // since it was computed
   int64_t heard_written_at_us_ = 0;
 };
 

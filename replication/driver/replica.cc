@@ -140,7 +140,7 @@ void Replica::SetScrubRate(uint64_t bytes_per_second) { state_->catch_up.set_scr
 void Replica::SetBackfillRate(uint64_t bytes_per_second) {
   state_->catch_up.set_backfill_rate(bytes_per_second);
 }
-void Replica::Spare(ReplicaId node) { state_->router.set_spared(node); }
+void Replica::Spare(std::set<ReplicaId> nodes) { state_->router.set_spared(std::move(nodes)); }
 void Replica::HandOver() { state_->router.HandOverAll(); }
 bool Replica::Idle() const { return state_->Idle(); }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -234,8 +235,8 @@ class Replica : public TransportListener {
   /// Of the work in the background, from now on; above 0.
   void SetScrubRate(uint64_t bytes_per_second);
   void SetBackfillRate(uint64_t bytes_per_second);
-  /// That node votes, but others propose in its place while they can. 0: none.
-  void Spare(ReplicaId node);
+  /// These nodes vote, but others propose in their place while they can.
+  void Spare(std::set<ReplicaId> nodes);
 
   /// Messages of layers above, to and from peers.
   void SendApp(ReplicaId to, AppMessage message);

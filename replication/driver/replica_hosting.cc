@@ -212,20 +212,25 @@ void Replica::State::Rest(absl::AnyInvocable<void()> done) {
   trust.Rest(std::move(done));
 }
 
-void Replica::State::SendNotices(ReplicaId to) {
+Notices Replica::State::OwnNotices() const {
   Notices notices;
   for (const ShardReplica& shard : shards) {
     if (shard.hosted()) notices.shards.push_back(NoticeOf(shard));
   }
-  if (!notices.shards.empty()) ports.transport->Send(to, std::move(notices));
+  return notices;
+}
+
+void Replica::State::SendNotices(ReplicaId to, const Notices& notices) {
+  if (!notices.shards.empty()) ports.transport->Send(to, notices);
   FlushSoon();
 }
 
 void Replica::State::SendNoticesToAll() {
   notices_at_us_ = ports.clock->MonotonicMicros() + ShardReplica::Heard::kToldEveryUs;
   router.UpdateOwnDistances();
+  const Notices notices = OwnNotices();
   for (const auto& [peer, unused] : peers.all()) {
-    if (ports.transport->IsUp(peer)) SendNotices(peer);
+    if (ports.transport->IsUp(peer)) SendNotices(peer, notices);
   }
 }
 
@@ -262,12 +267,12 @@ void Replica::State::Handle(ReplicaId from, Notices& notices) {
 // --- learners -------------------------------------------------------------------------------------------------------
 
 void Replica::State::LearnOrNot(ShardReplica& shard) {
-  shard.learn_at_us = shard.log->may_vote() ? INT64_MAX : ports.clock->MonotonicMicros();
+  shard.LearnAt(shard.log->may_vote() ? WakeTimes::kNever : ports.clock->MonotonicMicros());
 }
 
 // Who may not vote is told nothing by itself, so it asks one member after the other for what follows, one piece at a time.
 void Replica::State::Learn(ShardReplica& shard, int64_t now_us) {
-  shard.learn_at_us = shard.log->may_vote() ? INT64_MAX : now_us + kLearnAgainUs;
+  shard.LearnAt(shard.log->may_vote() ? WakeTimes::kNever : now_us + kLearnAgainUs);
   if (shard.log->may_vote()) return;
   std::vector<ReplicaId> hosts = router.HostsOf(shard.id);
   std::erase_if(hosts, [this](ReplicaId host) { return !ports.transport->IsUp(host); });
@@ -279,12 +284,12 @@ void Replica::State::Learn(ShardReplica& shard, int64_t now_us) {
 }
 
 void Replica::State::LearnOn(ShardReplica& shard, size_t entries) {
-  if (shard.learn_at_us == INT64_MAX) return;
+  if (shard.learn_at_us() == WakeTimes::kNever) return;
   int64_t now_us = ports.clock->MonotonicMicros();
   if (entries > 0) {
     Learn(shard, now_us);
   } else {
-    shard.learn_at_us = now_us + kLearnEveryUs;
+    shard.LearnAt(now_us + kLearnEveryUs);
   }
 }
 

@@ -1,5 +1,4 @@
 // Strong reads: the barrier's driver (consensus.md rules 9-11).
-#include <algorithm>
 #include <utility>
 
 #include "replication/driver/replica_state.h"
@@ -48,7 +47,7 @@ void Replica::State::RunBarrier(ShardReplica& shard, BarrierEffects effects) {
   }
   for (ReadTicket ticket : effects.ready) AnswerRead(shard, ticket, shard.applied());
   if (!shard.barrier->quiet()) {
-    shard.wake_at_us = std::min(shard.wake_at_us, ports.clock->MonotonicMicros() + kBarrierTickUs);
+    shard.WakeBy(ports.clock->MonotonicMicros() + kBarrierTickUs);
     ArmTimer();
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "absl/container/inlined_vector.h"
 #include "base/check.h"
 #include "base/mark.h"
 #include "base/metrics/turn_meter.h"
@@ -31,6 +32,9 @@ std::vector<ReplicaId> PeersOf(const ReplicaOptions& options) {
   std::erase(peers, options.self);
   return peers;
 }
+
+/// Of a shard that is hosted elsewhere, one member is enough to pass requests on.
+size_t VotersNeeded(const ShardReplica& shard) { return shard.hosted() ? shard.members().majority() : 1; }
 
 }  // namespace
 
@@ -101,7 +105,7 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
   if (shard.frozen) {
     // Messages may be lost, and time comes again; what is durable must be told.
     if (const auto* persisted = std::get_if<event::Persisted>(&event)) shard.held_back.push_back(*persisted);
-    shard.wake_at_us = std::min(shard.wake_at_us, ports.clock->MonotonicMicros() + kFrozenTickUs);
+    shard.WakeBy(ports.clock->MonotonicMicros() + kFrozenTickUs);
     return;
   }
   const bool had_forgotten = shard.log->forgotten().through != LogIndex{};
@@ -141,7 +145,7 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
   if (effects.fetch.has_value()) catch_up.Fetch(shard, *effects.fetch);
   router.owners().SetOwner(shard.id, shard.log->owner().replica, shard.log->chosen());
   // The least: a busy shard must not push the tick of a barrier, or of a retransmission, away for ever.
-  shard.wake_at_us = std::min(shard.wake_at_us, effects.wake_at_us);
+  shard.WakeBy(effects.wake_at_us);
   if (!shard.log->voting() && !retired_) Retire([] {});
   if (shard.members_since != shard.log->configuration().since) TellOfChange(shard);
   FlushSoon();
@@ -263,7 +267,7 @@ void Replica::State::OnPeerUp(ReplicaId peer, Incarnation incarnation) {
   if (!ready_) return;
   disk.Tell(peer);
   for (ShardReplica& shard : shards) Step(shard, event::PeerUp{peer});
-  SendNotices(peer);
+  SendNotices(peer, OwnNotices());
 }
 
 void Replica::State::OnPeerDown(ReplicaId peer) {
@@ -277,7 +281,9 @@ void Replica::State::OnPeerClock(ReplicaId peer, const ClockReading& clock) {
   resumed_.Hear(peer, clock);
   if (ports.guard != nullptr) ports.guard->Hear(peer, clock);
   peers.OnClock(peer, clock.wall_us, now_us);
-  UpdateHealth();
+  // In a large cluster, it is left to WatchHealth to notice that another peer fell silent.
+  if (peers.all().size() <= Peers::kCheckedPerFrameMax || router.owners().HealthOf(peer) != Health::kUp)
+    UpdateHealth();
 }
 
 void Replica::State::AdmitPeer(ReplicaId peer, const Greeting& greeting,
@@ -351,7 +357,7 @@ void Replica::State::WriteGathered() {
 }
 
 void Replica::State::NoteDurable() {
-  for (ShardReplica& shard : shards) shard.NoteDurable(writes);
+  shards.busy().ForEach([this](ShardId id) { shards[id].NoteDurable(writes); });
   catch_up.ResumeFetches();
 }
 
@@ -360,22 +366,22 @@ void Replica::State::ApplyGathered() {
   TurnPart part("apply");
   size_t bytes = 0;
   const uint32_t first = apply_first_;
-  for (uint32_t i = 0; i < shards.size(); ++i) {
-    ShardReplica& shard = shards[ShardId{(first + i) % options.shards}];
-    if (!shard.hosted()) continue;
-    if (!shard.health.HasRows()) {
-      shard.LeaveInRows(writes);
-      continue;
-    }
-    LogIndex before = shard.applied();
-    const bool has_turn = bytes < limits::kAppliedBytesPerTurn;
-    catch_up.ApplyStored(shard, &bytes);
-    ApplyWaiting(shard, &bytes);
-    // The next turn begins behind the one that used this one up, so that each has its share.
-    if (has_turn && bytes >= limits::kAppliedBytesPerTurn) apply_first_ = shard.id.value + 1;
-    if (shard.applied() > before) RunBarrier(shard, shard.barrier->Chosen(LocalOf(shard)));
-  }
+  const auto apply = [&](ShardId id) { ApplyShard(shards[id], &bytes); };
+  shards.busy().ForEach(apply, first);
+  shards.busy().ForEach(apply, 0, first);
   NoteDurable();  // the rows of some were written before they were known chosen
+}
+
+void Replica::State::ApplyShard(ShardReplica& shard, size_t* bytes) {
+  if (!shard.hosted()) return;
+  if (!shard.health.HasRows()) return shard.LeaveInRows(writes);
+  LogIndex before = shard.applied();
+  const bool has_turn = *bytes < limits::kAppliedBytesPerTurn;
+  catch_up.ApplyStored(shard, bytes);
+  ApplyWaiting(shard, bytes);
+  // The next turn begins behind the one that used this one up, so that each has its share.
+  if (has_turn && *bytes >= limits::kAppliedBytesPerTurn) apply_first_ = shard.id.value + 1;
+  if (shard.applied() > before) RunBarrier(shard, shard.barrier->Chosen(LocalOf(shard)));
 }
 
 void Replica::State::ApplyWaiting(ShardReplica& shard, size_t* bytes) {
@@ -456,20 +462,30 @@ void Replica::State::LoseTouch() {
 bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
 
 bool Replica::State::HasQuorum(const ShardReplica& shard) const {
-  return HearsVoters(shard.members(), shard.hosted() ? shard.members().majority() : 1);
+  return HearsVoters(shard.members(), VotersNeeded(shard));
 }
 
 bool Replica::State::HearsVoters(const Configuration& members, size_t count) const {
   size_t heard = 0;
   for (ReplicaId member : members.members) {
-    if (peers.HeardLately(member) && !disk.IsInDoubt(member)) ++heard;
+    if (HearsVoter(member)) ++heard;
   }
   return ready_ && ClockIsUsable() && heard >= count;
 }
 
 bool Replica::State::HasQuorum() const {
-  return std::all_of(shards.begin(), shards.end(),
-                     [this](const ShardReplica& shard) { return HasQuorum(shard); });
+  if (!ready_ || !ClockIsUsable()) return false;
+  absl::InlinedVector<ReplicaId, 16> heard;
+  if (HearsVoter(options.self)) heard.push_back(options.self);
+  for (const auto& [id, unused] : peers.all()) {
+    if (HearsVoter(id)) heard.push_back(id);
+  }
+  std::ranges::sort(heard);
+  const auto is_heard = [&](ReplicaId member) { return std::ranges::binary_search(heard, member); };
+  return std::all_of(shards.begin(), shards.end(), [&](const ShardReplica& shard) {
+    return std::cmp_greater_equal(std::ranges::count_if(shard.members().members, is_heard),
+                                  VotersNeeded(shard));
+  });
 }
 
 void Replica::State::TickSoon() {
@@ -492,28 +508,27 @@ void Replica::State::Wake() {
   int64_t now_us = ports.clock->MonotonicMicros();
   if (now_us >= notices_at_us_) SendNoticesToAll();
   if (now_us >= catch_up_at_us_) TickBehind(now_us);
-  for (ShardReplica& shard : shards) {
-    if (!shard.hosted()) continue;
-    if (now_us >= shard.learn_at_us) Learn(shard, now_us);
-    if (shard.wake_at_us > now_us) continue;
-    bool backlogged = disk.backlogged();
-    shard.wake_at_us = backlogged ? now_us + kBackloggedTickUs : INT64_MAX;
-    if (!backlogged) Step(shard, event::Tick{});
-    if (shard.barrier->quiet()) continue;
-    RunBarrier(shard, shard.barrier->Tick(LocalOf(shard), std::max<int64_t>(60'000, 4 * commit_us)));
-    // Rule 11: an undecided index is completed by the reader only after at least two round trips.
-    std::optional<LogIndex> overdue =
-        shard.barrier->Overdue(now_us - std::max<int64_t>(20'000, 2 * Now(shard).round_trip_us));
-    if (overdue.has_value() && !backlogged) Step(shard, event::CompletionWanted{*overdue});
-  }
+  shards.wake_times().ForEachDue(now_us, [&](ShardId id) { WakeShard(shards[id], now_us); });
   Flush();
 }
 
+void Replica::State::WakeShard(ShardReplica& shard, int64_t now_us) {
+  if (!shard.hosted()) return;
+  if (now_us >= shard.learn_at_us()) Learn(shard, now_us);
+  if (shard.wake_at_us() > now_us) return;
+  bool backlogged = disk.backlogged();
+  shard.WakeAt(backlogged ? now_us + kBackloggedTickUs : WakeTimes::kNever);
+  if (!backlogged) Step(shard, event::Tick{});
+  if (shard.barrier->quiet()) return;
+  RunBarrier(shard, shard.barrier->Tick(LocalOf(shard), std::max<int64_t>(60'000, 4 * commit_us)));
+  // Rule 11: an undecided index is completed by the reader only after at least two round trips.
+  std::optional<LogIndex> overdue =
+      shard.barrier->Overdue(now_us - std::max<int64_t>(20'000, 2 * Now(shard).round_trip_us));
+  if (overdue.has_value() && !backlogged) Step(shard, event::CompletionWanted{*overdue});
+}
+
 void Replica::State::ArmTimer() {
-  int64_t wake_at_us = std::min(notices_at_us_, catch_up_at_us_);
-  for (const ShardReplica& shard : shards) {
-    wake_at_us = std::min({wake_at_us, shard.wake_at_us, shard.learn_at_us});
-  }
+  const int64_t wake_at_us = std::min({notices_at_us_, catch_up_at_us_, shards.wake_times().earliest_us()});
   if (wake_at_us >= armed_at_us_) return;
   armed_at_us_ = wake_at_us;
   int64_t delay_us = std::max<int64_t>(1'000, wake_at_us - ports.clock->MonotonicMicros());

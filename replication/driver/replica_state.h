@@ -128,13 +128,15 @@ class Replica::State : public ReplicaTurn {
 
   // A turn's end.
   void ApplyGathered();
+  void ApplyShard(ShardReplica& shard, size_t* bytes);
   void ApplyWaiting(ShardReplica& shard, size_t* bytes);
   void NoteDurable();
 
   // Who hosts what.
   void RemoveRows(ShardReplica& shard, LogIndex left_at, absl::AnyInvocable<void()> done);
   ShardNotice NoticeOf(const ShardReplica& shard) const;
-  void SendNotices(ReplicaId to);
+  Notices OwnNotices() const;
+  void SendNotices(ReplicaId to, const Notices& notices);
   void SendNoticesToAll();
   void TellOfChange(ShardReplica& shard);
   void EndSetBack();
@@ -144,6 +146,7 @@ class Replica::State : public ReplicaTurn {
 
   // Time and the peers' health.
   bool HasQuorum(const ShardReplica& shard) const;
+  bool HearsVoter(ReplicaId member) const { return peers.HeardLately(member) && !disk.IsInDoubt(member); }
   bool ClockIsUsable() const;
   void UpdateHealth();
   void ExcuseOwnStall(int64_t now_us);
@@ -151,6 +154,7 @@ class Replica::State : public ReplicaTurn {
   void LoseTouch();
   void TickBehind(int64_t now_us);
   void Wake();
+  void WakeShard(ShardReplica& shard, int64_t now_us);
   void ArmTimer();
 
   LogStore store_;

@@ -9,6 +9,8 @@ namespace paxledger {
 namespace {
 constexpr uint32_t kTriesOfSilent = 3;
 constexpr uint64_t kDistanceToleranceUs = 2'500;
+// In one call, so that a node with many shards spends little time on finding that all is well.
+constexpr uint32_t kHandOverLooksMax = 32;
 }  // namespace
 
 Router::Router(ReplicaId self, const std::vector<ReplicaId>& members, uint32_t shards) : self_(self) {
@@ -167,8 +169,10 @@ std::optional<ReplicaId> Router::ReceiverOf(const Shard& shard) const {
 
 std::optional<Router::HandOver> Router::NextHandOver(int64_t now_us) {
   if (now_us < changed_us_ + kSettledUs || now_us < handed_over_us_ + kHandOverEveryUs) return std::nullopt;
-  for (uint32_t k = 0; k < shards_.size(); ++k) {
-    uint32_t number = (turn_ + k) % static_cast<uint32_t>(shards_.size());
+  const auto count = static_cast<uint32_t>(shards_.size());
+  const uint32_t looks = std::min(count, kHandOverLooksMax);
+  for (uint32_t k = 0; k < looks; ++k) {
+    uint32_t number = (turn_ + k) % count;
     const Shard& shard = shards_[number];
     if (shard.owner != self_) continue;
     std::optional<ReplicaId> receiver = ReceiverOf(shard);
@@ -177,6 +181,7 @@ std::optional<Router::HandOver> Router::NextHandOver(int64_t now_us) {
     handed_over_us_ = now_us;
     return HandOver{ShardId{number}, *receiver};
   }
+  turn_ = (turn_ + looks) % count;
   return std::nullopt;
 }
 

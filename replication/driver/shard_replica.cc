@@ -41,6 +41,7 @@ SharedBytes ShardReplica::FindRecent(LogIndex index) const {
 void ShardReplica::NoteStored(LogIndex chosen) {
   durable_ = chosen;
   if (!health.HasRows()) stored_through_ = chosen;
+  busy_.Add(id);
 }
 
 void ShardReplica::ReadAhead(absl::AnyInvocable<void()> done) {
@@ -77,6 +78,7 @@ size_t ShardReplica::Apply(const ChosenEntry& entry, const GroupCommit& writes) 
   Check(envelope.ok(), "a chosen value is an envelope of a version that this build knows");
   machine->Apply(entry.index, *envelope, entry.digest);
   applied_ = entry.index;
+  busy_.Add(id);
   applied_not_durable_.push_back({entry.index, writes.written()});
   recent_.push_back({entry.index, entry.value, writes.written()});
   recent_bytes_ += entry.value->size();
@@ -93,6 +95,7 @@ void ShardReplica::NoteDurable(const GroupCommit& writes) {
     durable_ = std::max(durable_, applied_not_durable_.front().first);
     applied_not_durable_.pop_front();
   }
+  if (applied_not_durable_.empty() && to_apply_.empty() && applied_ >= stored_through_) busy_.Remove(id);
 }
 
 void ShardReplica::RemoveState() {
@@ -100,6 +103,7 @@ void ShardReplica::RemoveState() {
   // Up to the last one applied; what was applied and is not durable yet is so before anything could be read of it.
   stored_through_ = std::max(stored_through_, applied_);
   applied_ = LogIndex{};
+  busy_.Add(id);
   ForgetRecent();
 }
 
@@ -115,6 +119,17 @@ void ShardReplica::JumpTo(LogIndex index) {
   to_apply_.clear();
   applied_not_durable_.clear();
   durable_ = stored_through_ = index;
+  busy_.Add(id);
+}
+
+void ShardReplica::WakeAt(int64_t at_us) {
+  wake_at_us_ = at_us;
+  wake_times_.Set(id, std::min(wake_at_us_, learn_at_us_));
+}
+
+void ShardReplica::LearnAt(int64_t at_us) {
+  learn_at_us_ = at_us;
+  wake_times_.Set(id, std::min(wake_at_us_, learn_at_us_));
 }
 
 void ShardReplica::Leave() {
@@ -130,7 +145,8 @@ void ShardReplica::Leave() {
   closed = {};
   frozen = false;
   held_back.clear();
-  wake_at_us = learn_at_us = INT64_MAX;
+  WakeAt(WakeTimes::kNever);
+  LearnAt(WakeTimes::kNever);
 }
 
 void ShardReplica::ForgetRecent() {
@@ -138,12 +154,13 @@ void ShardReplica::ForgetRecent() {
   recent_bytes_ = 0;
 }
 
-ShardReplicas::ShardReplicas(const ReplicaOptions& options) {
+ShardReplicas::ShardReplicas(const ReplicaOptions& options)
+    : busy_(options.shards), wake_times_(options.shards) {
   Check(options.placement.empty() || options.placement.size() == options.shards,
         "the creation document places every shard");
   shards_.reserve(options.shards);
   for (uint32_t i = 0; i < options.shards; ++i) {
-    shards_.emplace_back(ShardId{i}, options.FirstConfiguration(ShardId{i}));
+    shards_.emplace_back(ShardId{i}, options.FirstConfiguration(ShardId{i}), busy_, wake_times_);
   }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -20,6 +21,7 @@
 #include "replication/driver/group_commit.h"
 #include "replication/driver/log_store.h"
 #include "replication/driver/replica.h"
+#include "replication/driver/shard_schedule.h"
 #include "replication/driver/state_health.h"
 
 namespace paxledger {
@@ -47,7 +49,9 @@ class ShardReplica {
     TimerId timer = 0;
   };
 
-  ShardReplica(ShardId shard, Configuration first) : id(shard), heard{std::move(first), {}, {}} {}
+  /// Keeps its own part of `busy` and `wake_times` current: see ShardReplicas.
+  ShardReplica(ShardId shard, Configuration first, ShardSet& busy, WakeTimes& wake_times)
+      : id(shard), heard{std::move(first), {}, {}}, busy_(busy), wake_times_(wake_times) {}
 
   bool hosted() const { return log != nullptr; }
   /// In force for the next index as known here, or as last heard.
@@ -68,11 +72,15 @@ class ShardReplica {
   SharedBytes FindRecent(LogIndex index) const;
 
   /// The machine was read from the disk; rows of entries up to `chosen` are there too.
-  void StartAt(LogIndex applied) { applied_ = applied; }
+  void StartAt(LogIndex applied) {
+    applied_ = applied;
+    busy_.Add(id);
+  }
   void NoteStored(LogIndex chosen);
   /// `entry` is chosen, and its row in the batch that is gathered now, or in an earlier one.
   void Enqueue(ChosenEntry entry, const GroupCommit& writes) {
     to_apply_.push_back({std::move(entry), writes.number()});
+    busy_.Add(id);
   }
   /// Lets the machine read ahead for the entry that was enqueued last. If it does, `done` will be called, and the entry waits for
   /// `EndReadAhead`.
@@ -98,6 +106,15 @@ class ShardReplica {
   /// Nothing waits for its turn.
   bool idle() const { return log->idle() && to_apply_.empty(); }
 
+  /// When the log or the barrier needs a tick.
+  int64_t wake_at_us() const { return wake_at_us_; }
+  void WakeAt(int64_t at_us);
+  /// The same, unless it wakes earlier.
+  void WakeBy(int64_t at_us) { WakeAt(std::min(wake_at_us_, at_us)); }
+  /// When a learner asks for more entries.
+  int64_t learn_at_us() const { return learn_at_us_; }
+  void LearnAt(int64_t at_us);
+
   const ShardId id;
   std::unique_ptr<ShardLog> log;  // null: not hosted here, and so are the next two
   std::unique_ptr<Barrier> barrier;
@@ -117,12 +134,10 @@ class ShardReplica {
   } closed;
 
   std::map<ReadTicket, WaitingRead> reads;
-  LogIndex members_since;           // of the configuration that others were told of
-  LogIndex timed_index;             // of one value in flight...
-  int64_t proposed_at_us = 0;       // ...and when it was proposed here; 0: none
-  int64_t wake_at_us = INT64_MAX;   // of the log and the barrier
-  int64_t learn_at_us = INT64_MAX;  // when a learner asks for more...
-  uint32_t learn_turn = 0;          // ...and whom
+  LogIndex members_since;      // of the configuration that others were told of
+  LogIndex timed_index;        // of one value in flight...
+  int64_t proposed_at_us = 0;  // ...and when it was proposed here; 0: none
+  uint32_t learn_turn = 0;     // selects the member that a learner asks next
 
  private:
   struct Unapplied {
@@ -138,6 +153,10 @@ class ShardReplica {
   };
   void ForgetRecent();
 
+  ShardSet& busy_;
+  WakeTimes& wake_times_;
+  int64_t wake_at_us_ = WakeTimes::kNever;
+  int64_t learn_at_us_ = WakeTimes::kNever;
   LogIndex applied_;
   LogIndex durable_;
   LogIndex stored_through_;  // entries up to here are to be applied from their rows
@@ -152,6 +171,14 @@ class ShardReplica {
 class ShardReplicas {
  public:
   explicit ShardReplicas(const ReplicaOptions& options);
+  ShardReplicas(const ShardReplicas&) = delete;
+  ShardReplicas& operator=(const ShardReplicas&) = delete;
+
+  /// Includes every shard with entries that are not applied yet, or applied and not known to be durable.
+  const ShardSet& busy() const { return busy_; }
+  /// The earlier of each shard's `wake_at_us` and `learn_at_us`.
+  const WakeTimes& wake_times() const { return wake_times_; }
+
   ShardReplica& operator[](ShardId shard) { return shards_[Checked(shard)]; }
   const ShardReplica& operator[](ShardId shard) const { return shards_[Checked(shard)]; }
   bool Has(ShardId shard) const { return shard.value < shards_.size(); }
@@ -166,6 +193,8 @@ class ShardReplicas {
     Check(Has(shard), "a shard id is below the number of shards");
     return shard.value;
   }
+  ShardSet busy_;
+  WakeTimes wake_times_;
   std::vector<ShardReplica> shards_;
 };
 

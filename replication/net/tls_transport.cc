@@ -161,7 +161,9 @@ void TlsTransport::State::Send(ReplicaId to, const PeerMessage& message) {
     connection.frames.EndFrame(TimesFor(to));
     fits = connection.frames.Add(message);
   }
-  if (!fits) {
+  if (fits) {
+    messages_sent_.Add();
+  } else {
     messages_dropped_.Add();
     Log(LogLevel::kError, "transport", "a message to a node is too large to be sent and was dropped")
         .With("peer", to.value);

@@ -134,6 +134,7 @@ class TlsTransport::State : public std::enable_shared_from_this<TlsTransport::St
         clock_(clock),
         metrics_(metrics),
         frames_sent_(metrics.counter("paxledger_peer_frames_sent_total")),
+        messages_sent_(metrics.counter("paxledger_peer_messages_sent_total")),
         bytes_sent_(metrics.counter("paxledger_peer_bytes_sent_total")),
         frames_received_(metrics.counter("paxledger_peer_frames_received_total")),
         bytes_received_(metrics.counter("paxledger_peer_bytes_received_total")),
@@ -228,6 +229,7 @@ class TlsTransport::State : public std::enable_shared_from_this<TlsTransport::St
   Clock& clock_;
   Metrics& metrics_;
   Counter& frames_sent_;
+  Counter& messages_sent_;
   Counter& bytes_sent_;
   Counter& frames_received_;
   Counter& bytes_received_;

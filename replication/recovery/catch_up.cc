@@ -26,6 +26,7 @@ CatchUp::CatchUp(const ReplicaOptions& options, const ReplicaPorts& ports, Shard
       turn_(turn),
       store_(*ports.engine),
       ways_(shards.size()),
+      fetching_(shards.size()),
       row_source_(ports, RowSourceHost(), options.catch_up.part_bytes),
       backfill_(ports, BackfillHost(), options.catch_up),
       scrub_(ports, ScrubHost(), options.shards, options.catch_up.scrub_bytes_per_second) {
@@ -80,12 +81,12 @@ void CatchUp::NoteLevel(ShardReplica& shard) {
 }
 
 void CatchUp::ResumeFetches() {
-  for (ShardReplica& shard : shards_) {
-    std::optional<FetchWanted>& fetch = WayOf(shard).fetch;
-    if (!fetch.has_value()) continue;
-    Fetch(shard, *fetch);
+  fetching_.ForEach([this](ShardId id) {
+    const std::optional<FetchWanted>& fetch = ways_[id.value].fetch;
+    if (!fetch.has_value()) return fetching_.Remove(id);
+    Fetch(shards_[id], *fetch);
     if (!fetch.has_value()) turn_.FlushSoon();
-  }
+  });
 }
 
 void CatchUp::Fetch(ShardReplica& shard, FetchWanted wanted) {
@@ -97,7 +98,7 @@ void CatchUp::Fetch(ShardReplica& shard, FetchWanted wanted) {
   if (WantsSnapshot(shard)) return BeginInstall(shard);
   if (shard.health.HasRows() && wanted.first > Next(shard.durable())) {
     way.fetch = wanted;  // memory holds one piece at a time, however far behind this replica is
-    return;
+    return fetching_.Add(shard.id);
   }
   ports_.transport->Send(wanted.from, FetchRequest{shard.id, wanted.first, wanted.last});
 }

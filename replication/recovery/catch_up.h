@@ -128,6 +128,7 @@ class CatchUp {
   ReplicaTurn& turn_;
   LogStore store_;
   std::vector<Way> ways_;  // by shard
+  ShardSet fetching_;      // includes every shard whose `Way::fetch` is set
   RowSource row_source_;
   Backfill backfill_;
   Scrub scrub_;

@@ -15,7 +15,7 @@ paxledger_test(replication_test unit SOURCES
   replication/batch_pace_test.cc replication/disk_watch_test.cc replication/guarded_clock_test.cc base/host_port_test.cc
   replication/membership_core_test.cc replication/message_rules_test.cc replication/peer_codec_test.cc replication/replication_core_test.cc
   replication/resume_watch_test.cc replication/routing_test.cc replication/start_inquiry_test.cc replication/state_health_test.cc
-  base/turn_meter_test.cc
+  base/turn_meter_test.cc replication/shard_schedule_test.cc
   LIBS ledger_core replication_driver replication_net)
 
 # Has its own main(), which takes --rewrite.
@@ -28,7 +28,7 @@ paxledger_test(cluster_test unit SOURCES
   ${PROJECT_SOURCE_DIR}/ops/ledgerd/clock_alarm.cc ${PROJECT_SOURCE_DIR}/ops/ledgerd/key_watch.cc ops/clock_alarm_test.cc
   cluster/cluster_directory_test.cc cluster/cluster_documents_test.cc cluster/cluster_guest_test.cc cluster/cluster_mover_test.cc
   clients/door_list_test.cc ops/key_watch_test.cc base/log_test.cc services/monitor_test.cc base/service_policy_test.cc
-  cluster/settings_test.cc ops/memory_shares_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
+  cluster/placement_planner_test.cc cluster/settings_test.cc ops/memory_shares_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
   LIBS client_core cluster_core cluster_proto replication_net_proto txn_shell_cluster)
 
 paxledger_test(txn_core_test unit SOURCES
@@ -52,6 +52,8 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/txn_node_messages_test.cc txn/txn_remote_test.cc txn/txn_shell_test.cc
   GROUP
     txn/tenants/large_tenant_test.cc txn/tenants/overdue_holds_test.cc txn/segment_cache_test.cc txn/segment_format_test.cc txn/pipeline_test.cc
+    txn/tenants/many_shards_test.cc
+    txn/write/remote_convoys_test.cc
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES
