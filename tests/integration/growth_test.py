@@ -27,7 +27,7 @@ MAY_GROW = {
     "shards": """idle listEvents createWebhook replayWebhook listTransfers changeAccount listLedgers createLedger changeLedger setChart
                  listImports listImportMarks keepImport keepImportMark listMappings keepMapping decide decideInLedger readReconciliation
                  listReconciliations readLedgerReconciliation listAccountReconciliations readTransferReconciliation
-                 readAuditStatus readTreeHeads readCluster listNodes readNodeStatus""",
+                 readAuditStatus readJournalEnds readTreeHeads readCluster listNodes readNodeStatus""",
 }
 Cost = collections.namedtuple("Cost", "rows bytes largest_turn")
 SLACK = Cost(30, 48 << 10, 48 << 10)  # a few more files or blocks of the storage engine

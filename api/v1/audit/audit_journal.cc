@@ -7,11 +7,30 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/bodies.gen.h"
+#include "base/json/json_fields.h"
 #include "base/status/cause.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
 
 namespace paxledger {
+
+Task<HttpResponse> GetJournalEnds(ApiContext& context, Call call) {
+  // A shard that does not respond is left out, so it must not hold up the others for long.
+  constexpr int64_t kWaitUs = 1'000'000;
+  const Deadline soon{std::min(call.deadline.monotonic_us, context.clock.MonotonicMicros() + kWaitUs)};
+  const absl::StatusOr<ChangesPage> changes =
+      co_await context.node.Ask(&HistoryService::ReadChanges, ChangesRequest(), soon);
+  if (!changes.ok()) co_return ReadProblem(changes.status(), ApiCode::kNotFound, call.path);
+  std::vector<uint32_t> known;
+  for (uint32_t shard = 0; shard < changes->next.size(); ++shard) {
+    if (changes->next[shard] != LogIndex{}) known.push_back(shard);
+  }
+  HttpResponse response;
+  JsonFields(&response.body).List("data", known, [&](uint32_t shard, std::string* out) {
+    JsonFields(out).Number("shard", shard).Number("applied", changes->next[shard].value - 1);
+  });
+  co_return response;
+}
 
 Task<HttpResponse> GetAuditPage(ApiContext& context, Call call) {
   const std::optional<uint64_t> shard = ParseUint64(call.id);

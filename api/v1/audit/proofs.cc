@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -7,6 +8,7 @@
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "base/text/fields.h"
+#include "services/runtime/gather.h"
 #include "txn/shard/command.h"
 
 namespace paxledger {
@@ -81,15 +83,24 @@ Task<HttpResponse> GetTreeHeads(ApiContext& context, Call call) {
   const uint32_t shards = context.service.shards();
   const std::optional<uint64_t> only = ReadNumber(call, "shard", shards - 1, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  // Each read takes a round trip between data centres.
+  constexpr size_t kShardsAtOnce = 32;
+  const size_t count = only.has_value() ? 1 : shards;
+  const auto shard_at = [&](size_t i) { return ShardId{static_cast<uint32_t>(only.value_or(i))}; };
   std::vector<audit::TreeHead> heads;
-  for (uint32_t shard = 0; shard < shards; ++shard) {
-    if (only.has_value() && *only != shard) continue;
+  const auto ask = [&](size_t i, auto done) {
     TreeRequest request;
-    request.shard = ShardId{shard};
-    absl::StatusOr<TreeRead> read =
-        co_await context.node.Ask(&AuditService::ReadTree, std::move(request), call.deadline);
-    if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kNotFound, call.path);
-    heads.push_back(SignedHead(context, ShardId{shard}, *read));
+    request.shard = shard_at(heads.size() + i);
+    context.service.ReadTree(std::move(request), call.deadline, std::move(done));
+  };
+  while (heads.size() < count) {
+    const size_t some = std::min(kShardsAtOnce, count - heads.size());
+    const auto reads = co_await Gather<absl::StatusOr<TreeRead>>(context.queue, some, ask);
+    if (!reads.ok()) co_return ReadProblem(reads.status(), ApiCode::kNotFound, call.path);
+    for (const absl::StatusOr<TreeRead>& read : *reads) {
+      if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kNotFound, call.path);
+      heads.push_back(SignedHead(context, shard_at(heads.size()), *read));
+    }
   }
   co_return RenderTreeHeads(heads, KeyOf(context));
 }

@@ -20,6 +20,7 @@ constexpr uint8_t kTransfersVersion = 4;
 constexpr uint8_t kEventsOfRestoredVersion = 5;
 constexpr uint8_t kKeptVersion = 6;
 constexpr uint8_t kCrossLedgerEventsVersion = 7;
+constexpr uint8_t kSparseEventsVersion = 8;
 constexpr size_t kSumBytes = 4;
 
 std::string Seal(std::string bytes) {
@@ -61,6 +62,54 @@ void ReadStrictPlace(ByteReader& in, LineKey* place) {
   if (place->ledger.size() > limits::kLedgerBytesMax || !std::ranges::all_of(place->ledger, is_printable))
     in.Fail();
   if (place->vote.entry == LogIndex{} && (place->vote.command != 0 || place->ledger.empty())) in.Fail();
+}
+
+void WriteEventPosition(ByteWriter& out, QueuePosition position) {
+  out.Varint(position.batch.value);
+  out.Varint(position.item);
+}
+
+QueuePosition ReadEventPosition(ByteReader& in) {
+  const LogIndex batch{in.Varint()};
+  const uint64_t item = in.Varint();
+  if (item > UINT32_MAX) in.Fail();
+  return {batch, static_cast<uint32_t>(item)};
+}
+
+/// Leaves out the shards without a position, which are nearly all for a ledger that stays on one shard.
+std::string EncodeSparseEventsCursor(const EventsCursor& cursor) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.U8(kSparseEventsVersion);
+  out.U32(cursor.era);
+  out.U8(cursor.cross_ledger ? 1 : 0);
+  out.Bytes(cursor.ledger);
+  out.Varint(cursor.positions.size());
+  for (size_t shard = 0; shard < cursor.positions.size(); ++shard) {
+    if (cursor.positions[shard] == QueuePosition{}) continue;
+    out.Varint(shard);
+    WriteEventPosition(out, cursor.positions[shard]);
+  }
+  return Seal(std::move(bytes));
+}
+
+std::optional<EventsCursor> DecodeSparseEventsCursor(std::string_view bytes) {
+  ByteReader in(bytes);
+  EventsCursor cursor;
+  cursor.era = in.U32();
+  const uint8_t cross_ledger = in.U8();
+  cursor.cross_ledger = cross_ledger == 1;
+  cursor.ledger = in.Bytes();
+  const uint64_t count = in.Varint();
+  if (cross_ledger > 1 || count > limits::kShardsMax) return std::nullopt;
+  cursor.positions.resize(count);
+  while (in.ok() && in.remaining() > 0) {
+    const uint64_t shard = in.Varint();
+    if (shard >= count) return std::nullopt;
+    cursor.positions[shard] = ReadEventPosition(in);
+  }
+  if (!in.AtEnd()) return std::nullopt;
+  return cursor;
 }
 
 }  // namespace
@@ -150,6 +199,8 @@ uint32_t EraOf(std::string_view cluster_id, std::string_view books) {
 }
 
 std::string EncodeEventsCursor(const EventsCursor& cursor) {
+  if (std::ranges::find(cursor.positions, QueuePosition{}) != cursor.positions.end())
+    return EncodeSparseEventsCursor(cursor);
   std::string bytes;
   ByteWriter out(&bytes);
   const uint8_t own_version = cursor.era == 0 ? kEventsVersion : kEventsOfRestoredVersion;
@@ -157,14 +208,13 @@ std::string EncodeEventsCursor(const EventsCursor& cursor) {
   if (cursor.era > 0 || cursor.cross_ledger) out.Varint(cursor.era);
   out.Bytes(cursor.ledger);
   out.Varint(cursor.positions.size());
-  for (const QueuePosition& position : cursor.positions) {
-    out.Varint(position.batch.value);
-    out.Varint(position.item);
-  }
+  for (const QueuePosition& position : cursor.positions) WriteEventPosition(out, position);
   return Seal(std::move(bytes));
 }
 
 std::optional<EventsCursor> DecodeEventsCursor(std::string_view text) {
+  if (const std::optional<std::string> sparse = Unseal(text, kSparseEventsVersion))
+    return DecodeSparseEventsCursor(*sparse);
   EventsCursor cursor;
   std::optional<std::string> bytes = Unseal(text, kEventsVersion);
   const bool has_era = !bytes.has_value();
@@ -181,12 +231,7 @@ std::optional<EventsCursor> DecodeEventsCursor(std::string_view text) {
   cursor.ledger = in.Bytes();
   const uint64_t count = in.Varint();
   if (count > limits::kShardsMax) return std::nullopt;
-  for (uint64_t i = 0; i < count && in.ok(); ++i) {
-    const LogIndex batch{in.Varint()};
-    const uint64_t item = in.Varint();
-    if (item > UINT32_MAX) in.Fail();
-    cursor.positions.push_back({batch, static_cast<uint32_t>(item)});
-  }
+  for (uint64_t i = 0; i < count && in.ok(); ++i) cursor.positions.push_back(ReadEventPosition(in));
   if (!in.AtEnd()) return std::nullopt;
   return cursor;
 }

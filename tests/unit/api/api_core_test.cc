@@ -358,6 +358,22 @@ TEST(Keys, OfAWrongConfigurationAreNamed) {
   EXPECT_FALSE(Authenticator::Create({{"a", Sha256("x"), {}}, {"a", Sha256("y"), {}}}).ok());
 }
 
+TEST(Cursors, OfEventsLeaveOutShardsWithoutAPosition) {
+  const auto encode = [](size_t shards) {
+    EventsCursor cursor{"shop", std::vector<QueuePosition>(shards), 77, true};
+    cursor.positions[0] = {LogIndex{9}, 0};
+    cursor.positions[5] = {LogIndex{123'456}, 3};
+    const std::string text = EncodeEventsCursor(cursor);
+    const EventsCursor decoded = DecodeEventsCursor(text).value_or(EventsCursor());
+    EXPECT_EQ(decoded.ledger, "shop");
+    EXPECT_EQ(decoded.positions, cursor.positions);
+    EXPECT_EQ(decoded.era, 77u);
+    EXPECT_TRUE(decoded.cross_ledger);
+    return text;
+  };
+  EXPECT_LE(encode(1024).size(), encode(12).size() + 2);
+}
+
 TEST(Cursors, OfTransfersKeepTheirFilters) {
   TransferListRequest request{"main", "alice", "rent", "", FollowUpStatus::kPosted, {LogTime{7}, "pay-1", 2},
                               50};
