@@ -75,7 +75,7 @@ bool IsHeard(const ShardView& view);
 /// own data centre, so that no more of them are needed for a majority than before. Joins come before removals.
 MoveStep NextStep(const Directory& directory, const ShardView& view);
 
-/// The wanted nodes are the members, and no other node still holds a replica.
+/// The wanted nodes are the members, and each holds nearly all entries up to the last change of members.
 bool IsSettled(const Directory& directory, const ShardView& view);
 
 /// An active node that is not in `up`; 0: there is none.

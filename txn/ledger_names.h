@@ -94,6 +94,7 @@ class LedgerNames : public LedgerService {
     books_.CompareReplicas(deadline, std::move(done));
   }
   void ReadCluster(Done<ClusterReport> done) override { books_.ReadCluster(std::move(done)); }
+  void ReadLoad(Done<LoadReport> done) override { books_.ReadLoad(std::move(done)); }
   void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) override {
     books_.ChangeCluster(std::move(command), deadline, std::move(done));
   }

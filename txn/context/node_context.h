@@ -52,6 +52,7 @@ struct NodeOptions {
   int64_t stop_note_us = limits::kStopNoteUs;
   bool convoys = true;  // false: each transaction of a batch goes alone, which must come to the same
   std::string door;     // host:port that it announces to clients; empty: none
+  std::string machine;  // the label that it announces; empty: it has a machine of its own
   bool default_settings = false;  // it passes the cluster's settings on, and ignores them
   ArchiveOptions archive;
 };

@@ -29,6 +29,8 @@ class ClusterService {
 
   /// Who is in the cluster, and where its shards are.
   virtual void ReadCluster(Done<ClusterReport> done) = 0;
+  /// Asks every node for the load of its shards. Waits at most a second for nodes that are silent.
+  virtual void ReadLoad(Done<LoadReport> done) = 0;
   /// Has a change of the directory chosen. A refusal is success of this call.
   /// Errors: kDeadlineExceeded  UNKNOWN: ask again with the same request
   virtual void ChangeCluster(DirectoryCommand command, Deadline deadline, DoneOr<DirectoryResult> done) = 0;
