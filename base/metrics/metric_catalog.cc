@@ -143,6 +143,8 @@ constexpr MetricSpec kMetrics[] = {
     {"peer_frames_received_total", "frames", "Frames received from other nodes"},
     {"peer_frames_sent_total", "frames", "Frames sent to other nodes"},
     {"peer_messages_dropped_total", "messages", "Outgoing messages that were dropped"},
+    {"peer_messages_sent_total", "messages",
+     "Messages sent to other nodes. A frame holds any number of them"},
     {"peer_rejections_total", "greetings", "Rejected handshakes between nodes"},
     {"peer_round_trip_us", "microseconds", "Latest round-trip time, by peer", 256},
     {"peer_up", "0 or 1", "1 if connected to another node, by peer (its node number)", 256},

@@ -1,3 +1,5 @@
+#include "tests/sim/batch_equivalence.h"
+
 #include <algorithm>
 #include <cstdio>
 #include <map>
@@ -11,7 +13,6 @@
 #include "absl/strings/str_join.h"
 #include "base/bytes.h"
 #include "ledger/encoding.h"
-#include "tests/sim/batch_equivalence.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
 #include "txn/shard/id_store/id_block.h"
 #include "txn/shard/placement.h"

@@ -41,8 +41,6 @@ Plan ScalePlan(const SimOptions& options) {
   return plan;
 }
 
-void FailOn(const std::string& finding) { Check(finding.empty(), finding); }
-
 class ScaleRun {
  public:
   explicit ScaleRun(const SimOptions& options)
@@ -73,6 +71,8 @@ class ScaleRun {
   }
 
  private:
+  static void FailOn(const std::string& finding) { Check(finding.empty(), finding); }
+
   struct Request {
     std::vector<Transaction> transactions;  // that are not acknowledged yet
     int64_t began_us = 0;

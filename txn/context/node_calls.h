@@ -141,7 +141,7 @@ struct LookupQuestion {
   TransferIndex::Range range;
 };
 struct LookupAnswer {
-  std::vector<LineKey> places;  // see ShardMachine::FindTransfers
+  std::vector<LineKey> places;   // see ShardMachine::FindTransfers
   bool is_local_ledger = false;  // see ShardMachine::IsLocalLedger
 };
 
