@@ -5,7 +5,7 @@
 #include "absl/functional/any_invocable.h"
 
 namespace boost::asio {
-class io_context;
+class io_context;  // NOLINT(readability-identifier-naming): the name is Asio's
 }
 
 namespace paxledger {

@@ -146,7 +146,7 @@ std::optional<Arguments> Parse(int argc, char** argv) {
     ++i;
   }
   if (arguments.scale &&
-      (sim.data_centres == 0 || sim.data_centres * sim.nodes_per_data_centre > limits::kNodesMax))
+      (sim.data_centres == 0 || size_t{sim.data_centres} * sim.nodes_per_data_centre > limits::kNodesMax))
     return std::nullopt;
   return arguments;
 }
