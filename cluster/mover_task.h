@@ -26,6 +26,7 @@ class MoverTask {
   /// Called after each look at the shards.
   void set_observer(std::function<void()> observer) { observer_ = std::move(observer); }
   void Stop() { stopped_ = true; }
+  uint32_t shards() const { return shards_; }
 
   /// How much of a shard counts as held: what it takes to vote, or the whole journal.
   enum class Held : uint8_t { kDurable, kWhole };

@@ -33,7 +33,7 @@ void MoveScheduler::Look() {
 // It begins with the shard that was moving, so that a long move costs one view for each look.
 bool MoveScheduler::AllShardsAreSettled() {
   const Directory& directory = registrar_.directory();
-  const size_t shards = directory.automatic_pins.size();
+  const size_t shards = mover_.shards();
   for (size_t checked = 0; checked < shards; ++checked) {
     if (!IsSettled(directory, mover_.ViewOf(unsettled_, MoverTask::Held::kWhole))) return false;
     unsettled_ = ShardId{static_cast<uint32_t>((unsettled_.value + 1) % shards)};
