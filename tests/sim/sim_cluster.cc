@@ -450,8 +450,11 @@ bool SimCluster::IsSound() {
     if (!counts(machine)) continue;
     // Who was lost is a member until another has its place: with one more lost there might be no majority any more.
     for (ShardId shard : node(machine)->replica().Hosted()) {
-      const std::vector<ReplicaId> members = node(machine)->replica().MembersOf(shard).members;
-      if (!std::ranges::all_of(members, [this](ReplicaId id) { return counts(id.value); })) return false;
+      const ShardStatus status = node(machine)->replica().Status(shard);
+      if (!std::ranges::all_of(status.members.members, [this](ReplicaId id) { return counts(id.value); }))
+        return false;
+      // A replica can hear of a change before it holds the entry. Until then it needs a majority of the earlier members (rule 16).
+      if (status.durable < status.members.since) return false;
     }
   }
   return InPlace() && JournalsWhole();
