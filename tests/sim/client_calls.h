@@ -60,6 +60,7 @@ class ClientCalls {
 
   void OnDeath(uint32_t machine) { door_.OnDeath(machine); }
   void Calm() { door_.Calm(); }
+  void KeepResponsesUntil(int64_t until_us) { door_.KeepResponsesUntil(until_us); }
   uint64_t http_requests() const { return http_requests_; }
 
  private:

@@ -33,7 +33,8 @@ class Door {
   Task<absl::StatusOr<Answer>> Call(uint32_t machine, Send<Answer> send) {
     Completion<absl::StatusOr<Answer>> done(strand_);
     uint64_t call = ++calls_;
-    bool answer_lost = !calm_ && random_.Chance(plan_.answers_lost_per_thousand, 1000);
+    bool answer_lost = !calm_ && random_.Chance(plan_.answers_lost_per_thousand, 1000) &&
+                       cluster_.scheduler().now_us() >= lossless_until_us_;
     int64_t back_us = Delay();
     Later(Delay(), [this, machine, call, answer_lost, back_us, done, send = std::move(send)] {
       if (!cluster_.serving(machine)) {
@@ -67,6 +68,8 @@ class Door {
     }
   }
   void Calm() { calm_ = true; }
+  /// Loses no response to a call that begins before `until_us`.
+  void KeepResponsesUntil(int64_t until_us) { lossless_until_us_ = until_us; }
   int64_t Delay() { return random_.Between(100, 2'000); }
 
  private:
@@ -80,6 +83,7 @@ class Door {
   const Plan& plan_;
   Random random_;
   bool calm_ = false;
+  int64_t lossless_until_us_ = 0;
   uint64_t calls_ = 0;
   std::map<uint32_t, std::map<uint64_t, std::function<void()>>> breaks_;  // by machine, then call
 };

@@ -112,6 +112,8 @@ void Workload::StartClients(uint64_t transfers, int64_t duration_us) {
 
 void Workload::StartBusyAccount(int64_t duration_us) {
   const int64_t until_us = cluster_.scheduler().now_us() + duration_us;
+  // A client that loses a response would wait out the whole scene. Recorded seeds of older levels keep their course.
+  if (IsActive(Feature::kPipeline, plan_.level)) calls_.KeepResponsesUntil(until_us);
   for (uint32_t i = 0; i < kPayersWithoutPause; ++i)
     tasks_.Spawn(PayWithoutPause(1 + i % cluster_.size(), until_us));
   for (uint32_t machine = 1; machine <= cluster_.size(); ++machine)
