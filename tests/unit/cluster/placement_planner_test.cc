@@ -274,6 +274,9 @@ TEST(PlacementPlanner, DataCentresThatGrowAlikeKeepTheSameGroups) {
       fleet.StartMoves(random.Below(40));
     }
     fleet.StartMoves();
+    // The groups would also be the same if nothing had moved.
+    EXPECT_EQ(fleet.Groups(1).size(), 5U);
+    fleet.ExpectEvenCounts();
     fleet.ExpectSameGroups();
     fleet.Queue(PlanRebalance(fleet.directory, SkewedLoads(96, random)));
     fleet.StartMoves();
