@@ -43,10 +43,10 @@ struct UnitCosts {
   // CPU time of event loops. ops/bench/scale measures these on your machine.
   double single_loop_us = 46;  // of a node that hosts the shard
   double batched_loop_us = 12;
-  double single_hop_us = 520;  // what it adds, over both nodes, if the request arrives at another node
-  double batched_hop_us = 3;
-  double idle_loop_us = 17000;  // per second, of a node without peers
-  double frame_us = 80;         // to send a frame and to receive it
+  double single_hop_us = 300;  // what it adds, over both nodes, if the request arrives at another node
+  double batched_hop_us = 1.6;
+  double idle_loop_us = 12000;  // per second, of a node without peers
+  double frame_us = 68;         // to send a frame and to receive it
 };
 
 /// One node, and what things cost a month.
