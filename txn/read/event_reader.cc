@@ -569,7 +569,9 @@ absl::StatusOr<OutboxPage> EventReader::LookHere(const OutboxQuestion& question)
   OutboxPage page;
   if (HasNoticesOnly(question, node_.shards()) && !machine.MayHaveNoticesOf(question.ledger)) return page;
   page.is_local_ledger = machine.IsLocalLedger(question.ledger);
-  page.from = question.from;
+  page.next = page.from = question.from;
+  // An empty span only asks whether events were trimmed.
+  if (question.until <= question.after && !outbox.was_trimmed()) return page;
   if (page.from < outbox.head()) {
     const absl::StatusOr<Outbox::Place> place = outbox.Seek(question.after);
     if (!place.ok()) return place.status();
