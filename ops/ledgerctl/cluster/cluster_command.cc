@@ -482,7 +482,7 @@ ExitCode ClusterSession::CanStop() {
   } else {
     Say("%d of %d shards cannot confirm payments while %s is stopped: %s\n", stopped, view->shards.size(),
         name,
-        missing.empty() ? "they have too few replicas"
+        missing.empty() ? "they have too few replicas that are up to date"
                         : absl::StrCat(absl::StrJoin(missing, ", "), " must be up and voting first"));
   }
   return stopped == 0 ? ExitCode::kOk : ExitCode::kRefused;

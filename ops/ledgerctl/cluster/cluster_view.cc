@@ -35,6 +35,7 @@ ClusterView::Shard ReadShard(const json::object& object) {
   ClusterView::Shard shard;
   shard.shard = Number(object, "shard");
   shard.owner = Number(object, "owner");
+  shard.members_since = Number(object, "members_since");
   shard.newest = Number(object, "newest");
   shard.state = JsonText(object, "state");
   shard.step = JsonText(object, "step");
@@ -115,7 +116,10 @@ size_t ClusterView::ShardsWithout(std::string_view name, const std::vector<std::
   return static_cast<size_t>(std::count_if(shards.begin(), shards.end(), [&](const Shard& shard) {
     const auto votes = std::count_if(shard.members.begin(), shard.members.end(), [&](uint64_t member) {
       const Node* holder = FindNumber(member);
-      return holder != nullptr && holder->name != name &&
+      const bool is_behind = std::ranges::any_of(shard.replicas, [&](const Replica& replica) {
+        return replica.number == member && replica.durable < shard.members_since;
+      });
+      return holder != nullptr && holder->name != name && !is_behind &&
              std::find(missing.begin(), missing.end(), holder->name) == missing.end();
     });
     return static_cast<size_t>(votes) < shard.members.size() / 2 + 1;

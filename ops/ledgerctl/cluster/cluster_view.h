@@ -32,6 +32,7 @@ struct ClusterView {
     uint64_t shard = 0;
     uint64_t owner = 0;
     std::vector<uint64_t> members;
+    uint64_t members_since = 0;  // the entry that chose them
     std::vector<Replica> replicas;
     uint64_t newest = 0;
     std::string state;
@@ -62,6 +63,7 @@ struct ClusterView {
   /// The highest level that all nodes know but those that are named; that in force where one of them was not heard.
   uint64_t LevelAtHand(const std::vector<std::string>& without) const;
   /// So many shards have no majority while `name` is stopped and those that are `missing` are not back.
+  /// A member counts only once it holds the entry that chose the members. Until then it needs a majority of the earlier ones.
   size_t ShardsWithout(std::string_view name, const std::vector<std::string>& missing) const;
   /// nullptr: of every shard it is known who holds it.
   const Shard* FirstUnheard() const;

@@ -52,6 +52,18 @@ TEST(ClusterView, ALeaverThatKeepsAJournalForTheOthersIsNotDone) {
   EXPECT_EQ(view->FirstUnheard(), nullptr);
 }
 
+TEST(ClusterView, AMemberCountsOnlyOnceItHoldsTheEntryThatChoseIt) {
+  absl::StatusOr<ClusterView> view = ParseClusterView(R"({"node":"a","version":3,
+    "nodes":[{"name":"a","number":1},{"name":"b","number":2},{"name":"c","number":3}],
+    "shards":[{"shard":0,"members":[1,2,3],"members_since":9,
+               "replicas":[{"number":1,"durable":9},{"number":2,"durable":9},{"number":3,"durable":8}]}]})");
+  ASSERT_TRUE(view.ok()) << view.status();
+  EXPECT_EQ(view->ShardsWithout("a", {}), 1u);
+  EXPECT_EQ(view->ShardsWithout("c", {}), 0u);
+  view->shards[0].replicas[2].durable = 9;
+  EXPECT_EQ(view->ShardsWithout("a", {}), 0u);
+}
+
 TEST(ClusterView, SaysWhichShardsAStopLeavesWithoutAMajority) {
   ClusterView view;
   for (uint64_t number = 1; number <= 4; ++number) {
