@@ -98,7 +98,8 @@ bool Convoys::Take(TransactionOrder& order) {
   if (gathering == nullptr) gathering = std::make_unique<Convoy>(node_, is_remote);
   Convoy& convoy = *gathering;
   const bool is_spread = order.participants.size() > 1;
-  const int64_t patience_us = node_.DrawPatienceMicros(0);
+  // This node does not measure the queues of other nodes. A remote convoy waits twice as long, so that BatchPace slows down first.
+  const int64_t patience_us = node_.DrawPatienceMicros(is_remote ? 1 : 0);
   convoy.votes_until_us = std::min({convoy.votes_until_us, order.deadline_us, order.began_us + patience_us});
   const bool first = seats_.emplace(order.digest, Seat{&convoy, convoy.members.size()}).second;
   Check(first, "a body is under way once at a gateway");

@@ -10,6 +10,7 @@
 #include "absl/strings/str_join.h"
 #include "cluster/directory_command.h"
 #include "tests/unit/txn/txn_shell_cluster.h"
+#include "txn/context/batch_pace.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/watch_lists.h"
 #include "txn/shard/limits.h"
@@ -380,6 +381,19 @@ INSTANTIATE_TEST_SUITE_P(Placements, RemoteConvoys,
                          [](const auto& test) {
                            return test.param == LedgerPlacement::kTogether ? "Together" : "Spread";
                          });
+
+TEST(SlowHost, DoesNotDissolveAConvoyBeforeThePaceSeesCongestion) {
+  Shop shop(LedgerPlacement::kTogether);
+  shop.cluster.FixTimes(absl::Milliseconds(3), absl::Microseconds(500));
+  shop.cluster.RunFor(absl::Seconds(1));
+  shop.cluster.node(shop.host).replica().set_app_handler([](ReplicaId, const AppMessage&) {});
+  Shop::Results results;
+  shop.Start(shop.Batch(), &results);
+  shop.cluster.RunFor(absl::Microseconds(BatchPace::kCongestedUs));
+  EXPECT_EQ(shop.cluster.Hits("txn.convoy_dissolved"), 0u);
+  shop.Expect(TransactionState::kCommitted, results);
+  shop.ExpectEachPaidOnce();
+}
 
 TEST(ListWatches, AreBoundedAndExpire) {
   Shop shop(LedgerPlacement::kTogether);
