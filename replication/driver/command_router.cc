@@ -226,12 +226,15 @@ bool CommandRouter::UpdateHealth(int64_t now_us) {
     if (peers_.IsNear(id) || peer.watch.Silent(now_us)) continue;
     if (quickest == nullptr || peer.watch.round_trip_us() < quickest->round_trip_us()) quickest = &peer.watch;
   }
+  // In a single data centre, no other replica can take over from a slow peer. Sending everything again would only make it slower.
+  const bool can_fail_over =
+      std::ranges::any_of(peers_.all(), [this](const auto& peer) { return !peers_.IsNear(peer.first); });
   bool lost = false;
   for (const auto& [id, peer] : peers_.all()) {
+    const bool silent = can_fail_over && peer.watch.Silent(now_us);
     const bool jammed = quickest != nullptr && peer.watch.JammedBeside(*quickest);
-    Health health = jammed || peer.watch.Silent(now_us) || !disk_.HasRoom(id) || spared_.contains(id)
-                        ? Health::kSuspected
-                        : Health::kUp;
+    Health health =
+        jammed || silent || !disk_.HasRoom(id) || spared_.contains(id) ? Health::kSuspected : Health::kUp;
     if (!ports_.transport->IsUp(id)) health = Health::kDown;
     if (health == Health::kSuspected && owners_.HealthOf(id) == Health::kUp) Mark("replica.suspects");
     lost = owners_.SetHealth(id, health, now_us) || lost;
