@@ -128,6 +128,8 @@ paxledger_simulation(Simulator.ACopyFromBeforeAnyMembershipAsks --level 11 --see
 paxledger_simulation(Simulator.AHalfReadCheckpointIsNoState --level 12 --seed 27 --seconds 8 --transfers 100 --profile rot --archive)
 # The simulator lost the first response of each reader of the busy account.
 paxledger_simulation(Simulator.EveryReaderOfABusyAccountIsUnlucky --seed 1564673670000421 --seconds 8 --transfers 100)
+# A client wants to read a transaction before anybody has sent one.
+paxledger_simulation(Simulator.AReadComesBeforeAllTransactions --seed 3541997586000148 --seconds 8 --transfers 100)
 # Two nodes begin to host a shard at once, and all members have pruned its first entries.
 paxledger_simulation(Simulator.TwoNewReplicasOfAPrunedShard --level 12 --seed 273292708000616 --seconds 15 --transfers 150 --archive)
 # The last founder's disk is emptied, and the nodes that replaced the other founders wait for it after a restart.

@@ -185,7 +185,7 @@ Task<void> Workload::OneOperation(uint32_t home) {
   if (reads) {
     bool answered = co_await ReadAnAccount(home, AnyAccount());
     (void)answered;
-    if (random_.Chance(1, 4)) co_await ReadSomeTransaction(home);
+    if (random_.Chance(1, 4) && history_.ids() > 0) co_await ReadSomeTransaction(home);
   }
   if (Sometimes(plan_.overviews_per_thousand)) tasks_.Spawn(ReadAnOverview(OtherMachine(0)));
   if (random_.Chance(plan_.duplicates_per_thousand, 1000) && history_.ids() > 0) {
