@@ -124,6 +124,7 @@ Transaction Workload::Refund(const Transfer& payment, Amount paid) {
 }
 
 Task<void> Workload::RefundInParts(uint32_t home) {
+  if (history_.ids() == 0) co_return;
   History::BodyId original = AnyKnownBody();
   if (random_.Chance(1, 2)) {
     const std::string& from = AnyAccount();

@@ -70,7 +70,7 @@ SearchRequest Workload::AnySearch(uint64_t kind) {
   request.ledger = ledger();
   request.limit = 5 + random_.Below(60);
   SearchFilters& filters = request.filters;
-  if (kind == 0) {
+  if (kind == 0 && history_.ids() > 0) {
     const Transaction* body = &history_.BodyOf(AnyKnownBody());
     for (int i = 0; i < 20 && body->transfers.front().of.empty(); ++i)
       body = &history_.BodyOf(AnyKnownBody());

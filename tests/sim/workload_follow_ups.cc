@@ -109,6 +109,7 @@ Transaction Workload::FollowUp(const Transfer& original, TransferKind kind) {
 // --- reversals ------------------------------------------------------------------------------------------------------
 
 Task<void> Workload::Reverse(uint32_t home) {
+  if (history_.ids() == 0) co_return;
   History::BodyId original = AnyKnownBody();
   for (int i = 0; i < 5 && !history_.IsCommitted(original); ++i) original = AnyKnownBody();
   const Transaction& body = history_.BodyOf(original);
