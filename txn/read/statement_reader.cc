@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "ledger/encoding.h"
+#include "txn/read/settlement_reader.h"
 #include "txn/shard/placement.h"
 #include "txn/write/body_reader.h"
 
@@ -124,15 +125,20 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     out.effective_at_us = transfer.effective_at_us;
     out.effective_on = transfer.extras->effective_on;
     out.concerns = transfer.extras->concerns;
+    out.name = transfer.extras->name;
     out.code = std::string(transfer.code);
     out.reference = std::string(transfer.reference);
     if (metadata == LineMetadata::kIncluded) out.metadata = std::string(transfer.metadata);
     out.follows = std::string(transfer.of);
+    if (transfer.extras->of_settlement->side == line.side)
+      out.of_settlement = IsSettlement(transaction) ? out.transfer_id : transfer.extras->of_settlement->id;
     out.line = std::move(line);
     if (!node_.ports().executor->IsSliceOver()) continue;
     if (deadline.Passed(node_.now_us())) co_return TooLate();
     co_await LetOthersRun(*node_.ports().executor);
   }
+  if (!node_.Hosts(shard)) co_return MovedAway();
+  NameCoveringSettlements(node_.machine(shard), *account, std::span(page->lines).last(lines.size()));
   co_return absl::OkStatus();
 }
 

@@ -31,6 +31,7 @@ bool IsAsGuarded(const FollowUp* row, const Guard& guard) {
 
 bool IsAsGuarded(const CachedAccount* account, const Guard& guard) {
   if (account == nullptr) return guard.status == 0;
+  if (guard.of == Guard::Of::kOverdraft) return guard.left == DebitOverdraftOf(account->account);
   const Amount found = guard.of == Guard::Of::kDeficit
                            ? DeficitOf(account->account)
                            : std::min(AvailableToDebit(account->account), guard.used);

@@ -1,0 +1,171 @@
+#include "audit/fold/line_history.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace paxledger::audit {
+namespace {
+
+constexpr size_t kLogPageBytes = 16 << 10;
+constexpr size_t kAccountChunkBytes = 256;
+
+struct HistoryLine {
+  int64_t at_us = 0;
+  Side side = Side::kDebit;
+  Amount amount = 0;
+};
+
+void WriteShortAmount(ByteWriter& out, Amount amount) {
+  out.Varint(static_cast<uint64_t>(amount));
+  out.Varint(static_cast<uint64_t>(amount >> 64));
+}
+
+Amount ReadShortAmount(ByteReader& in) {
+  const Amount low = in.Varint();
+  return low | Amount{in.Varint()} << 64;
+}
+
+void WriteHistoryLine(ByteWriter& out, const HistoryLine& line) {
+  out.Varint(static_cast<uint64_t>(line.at_us) << 1 | (line.side == Side::kCredit ? 1 : 0));
+  WriteShortAmount(out, line.amount);
+}
+
+HistoryLine ReadHistoryLine(ByteReader& in) {
+  const uint64_t head = in.Varint();
+  return {static_cast<int64_t>(head >> 1), (head & 1) != 0 ? Side::kCredit : Side::kDebit,
+          ReadShortAmount(in)};
+}
+
+void AddLineTo(SideSums* sums, const HistoryLine& line) {
+  (line.side == Side::kDebit ? sums->debits : sums->credits) += line.amount;
+}
+
+std::string ChunkKey(std::string_view account, uint64_t number) {
+  std::string key(account);
+  AppendBigEndian64(&key, number);
+  return key;
+}
+
+}  // namespace
+
+LineHistory::LineHistory(ShardId shard, TableCache& cache)
+    : cache_(cache),
+      head_(cache, TablePrefix(StateTable::kLineLog, shard.value)),
+      accounts_(cache, TablePrefix(StateTable::kAccountLines, shard.value)),
+      chunks_(cache, TablePrefix(StateTable::kLineChunks, shard.value)) {}
+
+void LineHistory::BeginEntry(LogIndex index, int64_t clock_us) {
+  Head& head = head_[""];
+  if (std::exchange(head.last_entry, index.value) + 1 != index.value) head.complete_after_us = clock_us;
+}
+
+void LineHistory::IndexByAccount() {
+  if (is_indexed()) return;
+  const Head log = head_[""];
+  head_[""] = {log.last_entry, log.complete_after_us, true, 0, {}};
+  for (uint64_t page = 0; page < log.pages; ++page) {
+    IndexPage(chunks_.Get(ChunkKey("", page)).lines);
+    chunks_.Erase(ChunkKey("", page));
+    cache_.FlushIfFull();
+  }
+  IndexPage(log.open_page);
+}
+
+void LineHistory::IndexPage(std::string_view page) {
+  for (ByteReader in(page); in.ok() && in.remaining() > 0;) {
+    const std::string_view account = in.Bytes();
+    const HistoryLine line = ReadHistoryLine(in);
+    AddToAccount(account, line.at_us, line.side, line.amount);
+  }
+}
+
+bool LineHistory::Add(std::string_view account, int64_t committed_at_us, Side side, Amount amount) {
+  Head& head = head_[""];
+  if (head.is_indexed) return AddToAccount(account, committed_at_us, side, amount);
+  ByteWriter out(&head.open_page);
+  out.Bytes(account);
+  WriteHistoryLine(out, {committed_at_us, side, amount});
+  if (head.open_page.size() >= kLogPageBytes)
+    chunks_.Insert(ChunkKey("", head.pages++), {{}, 0, std::exchange(head.open_page, {})});
+  return true;
+}
+
+bool LineHistory::AddToAccount(std::string_view account, int64_t committed_at_us, Side side, Amount amount) {
+  AccountLines& lines = accounts_[account];
+  const HistoryLine line{committed_at_us, side, amount};
+  ByteWriter out(&lines.open.lines);
+  WriteHistoryLine(out, line);
+  AddLineTo(&lines.all, line);
+  lines.open.latest_us = std::max(lines.open.latest_us, committed_at_us);
+  lines.lag_us = std::max(lines.lag_us, lines.open.latest_us - committed_at_us);
+  if (lines.open.lines.size() >= kAccountChunkBytes)
+    chunks_.Insert(ChunkKey(account, lines.chunks++),
+                   std::exchange(lines.open, {lines.all, lines.open.latest_us, {}}));
+  return committed_at_us > lines.closed_until_us;
+}
+
+std::optional<SideSums> LineHistory::SumAfter(std::string_view account, int64_t at_us) {
+  if (at_us < head_[""].complete_after_us) return std::nullopt;
+  const AccountLines& lines = accounts_[account];
+  if (lines.open.latest_us <= at_us) return SideSums{};
+  const auto chunk_at = [&](uint64_t number) {
+    return number == lines.chunks ? lines.open : chunks_.Get(ChunkKey(account, number));
+  };
+  uint64_t first = 0;  // with a later line
+  for (uint64_t last = lines.chunks; first < last;) {
+    const uint64_t middle = first + (last - first) / 2;
+    if (chunk_at(middle).latest_us > at_us) {
+      last = middle;
+    } else {
+      first = middle + 1;
+    }
+  }
+  SideSums earlier = chunk_at(first).before;
+  for (uint64_t number = first; number <= lines.chunks; ++number) {
+    const Chunk chunk = chunk_at(number);
+    for (ByteReader in(chunk.lines); in.ok() && in.remaining() > 0;) {
+      if (const HistoryLine line = ReadHistoryLine(in); line.at_us <= at_us) AddLineTo(&earlier, line);
+    }
+    if (chunk.latest_us - lines.lag_us > at_us) break;
+  }
+  return SideSums{lines.all.debits - earlier.debits, lines.all.credits - earlier.credits};
+}
+
+void LineHistory::Head::Write(ByteWriter& out) const {
+  out.Varint(last_entry);
+  out.I64(complete_after_us);
+  out.U8(is_indexed ? 1 : 0);
+  out.Varint(pages);
+  out.Bytes(open_page);
+}
+
+void LineHistory::Head::Read(ByteReader& in) {
+  *this = {in.Varint(), in.I64(), in.U8() != 0, in.Varint(), std::string(in.Bytes())};
+}
+
+void LineHistory::Chunk::Write(ByteWriter& out) const {
+  WriteShortAmount(out, before.debits);
+  WriteShortAmount(out, before.credits);
+  out.I64(latest_us);
+  out.Bytes(lines);
+}
+
+void LineHistory::Chunk::Read(ByteReader& in) {
+  *this = {{ReadShortAmount(in), ReadShortAmount(in)}, in.I64(), std::string(in.Bytes())};
+}
+
+void LineHistory::AccountLines::Write(ByteWriter& out) const {
+  WriteShortAmount(out, all.debits);
+  WriteShortAmount(out, all.credits);
+  out.I64(lag_us);
+  out.I64(closed_until_us);
+  out.Varint(chunks);
+  open.Write(out);
+}
+
+void LineHistory::AccountLines::Read(ByteReader& in) {
+  *this = {{ReadShortAmount(in), ReadShortAmount(in)}, in.I64(), in.I64(), in.Varint(), {}};
+  open.Read(in);
+}
+
+}  // namespace paxledger::audit

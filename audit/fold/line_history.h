@@ -1,0 +1,75 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "audit/fold/journal_format.h"
+#include "audit/fold/state/stored_table.h"
+
+namespace paxledger::audit {
+
+struct SideSums {
+  Amount debits = 0;
+  Amount credits = 0;
+  friend bool operator==(const SideSums&, const SideSums&) = default;
+};
+
+/// The lines of a shard's accounts by commit time. Any account may be settled up to any past time, so all of them are kept. Until the shard
+/// has a settlement, they are only appended to a log, which needs no reads.
+/// Format:  docs/internals/formats.md#audit-rows
+class LineHistory {
+ public:
+  LineHistory(ShardId shard, TableCache& cache);
+
+  /// Before each entry. `clock_us` is the time of the entry before it.
+  void BeginEntry(LogIndex index, int64_t clock_us);
+  /// Sorts the log by account, as `SumAfter` needs. It may flush the cache.
+  void IndexByAccount();
+  bool is_indexed() { return head_[""].is_indexed; }
+
+  /// False: the line is before the time up to which the account was closed.
+  bool Add(std::string_view account, int64_t committed_at_us, Side side, Amount amount);
+  void Close(std::string_view account, int64_t until_us) { accounts_[account].closed_until_us = until_us; }
+  /// The account's lines that were committed after `at_us`. nullopt: an audit of an earlier release read some of them.
+  std::optional<SideSums> SumAfter(std::string_view account, int64_t at_us);
+
+ private:
+  struct Head {
+    uint64_t last_entry = 0;
+    int64_t complete_after_us = 0;
+    bool is_indexed = false;
+    uint64_t pages = 0;  // of the log
+    std::string open_page;
+    void Write(ByteWriter& out) const;
+    void Read(ByteReader& in);
+  };
+  /// A page of the log, or some lines of one account in the order of the journal.
+  struct Chunk {
+    SideSums before;        // of the account's earlier chunks
+    int64_t latest_us = 0;  // of this chunk and the earlier ones
+    std::string lines;
+    void Write(ByteWriter& out) const;
+    void Read(ByteReader& in);
+  };
+  struct AccountLines {
+    SideSums all;
+    int64_t lag_us = 0;  // no line was committed earlier than this before a line that precedes it
+    int64_t closed_until_us = 0;
+    uint64_t chunks = 0;
+    Chunk open;
+    void Write(ByteWriter& out) const;
+    void Read(ByteReader& in);
+  };
+
+  bool AddToAccount(std::string_view account, int64_t committed_at_us, Side side, Amount amount);
+  void IndexPage(std::string_view page);
+
+  TableCache& cache_;
+  StoredTable<Head> head_;  // one row
+  StoredTable<AccountLines> accounts_;
+  StoredTable<Chunk> chunks_;  // by account and number; the log has an empty account
+};
+
+}  // namespace paxledger::audit
