@@ -70,8 +70,11 @@ void Reversals::Refunded(const Place& place, std::string_view by, std::string_vi
                          const Part& part) {
   const uint64_t head = HeadOf(part.payment);
   const uint64_t parts = PartsOf(transfer);
-  if (parts == 0 && ids_.Find(ReversedKey(transfer)).has_value()) return ReportBoth(place, by, transfer);
-  const std::optional<IdFate> last = parts == 0 ? std::nullopt : ids_.Find(PartKey(transfer, parts));
+  std::optional<IdFate> last = ids_.Find(parts == 0 ? ReversedKey(transfer) : PartKey(transfer, parts));
+  if (parts == 0 && last.has_value()) {
+    if (!part.may_exceed) return ReportBoth(place, by, transfer);
+    last->figure = part.payment.amount;
+  }
   if (!last.has_value()) {
     if (!part.undoes || ids_.Find(PostedKey(transfer)).has_value())
       CompareWithPosted(place, by, transfer, head);
@@ -83,7 +86,7 @@ void Reversals::Refunded(const Place& place, std::string_view by, std::string_vi
            {IdFate::Kind::kRefunded, before.body, place.at_us, before.figure + part.amount});
   const Amount paid = part.payment.amount;
   const Amount left = paid - std::min(paid, before.figure);
-  if (part.amount > left) {
+  if (part.amount > left && !part.may_exceed) {
     findings_.Add(Check::kHoldsResolvedOnce, place, by,
                   absl::StrCat("more of transfer ", NameOfKey(transfer), " was refunded than was paid"),
                   absl::StrCat(AmountText(paid), " at most"), AmountText(before.figure + part.amount));

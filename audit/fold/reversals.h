@@ -12,7 +12,7 @@
 
 namespace paxledger::audit {
 
-/// Transfers that may be taken back: once in full, or in parts up to what was paid, and between the same accounts. What is said here of a transfer comes in the order
+/// Transfers that may be taken back: once in full, or in parts up to what was paid unless a forced part says otherwise, and for the same accounts. What is said here of a transfer comes in the order
 /// of one journal, that of the account which it debited.
 class Reversals {
  public:
@@ -28,6 +28,7 @@ class Reversals {
     bool rest = false;  // it was to be all that is left
     bool undoes =
         false;  // the transfer is a refund, which checkpoints before version 5 do not know as posted
+    bool may_exceed = false;  // it is forced, and says that it may be more than is left
   };
   void Refunded(const Place& place, std::string_view by, std::string_view transfer, const Part& part);
   /// The part becomes refundable again: a pending refund is released, or a refund is undone.

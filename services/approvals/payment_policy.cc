@@ -58,6 +58,11 @@ std::string AmountInWords(const MovedAmounts::value_type& moved) {
       max == net ? "" : absl::StrCat(" (up to ", WideAmount(max).Text(), " if only some legs are captured)"));
 }
 
+std::string RefundInWords(const FollowUpRequest& request, const MovedAmounts::value_type& moved) {
+  return absl::StrCat("it refunds ", AmountInWords(moved), request.paid_by.empty() ? "" : " with paid_by",
+                      request.over_refund ? ", and may exceed the payment" : "");
+}
+
 /// The request's own ledger keeps the approval if it requires one. The reason is that of the ledger that keeps it.
 void Require(const std::string& ledger, const std::string& own, std::string reason,
              ApprovalJudgement* waiting) {
@@ -97,12 +102,14 @@ ApprovalPolicy::Result JudgeRefund(ApprovalStore& store, const RulesByLedger& ru
     const std::optional<Amount> threshold = ThresholdOf(rules, moved.first);
     if (!threshold.has_value() || amount == 0) continue;
     if (amount >= *threshold) {
-      Require(ledger, request.ledger, "it refunds " + AmountInWords(moved), &waiting);
+      Require(ledger, request.ledger, RefundInWords(request, moved), &waiting);
       continue;
     }
     // The refunds of a small payment cannot reach the threshold. They are counted only if it can still be raised.
     const auto paid = preview.paid.find(moved.first);
-    const bool is_small = paid != preview.paid.end() && paid->second.max < *threshold;
+    // `over_refund` is not bound by the payment, and with `paid_by` its legs need not offset each other.
+    const bool is_small = paid != preview.paid.end() && paid->second.max < *threshold &&
+                          !request.over_refund && request.paid_by.empty();
     if (is_small && !preview.is_open) continue;
     SmallRefund part{absl::StrCat(request.ledger, " ", preview.order, " ", ledger, " ", asset),
                      absl::StrCat(request.id, " ", request.of, " ", WideAmount(amount).Text()), amount,
@@ -112,8 +119,7 @@ ApprovalPolicy::Result JudgeRefund(ApprovalStore& store, const RulesByLedger& ru
     if (!counted.ok()) co_return counted.status();
     if (!*counted && !is_small)
       Require(ledger, request.ledger,
-              absl::StrCat("it refunds ", AmountInWords(moved),
-                           ", in addition to earlier refunds of the same payment"),
+              RefundInWords(request, moved) + ", in addition to earlier refunds of the same payment",
               &waiting);
   }
   co_return waiting;
@@ -125,6 +131,7 @@ Task<absl::StatusOr<std::vector<FlowLeg>>> ReadForcedLegs(NodeClient& node, cons
   std::map<LedgerKey, std::string> assets;  // also of accounts that an earlier leg may open
   std::vector<FlowLeg> forced;
   for (const Transfer& transfer : transaction.transfers) {
+    if (transfer.amount == 0) continue;  // a named leg or a share that is not booked
     FlowLeg leg{DebitKey(transaction, transfer), CreditKey(transaction, transfer), transfer.asset,
                 transfer.amount};
     for (const LedgerKey* account : {&leg.debit, &leg.credit}) {
@@ -205,7 +212,8 @@ ApprovalPolicy::Result ApprovalPolicy::OfForce(Transaction transaction, Requeste
   const std::vector<Transfer>& legs = transaction.transfers;
   Netting netting = Netting::kNone;
   const bool holds = std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) != 0;
-  if (forced->size() == legs.size()) netting = holds ? Netting::kByLeg : Netting::kTogether;
+  if (std::ssize(*forced) + std::ranges::count(legs, 0U, &Transfer::amount) == std::ssize(legs))
+    netting = holds ? Netting::kByLeg : Netting::kTogether;
   if (legs.front().extras->as_one) netting = Netting::kByLeg;
   co_return JudgeForced(*rules, transaction.ledger, AmountsMovedBy(*forced, transaction.ledger, netting));
 }

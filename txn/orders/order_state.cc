@@ -13,7 +13,9 @@ namespace {
 LegPayment PaymentAt(const TransferRead& read, size_t number) {
   const FollowUp* row = RowOfTransfer(read, number);
   const Amount paid = AmountOf(read, number);
-  return {&read, number, paid, row == nullptr ? paid : row->remaining};
+  if (row == nullptr) return {&read, number, paid, 0};
+  return {&read, number, paid,
+          row->held == 0 ? paid : row->posted};  // a full refund leaves a row without amounts
 }
 
 }  // namespace
@@ -58,6 +60,15 @@ std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state) {
     }
   }
   return payments;
+}
+
+LegTotals TotalsOfLeg(const std::vector<LegPayment>& payments) {
+  LegTotals totals;
+  for (const LegPayment& payment : payments) {
+    totals.captured += payment.paid;
+    totals.refunded += payment.refunded;
+  }
+  return totals;
 }
 
 bool HasAllCaptures(const OrderState& state) {
@@ -111,12 +122,10 @@ void AddTotals(OrderState* state) {
   const std::vector<Amount> zeros(legs.size());
   std::vector<Amount> held = zeros, captured = zeros, refunded = zeros, refundable = zeros;
   for (size_t i = 0; i < legs.size(); ++i) {
-    for (const LegPayment& payment : payments[i]) {
-      captured[i] += payment.paid;
-      refundable[i] += payment.refundable;
-    }
-    refunded[i] = captured[i] - refundable[i];
-    order.leg_totals.push_back({captured[i], refunded[i]});
+    const LegTotals& totals = order.leg_totals.emplace_back(TotalsOfLeg(payments[i]));
+    captured[i] = totals.captured;
+    refunded[i] = totals.refunded;
+    refundable[i] = totals.refundable();
     const FollowUp* row = RowOfTransfer(order, i);
     if (legs[i].kind == TransferKind::kHold) held[i] = row == nullptr ? AmountOf(order, i) : row->remaining;
   }

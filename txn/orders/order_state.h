@@ -24,7 +24,9 @@ struct LegPayment {
   const TransferRead* read = nullptr;
   size_t number = 0;
   Amount paid = 0;
-  Amount refundable = 0;
+  Amount refunded = 0;
+
+  Amount refundable() const { return LegTotals{paid, refunded}.refundable(); }
 };
 
 /// The follow-up row of a transfer; null if it has none.
@@ -35,6 +37,8 @@ bool CanReopen(const TransferRead& order, size_t leg, uint32_t level);
 
 /// For each leg of the order, its payments, oldest first.
 std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state);
+
+LegTotals TotalsOfLeg(const std::vector<LegPayment>& payments);
 
 /// Whether the captures account for all that the order's holds say was captured.
 bool HasAllCaptures(const OrderState& state);

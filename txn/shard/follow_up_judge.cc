@@ -10,6 +10,7 @@
 #include "ledger/checks.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
@@ -33,6 +34,8 @@ Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at
   }
   const TransferExtras& extras = *transfer.extras;
   if (extras.payment != hold.payment) return Outcome::kNotPending;
+  if (!hold.payment.empty() && extras.paid_for.value_or(PaidFor{}) != *hold.paid_for)
+    return Outcome::kNotPending;
   const bool over = hold.expires_at != LogTime{} && at >= hold.expires_at;
   if (over && transfer.kind != TransferKind::kExpire) return Outcome::kPendingExpired;
   if (extras.as_one != hold.as_one && !Bug("order.leg_captured_alone")) return Outcome::kHeldAsOne;
@@ -95,6 +98,22 @@ bool RestoresRefundable(const OpenTry* open, std::string_view payment) {
   return open != nullptr && std::ranges::any_of(open->claims, [payment](const Claim& claim) {
            return claim.terms->restores && claim.key == payment;
          });
+}
+
+/// What a transfer that changes a pending refund with `paid_for` makes refundable again. Such a hold ends with its first capture.
+Amount ReleasedBy(const TransferView& transfer) {
+  const Amount held = transfer.extras->paid_for.value_or(PaidFor{}).held;
+  if (transfer.kind == TransferKind::kAdjust) return 0;
+  if (transfer.kind != TransferKind::kPost) return held;
+  return transfer.amount == 0 ? 0 : held - std::min(held, transfer.amount);
+}
+
+/// Whether the payment was refunded in full, and not as a part. Only its debit account's shard has a row then, so the guard tells the other.
+bool WasRefundedWhole(const Derivation& derived, std::string_view payment) {
+  return std::ranges::any_of(derived.guards, [payment](const Guard& guard) {
+    return guard.used == 0 && guard.status == static_cast<uint8_t>(FollowUpStatus::kReversed) &&
+           guard.id == payment;
+  });
 }
 
 void TellRefundable(Amount paid, Amount left, LogTime at, Verdict* verdict) {
@@ -165,9 +184,17 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
 void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict) {
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
+  if (transfer.extras->unbooked && transfer.extras->reopens.has_value()) {
+    // The accounts of a leg of 0 were not checked when its order was held.
+    if (Here(at.debit) && at.debit.account == nullptr)
+      return Refuse(command, i, Outcome::kDebitAccountNotFound, verdict);
+    if (Here(at.credit) && at.credit.account == nullptr)
+      return Refuse(command, i, Outcome::kCreditAccountNotFound, verdict);
+  }
   if (at.debit.account == nullptr && at.credit.account == nullptr) {
     // The home of the id, or a shard of other legs; or the accounts are not those of a hold.
-    if (Here(at.debit)) Refuse(command, i, Outcome::kNotPending, verdict);
+    if (Here(at.debit)) return Refuse(command, i, Outcome::kNotPending, verdict);
+    if (transfer.extras->paid_for.has_value()) ClaimRestored(command, i, ReleasedBy(transfer), verdict);
     return;
   }
   const bool posts = transfer.kind == TransferKind::kPost;
@@ -224,12 +251,15 @@ bool BodyJudge::JudgeSource(const CommandView& command, size_t i, const FollowUp
   if (!extras.source_max.has_value() || source == nullptr) return true;
   const bool within_max =
       WideAmount(hold.posted) + hold.remaining + increase <= WideAmount(*extras.source_max);
-  if (within_max && extras.force) return true;
+  if (within_max && (extras.force || extras.source_reach == SourceReach::kUnlimited)) return true;
   if (within_max && AnythingInDoubt(source->account)) {
     verdict->BlockOn(source);
     return false;
   }
-  if (within_max && increase <= AvailableToDebit(source->account)) {
+  // With an overdraft, the account's own limit is the bound.
+  const bool has_overdraft =
+      extras.source_reach == SourceReach::kOverdraft && DebitOverdraftOf(source->account) != 0;
+  if (within_max && (has_overdraft || increase <= AvailableToDebit(source->account))) {
     guarded_.push_back(source);
     return true;
   }
@@ -259,17 +289,28 @@ std::optional<Amount> BodyJudge::JudgeRefundDate(const CommandView& command, siz
   if (payment == nullptr || !payment->undone.any()) return 0;
   const Calendar& calendar = state_.rules.Of(command.ledger).rules.calendar;
   if (calendar.DateOf(DatedAt(command, i)) >= calendar.DateOf(payment->undone->at)) return 0;
-  if (amount <= payment->undone->room) return amount;
+  if (amount <= payment->undone->room || refund.extras->over_refund)
+    return std::min(amount, payment->undone->room);
   Refuse(command, i, Outcome::kDatedBeforePayment, verdict);
   return std::nullopt;
+}
+
+// The row is on the shards of the payment's accounts, whichever account pays the refund.
+bool BodyJudge::KeepsPaymentRow(const CommandView& command, size_t i) const {
+  const TransferView& transfer = command.body.transfers[i];
+  const TransferAt& at = located_[i];
+  const std::optional<PaidFor>& payee = transfer.extras->paid_for;
+  if (!payee.has_value() || Bug("refund.row_follows_paying_account"))
+    return Here(at.debit) || Here(at.credit);
+  const bool undoes = TypeOfTransfer(transfer) == TransferType::kRefundReversal;
+  return Here(undoes ? at.debit : at.credit) ||
+         ShardOfAccount(payee->LedgerOr(command.ledger), payee->account, state_.shards) == state_.shard;
 }
 
 void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict,
                               Amount backdated) {
   const TransferExtras& extras = *command.body.transfers[i].extras;
-  if (extras.payment.empty() || (amount == 0 && backdated == 0) ||
-      (!Here(located_[i].debit) && !Here(located_[i].credit)))
-    return;
+  if (extras.payment.empty() || (amount == 0 && backdated == 0) || !KeepsPaymentRow(command, i)) return;
   const std::string key = KeyOf(command.ledger, extras.payment);
   if (const OpenTry* other = state_.tries.Claimant(key)) return verdict->Block(other);
   const FollowUp* row = state_.follow_ups.Find(key);
@@ -313,7 +354,8 @@ bool BodyJudge::BlockByClaimantOrOwn(const std::string& key, Verdict* verdict) c
 std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i, Verdict* verdict) {
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
-  if (!Here(at.debit) && !Here(at.credit)) return transfer.amount;
+  const bool undoes = TypeOfTransfer(transfer) == TransferType::kRefundReversal;  // the row is the refund's
+  if (undoes ? !Here(at.debit) && !Here(at.credit) : !KeepsPaymentRow(command, i)) return transfer.amount;
   const std::string key = KeyOf(command.ledger, FollowedId(transfer));
   const Amount paid = IsPart(transfer) ? transfer.extras->paid : transfer.extras->payment_amount;
   const FollowUp* row = state_.follow_ups.Find(key);
@@ -322,7 +364,8 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
   if (Bug("refund.sum_not_kept") || Bug("order.refund_beyond_rest") ||
       (Bug("refund.rest_of_whole") && transfer.amount == 0))
     left = paid;
-  if (left == 0 || transfer.amount > left) {
+  const bool may_exceed = transfer.extras->over_refund;
+  if (!may_exceed && (left == 0 || transfer.amount > left)) {
     // What else is in doubt can only lower what is left.
     if (const OpenTry* other = state_.tries.Claimant(key); RestoresRefundable(other, key)) {
       verdict->Block(other);
@@ -339,8 +382,9 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
   const Amount amount = transfer.amount == 0 ? left : transfer.amount;
   const std::optional<Amount> backdated = JudgeRefundDate(command, i, amount, verdict);
   if (!backdated.has_value()) return std::nullopt;
+  const Amount uncounted = may_exceed && WasRefundedWhole(*command.body.derived, transfer.of) ? paid : 0;
   verdict->claims.push_back(
-      {TransferKind::kReverse, static_cast<uint32_t>(i), key, paid, amount, {}, {}, {}});
+      {TransferKind::kReverse, static_cast<uint32_t>(i), key, paid, uncounted + amount, {}, {}, {}});
   if (*backdated != 0) verdict->claims.back().terms.Edit().undone.room = *backdated;
   return amount;
 }

@@ -9,6 +9,7 @@
 #include "absl/strings/cord.h"
 #include "ledger/encoding.h"
 #include "ledger/order_terms.h"
+#include "ledger/settlement.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 
@@ -25,6 +26,7 @@ void FollowHold(const FollowUpRequest& request, const Transfer& hold, Transfer* 
   if (hold.kind == TransferKind::kHold) {
     extras.payment = hold.extras->payment;
     extras.payment_amount = hold.extras->payment_amount;
+    extras.paid_for = hold.extras->paid_for;
   }
   if (next->kind == TransferKind::kAdjust) {
     extras.expected = request.expected;
@@ -45,6 +47,8 @@ void Undo(const Transfer& refund, Amount paid, Transfer* next) {
   extras.payment_amount = captured         ? refund.extras->payment_amount
                           : IsPart(refund) ? refund.extras->paid
                                            : refund.amount;
+  if (const std::optional<PaidFor>& payee = refund.extras->paid_for)
+    extras.paid_for = PaidFor{payee->account, payee->ledger, 0};
 }
 
 void HoldRefund(const FollowUpRequest& request, Transfer* refund) {
@@ -53,6 +57,15 @@ void HoldRefund(const FollowUpRequest& request, Transfer* refund) {
   refund->timeout_us = request.timeout_us.value_or(0);
   extras.payment = std::exchange(refund->of, {});
   extras.payment_amount = std::exchange(extras.paid, 0);
+}
+
+/// What a transfer keeps of the order's leg that it follows.
+void NameAfter(const Transfer& followed, Transfer* next) {
+  if (!followed.extras->name.empty()) next->extras.Edit().name = followed.extras->name;
+  if (!followed.extras->unbooked) return;
+  next->extras.Edit().unbooked = true;
+  if (next->code.empty()) next->code = followed.code;
+  if (next->reference.empty()) next->reference = followed.reference;
 }
 
 Transfer Follow(const FollowUpRequest& request, const TransferRead& original, size_t number) {
@@ -74,6 +87,9 @@ Transfer Follow(const FollowUpRequest& request, const TransferRead& original, si
   if (request.effective_on.has_value()) next.extras.Edit().effective_on = request.effective_on;
   if (request.concerns.has_value()) next.extras.Edit().concerns = request.concerns;
   if (request.force) next.extras.Edit().force = true;
+  if (Boxed<SettlementLink> link = LinkAfter(of, request.kind); link.any())
+    next.extras.Edit().of_settlement = std::move(link);
+  NameAfter(of, &next);
   if (request.kind != TransferKind::kReverse) {
     FollowHold(request, of, &next);
     return next;
@@ -128,7 +144,7 @@ Outcome Never(const Transfer& next, const TransferRead& original, size_t number,
   const bool fits = reverses ? of.kind == TransferKind::kMove || of.kind == TransferKind::kPost ||
                                    (IsRefund(of) && dating.undoes_refunds)
                              : of.kind == TransferKind::kHold || next.kind == TransferKind::kCancel;
-  if (!fits || original.result.state != TransactionState::kCommitted)
+  if (!fits || SettlesNothing(of) || original.result.state != TransactionState::kCommitted)
     return reverses ? Outcome::kNotPosted : Outcome::kNotPending;
   return Outcome::kCommitted;
 }
@@ -155,6 +171,25 @@ void DateRefund(const Transfer& payment, LogTime paid_at, const RefundDating& da
   } else {
     body->after = std::max(body->after, from);
   }
+}
+
+/// A pending settlement is captured or voided as a whole (settlements.md rule 6).
+absl::Status CheckWholeSettlement(const FollowUpRequest& request, const Transfer& hold) {
+  constexpr std::string_view kWhole = "cannot be used for a settlement, which is captured in full or voided";
+  constexpr std::string_view kAll =
+      "must be the whole amount of the settlement: leave it out. If the bank paid less, capture it and "
+      "refund the difference";
+  if (request.kind == TransferKind::kAdjust)
+    return InvalidField("amount",
+                        "cannot be adjusted for a settlement, and neither can its timeout: void it instead");
+  if (request.kind != TransferKind::kPost) return absl::OkStatus();
+  if (request.keeps_rest) return InvalidField("final", kWhole);
+  if (request.over_capture) return InvalidField("over_capture", kWhole);
+  if (request.amount != 0 && request.amount != hold.amount) return InvalidField("amount", kAll);
+  for (const auto& [leg, amount] : request.amounts) {
+    if (amount != hold.amount) return InvalidField("transfers", kAll);
+  }
+  return absl::OkStatus();
 }
 
 /// The last first: who passed money on has it back before he gives it back.
@@ -223,20 +258,36 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
     submission.max_amount = request.ceiling->empty() ? 0 : request.ceiling->begin()->second.max;
   }
   transaction.submission = Boxed(std::move(submission));
-  if (request.amount != 0 && (request.kind == TransferKind::kAdjust || request.over_capture) &&
-      !body.decline.any())
-    transaction.transfers.front().extras.Edit().source_max = SourceMaxOf(original.transaction, request.of);
+  const bool may_raise =
+      request.amount != 0 && (request.kind == TransferKind::kAdjust || request.over_capture);
+  if (!may_raise || body.decline.any()) return body;
+  if (const std::optional<OrderTerms::Part> source = SourceOf(original.transaction, request.of)) {
+    transaction.transfers.front().extras.Edit().source_max = source->source_max;
+    transaction.transfers.front().extras.Edit().source_reach = source->reach;
+  }
   return body;
 }
 
 absl::Status CheckFields(const FollowUpRequest& request, const Transfer& original) {
+  if (original.amount_mode == AmountMode::kSettle && original.kind == TransferKind::kHold &&
+      request.kind != TransferKind::kReverse)
+    return CheckWholeSettlement(request, original);
   if (request.pending && (IsRefund(original) || IsPendingRefund(original)))
     return InvalidField("pending", "cannot be used to reverse a refund");
+  // The shard of the account that was paid for has no row of the refund, so the body must say what comes back.
+  const bool is_paid_for = original.extras->paid_for.has_value();
+  if (is_paid_for && request.rest && !request.of_transaction)
+    return InvalidField("rest",
+                        "cannot be used for one transfer of a refund with paid_by: give the amount, or send "
+                        "the request to /transactions");
   if (!IsPendingRefund(original)) return absl::OkStatus();
+  if (is_paid_for && request.keeps_rest)
+    return InvalidField("final", "cannot be false for a pending refund with paid_by: capture it once");
   if (request.over_capture)
     return InvalidField("over_capture", "cannot be used for a pending refund: send another refund");
-  if (request.kind == TransferKind::kAdjust && request.amount != 0)
-    return InvalidField("amount", "cannot be changed for a pending refund: void it, and send another refund");
+  if (request.kind == TransferKind::kAdjust && (request.amount != 0 || !request.amounts.empty()))
+    return InvalidField(request.amount != 0 ? "amount" : "transfers",
+                        "cannot be changed for a pending refund: void it, and send another refund");
   return absl::OkStatus();
 }
 

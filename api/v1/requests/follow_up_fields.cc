@@ -1,6 +1,7 @@
 // The bodies of captures, voids, adjustments and refunds.
 #include "api/v1/requests/follow_up_fields.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -17,7 +18,8 @@ namespace {
 
 void ReadLegAmounts(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
   if (!value.is_object())
-    return fields.Wrong("transfers", R"(must map transfer ids to amounts, such as {"order-7~0":"4000"})");
+    return fields.Wrong("transfers",
+                        R"(must map transfer ids or names to amounts, such as {"order-7~0":"4000"})");
   const BodyPath path{fields.path(), "transfers", std::nullopt};
   BodyFields amounts(&path, fields.errors());
   for (auto at = value.begin(); at != value.end(); ++at) {
@@ -41,6 +43,49 @@ void ReadFinal(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
   out->keeps_rest = !is_final;
 }
 
+/// Only the order can tell whether it has such a leg.
+bool MayNameLeg(std::string_view text) {
+  return !text.empty() && text.size() <= limits::kTransferIdBytesMax &&
+         std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; });
+}
+
+void ReadKeep(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
+  constexpr std::string_view kExpected = R"(must list 1 to 1000 names or ids of legs, such as ["booking"])";
+  if (!value.is_array()) return fields.Wrong("keep", kExpected);
+  size_t count = 0;
+  for (const JsonValue leg : value) {
+    if (++count > limits::kTransfersPerTransactionMax || !leg.is_string() || !MayNameLeg(leg.text()))
+      return fields.Wrong("keep", kExpected);
+    out->keep.emplace(leg.text());
+  }
+  if (count == 0) fields.Wrong("keep", kExpected);
+}
+
+void ReadPaidBy(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
+  constexpr std::string_view kExpected =
+      R"(must map 1 to 1000 names or ids of legs to accounts, such as {"driver":"goodwill"})";
+  if (!value.is_object()) return fields.Wrong("paid_by", kExpected);
+  const BodyPath path{fields.path(), "paid_by", std::nullopt};
+  BodyFields accounts(&path, fields.errors());
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view leg = (*at).text();
+    ++at;
+    if (out->paid_by.size() == limits::kTransfersPerTransactionMax || !MayNameLeg(leg))
+      return fields.Wrong("paid_by", kExpected);
+    accounts.LongId(leg, *at, &out->paid_by[std::string(leg)]);
+  }
+  if (out->paid_by.empty()) fields.Wrong("paid_by", kExpected);
+}
+
+void ReadRefundOption(BodyFields& fields, std::string_view name, JsonValue value, FollowUpRequest* out) {
+  if (!out->of_transaction)
+    return fields.Wrong(
+        name, "is only for /transactions/{id}/refund, which also takes the id of a single transfer");
+  if (name == "keep") return ReadKeep(fields, value, out);
+  if (name == "paid_by") return ReadPaidBy(fields, value, out);
+  fields.Flag(name, value, &out->over_refund);
+}
+
 /// The fields of a request that moves money.
 void ReadMoneyField(BodyFields& fields, std::string_view name, JsonValue value, FollowUpRequest* out) {
   if (name == "effective_at") return ReadEffectiveAt(fields, value, &out->effective_at_us);
@@ -53,6 +98,8 @@ void ReadMoneyField(BodyFields& fields, std::string_view name, JsonValue value, 
     if (name == "final") return ReadFinal(fields, value, out);
     if (name == "over_capture") return fields.Flag(name, value, &out->over_capture);
   } else {
+    if (name == "keep" || name == "paid_by" || name == "over_refund")
+      return ReadRefundOption(fields, name, value, out);
     if (name == "rest") return fields.Flag(name, value, &out->rest);
     if (name == "pending") return fields.Flag(name, value, &out->pending);
     if (name == "timeout_seconds") return ReadTimeoutSeconds(fields, value, &out->timeout_us.emplace());
@@ -72,6 +119,7 @@ void ReadFollowUpField(BodyFields& fields, std::string_view name, JsonValue valu
   if (out->kind == TransferKind::kPost || out->kind == TransferKind::kReverse)
     return ReadMoneyField(fields, name, value, out);
   if (out->kind == TransferKind::kAdjust) {
+    if (name == "transfers" && out->of_transaction) return ReadLegAmounts(fields, value, out);
     if (name == "timeout_seconds") return ReadTimeoutSeconds(fields, value, &out->timeout_us.emplace());
     if (name == "expected_amount") return fields.AmountOrZero(name, value, &out->expected.emplace(0));
   }
@@ -79,6 +127,13 @@ void ReadFollowUpField(BodyFields& fields, std::string_view name, JsonValue valu
 }
 
 void CheckRefund(BodyFields& fields, FollowUpRequest* refund) {
+  if (!refund->keep.empty() && !refund->amounts.empty())
+    fields.Wrong("keep", "cannot be given together with transfers: give the kept legs the amount 0 there");
+  if (refund->over_refund && (refund->rest || refund->pending)) {
+    fields.Wrong("over_refund", "cannot be given together with rest or pending");
+  } else if (refund->over_refund && !refund->force) {
+    fields.Wrong("over_refund", "is only for a forced chargeback: set force to true, or leave it out");
+  }
   if (refund->rest && refund->amount != 0) fields.Wrong("rest", "cannot be given together with an amount");
   if (refund->rest && refund->pending && !refund->of_transaction)
     fields.Wrong("rest", "cannot be used for the pending refund of one transfer: give the amount");

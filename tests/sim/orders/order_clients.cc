@@ -7,6 +7,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "base/json/json_member.h"
+#include "tests/unit/audit/audit_books.h"
 
 namespace paxledger::sim {
 namespace {
@@ -68,6 +69,8 @@ void OrderClients::Send(OrderRequest* request) {
       std::next(servers_.begin(), static_cast<std::ptrdiff_t>(random_.Below(servers_.size())))->second;
   HttpRequest http;
   http.method = request->body.empty() ? "GET" : request->is_put ? "PUT" : "POST";
+  if (request->is_patch) http.method = "PATCH";
+  http.if_match = request->if_match;
   http.target = "/v1/ledgers/main" + request->path;
   http.host = "ledger";
   http.authorization = request->may_force ? SimApi::Authorization() : SimApi::PayersAuthorization();
@@ -100,11 +103,51 @@ void OrderClients::Finish(const std::vector<OrderRequest*>& requests) {
   Check(false, "every request gets its outcome in time");
 }
 
+void OrderClients::Race(const std::vector<OrderRequest*>& requests, Random& random) {
+  const auto pause = [&] {
+    cluster_.RunFor(absl::Microseconds(random.Between(0, random.Chance(1, 8) ? 700'000 : 6'000)));
+  };
+  const auto victim = static_cast<uint32_t>(random.Between(1, cluster_.nodes()));
+  const uint64_t fault = random.Below(4);
+  const uint64_t fault_at = random.Below(requests.size());
+  for (size_t i = 0; i < requests.size(); ++i) {
+    for (int64_t copies = random.Between(1, 2); copies > 0; --copies) Send(requests[i]);
+    pause();
+    if (i == fault_at && fault == 0) Kill(victim);
+    if (i == fault_at && fault == 1) cluster_.Isolate(victim);
+  }
+  pause();
+  for (OrderRequest* request : requests) Send(request);
+  pause();
+  if (fault == 0) Start(victim);
+  cluster_.network().HealAll();
+  Finish(requests);
+}
+
 HttpResponse OrderClients::Call(std::string path, std::string body) {
   OrderRequest* request =
       calls_.emplace_back(std::make_unique<OrderRequest>(std::move(path), std::move(body))).get();
   Finish({request});
   return request->outcome.value_or(HttpResponse{});
+}
+
+void OrderClients::CheckAudit() {
+  Check(cluster_.RunUntil([&] { return cluster_.Settled(); }), "everything is decided in time");
+  AuditedBooks books;
+  for (ShardId shard{0}; shard.value < ShellCluster::kShards; ++shard.value) {
+    Node& node = cluster_.node(cluster_.HostIn(1, shard));
+    std::vector<std::string> journal;
+    for (LogIndex index{1}; index <= node.machine(shard).applied(); index = Next(index)) {
+      const absl::StatusOr<SharedBytes> entry = node.replica().ReadEntry(shard, index);
+      Check(entry.ok(), "a replica has its whole journal");
+      journal.push_back(**entry);
+    }
+    books.Add(node.machine(shard), journal);
+  }
+  const audit::AuditReport report = books.Audit();
+  for (const audit::Finding& finding : report.findings)
+    Check(false, ("the audit passes, but it found: " + finding.text).c_str());
+  Check(report.not_checked.empty(), "the audit passes");
 }
 
 }  // namespace paxledger::sim

@@ -22,6 +22,8 @@ struct OrderRequest {
   std::optional<HttpResponse> outcome{};  // the first final response
   int in_flight = 0;
   bool is_put = false;
+  bool is_patch = false;
+  std::string if_match{};
 };
 
 /// A cluster with an API on each node, and the clients that use them. All final responses to one request must agree.
@@ -34,9 +36,13 @@ class OrderClients {
   void Send(OrderRequest* request);
   /// Sends them until each has its outcome.
   void Finish(const std::vector<OrderRequest*>& requests);
+  /// Likewise, but several times and at once, while a node may die or be cut off.
+  void Race(const std::vector<OrderRequest*>& requests, Random& random);
   HttpResponse Call(std::string path, std::string body = "");
   void Kill(uint32_t id);
   void Start(uint32_t id);
+  /// Waits until everything is decided, and audits the journals.
+  void CheckAudit();
 
  private:
   struct Server {

@@ -63,7 +63,8 @@ std::string_view Replay(const OrderStep& step, OrderSums* sums) {
     sums->held = step.keeps_rest ? std::max<int64_t>(0, sums->held - amount) : 0;
   }
   if (step.kind == StepKind::kRefund) {
-    if (amount > sums->captured - sums->refunded) return "no refund gives back more than is left";
+    if (!step.over_refund && amount > sums->captured - sums->refunded)
+      return "no refund gives back more than is left";
     if (amount != (step.amount == 0 ? sums->captured - sums->refunded : step.amount))
       return "a refund acts on what is left at its commit";
     sums->refunded += amount;

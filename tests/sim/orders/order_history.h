@@ -28,6 +28,7 @@ struct OrderStep {
   int64_t amount = 0;  // of the order's total; 0: all that is held or left
   bool keeps_rest = false;
   int64_t expected = -1;
+  bool over_refund = false;
 };
 
 /// A figure of a JSON object, found by the names of the members that lead to it. An array stands for its first item. 0: it has none.

@@ -9,7 +9,6 @@
 #include "absl/strings/str_format.h"
 #include "tests/sim/fleet_scenes.h"
 #include "tests/sim/orders/order_history.h"
-#include "tests/unit/audit/audit_books.h"
 
 namespace paxledger::sim {
 namespace {
@@ -227,29 +226,11 @@ class OrderRaces {
   }
 
   void Race(int wave) {
-    ShellCluster& cluster = clients_.cluster();
     std::vector<OrderStep*> steps;
     std::vector<OrderRequest*> requests;
     for (int64_t n = random_.Between(2, 5); n > 0; --n)
       requests.push_back(&steps.emplace_back(AnyStep(wave))->request);
-    const auto pause = [&] {
-      cluster.RunFor(absl::Microseconds(random_.Between(0, random_.Chance(1, 8) ? 700'000 : 6'000)));
-    };
-    const auto victim = static_cast<uint32_t>(random_.Between(1, cluster.nodes()));
-    const uint64_t fault = random_.Below(4);
-    const uint64_t fault_at = random_.Below(requests.size());
-    for (size_t i = 0; i < requests.size(); ++i) {
-      for (int64_t copies = random_.Between(1, 2); copies > 0; --copies) clients_.Send(requests[i]);
-      pause();
-      if (i == fault_at && fault == 0) clients_.Kill(victim);
-      if (i == fault_at && fault == 1) cluster.Isolate(victim);
-    }
-    pause();
-    for (OrderRequest* request : requests) clients_.Send(request);
-    pause();
-    if (fault == 0) clients_.Start(victim);
-    cluster.network().HealAll();
-    clients_.Finish(requests);
+    clients_.Race(requests, random_);
     for (const OrderStep* step : steps) {
       const bool pending = step->request.body.find("pending") != std::string::npos;
       if (step->kind == kRefund && IsBooked(*step) && (pending || random_.Chance(1, 3)))
@@ -301,22 +282,7 @@ class OrderRaces {
 
   void CheckAudit() {
     ShellCluster& cluster = clients_.cluster();
-    Check(cluster.RunUntil([&] { return cluster.Settled(); }), "everything is decided in time");
-    AuditedBooks books;
-    for (ShardId shard{0}; shard.value < ShellCluster::kShards; ++shard.value) {
-      Node& node = cluster.node(cluster.HostIn(1, shard));
-      std::vector<std::string> journal;
-      for (LogIndex index{1}; index <= node.machine(shard).applied(); index = Next(index)) {
-        const absl::StatusOr<SharedBytes> entry = node.replica().ReadEntry(shard, index);
-        Check(entry.ok(), "a replica has its whole journal");
-        journal.push_back(**entry);
-      }
-      books.Add(node.machine(shard), journal);
-    }
-    const audit::AuditReport report = books.Audit();
-    for (const audit::Finding& finding : report.findings)
-      Check(false, ("the audit passes, but it found: " + finding.text).c_str());
-    Check(report.not_checked.empty(), "the audit passes");
+    clients_.CheckAudit();
     absl::PrintF(
         "%d of %d requests booked; %d guards failed, %d expanded again, %d expiries, %d searches for "
         "captures, %d legs reopened\n",

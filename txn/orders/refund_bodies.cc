@@ -1,0 +1,208 @@
+#include "txn/orders/refund_bodies.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "base/planted.h"
+#include "txn/orders/kept_legs.h"
+#include "txn/orders/order_expander.h"
+#include "txn/orders/refund_options.h"
+#include "txn/shard/placement.h"
+
+namespace paxledger {
+namespace {
+
+// A refund with more guards keeps only those of the holds, and of the captures that it takes from.
+constexpr size_t kRefundGuardsMax = 256;
+
+bool AreAllZero(const std::vector<Amount>& amounts) {
+  return std::ranges::all_of(amounts, [](Amount amount) { return amount == 0; });
+}
+
+/// The legs in the order of their refunds, so that an account has the money back before it passes it on. That is the reverse order, unless
+/// they were held as one: such legs need not have been listed in the order of the flow.
+std::vector<size_t> RefundSequence(const Transaction& order) {
+  const std::vector<Transfer>& legs = order.transfers;
+  std::map<LedgerKey, size_t> awaited;                 // by account: refunds that it has yet to receive
+  std::vector<std::pair<size_t, const size_t*>> left;  // each leg, and what the payer of its refund awaits
+  for (size_t i = legs.size(); i-- > 0;) {
+    ++awaited[DebitKey(order, legs[i])];
+    left.emplace_back(i, &awaited[CreditKey(order, legs[i])]);
+  }
+  std::vector<size_t> sequence;
+  while (!left.empty()) {
+    auto next = std::ranges::find_if(
+        left, [&](const auto& leg) { return !legs.front().extras->as_one || *leg.second == 0; });
+    if (next == left.end()) next = left.begin();  // a cycle
+    --awaited[DebitKey(order, legs[next->first])];
+    sequence.push_back(next->first);
+    left.erase(next);
+  }
+  return sequence;
+}
+
+class RefundExpander final : public OrderExpander {
+ public:
+  RefundExpander(const FollowUpRequest& request, const OrderState& state, const RefundDating& dating,
+                 uint32_t shards)
+      : OrderExpander(request, state, dating, shards), payments_(PaymentsOf(state)) {
+    std::set<ShardId> touched(derived_.shards.begin(), derived_.shards.end());
+    for (const auto& [leg, account] : request.paid_by)
+      touched.insert(ShardOfAccount(request.ledger, account, shards));
+    derived_.shards.assign(touched.begin(), touched.end());
+  }
+
+ private:
+  /// For each leg, what it paid and how much of that can still be refunded.
+  struct LegAmounts {
+    std::vector<Amount> paid;
+    std::vector<Amount> left;
+    std::vector<Amount> excess{};  // what was refunded beyond `paid`
+  };
+
+  absl::Status Expand(const OrderFlow& flow) override {
+    absl::StatusOr<LegOptions> options = OptionsByLeg(request_, order_.transaction, flow.terms());
+    if (!options.ok()) return options.status();
+    options_ = *std::move(options);
+    absl::Status expanded = Refund(flow);
+    if (derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards();
+    return expanded;
+  }
+
+  absl::Status Refund(const OrderFlow& flow) {
+    const LegAmounts all = GuardPayments();
+    const auto first = std::ranges::find_if_not(payments_, &std::vector<LegPayment>::empty);
+    if (first == payments_.end()) return Declined(Outcome::kNotPosted, order_, 0);
+    const LegPayment& any = first->front();
+    const Payers payers = flow.RefundedTo(all.paid, OfHolds(&FollowUp::remaining));
+    const absl::StatusOr<LegAmounts> base = WithoutKept(all);
+    if (!base.ok()) return base.status();
+    const WideAmount refundable = flow.Total(base->left, payers);
+    SetSums(flow.Total(base->paid, payers), refundable);
+    if (!request_.over_refund && request_.amount == 0 && AreAllZero(base->left))
+      return Declined(Outcome::kAlreadyReversed, *any.read, any.number);
+    if (!request_.over_refund && WideAmount(request_.amount) > refundable &&
+        (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
+      return Declined(Outcome::kRefundExceedsPayment, *any.read, any.number);
+    const std::optional<std::vector<Amount>> asked =
+        request_.amount == 0 ? AskedWithoutAmount(*base) : Scale(flow, *base, payers);
+    if (!asked.has_value()) return CannotScale();
+    return RefundLegs(*asked, all);
+  }
+
+  LegAmounts GuardPayments() {
+    LegAmounts amounts;
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      if (legs_[i].kind == TransferKind::kHold) AddGuard(order_, i);
+      for (const LegPayment& payment : payments_[i]) AddGuard(*payment.read, payment.number);
+      const LegTotals totals = TotalsOfLeg(payments_[i]);
+      amounts.paid.push_back(totals.captured);
+      amounts.left.push_back(totals.refundable());
+      amounts.excess.push_back(totals.refunded - std::min(totals.refunded, totals.captured));
+    }
+    return amounts;
+  }
+
+  absl::StatusOr<LegAmounts> WithoutKept(const LegAmounts& all) const {
+    if (request_.keep.empty() && AreAllZero(all.excess)) return all;
+    const std::vector<FlowLeg> paid = FlowOf(order_, all.paid);
+    const std::set<LedgerKey> pass_through = PassThroughAccounts(paid);
+    const auto lower_paid =
+        WithoutKeptLegs(paid, options_.kept, std::vector<Amount>(paid.size()), pass_through);
+    const auto lower_left =
+        WithoutKeptLegs(FlowOf(order_, all.left), options_.kept, all.excess, pass_through);
+    if (request_.keep.empty()) return LegAmounts{all.paid, lower_left.value_or(all.left)};
+    if (!lower_paid.has_value() || !lower_left.has_value())
+      return InvalidField("keep",
+                          "cannot be applied, because the legs form a circle or their amounts are too large: "
+                          "give each leg's amount in transfers");
+    if (AreAllZero(*lower_paid)) return InvalidField("keep", "leaves nothing to refund");
+    return LegAmounts{*lower_paid, *lower_left};
+  }
+
+  /// The amount of a name is divided by what its legs have left, although an unlisted leg is refunded in full.
+  std::vector<Amount> AskedWithoutAmount(const LegAmounts& base) const {
+    std::vector<Amount> full = base.left;
+    for (size_t i = 0; i < full.size(); ++i) {
+      if (!request_.rest && !AmountByName(legs_[i]).has_value()) full[i] = base.paid[i];
+    }
+    return AskedByLeg(std::move(full));
+  }
+
+  /// Splits the request's amount by what is left. What it has beyond that is split by what was paid.
+  std::optional<std::vector<Amount>> Scale(const OrderFlow& flow, const LegAmounts& base,
+                                           const Payers& payers) const {
+    const WideAmount refundable = flow.Total(base.left, payers);
+    if (refundable.high != 0) return std::nullopt;
+    if (!request_.over_refund || request_.amount <= refundable.low)
+      return ScaleLegs(flow.With(base.left), request_.amount, refundable.low, payers);
+    const WideAmount paid = flow.Total(base.paid, payers);
+    if (paid.high != 0) return std::nullopt;
+    std::optional<std::vector<Amount>> asked =
+        ScaleLegs(flow.With(base.paid), request_.amount - refundable.low, paid.low, payers);
+    if (!asked.has_value() || refundable.low == 0) return asked;
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      if (base.left[i] > kTransferAmountMax - (*asked)[i]) return std::nullopt;
+      (*asked)[i] += base.left[i];
+    }
+    return asked;
+  }
+
+  absl::Status RefundLegs(const std::vector<Amount>& asked, const LegAmounts& all) {
+    const std::vector<size_t> sequence = RefundSequence(order_.transaction);
+    for (const size_t i : sequence) {
+      if (request_.amount != 0 || asked[i] <= all.left[i]) continue;
+      if (payments_[i].empty()) return Declined(Outcome::kNotPosted, order_, i);
+      if (request_.over_refund) continue;
+      const bool by_leg = !request_.amounts.empty();  // otherwise the decline has the order's figures
+      if (by_leg) SetSums(all.paid[i], all.left[i]);
+      return Declined(by_leg && all.left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
+                      *payments_[i].back().read, payments_[i].back().number);
+    }
+    if (request_.over_refund && std::ranges::max(asked) > kTransferAmountMax) return CannotScale();
+    for (const size_t i : sequence) RefundLeg(i, asked[i]);
+    return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
+                                               : absl::OkStatus();
+  }
+
+  /// Takes from the oldest payments first.
+  void RefundLeg(size_t leg, Amount amount) {
+    for (const LegPayment& payment : payments_[leg]) {
+      const Amount part =
+          &payment == &payments_[leg].back() ? amount : std::min(amount, payment.refundable());
+      if (part == 0) continue;
+      amount -= part;
+      Append(TransferKind::kReverse, *payment.read, payment.number, part);
+      Transfer& refund = body_.transaction.transfers.back();
+      if (request_.over_refund) refund.extras.Edit().over_refund = true;
+      if (options_.paid_by[leg].empty()) continue;
+      refund.extras.Edit().paid_for =
+          PaidFor{std::exchange(refund.debit_account, options_.paid_by[leg]),
+                  std::exchange(refund.debit_ledger, {}), request_.pending ? part : 0};
+    }
+  }
+
+  /// An order can have more captures than one body can guard. The shards still check each refund against its own capture.
+  void DropUnusedGuards() {
+    std::set<std::string_view> used;
+    for (const Transfer& leg : legs_) used.insert(leg.id);
+    for (const Transfer& refund : body_.transaction.transfers) used.insert(FollowedId(refund));
+    std::erase_if(derived_.guards, [&used](const Guard& guard) { return !used.contains(guard.id); });
+  }
+
+  LegOptions options_;
+  const std::vector<std::vector<LegPayment>> payments_;
+};
+
+}  // namespace
+
+absl::StatusOr<Expansion> ExpandRefund(const FollowUpRequest& request, const OrderState& state,
+                                       const RefundDating& dating, uint32_t shards) {
+  return RefundExpander(request, state, dating, shards).Run();
+}
+
+}  // namespace paxledger

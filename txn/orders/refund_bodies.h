@@ -1,0 +1,16 @@
+#pragma once
+
+#include <cstdint>
+
+#include "absl/status/statusor.h"
+#include "txn/orders/order_state.h"
+#include "txn/write/follow_up_bodies.h"
+#include "txn/write/order.h"
+
+namespace paxledger {
+
+/// ExpandOrder for a refund (orders.md rule 5).
+absl::StatusOr<Expansion> ExpandRefund(const FollowUpRequest& request, const OrderState& state,
+                                       const RefundDating& dating, uint32_t shards);
+
+}  // namespace paxledger
