@@ -49,7 +49,7 @@ async function withChart(cluster) {
   await cluster.must("PUT", `${DEMO}/chart`, { classes: [...classes, { match: "wallet:**", type: "liability", name: "Other wallets" }] });
   await step("loading a ledger with a chart of accounts", () => load(cluster, transfers));
   const wallet = await awaitIndexes(cluster);
-  const filters = ["status=declined", "account=user:ann:cash", "min=1000", `until=${dayOf(5)}`];
+  const filters = ["status=declined", "account=rider:ann:cash", "min=1000", `until=${dayOf(5)}`];
   return {
     ...pages,
     ...(await step("closing a period", () => closePeriod(cluster, STEP_SECONDS_MAX))),

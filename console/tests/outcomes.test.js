@@ -16,3 +16,8 @@ test("a batch of accounts is not settled while one of them may be open", () => {
   assert.deepEqual([settled("exists", true), settled("aborted", false), settled("aborted", true), settled("in_doubt", false)], [true, true, false, false]);
   assert.equal(isSettled("/v1/ledgers/main/accounts/batch", { status: "ok" }, false), false);
 });
+
+test("a change of annotations is settled by its version", () => {
+  const settled = (body) => isSettled("/v1/ledgers/main/transactions/ride/annotations", body, true);
+  assert.deepEqual([settled({ transaction_id: "ride", version: 0 }), settled({ id: "ride", status: "in_doubt" }), settled({})], [true, false, false]);
+});

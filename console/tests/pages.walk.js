@@ -21,25 +21,30 @@ walk("the demo adds nothing when it runs again", async ({ cluster }) => {
   const before = await cluster.must("GET", `${DEMO}/trial-balance?on=${dayOf(1)}`);
   await fillDemo(cluster, 45);
   assert.deepEqual((await cluster.must("GET", `${DEMO}/trial-balance?on=${dayOf(1)}`)).data, before.data);
-  assert.equal((await accountOf(cluster, "clearing:orders")).balances.balance, "0");
+  assert.equal((await accountOf(cluster, "clearing:rides")).balances.balance, "0");
 });
 
 walk("the overview agrees with the API, and shows what needs attention", async ({ cluster, open }) => {
-  await cluster.must("POST", `${DEMO}/transfers`, { id: "soon", debit_account: "bank:operating", credit_account: "user:ann:cash", amount: "500", pending: true, timeout_seconds: 3600 });
+  await cluster.must("POST", `${DEMO}/transfers`, { id: "soon", debit_account: "bank:operating", credit_account: "rider:ann:cash", amount: "500", pending: true, timeout_seconds: 3600 });
   const page = await open("fiona", "#/demo");
-  await sees(page, /Overview of demo.*No request is waiting.*within 24 hours. soon in \d+ min.*None is overdue.*No audit report yet.*Recent transactions.*Customer wallets/);
+  await sees(page, /Overview of demo.*No request is waiting.*within 24 hours. soon in \d+ min.*None is overdue.*No audit report yet.*Recent transactions.*Rider wallets/);
   await sees(page, /Volume per day.*Declines per day/);
   await check(page, "overview");
   for (const summary of await page.getByText("View data").all()) await summary.click();
   const debits = async (day) => BigInt((await cluster.must("GET", `${DEMO}/trial-balance?on=${day}`)).data[0].debits_posted);
-  assert.equal(minor((await cellsOf(page, "Volume per day"))[3][1]), (await debits(dayOf(3))) - (await debits(dayOf(4))));
+  const volume = async () => minor((await cellsOf(page, "Volume per day"))[3][1]);
+  const cleared = await cluster.must("GET", `${DEMO}/accounts/clearing:rides/totals?from_date=${dayOf(3)}&until_date=${dayOf(3)}`);
+  assert.equal(await volume(), BigInt(cleared.credits));
+  await page.getByLabel("Volume counts").selectOption({ label: "All debits" });
+  await sees(page, "This is the sum of all debits");
+  assert.equal(await volume(), (await debits(dayOf(3))) - (await debits(dayOf(4))));
   const declined = await cluster.must("GET", `${DEMO}/transactions?status=refused&from_date=${dayOf(29)}&limit=1000`);
   assert.equal((await cellsOf(page, "Declines per day")).reduce((sum, [, count]) => sum + Number(count), 0), declined.data.length);
 
   const { data: [sheet] } = await cluster.must("GET", `${DEMO}/reports/balance-sheet`);
   const tree = Object.fromEntries((await cellsOf(page, "Balances by class")).map(([name, , balance]) => [name, String(minor(balance))]));
   assert.deepEqual([tree.Assets, tree.Liabilities], [sheet.assets, sheet.liabilities]);
-  await page.getByRole("link", { name: "Owed to sellers" }).click();
+  await page.getByRole("link", { name: "Owed to drivers" }).click();
   assert.equal((await cellsOf(page, "Accounts")).length, 5);
   await visit(page, "#/demo/transactions");
   const first = (await cellsOf(page, "Latest bookings")).map(([id]) => id);
@@ -54,45 +59,51 @@ walk("the overview agrees with the API, and shows what needs attention", async (
 walk("a partly refunded order of the demo offers the rest", async ({ open }) => {
   const page = await open("sam", "#/demo/transactions?status=refunded");
   await page.getByRole("row", { name: /Partially refunded/ }).first().getByRole("link").click();
-  await sees(page, /Left to refund.*Refunded: damaged in transit/);
+  await sees(page, /Left to refund.*Refunded: (detour|late complaint)/);
   await check(page, "demo-transaction");
   await button(page, "Refund …").click();
-  await page.keyboard.type("5");
-  await sees(page.locator(".preview"), /clearing:orders 0.00 EUR 0.00 EUR.*\+5.00 EUR/);
+  await page.keyboard.type("2");
+  for (const leg of await page.getByLabel(/^(booking|tip),/).all()) await leg.selectOption({ label: "Keep it: do not refund this leg" });
+  await page.getByLabel(/^driver/).selectOption("expense:goodwill");
+  await sees(page.locator(".preview"), /expense:goodwill \+.*clearing:rides 0.00 EUR 0.00 EUR|clearing:rides 0.00 EUR 0.00 EUR.*expense:goodwill \+/);
+  await button(page, /^Refund 2.00\sEUR/).waitFor();
   await check(page, "demo-refund");
 });
 
 walk("an account is opened, adjusted, limited and frozen", async ({ cluster, open }) => {
   const page = await open("carl", "#/demo/accounts");
   await button(page, "Open an account …").click();
-  await page.keyboard.type("user:zoe:cash");
+  await page.keyboard.type("rider:zoe:cash");
+  await sees(page, "Class: Rider wallets");
+  assert.equal(await page.getByLabel("Currency").inputValue(), "EUR");
   await page.getByLabel("Currency").fill("jpy");
   assert.equal(await page.getByLabel("Decimal places").inputValue(), "0");
   await page.getByLabel("Currency").fill("eur");
-  await sees(page, "Class: Customer wallets");
   await check(page, "open-account");
   await submit(page);
-  await page.locator(".notice").getByRole("link", { name: "user:zoe:cash" }).click();
+  await page.locator(".notice").getByRole("link", { name: "rider:zoe:cash" }).click();
 
   const adjust = async (direction, amount) => {
     await button(page, "Post an adjustment …").click();
     await page.getByLabel("Direction").selectOption(direction);
     await page.getByLabel("Amount in EUR").fill(amount);
     await page.getByLabel(/^Account to/).fill("expense:card-fees");
+    await page.getByLabel("Concerns date").fill(dayOf(40));
     await page.getByLabel("Reason (required)").fill("goodwill");
   };
   await adjust("debit", "5");
-  await sees(page.locator(".preview"), /would be declined.*user:zoe:cash/);
+  await sees(page.locator(".preview"), /would be declined.*rider:zoe:cash/);
   await page.keyboard.press("Escape");
   await adjust("credit", "25");
   await sees(page.locator(".preview"), "+25.00 EUR");
   await check(page, "adjustment");
   await submit(page);
   await sees(page, "The adjustment was posted.");
+  assert.equal((await cluster.must("GET", `${DEMO}/accounts/rider:zoe:cash/postings`)).data[0].concerns, dayOf(40));
   await adjust("credit", "25");
   await sees(page.locator(".preview"), "This was already booked.");
   await page.keyboard.press("Escape");
-  await sees(page, "user:zoe:cash has a balance of 25.00 EUR");
+  await sees(page, "rider:zoe:cash has a balance of 25.00 EUR");
   await page.getByText("View data").click();
   await sees(page.locator(".chart tbody"), /^\S+ \S+ \d+ 25.00 EUR \S+ \S+ \d+ 0.00 EUR/);
 
@@ -106,18 +117,18 @@ walk("an account is opened, adjusted, limited and frozen", async ({ cluster, ope
   await page.getByLabel("Block").selectOption({ label: "Outgoing payments (debits)" });
   await submit(page);
   await sees(page, "Frozen for debits.");
-  const { overdraft, spending, frozen, balances } = await accountOf(cluster, "user:zoe:cash");
+  const { overdraft, spending, frozen, balances } = await accountOf(cluster, "rider:zoe:cash");
   assert.deepEqual([overdraft, spending.day, frozen, balances.balance], ["1000", "5000", "debits", "2500"]);
 
   await cluster.must("PUT", `${DEMO}/approval-rules`, { amounts: { "EUR/2": "100000" } });
-  await visit(page, "#/demo/account/user:ann:cash");
+  await visit(page, "#/demo/account/rider:ann:cash");
   await sees(page, "Balance at the end of each day");
   await check(page, "demo-account");
   await adjust("debit", "2000");
   await page.getByLabel("Skip balance and spending limits").check();
   await submit(page);
   await sees(page, "Waiting for approval.");
-  assert.doesNotMatch(await sees(await open("rita", "#/demo/account/user:ann:cash"), "Statement"), /Freeze|adjustment …/);
+  assert.doesNotMatch(await sees(await open("rita", "#/demo/account/rider:ann:cash"), "Statement"), /Freeze|adjustment …/);
 });
 
 walk("reports add up, lead to statement lines, and can be saved and printed", async ({ cluster, open }) => {
@@ -125,25 +136,28 @@ walk("reports add up, lead to statement lines, and can be saved and printed", as
   const lines = async () => Object.fromEntries((await cellsOf(page, "In EUR")).filter(([, amount]) => amount).map(([name, amount]) => [name, minor(amount)]));
   const sheet = await lines();
   assert.equal(sheet["Total assets"], sheet["Total liabilities and equity"]);
-  assert.equal(sheet["Total assets"], BigInt((await accountOf(cluster, "bank:operating")).balances.balance));
+  assert.equal(sheet["Bank accounts"], BigInt((await accountOf(cluster, "bank:operating")).balances.balance));
+  assert.match((await downloaded(page, "Download CSV")).text, /Rider wallets/);
+  await page.getByLabel("Compare with").selectOption("previous");
+  await sees(page.locator("thead"), "Change");
+  assert.equal((await lines())["Total assets"], sheet["Total assets"]);
   await check(page, "balance-sheet");
-  assert.match((await downloaded(page, "Download CSV")).text, /Customer wallets/);
   await page.emulateMedia({ media: "print" });
   assert.doesNotMatch(await sees(page, /Total assets.*PaxLedger, ledger demo/), /Download CSV|Sign out/);
   await page.emulateMedia({ media: "screen" });
-  await page.getByRole("link", { name: "Customer wallets" }).click();
-  assert.equal((await cellsOf(page, "Accounts that match")).reduce((sum, [, amount]) => sum + minor(amount), 0n), sheet["Customer wallets"]);
+  await page.getByRole("link", { name: "Rider wallets" }).click();
+  assert.equal((await cellsOf(page, "Accounts that match")).reduce((sum, [, amount]) => sum + minor(amount), 0n), sheet["Rider wallets"]);
 
   await visit(page, `#/demo/income-statement?from=${dayOf(20)}&until=${dayOf(5)}`);
   await sees(page, "Net income");
   const income = await lines();
   assert.equal(income["Net income"], income["Total revenue"] - income["Total expenses"]);
   await check(page, "income-statement");
-  await page.getByRole("link", { name: "Commission" }).click();
-  assert.equal(minor((await cellsOf(page, "Accounts that match"))[0][1]), income.Commission);
+  await page.getByRole("link", { name: "Fees and commission" }).click();
+  assert.equal((await cellsOf(page, "Accounts that match")).reduce((sum, [, amount]) => sum + minor(amount), 0n), income["Fees and commission"]);
   await check(page, "report-accounts");
   await page.getByRole("link", { name: "revenue:commission" }).click();
-  await sees(page, /Opening balance.*Closing balance.*order-/);
+  await sees(page, /Opening balance.*Closing balance.*ride-/);
 });
 
 walk("two equal bank lines are each booked once from their rows", async ({ cluster, open }) => {

@@ -26,8 +26,9 @@ export async function closePeriod(cluster, seconds = 60) {
 /** Returns, by the address of each page, some texts that it shows when it has its data. */
 export async function fillSamples(cluster, days) {
   await fillDemo(cluster, days);
-  const { data: [capture] } = await cluster.must("GET", `${DEMO}/transfers?code=purchase&status=posted&limit=1`);
-  await cluster.must("POST", `${DEMO}/transfers`, { id: "top-up-by-card", debit_account: "bank:operating", credit_account: "user:ann:cash", amount: "2500", pending: true });
+  const { data: [capture] } = await cluster.must("GET", `${DEMO}/transfers?code=fare&status=posted&limit=1`);
+  const { data: [payout] } = await cluster.must("GET", `${DEMO}/transfers?code=payout&status=posted&limit=1`);
+  await cluster.must("POST", `${DEMO}/transfers`, { id: "top-up-by-card", debit_account: "bank:operating", credit_account: "rider:ann:cash", amount: "2500", pending: true });
   await cluster.must("POST", "/v1/access/keys", { name: "checkout", scopes: ["payer"], ledgers: ["demo"], sha256: sha256("checkout") });
   await cluster.must("POST", `${DEMO}/webhooks`, { id: "shop", url: `${cluster.urls.dc1}/hook`, types: ["balance_low"] });
   await cluster.must("PUT", `${DEMO}/approval-rules`, { amounts: { "EUR/2": "100000" } });
@@ -38,21 +39,23 @@ export async function fillSamples(cluster, days) {
   const upload = "/v1/audit/statements?ledger=demo&account=bank:operating&perspective=opposite";
   const reconciliation = await runJob(cluster, upload, "/v1/audit/reconciliations", statement, { "Content-Type": "application/octet-stream", "Idempotency-Key": "bank.csv" });
   return {
-    overview: ["within 24 hours", "overdue", "Volume per day", "Declines per day", "View all transactions", "Customer wallets"],
+    overview: ["within 24 hours", "overdue", "Volume per day", "Declines per day", "View all transactions", "Rider wallets"],
     transactions: ["Latest bookings first", "Minimum"],
     [`transaction/${capture.transaction_id}`]: ["Flow of funds", "Captured"],
+    [`transaction/${payout.id}`]: ["Calculation", "Timeline"],
     search: ["Find a payment"],
-    "search?q=ann": ["user:ann:cash"],
+    "search?q=ann": ["rider:ann:cash"],
     [`payment/${capture.id}`]: ["Timeline"],
-    accounts: ["Customer wallets", "Sorted by name"],
+    accounts: ["Rider wallets", "Sorted by name"],
     "account/bank:operating": ["Balance at the end of each day", "Newest first"],
     waiting: ["Needs your review"],
     [`waiting/${approval.id}`]: ["paid in twice"],
     "balance-sheet": ["Total assets"],
     "income-statement": ["Net income"],
-    "report-accounts/user:*:cash": ["user:ann:cash"],
+    "report-accounts/rider:*:cash": ["rider:ann:cash"],
     [`income-accounts/revenue:*?from=${dayOf(20)}`]: ["Amount in this period"],
     month: ["Debits and credits are equal", "bank:operating"],
+    "journal-entry": ["New journal entry"],
     import: ["Import payments"],
     reconcile: ["Reconciliation history"],
     [`reconcile/${reconciliation}`]: ["fee-1"],

@@ -1,9 +1,9 @@
-// Every page in its empty, full and error states. The full ledger is spread over all shards, and has a closed period.
+// Every page in its empty, full and error states. The full ledger is the demo, with a closed period. Its sources need one shard, so a smaller ledger is spread.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { unreachableControls } from "./keyboard.js";
 import { closePeriod, dayOf, fillSamples, SAMPLES_CONFIG } from "./samples.js";
-import { cellsOf, check, sees, visit, walks } from "./walk.js";
+import { cellsOf, check, sees, until, visit, walks } from "./walk.js";
 
 const EMPTY = {
   overview: "No payments yet in main.",
@@ -22,6 +22,7 @@ const EMPTY = {
   "income-accounts/revenue:*?from=2026-01-01": "has no class “revenue:*”.",
   month: "No accounts yet.",
   "period/2026-01-31": "No closed period ends on this date.",
+  "journal-entry": "Post a journal entry in main",
   import: "Import payments",
   reconcile: "No reconciliations yet.",
   "reconcile/nothing": "Reconciliation not found.",
@@ -70,19 +71,46 @@ walk("in a new cluster, each page says what is missing", async ({ open }) => {
 });
 
 walk("each page shows its data", async ({ cluster, open }) => {
-  await cluster.must("POST", "/v1/ledgers", { id: "demo", placement: "spread" });
   full = await fillSamples(cluster, 35);
-  await cluster.must("POST", "/v1/ledgers/demo/periods", { through: dayOf(20) });
   Object.assign(full, await closePeriod(cluster));
   assertEveryPage(full);
   const page = await open("root");
   for (const [address, texts] of Object.entries(full)) assert.doesNotMatch(await look(page, "full", "demo", address, texts), /Unable to|missing from this timeline|\*\*|four-eyes|\/reverse/);
 });
 
+walk("the pages that add up accounts show a ledger that is spread over all shards", async ({ cluster, open }) => {
+  const post = (path, body) => cluster.must("POST", `/v1/ledgers/wide/${path}`, body);
+  await cluster.must("POST", "/v1/ledgers", { id: "wide", placement: "spread" });
+  await cluster.must("PATCH", "/v1/ledgers/wide", { search: { reference: true, amount: true, refused: true } });
+  await cluster.must("PUT", "/v1/ledgers/wide/chart", { classes: [{ match: "bank", type: "asset" }, { match: "seller:*", type: "liability" }, { match: "fees", type: "revenue" }] });
+  const sellers = Array.from({ length: 9 }, (_, number) => `seller:${number}`);
+  for (const id of ["bank", "fees", ...sellers]) await post("accounts", { id, asset: "EUR/2", normal_side: id === "bank" ? "debit" : "credit" });
+  const transfers = ["fees", ...sellers].map((credit_account) => ({ debit_account: "bank", credit_account, amount: "1000" }));
+  let last;
+  for (const daysAgo of [25, 15, 5]) last = await post("transactions", { id: `sales-${daysAgo}`, effective_date: dayOf(daysAgo), transfers });
+  await post("transfers", { id: "payout", debit_account: "seller:1", credit_account: "bank", amount: "9999", amount_mode: "settle", until: last.committed_at });
+  for (const daysAgo of [20, 10]) await post("periods", { through: dayOf(daysAgo) });
+  await until(async () => (await cluster.call("GET", `/v1/ledgers/wide/periods/${dayOf(10)}`)).body.status === "closed", "the period is closed");
+  const page = await open("root");
+  const pages = {
+    overview: /30.00 EUR in total.*sales-5/,
+    "transaction/sales-5": "100.00 EUR Paid",
+    "transaction/payout": /30.00 EUR Payout paid.*sales-25.*sales-15.*sales-5/,
+    "balance-sheet": "Total liabilities and equity 270.00",
+    [`income-statement?from=${dayOf(20)}`]: "Net income 20.00",
+    "report-accounts/seller:*": "seller:8 30.00 EUR",
+    month: "Debits and credits are equal",
+  };
+  for (const [address, text] of Object.entries(pages)) {
+    await visit(page, `#/wide/${address}`);
+    assert.doesNotMatch(await sees(page.locator("main"), text), /Unable to/);
+  }
+});
+
 walk("the page of a later period has the amounts of its signed report, also during an upgrade", async ({ cluster, open }) => {
-  const { accounts } = await cluster.must("GET", `/v1/ledgers/demo/periods/${dayOf(10)}/report`);
+  const { accounts } = await cluster.must("GET", `/v1/ledgers/wide/periods/${dayOf(10)}/report`);
   const signed = accounts.map(({ account, opening, debits, credits, closing }) => [account, opening, debits, credits, closing]);
-  const page = await open("rita", `#/demo/period/${dayOf(10)}`);
+  const page = await open("rita", `#/wide/period/${dayOf(10)}`);
   const shown = async () => (await cellsOf(page, "By account")).map(([account, ...amounts]) => [account, ...amounts.map((text) => String(BigInt(text.replace(/\D/g, ""))))]);
   assert.deepEqual(await shown(), signed);
   await page.route("**/balances?*", (route) => route.fulfill({ status: 409, json: { code: "upgrade_unfinished", retryable: false } }));
@@ -92,9 +120,9 @@ walk("the page of a later period has the amounts of its signed report, also duri
 
 walk("each page says why it cannot load, and does not claim to be empty", async ({ open }) => {
   const page = await open("root", "#/demo/accounts");
-  await sees(page, "Customer wallets");
+  await sees(page, "Rider wallets");
   await page.route("**/v1/**", (route) => route.fulfill({ status: 503, json: { code: "unavailable", retryable: true } }));
-  const special = { runbook: full.runbook, now: ["Unable to tell whether payments are working."] };
+  const special = { runbook: full.runbook, "journal-entry": full["journal-entry"], now: ["Unable to tell whether payments are working."] };
   for (const address of Object.keys(full))
     assert.doesNotMatch(await look(page, "error", "demo", address, special[address] ?? [/Unable to load .*temporarily unavailable.*Retrying/]), /not found|No .* yet/);
 });

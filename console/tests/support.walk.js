@@ -279,7 +279,7 @@ walk("an account shows its holds and the statement of any day, and the list turn
   await page.emulateMedia({ media: "screen" });
   const { name, text } = await downloaded(page, "Download statement");
   assert.equal(name, "main-alice-2025-12-03-2025-12-04.csv");
-  assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-4).join()), ['10.50,,12389.50,"payment"', '12.50,,12377.00,"payment"']);
+  assert.deepEqual(text.trim().split("\r\n").slice(1).map((line) => line.split(",").slice(-6).join()), ['10.50,,12389.50,"payment",,', '12.50,,12377.00,"payment",,']);
   await visit(page, "#/main/account/alice?from=2025-11-02");
   await sees(page, "No activity on this day. The balance did not change.");
 

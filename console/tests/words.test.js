@@ -92,7 +92,7 @@ test("a search is taken for amount, day and words where it reads so", () => {
 test("a webhook's events include undone refunds with refunds, and approvals only by name", () => {
   const all = Object.keys(EVENT_TYPES);
   assert.equal(eventTypesText(all), "All");
-  assert.equal(eventTypesText(all.filter((type) => !/^approval|reversed/.test(type))), "All except approvals");
+  assert.equal(eventTypesText(all.filter((type) => !/^approval|reversed|annotated/.test(type))), "All except approvals and annotations");
   assert.equal(eventTypesText(["refund", "approval_requested"]), "Refund, Refund reversed, Approval requested");
 });
 

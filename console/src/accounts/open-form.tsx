@@ -9,33 +9,33 @@ import { Choice, Field } from "../parts/fields";
 import { Checkbox, Form, useOpenForm } from "../parts/form";
 import { AccountLink } from "../support/links";
 import { isId } from "../support/question";
-import { codeOf, scaleOf } from "../words/amounts";
+import { codeOf, scaleOf, usualScale } from "../words/amounts";
 import { matchesPattern } from "../words/patterns";
 import { floorOf } from "./limits";
 import { assetsOf, readSums, sideOf } from "./sums";
 
 const SIDES = { credit: "Credit: customer funds, payables, revenue", debit: "Debit: bank accounts, receivables, expenses" };
 
-function usualScale(code: string): string {
-  return String(/^[A-Z]{3}$/.test(code) ? new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions().maximumFractionDigits : 2);
-}
-
 function OpenForm({ ledger, mutation, onClose }: { ledger: string; mutation: Mutation<unknown>; onClose: () => void }) {
   const classes = useRead((signal) => readClasses(ledger, signal), [ledger]).data ?? [];
   const [name, setName] = useState("");
-  const [typedCode, setCode] = useState("");
+  const [chosenCode, setCode] = useState<string>();
   const [chosenScale, setScale] = useState<string>();
   const [chosenSide, setSide] = useState<keyof typeof SIDES>();
-  const [hasFloor, setFloor] = useState(true);
-  const [id, code] = [name.trim(), typedCode.trim().toUpperCase()];
+  const [chosenFloor, setFloor] = useState<boolean>();
+  const id = name.trim();
+  const ofClass = classes.find(({ match }) => matchesPattern(match, id));
+  const { asset: requiredAsset = "", normal_side: requiredSide, limit: requiredLimit } = ofClass?.require ?? {};
+  const typedCode = chosenCode ?? codeOf(requiredAsset);
+  const code = typedCode.trim().toUpperCase();
   const sums = useRead(async (signal) => (may("accounts:read") ? readSums({ ledger }, signal) : []), [ledger]);
   const used = assetsOf(sums.data ?? []).filter((asset) => codeOf(asset) === code).map((asset) => String(scaleOf(asset)));
-  const typedScale = chosenScale ?? used[0] ?? usualScale(code);
+  const typedScale = chosenScale ?? (requiredAsset && codeOf(requiredAsset) === code ? String(scaleOf(requiredAsset)) : used[0]) ?? usualScale(code);
   const isOther = used.length > 0 && !used.includes(typedScale);
-  const ofClass = classes.find(({ match }) => matchesPattern(match, id));
-  const normal_side = chosenSide ?? sideOf(ofClass?.type);
+  const normal_side = chosenSide ?? requiredSide ?? sideOf(ofClass?.type);
+  const hasFloor = chosenFloor ?? (requiredLimit === undefined || requiredLimit === floorOf(normal_side));
   const [isCode, isScale] = [/^[A-Z0-9]{1,16}$/.test(code), /^\d\d?$/.test(typedScale)];
-  const body = { id, asset: `${code}/${Number(typedScale)}`, normal_side, limit: hasFloor ? floorOf(normal_side) : ("none" as const) };
+  const body = { id, asset: `${code}/${Number(typedScale)}`, normal_side, limit: hasFloor ? floorOf(normal_side) : chosenFloor === undefined && requiredLimit ? requiredLimit : ("none" as const) };
   const open = () => mutation.run({ what: `Open ${id}`, whether: "the account was opened", request: request("post", "/v1/ledgers/{ledger}/accounts", { ledger }, body) });
   const hint = ofClass ? `Class: ${ofClass.name ?? ofClass.match} (${ofClass.type}).` : id && classes.length > 0 ? "No class of the chart matches this name." : "Such as user:ann:cash.";
   return (

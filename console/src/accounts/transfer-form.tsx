@@ -15,6 +15,7 @@ import { isId } from "../support/question";
 import { BalancePreview, readPreview } from "../transactions/balance-preview";
 import { declineText } from "../transactions/decline";
 import { amountText } from "../words/amounts";
+import { ConcernsField, isValidConcerns } from "./concerns-field";
 
 type Side = "debit" | "credit";
 
@@ -43,18 +44,19 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
   const [text, setText] = useState("");
   const [typedOther, setOther] = useState("");
   const [day, setDay] = useState(line?.day ?? today);
+  const [concerns, setConcerns] = useState("");
   const [reason, setReason] = useState(line?.reference ?? "");
   const [force, setForce] = useState(false);
   const other = typedOther.trim();
   const amount = line?.amount ?? typedAmount(text, asset);
   const [debit_account, credit_account] = side === "debit" ? [id, other] : [other, id];
-  const fields = amount && isId(other) && other !== id
-    ? { debit_account, credit_account, amount: String(amount), effective_date: day, code: line ? "bank_line" : "adjustment", ...(force && { force }) }
+  const fields = amount && isId(other) && other !== id && isValidConcerns(concerns)
+    ? { debit_account, credit_account, amount: String(amount), effective_date: day, code: line ? "bank_line" : "adjustment", ...(concerns && { concerns }), ...(force && { force }) }
     : undefined;
 
   const reference = reason.trim() || undefined;
   // A bank line is booked once, whatever is entered. The same adjustment on the same day is posted once.
-  const parts = line ? [id, line.key] : [debit_account, credit_account, String(amount), day, reference ?? ""];
+  const parts = line ? [id, line.key] : [debit_account, credit_account, String(amount), day, reference ?? "", ...(concerns ? [concerns] : [])];
   const findId = () => requestId(ledger, line ? "bank" : "adjustment", ...parts);
   const asked = JSON.stringify([fields, parts]);
   const isSettled = useSettled(asked) === asked && (fields ?? line) !== undefined;
@@ -91,6 +93,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
       )}
       <Field label={side === "debit" ? "Account to credit" : "Account to debit"} value={typedOther} onInput={setOther} maxLength={128} wrong={wrong} hint="The full name of the other account." readOnly={mutation.busy} />
       <DayField label="Effective date" value={day} onChange={setDay} />
+      <ConcernsField value={concerns} onInput={setConcerns} readOnly={mutation.busy} />
       <ReasonField label={line ? "Reference" : "Reason (required)"} value={reason} onInput={setReason} readOnly={mutation.busy} />
       {may("transfers:force") && <Checkbox checked={force} onChange={setForce}>Skip balance and spending limits</Checkbox>}
       <div class="preview" aria-live="polite">

@@ -19,9 +19,13 @@ export async function readApprovalPolicy(ledger: string, signal: AbortSignal): P
   });
 }
 
-/** The classes of the chart of accounts. There are none if the ledger has no chart, or if the role cannot read it. */
-export async function readClasses(ledger: string, signal: AbortSignal): Promise<Schemas["AccountClass"][]> {
-  return (may("ledgers:read") ? await get("/v1/ledgers/{ledger}/chart", { ledger }, { signal }).catch(absent) : undefined)?.classes ?? [];
+/** Undefined if the ledger has no chart of accounts, or if the role cannot read it. */
+export async function readChart(ledger: string, signal?: AbortSignal): Promise<Schemas["Chart"] | undefined> {
+  return may("ledgers:read") ? get("/v1/ledgers/{ledger}/chart", { ledger }, { signal }).catch(absent) : undefined;
+}
+
+export async function readClasses(ledger: string, signal?: AbortSignal): Promise<Schemas["AccountClass"][]> {
+  return (await readChart(ledger, signal))?.classes ?? [];
 }
 
 /** Undefined if search is off. A ledger with a calendar, a chart or a closed period has the setting even then, with nothing enabled. */

@@ -6,12 +6,13 @@ export function isItemSettled(item: { status: string } | undefined, unsure: bool
 }
 
 /** Whether this JSON body of a 2xx response to `target` is the API's, and leaves no outcome open. */
-export function isSettled(target: string, body: { id?: unknown; status?: unknown; data?: unknown }, unsure: boolean): boolean {
+export function isSettled(target: string, body: { id?: unknown; status?: unknown; version?: unknown; data?: unknown }, unsure: boolean): boolean {
   if (body.status === "in_doubt") return false;
   if (target.endsWith("/accounts/batch")) {
     // An invalid name is invalid in every attempt, so waiting for it would never end.
     const isOpen = ({ status }: { status: string }) => status === "in_doubt" || (unsure && status === "aborted");
     return Array.isArray(body.data) && !body.data.some(isOpen);
   }
+  if (/\/transactions\/[^/]+\/annotations$/.test(target)) return typeof body.version === "number";
   return !/^\/v1\/ledgers\/[^/]+\/(transfers|transactions)\//.test(target) || typeof body.id === "string";
 }

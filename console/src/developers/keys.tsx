@@ -27,7 +27,7 @@ const ROLES: [string, string, Scope[]][] = [
   ["reader", "read accounts, transfers and events", READER],
   ["payer", "post transfers, and capture or void holds", ["transfers:post"]],
   ["opener", "open accounts", ["accounts:open"]],
-  ["corrector", "refund, change accounts and approve requests", ["transfers:correct", "accounts:correct", "approvals:write"]],
+  ["corrector", "refund, annotate, change accounts and approve requests", ["transfers:correct", "transfers:annotate", "accounts:correct", "approvals:write"]],
   ["auditor", "read, audit, export and reconcile", [...READER, "audit:read", "audit:run"]],
   ["operator", "operate the cluster and create ledgers", ["cluster:read", "cluster:write", "metrics:read", "ledgers:read", "ledgers:write"]],
   ["admin", "manage API keys and webhooks", ["access:write", "webhooks:write"]],

@@ -17,17 +17,18 @@ export const EVENT_TYPES: Record<Schemas["EventType"], string> = {
   period_closed: "Period closed",
   approval_requested: "Approval requested",
   approval_finished: "Approval finished",
+  annotated: "Annotations changed",
 };
 
 /** What `all` means, and what a webhook gets by default. */
-export const DEFAULT_EVENTS = "All except approvals";
+export const DEFAULT_EVENTS = "All except approvals and annotations";
 
 /** The events that a webhook gets. `refund` also selects `refund_reversed`. */
 export function eventTypesText(types: Schemas["EventType"][]): string {
   const known = Object.keys(EVENT_TYPES) as Schemas["EventType"][];
   const sent = known.filter((type) => types.includes(type) || (type === "refund_reversed" && types.includes("refund")));
   if (sent.length === known.length) return "All";
-  return known.every((type) => sent.includes(type) !== type.startsWith("approval_")) ? DEFAULT_EVENTS : sent.map((type) => EVENT_TYPES[type]).join(", ");
+  return known.every((type) => sent.includes(type) !== (type.startsWith("approval_") || type === "annotated")) ? DEFAULT_EVENTS : sent.map((type) => EVENT_TYPES[type]).join(", ");
 }
 
 const ERRORS: Record<string, string | undefined> = {

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { get, request } from "../api/calls";
 import { Cell, useCell } from "../api/cell";
+import { readClasses } from "../api/lists";
 import { useMutation } from "../api/mutations";
 import { useRead } from "../api/read";
 import { may } from "../api/session";
@@ -17,6 +18,7 @@ import { Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { codeOf, counted, countText } from "../words/amounts";
 import { timeText, zoneText } from "../words/days";
+import { matchesPattern } from "../words/patterns";
 import { problemText } from "../words/problems";
 import { ImportForm } from "./import-form";
 import { Rows, Sums } from "./import-rows";
@@ -101,7 +103,11 @@ function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string
   const [limit, setLimit] = useState<keyof typeof LIMITS>("none");
   const what = `Create ${counted(accounts.length, "account")} in ${codeOf(asset)}`;
   const open = () =>
-    mutation.run({ what, whether: "the accounts were created", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map((id) => ({ id, asset, limit })) }) });
+    mutation.run(async () => {
+      const classes = await readClasses(ledger);
+      const settingsOf = (id: string) => ({ id, limit, ...classes.find(({ match }) => matchesPattern(match, id))?.require, asset });
+      return { what, whether: "the accounts were created", request: request("post", "/v1/ledgers/{ledger}/accounts/batch", { ledger }, { accounts: accounts.map(settingsOf) }) };
+    });
   return (
     <>
       <MutationStatus mutation={mutation} done={({ data }) => `${counted(data.filter(({ status }) => status === "opened" || status === "exists").length, "account is", "accounts are")} ready to use.`} />
@@ -113,6 +119,7 @@ function Missing({ ledger, accounts, asset }: { ledger: string; accounts: string
             <div class="filters">
               <Choice label="Balance limit" value={limit} options={LIMITS} onChange={setLimit} />
               <button type="button" aria-disabled={mutation.busy} onClick={open}>{what}</button>
+              <span class="lesser">If an account's class requires a limit, that one is used.</span>
             </div>
           )}
         </Notice>

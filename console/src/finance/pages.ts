@@ -7,6 +7,7 @@ export const pages: Page[] = [
   { name: "income-accounts", title: "Accounts of a class", needs: ["accounts:read", "ledgers:read"], under: "income-statement", load: () => import("../reports/report-accounts") },
   { name: "month", title: "Trial balance", needs: ["accounts:read", "ledgers:read"], load: () => import("./month") },
   { name: "period", title: "Period", needs: ["accounts:read", "ledgers:read"], under: "month", load: () => import("./period") },
+  { name: "journal-entry", title: "Journal entry", needs: ["transfers:post", "transfers:read", "accounts:read"], load: () => import("./journal-entry") },
   { name: "import", title: "Import", needs: ["transfers:post", "transfers:read", "accounts:read"], load: () => import("./import") },
   { name: "reconcile", title: "Reconcile", needs: ["audit:read", "accounts:read"], allLedgers: true, load: () => import("./reconcile") },
 ];

@@ -1,5 +1,6 @@
-import { assetsOf, readSums } from "../accounts/sums";
-import { allRows, get } from "../api/calls";
+import { assetsOf, type Sum } from "../accounts/sums";
+import { allRows, get, type PageOf } from "../api/calls";
+import { readClasses } from "../api/lists";
 import { useRead } from "../api/read";
 import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
@@ -8,28 +9,41 @@ import { Amount } from "../parts/amount";
 import { DayChart } from "../parts/day-chart";
 import { Choice } from "../parts/fields";
 import { Shown } from "../parts/shown";
+import { Text } from "../parts/text";
 import { timeOf } from "../support/find";
 import { codeOf, counted } from "../words/amounts";
 import { businessDay, lastDays } from "../words/days";
+import { measuresOf } from "./measures";
 
 const DAYS = 30;
 const DECLINED_LEGS_MAX = 2000;
 
 function Volume({ ledger, rules, query }: PageProps) {
   const days = lastDays(businessDay(rules), DAYS + 1);
-  const read = useRead((signal) => Promise.all(days.map((on) => readSums({ ledger, on }, signal))), [ledger, days[0]]);
+  const read = useRead(async (signal) => {
+    const classes = await readClasses(ledger, signal);
+    const group_by = classes.length > 0 ? "class" : undefined;
+    const sumsOn = (on: string) => allRows((cursor) => get("/v1/ledgers/{ledger}/balances", cursor ? { ledger, cursor } : { ledger, on, group_by, limit: 1000 }, { signal }) as Promise<PageOf<Sum>>);
+    return { classes, sums: await Promise.all(days.map(sumsOn)) };
+  }, [ledger, days[0]]);
   return (
     <Shown read={read} doing="Loading the volume">
-      {(sums) => {
-        const assets = assetsOf(sums.at(-1) ?? []);
+      {({ classes, sums }) => {
+        const assets = [...new Set(assetsOf(sums.at(-1) ?? []))];
         const asset = assets.find((one) => one === query.asset) ?? assets[0];
         if (!asset) return null;
-        const debits = (index: number) => BigInt(sums[index]?.find((sum) => sum.asset === asset)?.debits_posted ?? 0);
+        const sumsOf = (index: number) => sums[index]?.filter((sum) => sum.asset === asset) ?? [];
+        const measures = measuresOf(classes, sumsOf(DAYS));
+        const measure = measures.find(({ key }) => key === query.volume) ?? measures[0];
+        const total = (index: number) => sumsOf(index).reduce((all, sum) => all + measure.of(sum), 0n);
         return (
           <>
-            <DayChart title={`Volume per day, in ${codeOf(asset)}`} days={days.slice(1).map((day, index) => ({ day, value: debits(index + 1) - debits(index) }))} asset={asset} shape="bars" />
-            <p class="lesser small"><Amount of={debits(DAYS) - debits(0)} asset={asset} /> in total. Volume is the sum of all debits, so it counts every leg and every refund.</p>
-            {assets.length > 1 && <Choice label="Currency" value={asset} options={Object.fromEntries(assets.map((one) => [one, codeOf(one)]))} onChange={(one) => setQuery({ asset: one })} />}
+            <DayChart title={`Volume per day, in ${codeOf(asset)}`} days={days.slice(1).map((day, index) => ({ day, value: total(index + 1) - total(index) }))} asset={asset} shape="bars" />
+            <p class="lesser small"><Amount of={total(DAYS) - total(0)} asset={asset} /> in total. <Text>{measure.note}</Text></p>
+            <div class="filters">
+              {measures.length > 1 && <Choice label="Volume counts" value={measure.key} options={Object.fromEntries(measures.map(({ key, label }) => [key, label]))} onChange={(volume) => setQuery({ volume })} />}
+              {assets.length > 1 && <Choice label="Currency" value={asset} options={Object.fromEntries(assets.map((one) => [one, codeOf(one)]))} onChange={(one) => setQuery({ asset: one })} />}
+            </div>
           </>
         );
       }}

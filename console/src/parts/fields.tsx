@@ -40,8 +40,9 @@ export function typedAmount(text: string, asset: string): bigint | undefined {
   return "minor" in typed ? typed.minor : undefined;
 }
 
-/** Holds text; asks where that can be read in two ways. */
-export function AmountField({ asset, label, wrong, ...rest }: Omit<FieldProps, "type"> & { asset: string }) {
+/** Holds text; asks where that can be read in two ways. It checks nothing while the asset is not known. */
+export function AmountField({ asset, label, wrong, ...rest }: Omit<FieldProps, "type"> & { asset: string | undefined }) {
+  if (asset === undefined) return <Field {...rest} label={label} inputMode="decimal" wrong={wrong} />;
   const typed = parseAmount(rest.value, asset);
   const question = "readings" in typed && (
     <>

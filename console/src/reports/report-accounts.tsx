@@ -1,8 +1,9 @@
 // The accounts behind one line of a report. The page's id is the pattern of their class.
-import { readMovements } from "../accounts/movements";
+import { type AccountMovement, readMovements } from "../accounts/movements";
 import { netOf } from "../accounts/sums";
-import { readClasses } from "../api/lists";
+import { readChart } from "../api/lists";
 import { useRead } from "../api/read";
+import { may } from "../api/session";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Amount } from "../parts/amount";
@@ -13,16 +14,22 @@ import { Text } from "../parts/text";
 import { AccountLink } from "../support/links";
 import { businessDay, dayText, isDay } from "../words/days";
 import { matchesPattern, prefixOfPattern } from "../words/patterns";
+import { readClosed } from "./closing-entries";
 
 export default function ReportAccounts({ ledger, id: match, query, rules }: PageProps) {
   const until = isDay(query.until) ? query.until : businessDay(rules);
   const from = isDay(query.from) ? query.from : undefined;
   const read = useRead(async (signal) => {
-    const ofClass = (await readClasses(ledger, signal)).find((one) => one.match === match);
+    const chart = await readChart(ledger, signal);
+    const ofClass = chart?.classes.find((one) => one.match === match);
     if (!ofClass) return undefined;
     const range = { ledger, from, until, prefix: prefixOfPattern(match) || undefined, cursor: query.cursor };
     const page = await readMovements(range, ({ account }) => matchesPattern(match, account), signal);
-    return { ofClass, page, rows: page.data.map((end) => ({ ...end, amount: netOf(end, ofClass.type) - netOf(end.before, ofClass.type) })) };
+    const code = chart?.closing_code;
+    const closed = from && code && rules && may("transfers:read") ? await readClosed(rules, code, page.data.map(({ account }) => account), from, until, signal) : undefined;
+    const amountOf = (end: AccountMovement) => netOf(end, ofClass.type) - netOf(end.before, ofClass.type) - (closed ? netOf(closed(end.account), ofClass.type) : 0n);
+    const note = from && code && (closed ? " Closing entries are left out." : " Unlike the income statement, these amounts include closing entries.");
+    return { ofClass, page, note, rows: page.data.map((end) => ({ ...end, amount: amountOf(end) })) };
   }, [ledger, match, from, until, query.cursor]);
   const back = from ? <a href={href(ledger, "income-statement", "", { from, until })}>Income statement</a> : <a href={href(ledger, "balance-sheet", "", { on: until })}>Balance sheet</a>;
   const days = { from: from ?? `${until.slice(0, 8)}01`, until, view: "book" };
@@ -32,7 +39,7 @@ export default function ReportAccounts({ ledger, id: match, query, rules }: Page
         found ? (
           <>
             <Headline about={back} title={<><Text>{found.ofClass.name ?? match}</Text>{from ? `, ${dayText(from)} to` : " at the end of"} {dayText(until)}</>}>
-              Open an account to see its statement lines.
+              Open an account to see its statement lines.{found.note}
             </Headline>
             <div class="report">
               <Table

@@ -3,9 +3,11 @@ import { ledgerOf, searchOf } from "../api/lists";
 import { absent, asProblem, type Problem } from "../api/problem";
 import { reaches } from "../api/session";
 import type { Args, Schemas } from "../api/types";
+import { isPayout, mainLeg, movesMoney, typeOf } from "../transactions/events";
+import { ANY_DAY } from "../transactions/read-list";
 import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
-import { isId, isPaymentId, type Question, readingsOf } from "./question";
+import { fieldOf, isId, isPaymentId, type Question, readingsOf } from "./question";
 import { refundedOf } from "./standing";
 
 type Transfer = Schemas["Transfer"];
@@ -19,16 +21,20 @@ export interface Found {
   accounts: { ledger: string; account: Schemas["Account"] }[];
   /** Not all was looked through. */
   more: boolean;
+  /** The totals of older orders were not compared with the amount. */
+  moreTotals: boolean;
   /** Of the ways of asking that failed. */
   problems: Problem[];
 }
 
 // A page of a search takes a bounded time, and may be empty though there is more.
 const PAGES_MAX = 5;
+// Totals have no index. For each hit that is wanted, so many legs are read to compare them.
+const LEGS_PER_HIT = 40;
 
 /** Asks one ledger for one text, in all the ways at once. */
 class Finder {
-  readonly found: Found = { transactions: [], payments: [], accounts: [], more: false, problems: [] };
+  readonly found: Found = { transactions: [], payments: [], accounts: [], more: false, moreTotals: false, problems: [] };
   private readonly ledger: string;
 
   constructor(
@@ -41,17 +47,21 @@ class Finder {
 
   async find(text: string, question: Question): Promise<void> {
     const prefix = isId(text) ? text : question.words;
-    const [byId, byReference, byParts, byWords, accounts] = await Promise.all([
+    const [byId, byReference, byFields, byParts, byWords, accounts, accountsByFields] = await Promise.all([
       this.noted(this.byId(text)),
       this.noted(this.list({ reference: text })),
+      this.byFields(text),
       this.noted(this.byParts(question)),
-      this.noted(this.byWords(text, {})),
+      this.noted(this.byWords(text, (filters) => this.search(filters))),
       this.noted(this.accounts(prefix)),
+      this.noted(this.accountsByFields(text)),
     ]);
+    const byTotal = byId.length + byReference.length + byFields.length + byWords.length === 0 ? await this.noted(this.byTotal(question)) : [];
     const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
-    await this.group([...byId, ...newest(byReference), ...newest([...byParts, ...byWords])], text);
+    await this.group([...byId, ...newest([...byReference, ...byFields]), ...newest([...byParts, ...byTotal, ...byWords])], text);
     // An account that was named to narrow the search down is no hit of its own.
-    if (prefix === text || byParts.length === 0) this.found.accounts = accounts.map((account) => ({ ledger: this.ledger, account }));
+    const named = prefix === text || byParts.length + byTotal.length === 0 ? accounts : [];
+    this.found.accounts = [...new Map([...named, ...accountsByFields].map((account) => [account.id, { ledger: this.ledger, account }])).values()];
   }
 
   /** Replaces legs, captures and refunds by the order or payment that they belong to, unless the search is for their own id. */
@@ -75,12 +85,12 @@ class Finder {
     }
   }
 
-  /** A transfer counts a pending refund as refunded, and a hold does not show the legs of later sources. Its transaction is then shown instead. */
+  /** A transfer counts a pending refund as refunded, and a hold does not show the legs of later sources or the return of a payout. Its transaction is then shown instead. */
   private async orItsTransaction(row: Schemas["Transaction"] | Transfer): Promise<Schemas["Transaction"] | Transfer> {
     const ledger = ledgerOf(row, this.ledger);
-    if ("transfers" in row || isLeg(row) || !reaches(ledger) || (refundedOf(row) === 0n && row.kind !== "hold")) return row;
+    if ("transfers" in row || isLeg(row) || !reaches(ledger) || (refundedOf(row) === 0n && row.kind !== "hold" && !isPayout(row))) return row;
     const transaction = await get("/v1/ledgers/{ledger}/transactions/{id}", { ledger, id: row.transaction_id }, { signal: this.signal });
-    return (row.kind === "hold" ? transaction.transfers.length > 1 : hasPendingRefund(transaction)) ? { ...transaction, ledger } : row;
+    return isPayout(row) || (row.kind === "hold" ? transaction.transfers.length > 1 : hasPendingRefund(transaction)) ? { ...transaction, ledger } : row;
   }
 
   private noted<Row>(rows: Promise<Row[]>): Promise<Row[]> {
@@ -131,10 +141,60 @@ class Finder {
     return whole?.transfers?.length ? whole.transfers : payment ? [payment] : [];
   }
 
-  private byWords(words: string, filters: Filters): Promise<Transfer[]> {
+  /** `invoice=77` names its field. Any other text may be the value of each field that the ledger indexes. */
+  private fieldsOf(text: string): { name: string; value: string; isIndexed: boolean }[] {
+    const indexed = this.rules.search?.metadata ?? [];
+    const named = fieldOf(text);
+    return [...(named ? [{ ...named, isIndexed: indexed.includes(named.name) }] : []), ...indexed.map((name) => ({ name, value: text, isIndexed: true }))];
+  }
+
+  private async byFields(text: string): Promise<Transfer[]> {
+    // A cluster whose upgrade is unfinished has no annotations, and rejects the filter.
+    const none = (thrown: unknown) => {
+      if (["invalid_field", "unknown_field", "upgrade_unfinished"].includes(asProblem(thrown).code)) return [];
+      throw thrown;
+    };
+    const asked = this.fieldsOf(text).flatMap(({ name, value, isIndexed }) => [
+      this.list({ [`annotations.${name}`]: value }).catch(none),
+      ...(isIndexed ? [this.search({ [`metadata.${name}`]: value })] : []),
+    ]);
+    return (await Promise.all(asked.map((rows) => this.noted(rows)))).flat();
+  }
+
+  private async accountsByFields(text: string): Promise<Schemas["Account"][]> {
+    const { ledger, limit, signal } = this;
+    const read = ({ name, value }: { name: string; value: string }) =>
+      this.rows((cursor) => get("/v1/ledgers/{ledger}/accounts", { ledger, [`metadata.${name}`]: value, limit, cursor }, { signal }));
+    return (await Promise.all(this.fieldsOf(text).filter(({ isIndexed }) => isIndexed).map(read))).flat();
+  }
+
+  /** What a customer paid from several sources, or with a fee on top, is the amount of no leg. */
+  private async byTotal({ amount, day, words }: Question): Promise<Transfer[]> {
+    const { ledger, rules, signal } = this;
+    if (!amount || !rules.search?.amount) return [];
+    const fits = ({ asset, total, held, captured }: Schemas["TransactionTotals"]) =>
+      readingsOf(amount, asset).some((minor) => minor > 0n && [BigInt(total), BigInt(captured), BigInt(held) + BigInt(captured)].includes(minor));
+    const scan = async (filters: Filters) => {
+      const hits: Transfer[] = [];
+      let cursor: string | undefined;
+      for (let legs = 0; legs < this.limit * LEGS_PER_HIT && hits.length < this.limit; legs += 1000) {
+        const page = await get("/v1/ledgers/{ledger}/transactions", { ledger, ...(day ? { on: day.day } : ANY_DAY), ...filters, limit: 1000, cursor }, { signal });
+        const mains = page.data.filter((row) => row.totals?.some(fits)).flatMap((row) => mainLeg(row) ?? []);
+        hits.push(...mains.filter((leg) => movesMoney(leg) || typeOf(leg) === "hold"));
+        cursor = (page.has_more && page.next_cursor) || undefined;
+        if (!cursor) break;
+      }
+      this.found.moreTotals ||= cursor !== undefined;
+      this.found.more ||= hits.length > this.limit;
+      return hits.slice(0, this.limit);
+    };
+    return (await Promise.all(words ? [this.byWords(words, scan), ...(isId(words) ? [scan({ account: words })] : [])] : [scan({})])).flat();
+  }
+
+  private byWords(words: string, read: (filters: Filters) => Promise<Transfer[]>): Promise<Transfer[]> {
     if (!this.rules.search?.reference) return Promise.resolve([]);
     // The server rejects a text with no searchable word, or with too many. No reference begins with such a text.
-    return this.search({ ...filters, reference_prefix: words }).catch((thrown) => {
+    return read({ reference_prefix: words }).catch((thrown) => {
       if (asProblem(thrown).code === "invalid_field") return [];
       throw thrown;
     });
@@ -154,7 +214,7 @@ class Finder {
     const asked = (amount ? await this.minors(amount) : [undefined]).flatMap((minor) => {
       const filters = { amount: minor, on: day?.day };
       if (!words) return [this.search(filters)];
-      return [this.byWords(words, filters), ...(isId(words) ? [this.search({ ...filters, account: words })] : [])];
+      return [this.byWords(words, (prefix) => this.search({ ...filters, ...prefix })), ...(isId(words) ? [this.search({ ...filters, account: words })] : [])];
     });
     const fits = (row: Transfer) => !amount || !row.asset || readingsOf(amount, row.asset).map(String).includes(row.amount ?? "");
     return (await Promise.all(asked)).flat().filter(fits);
@@ -167,7 +227,7 @@ export function timeOf(payment: Transfer): string {
 
 /** `limit`: of the hits of each way of asking. */
 export async function find(ledgers: Schemas["Ledger"][], text: string, question: Question, limit: number, signal: AbortSignal): Promise<Found> {
-  const all: Found = { transactions: [], payments: [], accounts: [], more: false, problems: [] };
+  const all: Found = { transactions: [], payments: [], accounts: [], more: false, moreTotals: false, problems: [] };
   for (const rules of ledgers) {
     const finder = new Finder(rules, limit, signal);
     await finder.find(text, question);
@@ -176,6 +236,7 @@ export async function find(ledgers: Schemas["Ledger"][], text: string, question:
     all.accounts.push(...finder.found.accounts);
     all.problems.push(...finder.found.problems);
     all.more ||= finder.found.more;
+    all.moreTotals ||= finder.found.moreTotals;
   }
   // A payment can be found in several ways, and in both of its ledgers.
   all.payments = [...new Map(all.payments.map((hit) => [`${hit.ledger} ${hit.payment.id}`, hit])).values()];

@@ -9,9 +9,10 @@ import { Amount } from "../parts/amount";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
 import { Shown } from "../parts/shown";
-import { isLeg } from "../transactions/status";
+import { isLeg, originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { problemText } from "../words/problems";
+import { TransactionLink } from "./links";
 import { retireUnapprovedIds } from "./refund-approvals";
 import { Moved } from "./sentences";
 import { openNoun, refundableOf, refundedOf } from "./standing";
@@ -103,7 +104,10 @@ export function RefundForm({ story, asset, mutation, onClose }: Props) {
           <Shown read={trial} doing="Checking the request">
             {(said) =>
               said?.decline ? (
-                <span class="bad">This request would be declined. {refundDeclineText(said.decline, story)}</span>
+                <>
+                  <span class="bad">This request would be declined. {refundDeclineText(said.decline, story)}</span>{" "}
+                  {said.decline.code === "insufficient_funds" && <TransactionLink ledger={ledger} id={originOf(payment)}>View more refund options</TransactionLink>}
+                </>
               ) : (
                 <>{waits && "After a second person approves, "}<RefundPreview story={story} asset={asset} amount={amount} /></>
               )

@@ -6,14 +6,15 @@ import { retireUnusableId } from "../api/request-id";
 import { may, reaches } from "../api/session";
 import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
-import { href } from "../frame/router";
+import { go, href } from "../frame/router";
 import { Copy } from "../parts/buttons";
 import { MutationStatus } from "../parts/mutation-status";
 import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Facts } from "../parts/table";
 import { Text } from "../parts/text";
-import { heldRefundName, returnsMoney } from "../transactions/events";
+import Annotations from "../transactions/annotations";
+import { heldRefundName, isPayout, returnsMoney } from "../transactions/events";
 import { originOf } from "../transactions/status";
 import { amountText } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
@@ -54,10 +55,12 @@ function Data({ story: { ledger, payment, debit, credit } }: { story: Story }) {
         rows={[
           ["ID", <Text>{payment.id}</Text>],
           ["Ledger", ledger],
+          ["Leg name", payment.name && <Text>{payment.name}</Text>],
           ["Debit account", debit.id && <AccountLink {...debit} />],
           ["Credit account", credit.id && <AccountLink {...credit} />],
           ["Time (UTC)", timeOf(payment)],
           ["Effective date", payment.effective_date && dayText(payment.effective_date)],
+          ["Concerns date", payment.concerns && dayText(payment.concerns)],
           ["Effective time (UTC)", payment.effective_at],
           ["Code", payment.code && <Text>{payment.code}</Text>],
           ["API values", <code>{[payment.type ?? payment.kind, payment.status, payment.refusal, payment.amount, payment.asset].filter(Boolean).join(" ")}</code>],
@@ -123,7 +126,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
           {!leg && payment.committed_at && payment.kind !== "plan" && (
             <a href={href(ledger, "transaction", payment.status === "pending" ? payment.transaction_id : originOf(payment))}>
-              {payment.status === "pending" && allowed ? (payment.follows ? "Complete refund" : "Capture or adjust") : "View transaction"}
+              {payment.status === "pending" && allowed ? (payment.follows ? "Complete refund" : "Capture or adjust") : payment.of_settlement && payment.status !== "pending" ? "View payout" : "View transaction"}
             </a>
           )}
           <Copy text={summary}>Copy summary</Copy>
@@ -166,6 +169,7 @@ function Told({ story, zone }: { story: Story; zone: string }) {
       </Shown>
       {later.length >= SEQUELS_MAX && <p class="lesser">Only the latest events are shown. See the account statement for the full history.</p>}
       <Data story={story} />
+      {payment.committed_at && payment.id === payment.transaction_id && <Annotations ledger={ledger} id={payment.id} />}
     </>
   );
 }
@@ -174,6 +178,12 @@ export default function Payment({ ledger, id, zone }: PageProps) {
   const [unsure, setUnsure] = useState(false);
   const read = useRead(async (signal) => (isPaymentId(id) ? readStory(ledger, id, signal) : undefined), [ledger, id], unsure ? 1000 : 15_000);
   useLayoutEffect(() => setUnsure(read.data?.payment.status === "in_doubt"), [read.data]);
+  // Only the page of its transaction has a payout's calculation, lines and actions.
+  const isMoved = read.data !== undefined && isPayout(read.data.payment);
+  useLayoutEffect(() => {
+    if (isMoved) go(href(ledger, "transaction", id), "replace");
+  }, [isMoved]);
+  if (isMoved) return null;
   return (
     <Shown read={read} doing="Loading the payment" whole>
       {(story) =>

@@ -17,6 +17,12 @@ export function isPaymentId(text: string): boolean {
   return isId(text.replace(/~\d{1,7}$/, ""));
 }
 
+/** `invoice=77` asks for an annotation or a metadata field. */
+export function fieldOf(text: string): { name: string; value: string } | undefined {
+  const [, name, value] = /^([^\s=]+)\s*=\s*(\S.*)$/.exec(text) ?? [];
+  return name && value ? { name, value } : undefined;
+}
+
 function dayOf(year: string | undefined, month: number, date: string | undefined, today: string): string | undefined {
   const inYear = (number: number) => `${number}-${String(month).padStart(2, "0")}-${date?.padStart(2, "0")}`;
   const thisYear = Number(today.slice(0, 4));

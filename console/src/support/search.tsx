@@ -43,6 +43,8 @@ function Beginning({ ledger, rules, zone }: PageProps) {
           ["Payment or account", "The ID, or a part of an account name, such as ann for user:ann:cash"],
           ["Reference", rules?.search?.reference ? "The full reference, or the start of its words" : "The full reference"],
           ["Amount and date", rules?.search?.amount && <><code>12.50 yesterday</code> or <code>alice 12,50 3 Dec</code></>],
+          ["Metadata", rules?.search?.metadata?.length ? <>The full value of <Text>{rules.search.metadata.join(", ")}</Text></> : undefined],
+          ["Annotation", <>Its name and value, as in <code>invoice=77</code></>],
         ]}
       />
       <SearchRules rules={rules} />
@@ -79,14 +81,14 @@ function TakenFor({ question: { amount, day, words } }: { question: Question }) 
   );
 }
 
-function titleOf({ transactions, payments, accounts, more }: Found, where: string): string {
+function titleOf({ transactions, payments, accounts, more, moreTotals }: Found, where: string): string {
   const counts = [transactions.length > 0 && counted(transactions.length, "transaction"), payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
-  if (counts.length === 0) return more ? `No results among the latest payments in ${where} for` : `No results in ${where} for`;
+  if (counts.length === 0) return more || moreTotals ? `No results among the latest payments in ${where} for` : `No results in ${where} for`;
   return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${transactions.length + payments.length + accounts.length === 1 ? "matches" : "match"}`;
 }
 
-function onlyHit({ transactions, payments, accounts, more, problems }: Found, question: Question): string | undefined {
-  if (more || problems.length > 0 || transactions.length + payments.length + accounts.length !== 1) return undefined;
+function onlyHit({ transactions, payments, accounts, more, moreTotals, problems }: Found, question: Question): string | undefined {
+  if (more || moreTotals || problems.length > 0 || transactions.length + payments.length + accounts.length !== 1) return undefined;
   const [[transaction], [payment], [account]] = [transactions, payments, accounts];
   if (transaction) return href(ledgerOf(transaction, ""), "transaction", transaction.id);
   if (payment) return reaches(payment.ledger) ? href(payment.ledger, "payment", payment.payment.id) : undefined;
@@ -132,12 +134,13 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
               <button type="button" class="link" onClick={read.again}>Search again</button>
             </Notice>
           )}
+          {found.moreTotals && <Notice>Only the latest orders were searched by their total. To find an older one, add its date or an account.</Notice>}
           {found.payments.length + found.transactions.length === 0 && <SearchRules rules={rules} />}
           <TransactionTable caption="Transactions" rows={found.transactions} rules={rules} zone={zone} />
           <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
           <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
           <div class="actions">
-            {found.more && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
+            {(found.more || found.moreTotals) && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
             {found.payments.length + found.transactions.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Search all ledgers</a>}
           </div>
         </>

@@ -1,6 +1,6 @@
 import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
-import { changesHeldRefund, eventName, heldRefundName, isHeldRefund, returnsMoney, typeOf } from "../transactions/events";
+import { belongsToPayout, changesHeldRefund, eventName, heldRefundName, isHeldRefund, returnsMoney, typeOf } from "../transactions/events";
 
 type Transfer = Schemas["Transfer"];
 
@@ -17,9 +17,9 @@ export function refundedOf(payment: Transfer): bigint {
   return BigInt(payment.refunded_amount ?? (payment.reversed_by ? payment.amount : undefined) ?? 0);
 }
 
-/** A hold is refunded through its captures. A refund cannot be refunded: that needs a new payment. */
+/** A hold is refunded through its captures. A refund cannot be refunded: that needs a new payment. A payout is marked as returned instead. */
 export function refundableOf(payment: Transfer): bigint {
-  const pays = payment.status === "posted" && ["payment", "capture"].includes(typeOf(payment)) && !returnsMoney(payment);
+  const pays = payment.status === "posted" && ["payment", "capture"].includes(typeOf(payment)) && !returnsMoney(payment) && !belongsToPayout(payment);
   return pays ? BigInt(payment.amount ?? 0) - refundedOf(payment) : 0n;
 }
 
@@ -35,6 +35,7 @@ export function undoneRefundWords(undone: "all" | "part"): string {
 
 function postedWords(payment: Transfer): string {
   const type = typeOf(payment);
+  if (belongsToPayout(payment)) return eventName(payment) + (refundedOf(payment) === 0n ? "" : returnsMoney(payment) ? ", later reversed" : ", later returned");
   if (returnsMoney(payment) && refundedOf(payment) > 0n) return undoneRefundWords(String(refundedOf(payment)) === payment.amount ? "all" : "part");
   if (changesHeldRefund(payment) || type === "refund_reversal" || type === "adjustment" || type === "expiry") return eventName(payment);
   if (type === "refund") return "Refund succeeded";

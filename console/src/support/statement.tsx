@@ -1,6 +1,6 @@
-import { allRows, get } from "../api/calls";
+import { CodeTotals } from "../accounts/code-totals";
+import { get } from "../api/calls";
 import { ledgerOf } from "../api/lists";
-import { asProblem } from "../api/problem";
 import { useRead } from "../api/read";
 import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
@@ -11,17 +11,14 @@ import { Choice, DayField } from "../parts/fields";
 import { Shown } from "../parts/shown";
 import { type Column, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { noteOf } from "../transactions/events";
-import { codeOf, plainAmount } from "../words/amounts";
-import { csvFile } from "../words/csv";
+import { lineMark, noteOf } from "../transactions/events";
+import { codeOf } from "../words/amounts";
 import { addDays, businessDay, dayText, isDay, timeText, zoneText } from "../words/days";
-import { AccountLink, PaymentLink } from "./links";
+import { AccountLink, PaymentLink, TransactionLink } from "./links";
+import { statementFile } from "./statement-file";
 
 type Account = Schemas["Account"];
 type Line = Schemas["StatementLine"];
-
-/** These lines show the code and reference of the payment, and would look like another one. */
-const MARKS: Partial<Record<Schemas["TransferType"], string>> = { refund: "Refund", refund_reversal: "Refund reversed" };
 
 /** Business days, both included. */
 export interface Days {
@@ -39,28 +36,12 @@ function daysText({ from, until }: Days): string {
   return from === until ? dayText(from) : `${dayText(from)} to ${dayText(until)}`;
 }
 
-async function statementFile(ledger: string, account: Account, days: Days | undefined): Promise<Blob> {
-  const { id, asset } = account;
-  const readAll = () => allRows((cursor) => get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, from_date: days?.from, until_date: days?.until, limit: 1000, cursor }));
-  // A change of the ledger's calendar ends the cursor, because the pages so far have the old days.
-  const lines = await readAll().catch((thrown) => {
-    if (asProblem(thrown).status !== 410) throw thrown;
-    return readAll();
-  });
-  const amountCell = (minor: string) => ({ numeric: plainAmount(minor, asset) });
-  return csvFile([
-    ["ledger", "account", "day", "booked (UTC)", "payment", "other account", "code", "reference", "currency", "debit", "credit", "balance", "type"],
-    ...lines.map((line) => [
-      ledger, id, line.date ?? line.effective_date, line.committed_at, line.transfer_id, line.counterpart, noteOf(line, "code"), noteOf(line, "reference"), codeOf(asset),
-      line.side === "debit" ? amountCell(line.amount) : null, line.side === "credit" ? amountCell(line.amount) : null, amountCell(line.balance), line.type,
-    ]),
-  ]);
-}
-
-function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, hasDates: boolean): (Column<Line> | false)[] {
+function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolean, zone: string, hasDates: boolean, hasPayouts: boolean): (Column<Line> | false)[] {
   const other = normal_side === "debit" ? "credit" : "debit";
   const side = (head: string, wanted: string): Column<Line> => ({ head, numeric: true, cell: (line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });
   const note = (line: Line, name: "code" | "reference") => noteOf(line, name) && <Text>{noteOf(line, name)}</Text>;
+  const detail = (line: Line) => [lineMark(line), line.name].filter(Boolean).join(", ");
+  const payout = ({ settlement, of_settlement }: Line) => settlement ?? of_settlement;
   const bookBalance = ({ debits_posted, credits_posted }: Line) => {
     const debit = BigInt(debits_posted) - BigInt(credits_posted);
     return <><Amount of={debit < 0n ? -debit : debit} asset={asset} bare />{debit !== 0n && (debit > 0n ? "\u00a0Dr" : "\u00a0Cr")}</>;
@@ -68,10 +49,11 @@ function columnsOf(ledger: string, { asset, normal_side }: Account, book: boolea
   return [
     hasDates && { head: "Effective date", cell: ({ date, effective_date }) => (date ?? effective_date) && dayText(date ?? effective_date ?? "") },
     { head: "Booked", cell: (line) => <span class="nowrap">{timeText(line.committed_at, zone)}</span> },
-    { head: "Payment", cell: (line) => <><PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} />{line.type && MARKS[line.type] && <div class="lesser">{MARKS[line.type]}</div>}</> },
+    { head: "Payment", cell: (line) => <><PaymentLink ledger={ledgerOf(line, ledger)} id={line.transfer_id} />{detail(line) && <div class="lesser"><Text>{detail(line)}</Text></div>}</> },
     { head: "Counterparty", cell: (line) => <AccountLink ledger={line.counterpart_ledger ?? ledger} id={line.counterpart} /> },
     book && { head: "Code", cell: (line) => note(line, "code") },
     { head: "Reference", cell: (line) => note(line, "reference") },
+    hasPayouts && { head: "Payout", cell: (line) => payout(line) && <TransactionLink ledger={ledger} id={payout(line) ?? ""} /> },
     book ? side("Debit", "debit") : side("In", normal_side),
     book ? side("Credit", "credit") : side("Out", other),
     { head: "Balance", numeric: true, cell: book ? bookBalance : (line) => <Amount of={line.balance} asset={asset} bare /> },
@@ -129,6 +111,8 @@ export function Statement({ ledger, query, zone, rules, account, ends }: PagePro
     return get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, ...which, cursor }, { signal });
   }, [ledger, id, days, cursor, version]);
   const today = businessDay(rules);
+  const dates = { from_date: days?.from, until_date: days?.until };
+  const totals = query.totals === "code" || query.totals === "original_code" ? query.totals : "";
   return (
     <>
       <h2>Statement</h2>
@@ -136,19 +120,21 @@ export function Statement({ ledger, query, zone, rules, account, ends }: PagePro
         <DayField label="Start date" value={query.from ?? ""} onChange={(from) => setQuery({ from, until: query.until ?? (from < today ? today : from) })} />
         <DayField label="End date" value={query.until ?? ""} onChange={(until) => setQuery({ until })} />
         <Choice label="Columns" value={book ? "book" : "plain"} options={{ plain: "In and out", book: "Debit and credit" }} onChange={(view) => setQuery({ view, cursor })} />
+        <Choice label="Totals" value={totals} options={{ "": "None", code: "By code", original_code: "By the original payment's code" }} onChange={(next) => setQuery({ totals: next, cursor })} />
         {days && <button type="button" onClick={() => setQuery({ from: undefined, until: undefined })}>Clear dates</button>}
-        <Download name={[ledger, id, days?.from, days?.until].filter(Boolean).join("-") + ".csv"} file={() => statementFile(ledger, account, days)}>
+        <Download name={[ledger, id, days?.from, days?.until].filter(Boolean).join("-") + ".csv"} file={() => statementFile(ledger, id, asset, dates)}>
           {days ? "Download statement" : "Download full statement"}
         </Download>
       </div>
       {days && <Ends read={ends} asset={asset} days={days} />}
+      {totals && <CodeTotals question={{ ledger, id, ...dates, group_by: totals }} version={version} />}
       <Shown read={read} doing="Loading the statement">
         {(page) => (
           <>
             <Table
               caption={<>{days ? daysText(days) : "Newest first"} <span class="lesser">(in {codeOf(asset)}, times in {zoneText(zone)})</span></>}
               rows={page.data}
-              columns={columnsOf(ledger, account, book, zone, Boolean(days) || page.data.some(({ effective_date }) => effective_date))}
+              columns={columnsOf(ledger, account, book, zone, Boolean(days) || page.data.some(({ effective_date }) => effective_date), page.data.some((line) => line.settlement ?? line.of_settlement))}
               empty={page.has_more ? undefined : days ? `No activity ${days.from === days.until ? "on this day" : "in this period"}. The balance did not change.` : "This account has no payments yet."}
             />
             <Pager page={page} />

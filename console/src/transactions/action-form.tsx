@@ -5,7 +5,7 @@ import type { Mutation } from "../api/mutations";
 import { Problem } from "../api/problem";
 import { useRead } from "../api/read";
 import { requestId } from "../api/request-id";
-import { userName } from "../api/session";
+import { may, userName } from "../api/session";
 import type { Schemas } from "../api/types";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
@@ -15,6 +15,10 @@ import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { declineText } from "./decline";
+import { isPayout } from "./events";
+import { netTotals } from "./movements";
+import { type RefundChoices, refundFieldsOf } from "./refund-legs";
+import { RefundOptions } from "./refund-options";
 import { hasExpiredLeg, actsOnOriginal } from "./status";
 
 type Transaction = Schemas["Transaction"];
@@ -28,8 +32,8 @@ interface Labels {
 }
 
 const ACTIONS: Record<Action, Labels> = {
-  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg on hold keeps its share, and any sources pay in their order." },
-  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg keeps its share, and any sources pay in their order." },
+  capture: { title: "Capture", whether: "money moved", done: "The capture succeeded.", note: "Every leg on hold follows the order's rules or keeps its share, and any sources pay in their order." },
+  adjust: { title: "Adjust hold", whether: "the hold was changed", done: "The hold was adjusted. No money moved.", note: "No money moves. Every leg follows the order's rules or keeps its share, and any sources pay in their order." },
   void: { title: "Void hold", whether: "it was voided", done: "The hold was voided. No money moved.", note: "No money moves. Everything that is still on hold is released." },
   refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. You cannot undo a refund in the console." },
 };
@@ -39,8 +43,27 @@ const OF_PENDING_REFUND: Partial<Record<Action, Partial<Labels>>> = {
   void: { title: "Cancel refund", done: "The pending refund was cancelled. No money moved.", note: "No money moves. The pending amount will not be paid back." },
 };
 
+const OF_PAYOUT: Partial<Record<Action, Partial<Labels>>> = {
+  capture: { title: "Mark as paid", done: "The payout was marked as paid.", note: "Do this only after the bank has confirmed the payout." },
+  void: { title: "Mark as rejected", whether: "it was marked as rejected", done: "The payout was marked as rejected. No money moved.", note: "No money moves. The next payout brings this amount forward." },
+  refund: { title: "Mark as returned", done: "The payout was marked as returned.", note: "Do this only after the bank has sent the money back. The next payout brings this amount forward." },
+};
+
 export function labelsOf(action: Action, transaction: Transaction): Labels {
-  return { ...ACTIONS[action], ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]) };
+  return { ...ACTIONS[action], ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]), ...(transaction.transfers.some(isPayout) && OF_PAYOUT[action]) };
+}
+
+/** What the form's button says. `money` is empty while the amount is not known. */
+function buttonText(action: Action, transaction: Transaction, money: string): string {
+  const { title } = labelsOf(action, transaction);
+  if (!money) return title;
+  if (transaction.transfers.some(isPayout)) return title.replace("Mark", `Mark ${money}`);
+  return actsOnOriginal(transaction) ? `${title} of ${money}` : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
+}
+
+function shortOfFundsText(): string {
+  const force = may("transfers:force") ? ", or skip the limits and let the account go into debt" : "";
+  return ` If that money was already paid out, let another account pay its leg${force}. The chart of accounts says which accounts can pay refunds.`;
 }
 
 interface Props {
@@ -83,14 +106,22 @@ export function ActionForm(props: Props) {
   const totals = transaction.totals?.find((one) => one.asset === legs[0]?.asset) ?? transaction.totals?.[0];
   const asset = totals?.asset ?? "";
   const most = BigInt((action === "refund" ? totals?.refundable : totals?.held) ?? 0);
-  const [text, setText] = useState(amountText(most, asset, { bare: true }));
+  const [edited, setText] = useState<string>();
+  const [choices, setChoices] = useState<RefundChoices>(new Map());
+  const [force, setForce] = useState(false);
+  const isOfPayout = legs.some(isPayout);
+  const options = refundFieldsOf(choices, force);
+  // Only the server knows how much is left without the kept legs, so the field is then empty until the user enters a part.
+  const text = edited ?? (options.keep ? "" : amountText(most, asset, { bare: true }));
+  const isAllButKept = options.keep !== undefined && text.trim() === "";
   const [reason, setReason] = useState("");
   const [keepsRest, setKeepsRest] = useState(false);
   const typed = typedAmount(text, asset);
   const isTooMuch = action !== "adjust" && typed !== undefined && typed > most;
   const wrong = typed === 0n && most > 0n ? "Enter an amount greater than zero." : isTooMuch && `You can ${action} at most ${amountText(most, asset)}.`;
   const amount = wrong || (action === "adjust" && typed === most) ? undefined : typed;
-  const fields = amount === undefined ? undefined : fieldsOf(action, amount, most, keepsRest, legs);
+  const amountFields = isAllButKept ? { rest: true } : amount === undefined ? undefined : options.keep ? { amount: String(amount) } : fieldsOf(action, amount, most, keepsRest, legs);
+  const fields = amountFields && { ...amountFields, ...options };
   const endsHolds = action === "void" || (action === "capture" && (amount === most || !keepsRest));
   const route = `/v1/ledgers/{ledger}/transactions/{id}/${action}` as const;
 
@@ -100,26 +131,31 @@ export function ActionForm(props: Props) {
     if (!isSettled) return undefined;
     const run = await dryRun(call("post", route, { ledger, id, dry_run: true }, { id: `trial-${crypto.randomUUID()}`, ...fields }, { signal }));
     if (run.declined) return { declined: run.declined };
-    return { waits: run.result.approval_needed, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
+    const total = netTotals(ledger, run.result.transfers).find((one) => one.asset === asset)?.total;
+    return { total, waits: run.result.approval_needed, preview: await readPreview(signal, ledger, run.result.transfers, action === "refund" ? [] : legs, endsHolds) };
   }, [asked, isSettled]);
 
   const { title, whether, note } = labelsOf(action, transaction);
-  const money = amount === undefined ? "" : amountText(amount, asset);
-  const what = !money ? title : actsOnOriginal(transaction) ? `${title} of ${money}` : { capture: `Capture ${money}`, adjust: `Hold ${money}`, void: `Void hold of ${money}`, refund: `Refund ${money}` }[action];
+  const moved = isAllButKept ? trial.data?.total : amount;
+  const what = buttonText(action, transaction, moved === undefined ? "" : amountText(moved, asset));
   const send = () =>
     mutation.run(async () => {
       const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
       return { what, whether, request: request("post", route, { ledger, id }, body) };
     });
   const isFixed = action === "capture" && hasExpiredLeg(transaction);
-  const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const range = options.keep ? "Leave this empty to refund everything but the kept legs." : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : range;
+  const hasOptions = action === "refund" && !isOfPayout;
   return (
     <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={trial.data?.preview && send}>
-      {action !== "void" && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={mutation.busy || isFixed} focused />}
+      {action !== "void" && !(isOfPayout && action === "capture") && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={mutation.busy || isFixed} focused />}
       {action === "capture" && amount !== undefined && amount < most && (
         <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
       )}
       <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} />
+      {hasOptions && <RefundOptions ledger={ledger} transaction={transaction} choices={choices} onChange={setChoices} />}
+      {hasOptions && may("transfers:force") && <Checkbox checked={force} onChange={setForce}>Skip balance and spending limits</Checkbox>}
       <div class="preview" aria-live="polite">
         {isSettled && (
           <Shown read={trial} doing="Checking the request">
@@ -129,11 +165,11 @@ export function ActionForm(props: Props) {
                   <BalancePreview preview={said.preview} />
                   <p>
                     {said.waits && `${approvalNeededText(said.waits, ledger)} `}
-                    {legs.length > 1 && !isFixed ? note : note.replace(/Every leg[^.]*\. ?/, "")}
+                    {legs.length > 1 && !isFixed && !options.keep ? note : note.replace(/Every leg[^.]*\. ?/, "")}
                   </p>
                 </>
               ) : (
-                said && <span class="bad">This request would be declined. {declineText(said.declined)}</span>
+                said && <span class="bad">This request would be declined. {declineText(said.declined)}{hasOptions && said.declined.code === "insufficient_funds" && shortOfFundsText()}</span>
               )
             }
           </Shown>

@@ -26,6 +26,16 @@ export function mainLeg({ type, transfers }: Transaction): Transfer | undefined 
   return transfers.find((leg) => leg.type === type) ?? transfers[0];
 }
 
+/** Whether it is a settlement that was booked. */
+export function isPayout(leg: Transfer): boolean {
+  return leg.amount_mode === "settle" && Boolean(leg.committed_at) && leg.status !== "refused";
+}
+
+/** Whether it is a payout, or pays, rejects or returns one. */
+export function belongsToPayout(leg: Transfer): boolean {
+  return isPayout(leg) || leg.of_settlement !== undefined;
+}
+
 /** Whether it is a refund that was made as a hold, whatever its status is now. */
 export function isHeldRefund(item: Typed): boolean {
   return typeOf(item) === "hold" && Boolean(item.follows);
@@ -61,18 +71,27 @@ const NAMES: Record<Type, string> = {
 };
 const OF_HELD_REFUND: Partial<Record<Type, string>> = { adjustment: "Refund adjusted", void: "Refund cancelled", expiry: "Refund expired" };
 
-function nameOf(item: Typed, isOfHeldRefund: boolean): string {
-  if (isHeldRefund(item)) return "Refund requested";
-  return isOfHeldRefund ? (OF_HELD_REFUND[typeOf(item)] ?? "Refund completed") : NAMES[typeOf(item)];
+const OF_PAYOUT: Partial<Record<Type, string>> = { hold: "Payout requested", payment: "Payout paid", capture: "Payout paid", void: "Payout rejected", refund: "Payout returned" };
+
+function nameOf(item: Typed, isOfHeldRefund: boolean, isOfPayout: boolean): string {
+  const type = typeOf(item);
+  const refundName = isHeldRefund(item) ? "Refund requested" : isOfHeldRefund && (OF_HELD_REFUND[type] ?? "Refund completed");
+  return isOfPayout ? (refundName || (OF_PAYOUT[type] ?? NAMES[type])).replace("Refund", "Return") : refundName || NAMES[type];
 }
 
 export function eventName(leg: Transfer): string {
-  return nameOf(leg, changesHeldRefund(leg));
+  return isPayout(leg) && leg.amount === "0" ? "Nothing to pay out" : nameOf(leg, changesHeldRefund(leg), belongsToPayout(leg));
+}
+
+/** For a statement line that shows the code and reference of its payment, and would look like another one. */
+export function lineMark({ type, of_settlement }: Schemas["StatementLine"]): string | undefined {
+  if (of_settlement) return type === "refund" ? "Payout returned" : type === "refund_reversal" ? "Return reversed" : "Payout";
+  return type === "refund" ? "Refund" : type === "refund_reversal" ? "Refund reversed" : undefined;
 }
 
 /** By id, the names of the transaction's `related`. */
 export function eventNames({ id, transfers, related = [] }: Transaction): Map<string, string> {
   const heldRefunds = new Set<string | undefined>(related.filter(isHeldRefund).map((one) => one.id));
   if (transfers.some(isHeldRefund)) heldRefunds.add(id);
-  return new Map(related.map((one) => [one.id, nameOf(one, one.kind !== "reverse" && heldRefunds.has(one.follows)) + (one.status === "expired" ? ", and expired" : "")]));
+  return new Map(related.map((one) => [one.id, nameOf(one, one.kind !== "reverse" && heldRefunds.has(one.follows), transfers.some(belongsToPayout)) + (one.status === "expired" ? ", and expired" : "")]));
 }

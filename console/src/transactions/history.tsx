@@ -5,11 +5,11 @@ import type { Schemas } from "../api/types";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { Money, TransactionLink } from "../support/links";
+import { AccountLink, Money, TransactionLink } from "../support/links";
 import { counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
 import { authorOf, readAuthors } from "./authors";
-import { eventName, eventNames, mainLeg, releases, typeOf, uncapturedOf } from "./events";
+import { eventName, eventNames, isPayout, mainLeg, movesMoney, releases, typeOf, uncapturedOf } from "./events";
 import { has, timeOfTransaction } from "./status";
 import { Total } from "./table";
 
@@ -37,7 +37,7 @@ function firstSteps({ ledger, transaction }: Props): Step[] {
   const main = mainLeg(transaction);
   const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: main?.effective_date, what, amount: <Total ledger={ledger} transaction={part} />, by: authorOf(transaction) });
   if (transaction.status === "refused") return [step("Declined", transaction)];
-  if (main?.follows) return [step(eventName(main), transaction)];
+  if (main && (main.follows || isPayout(main))) return [step(eventName(main), transaction)];
   return ([["payment", "Paid"], ["hold", "Placed on hold"], ["scheduled", "Scheduled"]] as const).flatMap(([wanted, what]) => {
     const transfers = transaction.transfers.filter((leg) => typeOf(leg) === wanted);
     return transfers.length === 0 ? [] : [step(what, transfers.length === transaction.transfers.length ? transaction : { ...transaction, transfers, totals: undefined })];
@@ -55,6 +55,19 @@ function releaseSteps(transaction: Transaction): Step[] {
   return rest > 0n ? [{ at: last.committed_at, what: "Remainder released" }] : [];
 }
 
+/** The order's legs count such a refund as their own, although their accounts kept the money. */
+function PaidFor({ ledger, refund }: { ledger: string; refund: Transaction }) {
+  return (
+    <>
+      {refund.transfers.filter((leg) => leg.paid_for && movesMoney(leg) && typeOf(leg) !== "refund_reversal").map((leg) => (
+        <div key={leg.id} class="lesser">
+          <AccountLink ledger={ledger} id={leg.debit_account ?? ""} /> paid <Money of={leg.amount} asset={leg.asset} /> for <Text>{leg.paid_for}</Text>
+        </div>
+      ))}
+    </>
+  );
+}
+
 export function History(props: Props) {
   const { ledger, transaction, zone } = props;
   const related = transaction.related ?? [];
@@ -70,11 +83,11 @@ export function History(props: Props) {
   const later = related.map((one): Step => {
     const whole = details.data?.wholes.get(one.id);
     const leg = whole?.transfers.length === 1 && /~(\d+)$/.exec(whole.transfers[0]?.original?.id ?? "")?.[1];
-    const event = `${names.get(one.id)}${leg ? `, only leg ${Number(leg) + 1}` : ""}`;
+    const event = `${names.get(one.id)}${leg ? `, only leg ${whole.transfers[0]?.name ?? Number(leg) + 1}` : ""}`;
     return {
       at: one.committed_at,
       day: whole && mainLeg(whole)?.effective_date,
-      what: <><TransactionLink ledger={ledger} id={one.id}>{event}</TransactionLink>{whole?.reference && <>: <Text>{whole.reference}</Text></>}</>,
+      what: <><TransactionLink ledger={ledger} id={one.id}>{event}</TransactionLink>{whole?.reference && <>: <Text>{whole.reference}</Text></>}{whole && <PaidFor ledger={ledger} refund={whole} />}</>,
       amount: !releases(one) && one.amount && (whole && hasSeveralAssets ? <Total ledger={ledger} transaction={whole} /> : <Money of={one.amount} asset={one.asset} />),
       by: details.data?.authors.get(one.id),
     };

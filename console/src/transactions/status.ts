@@ -1,7 +1,7 @@
 import type { Schemas } from "../api/types";
 import type { Tone } from "../parts/notice";
 import { refundedOf, standingOf } from "../support/standing";
-import { mainLeg, releases, returnsMoney, typeOf } from "./events";
+import { eventName, isPayout, mainLeg, releases, returnsMoney, typeOf } from "./events";
 
 type Transaction = Schemas["Transaction"];
 type Transfer = Schemas["Transfer"];
@@ -64,10 +64,19 @@ export function statusOfTransfer(transfer: Transfer): Status {
   return { kind: refundedOf(transfer) > 0n || returnsMoney(transfer) ? "refunded" : "paid", words };
 }
 
+function statusOfPayout(transaction: Transaction, payout: Transfer): Status {
+  if (payout.amount === "0") return { kind: "released", words: eventName(payout) };
+  if (payout.status === "pending") return { kind: "uncaptured", words: "Payout pending" };
+  if (hasPendingRefund(transaction)) return { kind: "refunded", words: "Return pending" };
+  if (has(transaction, "refunded")) return { kind: "refunded", words: has(transaction, "refundable") ? "Payout partly returned" : "Payout returned" };
+  return payout.status === "posted" ? { kind: "paid", words: "Payout paid" } : { kind: "released", words: "Payout rejected" };
+}
+
 export function statusOf(transaction: Transaction): Status {
   const { status } = transaction;
   const main = mainLeg(transaction);
   if (status === "refused") return { kind: "declined", words: "Declined" };
+  if (main && isPayout(main)) return statusOfPayout(transaction, main);
   if (!main || !transaction.totals || actsOnOriginal(transaction) || typeOf(main) === "scheduled") return statusOfTransfer({ ...(main ?? transaction), status });
   if (has(transaction, "held")) {
     const paid = transaction.transfers.every(({ kind }) => kind === "hold") ? "Partially captured" : "Partially paid";

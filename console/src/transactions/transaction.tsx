@@ -16,6 +16,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { type Column, Facts, Table } from "../parts/table";
 import { Text } from "../parts/text";
+import { PayoutDetails, PayoutSummary } from "../payouts/payout";
 import { AccountLink, Money, PaymentLink, TransactionLink } from "../support/links";
 import Payment from "../support/payment";
 import { isPaymentId } from "../support/question";
@@ -26,12 +27,14 @@ import { WaitingRefunds } from "../support/waiting-refunds";
 import type { Minor } from "../words/amounts";
 import { timeText } from "../words/days";
 import { type Action, ActionForm, labelsOf } from "./action-form";
+import Annotations from "./annotations";
 import { declineText } from "./decline";
-import { eventName, heldRefundName, isHeldRefund, mainLeg, noteOf, releases, returnsMoney, typeOf } from "./events";
+import { eventName, heldRefundName, isHeldRefund, isPayout, mainLeg, noteOf, releases, returnsMoney, typeOf } from "./events";
 import { Flow } from "./flow";
 import { History } from "./history";
 import { currentLegs, heldBy } from "./movements";
 import { Proof } from "./proof";
+import { legNumber } from "./refund-legs";
 import { has, hasExpiredLeg, hasPendingRefund, actsOnOriginal, originOf, type Status, statusOf, statusOfTransfer } from "./status";
 import { CurrentTotal, StatusBadge } from "./table";
 
@@ -47,8 +50,9 @@ interface Props {
 
 function Summary({ ledger, zone, transaction, story }: Props) {
   const [first] = transaction.transfers;
+  if (first && isPayout(first)) return <PayoutSummary ledger={ledger} zone={zone} payout={first} transaction={transaction} />;
   if (first && actsOnOriginal(transaction) && transaction.status !== "refused") {
-    const takesBack = transaction.type === "refund_reversal";
+    const takesBack = transaction.type === "refund_reversal" && !first.of_settlement;
     return <>This is part of <TransactionLink ledger={ledger} id={originOf(first)} />.{takesBack && " It takes a refund back from the payer."}</>;
   }
   if (first?.plan && !story) return <>This is the payment of the scheduled transfer <TransactionLink ledger={ledger} id={first.plan} />.</>;
@@ -62,7 +66,7 @@ function Summary({ ledger, zone, transaction, story }: Props) {
 function headlineStatus({ transaction }: Props): Status {
   const main = mainLeg(transaction);
   if (!main?.follows || transaction.status === "refused") return statusOf(transaction);
-  if (returnsMoney(main) && has(transaction, "refunded") && !has(transaction, "held")) return { kind: "refunded", words: undoneRefundWords(has(transaction, "refundable") ? "part" : "all") };
+  if (returnsMoney(main) && !main.of_settlement && has(transaction, "refunded") && !has(transaction, "held")) return { kind: "refunded", words: undoneRefundWords(has(transaction, "refundable") ? "part" : "all") };
   return { kind: statusOf(transaction).kind, words: isHeldRefund(main) ? heldRefundName(transaction.status) : eventName(main) };
 }
 
@@ -90,7 +94,7 @@ function Totals({ transaction }: Props) {
 function Actions({ ledger, transaction }: Props) {
   const mutation = useMutation<Transaction>("transaction", ledger, transaction.id);
   const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(mutation);
-  const holds: Action[] = !has(transaction, "held") ? [] : actsOnOriginal(transaction) || hasExpiredLeg(transaction) ? ["capture", "void"] : ["capture", "adjust", "void"];
+  const holds: Action[] = !has(transaction, "held") ? [] : actsOnOriginal(transaction) || hasExpiredLeg(transaction) || transaction.transfers.some(isPayout) ? ["capture", "void"] : ["capture", "adjust", "void"];
   const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !actsOnOriginal(transaction) ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
   const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
@@ -100,7 +104,7 @@ function Actions({ ledger, transaction }: Props) {
       {possible.includes("refund") && mutation.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
       <div class="actions no-print">
         {allowed.map((action, index) => (
-          <button key={action} type="button" class={index === 0 && !form ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={mutation.busy} onClick={() => show({ action, transaction })}>
+          <button key={action} type="button" class={index === 0 && !form && !(action === "refund" && transaction.transfers.some(isPayout)) ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={mutation.busy} onClick={() => show({ action, transaction })}>
             {labelsOf(action, transaction).title} …
           </button>
         ))}
@@ -119,6 +123,7 @@ function Actions({ ledger, transaction }: Props) {
 function Legs({ ledger, transaction }: Props) {
   const { transfers, refused_transfer } = transaction;
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
+  const paidFor = ({ paid_for }: Schemas["Transfer"]) => paid_for && <div class="lesser">for <Text>{paid_for}</Text></div>;
   const hasHolds = transfers.some((leg) => typeOf(leg) === "hold" && leg.committed_at);
   const amountColumn = (head: string, of: (leg: Schemas["Transfer"]) => Minor | undefined): Column<Schemas["Transfer"]> => ({
     head,
@@ -131,9 +136,9 @@ function Legs({ ledger, transaction }: Props) {
       rows={transfers}
       rowKey={({ id }) => id}
       columns={[
-        { head: "Leg", cell: ({ id }) => <><PaymentLink ledger={ledger} id={id}>{`Leg ${Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
-        { head: "Debit account", cell: (leg) => account(leg.debit_account, leg.debit_ledger) },
-        { head: "Credit account", cell: (leg) => account(leg.credit_account, leg.credit_ledger) },
+        { head: "Leg", cell: ({ id, name }) => <><PaymentLink ledger={ledger} id={id}>{name ? <Text>{name}</Text> : `Leg ${legNumber(id)}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
+        { head: "Debit account", cell: (leg) => <>{account(leg.debit_account, leg.debit_ledger)}{typeOf(leg) !== "refund_reversal" && paidFor(leg)}</> },
+        { head: "Credit account", cell: (leg) => <>{account(leg.credit_account, leg.credit_ledger)}{typeOf(leg) === "refund_reversal" && paidFor(leg)}</> },
         new Set(transfers.map((leg) => `${typeOf(leg)} ${leg.status}`)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
         transfers.some((leg) => noteOf(leg, "code")) && { head: "Code", cell: (leg) => <Text>{noteOf(leg, "code")}</Text> },
         amountColumn(hasHolds ? "Original amount" : "Amount", ({ amount }) => amount),
@@ -158,24 +163,26 @@ function FlowOfFunds({ ledger, transaction }: Props) {
   );
 }
 
-function Details(props: Props) {
-  const { ledger, transaction } = props;
+function Details({ cursor, ...props }: Props & { cursor?: string }) {
+  const { ledger, zone, transaction } = props;
   const { id, reference, transfers } = transaction;
   const metadata = Object.entries(transaction.metadata ?? {});
+  const payout = transfers.find(isPayout);
   const hasAmounts = transfers.some(({ amount, debit_account }) => debit_account && amount !== "0");
   return (
     <>
       <Headline
-        about={<>Transaction <Text>{id}</Text>{reference && <> · reference <Text>{reference}</Text></>}</>}
+        about={<>{payout ? "Payout" : "Transaction"} <Text>{id}</Text>{reference && <> · reference <Text>{reference}</Text></>}</>}
         title={<>{hasAmounts && <><CurrentTotal ledger={ledger} transaction={transaction} /> </>}<StatusBadge status={headlineStatus(props)} /></>}
       >
         <Summary {...props} />
       </Headline>
-      <Totals {...props} />
+      {!payout && <Totals {...props} />}
       <Actions {...props} />
-      {hasAmounts && <FlowOfFunds {...props} />}
+      {payout ? <PayoutDetails ledger={ledger} zone={zone} payout={payout} cursor={cursor} /> : hasAmounts && <FlowOfFunds {...props} />}
       {transaction.status !== "cancelled" && transfers.length > 0 && <History {...props} />}
-      {hasAmounts && <Legs {...props} />}
+      {hasAmounts && !payout && <Legs {...props} />}
+      {transaction.committed_at && <Annotations ledger={ledger} id={id} />}
       {metadata.length > 0 && (
         <details>
           <summary>Metadata</summary>
@@ -192,7 +199,7 @@ async function readTransaction(ledger: string, id: string, signal: AbortSignal):
   if (!read) return undefined;
   // A cancelled id, or one whose outcome is unknown, has no legs.
   const transaction = { ...read, transfers: read.transfers ?? [] };
-  const isOrdinary = transaction.totals && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
+  const isOrdinary = (transaction.totals ?? transaction.transfers.some(isPayout)) && transaction.status !== "refused" && transaction.transfers[0]?.kind !== "plan";
   return { transaction, story: isOrdinary ? undefined : await readStory(ledger, transaction.refused_transfer ?? transaction.transfers[0]?.id ?? id, signal) };
 }
 
@@ -207,7 +214,7 @@ export default function TransactionPage(props: PageProps) {
     <Shown read={read} doing="Loading the transaction" whole>
       {(found) =>
         found ? (
-          <Details ledger={ledger} zone={zone} {...found} />
+          <Details ledger={ledger} zone={zone} cursor={props.query.cursor} {...found} />
         ) : (
           <Headline title={<>Transaction “<Text>{id}</Text>” was not found in {ledger}.</>}>
             A transaction that was sent and got no response can still appear here later. <a href={href(ledger, "search", "", { q: id })}>Search for it</a>

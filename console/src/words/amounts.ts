@@ -22,6 +22,11 @@ export function scaleOf(asset: string): number {
   return Number(asset.split("/")[1] ?? 0);
 }
 
+/** The decimal places that a currency usually has. */
+export function usualScale(code: string): string {
+  return String(/^[A-Z]{3}$/.test(code) ? new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions().maximumFractionDigits : 2);
+}
+
 function grouped(digits: string): string {
   return digits.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE);
 }

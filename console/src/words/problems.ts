@@ -76,10 +76,13 @@ const SENTENCES: Record<Problem["code"], string> = {
   dated_before_payment: "A refund cannot be dated before its payment.",
   held_as_one: "This hold is one leg of a transaction. Capture or void the whole transaction.",
   unexpected_amount: "The amount on hold has changed.",
+  shares_exceed_amount: "The amount is too small to cover the order's fees.",
+  already_settled: "An earlier payout of this account already covers this cut-off time.",
+  class_requirement_not_met: "The account's class in the chart of accounts requires other settings.",
 };
 
 // For these codes, only the server's message says what is wrong.
-const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large", "unavailable"];
+const WITH_DETAIL: string[] = ["proxy_response", "page_fault", "malformed_request", "invalid_field", "unknown_field", "cluster_change_refused", "limit_reached", "forbidden", "body_too_large", "unavailable", "class_requirement_not_met"];
 
 /** A code that only a newer node knows is shown as it is. */
 export function codeText(code: string): string {

@@ -1,0 +1,44 @@
+// The legs of an order that a refund can keep or charge to another account.
+import type { Schemas } from "../api/types";
+import { keyOf, movementsOf, rolesOf } from "./movements";
+
+export interface RefundLeg {
+  /** What `keep` and `paid_by` call it: its name, which covers the legs of all its sources, or else its id. */
+  key: string;
+  label: string;
+  /** The account that received the money, and so pays the refund. */
+  account: string;
+  asset?: string;
+  left: bigint;
+}
+
+/** No account can have this name. */
+export const KEEP = "(keep)";
+
+/** By `RefundLeg.key`: `KEEP`, the account that pays instead, or "" for an ordinary refund. */
+export type RefundChoices = Map<string, string>;
+
+/** Counted from 1. */
+export function legNumber(id: string): number {
+  return Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1;
+}
+
+/** Leaves out the legs into an account that the money only passed through: the server adjusts those to the others. */
+export function refundLegsOf(ledger: string, transfers: Schemas["Transfer"][]): RefundLeg[] {
+  const through = new Set(rolesOf([...movementsOf(ledger, transfers, ({ captured }) => BigInt(captured ?? 0)).values()]).through.map(keyOf));
+  const legs = new Map<string, RefundLeg>();
+  for (const { id, name, credit_account: account = "", credit_ledger, asset, captured = "0", refunded = "0" } of transfers) {
+    const left = BigInt(captured) - BigInt(refunded);
+    if (left <= 0n || through.has(keyOf({ ledger: credit_ledger ?? ledger, id: account }))) continue;
+    const key = name ?? id;
+    legs.set(key, { key, label: name ?? `Leg ${legNumber(id)}`, account, asset: asset ?? undefined, left: left + (legs.get(key)?.left ?? 0n) });
+  }
+  return [...legs.values()];
+}
+
+/** A refund without options has none of these fields, and so works in a cluster whose upgrade is unfinished. */
+export function refundFieldsOf(choices: RefundChoices, force: boolean): { keep?: string[]; paid_by?: Record<string, string>; force?: true } {
+  const keep = [...choices].filter(([, choice]) => choice === KEEP).map(([key]) => key);
+  const paid = [...choices].filter(([, choice]) => choice !== KEEP && choice !== "");
+  return { ...(keep.length > 0 && { keep }), ...(paid.length > 0 && { paid_by: Object.fromEntries(paid) }), ...(force && { force }) };
+}
