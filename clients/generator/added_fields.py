@@ -1,5 +1,5 @@
-"""The fields that responses have gained since release 2db4a0e. A Java record keeps a constructor without them, so that programs still compile."""
-ADDED_FIELDS = {
+"""The fields that responses have gained. A Java record keeps each of its earlier constructors, so that programs still compile."""
+_AFTER_RELEASE_2DB4A0E = {
     "AccessNote": "client_address",
     "Account": "approval_needed",
     "AccountResult": "approval_needed",
@@ -24,3 +24,19 @@ ADDED_FIELDS = {
     "TypedEvent": "approval ledger",
     "Webhook": "ledgers",
 }
+_WITH_MARKETPLACES = {
+    "AccountClass": "require pays_refunds",
+    "BalanceSheet": "year_from in rates",
+    "BalanceSheetItem": "earlier_years this_year translation_difference",
+    "Chart": "year_starts closing_code",
+    "IncomeStatement": "closing_code in rates",
+    "IncomeStatementItem": "translation_difference",
+    "LedgerEvent": "annotations annotations_version author",
+    "OpenedItem": "detail",
+    "ProposedTransfer": "until reserve recorded_amount",
+    "StatementLine": "settlement of_settlement name",
+    "Transaction": "annotations annotations_version",
+    "Transfer": "until reserve recorded_amount settlement of_settlement name over_refund paid_for paid_for_ledger annotations annotations_version",
+    "TypedEvent": "annotations annotations_version author",
+}
+ADDED_FIELDS = (_WITH_MARKETPLACES, _AFTER_RELEASE_2DB4A0E)  # the newest first

@@ -14,6 +14,8 @@ _PRIORITY_CLASSES = {"follow_up": 0, "payment": 1, "read": 2, "bulk": 3, "backgr
 _POSTS_THAT_ONLY_READ = ("probeAuditIndex", "tryTransfers", "previewImport")
 _POSTS_THAT_ARE_IDEMPOTENT = ("cancelTransfer", "cancelTransaction", "createWebhook")
 _ACCEPTED_AS_202 = ("Job", "Period", "SubjectKey")  # any other 202 is an unknown outcome
+# Bodies that got a schema of their own, with more fields. Go and Java programs pass the earlier type, so that type gains the fields.
+_EARLIER_BODY_NAMES = {"TransactionAdjustment": "HoldAdjustment"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -106,6 +108,8 @@ class Api:
         self.operations = [self._operation(path, method.upper(), item[method], item.get("parameters", []))
                            for path, item in document["paths"].items() for method in item
                            if method != "parameters" and "x-alias-of" not in item[method]]
+        for name, earlier in _EARLIER_BODY_NAMES.items():
+            self.structs[earlier] = dataclasses.replace(self.structs.pop(name), name=earlier)
         always = [self._type({"$ref": f"#/components/schemas/{name}"}, name) for name in ("Problem", "WebhookMessage")]
         results = [operation.result for operation in self.operations]
         self.response_structs = self.reachable([name for one in results + always for name in one.struct_names()])
@@ -244,6 +248,7 @@ class Api:
         if "application/json" in content:
             declared = self._type(content["application/json"]["schema"], pascal(name) + "Request")
             body = self.structs[declared.name] if declared.kind == "struct" else Struct("", "", ())
+            body = dataclasses.replace(body, name=_EARLIER_BODY_NAMES.get(body.name, body.name))
         result, accepts_202 = self._result(operation, name)
         returned = self.structs.get(result.name, Struct("", "", ()))
         data, returned_id = returned.field("data"), returned.field("id")

@@ -50,19 +50,23 @@ def _component(field: Field) -> str:
     return f"{_type(field.type) if field.optional else _unboxed(_type(field.type))} {_name(field.name)}"
 
 
-def _earlier_constructor(struct: Struct) -> list[str]:
-    added = ADDED_FIELDS.get(struct.name, "").split()
-    parameters = ",\n".join(f"      {_component(field)}" for field in struct.fields if field.name not in added)
-    values = ", ".join("null" if field.name in added else _name(field.name) for field in struct.fields)
-    return ["  /** Leaves the newer fields null. */", f"  public {struct.name}(", parameters + ") {",
-            *wrapped(f"this({values});", "    "), "  }"] if added else []
+def _earlier_constructors(struct: Struct) -> list[str]:
+    lines: list[str] = []
+    added: list[str] = []
+    for names in (fields[struct.name] for fields in ADDED_FIELDS if struct.name in fields):
+        added += names.split()
+        parameters = ",\n".join(f"      {_component(field)}" for field in struct.fields if field.name not in added)
+        values = ", ".join("null" if field.name in added else _name(field.name) for field in struct.fields)
+        lines += [*[""] * bool(lines), "  /** Leaves the newer fields null. */", f"  public {struct.name}(", parameters + ") {",
+                  *wrapped(f"this({values});", "    "), "  }"]
+    return lines
 
 
 def _record(struct: Struct) -> list[str]:
     notes = [(field, f"{_field_doc(field)}{' May be null.' * field.optional}".strip()) for field in struct.fields]
     components = [f'    @JsonProperty("{field.name}") {_component(field)}' for field in struct.fields]
     return [*_javadoc([struct.doc or "Part of a response.", *(f"@param {_name(field.name)} {note}" for field, note in notes if note)], ""),
-            f"public record {struct.name}(", ",\n".join(components) + ") {", *_earlier_constructor(struct),
+            f"public record {struct.name}(", ",\n".join(components) + ") {", *_earlier_constructors(struct),
             *(["  /** Leaves out the fields, because one is a secret. */", "  @Override", "  public String toString() {",
                f'    return "{struct.name}[...]";', "  }"] if any(field.is_secret for field in struct.fields) else []), "}"]
 

@@ -22,7 +22,8 @@ def _methods(operation: Operation, by_hand: set[str]) -> list[str]:
     members += ["upload: file"] * operation.uploads + ["sink: write"] * (operation.result.kind == "stream")
     members += ["body" if operation.body.fields else "body: {}"] if operation.body else []
     if operation.query:
-        query = f"Query<{key}>" + " & Record<`metadata.${string}`, string>" * any(field.type.kind == "map" for field in operation.query)
+        prefixes = [f"Record<`{field.name}.${{string}}`, string>" for field in operation.query if field.type.kind == "map"]
+        query = " & ".join([f"Query<{key}>", *prefixes])
         query = f'Omit<{query}, "format">' if "/reports/" in operation.path else query  # the result is JSON
         parameters.append(f"query: {query}" + " = {}" * (not any(field.required for field in operation.query)))
         members.append("query")

@@ -116,6 +116,20 @@ func (l *Ledger) IterPostings(ctx context.Context, accountID string, params *Lis
 	return iterate[StatementLine](ctx, l.client, request{route: routeListPostings, path: []any{l.name, accountID}, query: params, options: options})
 }
 
+var routeListAccountTotals = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts/{account_id}/totals", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 3}
+
+// ListAccountTotals calls GET /v1/ledgers/{ledger}/accounts/{account_id}/totals. Get an account's totals by code. Requires the
+// scope `accounts:read`. Sums the lines of the account's statement on a range of business days, with a row for each `code`. The
+// default range is all days. Rows are sorted by code, and a page has at most 100. All pages are of one moment.
+func (l *Ledger) ListAccountTotals(ctx context.Context, accountID string, params *ListAccountTotalsParams, options ...Option) (*AccountTotals, error) {
+	return callForStruct[AccountTotals](ctx, l.client, request{route: routeListAccountTotals, path: []any{l.name, accountID}, query: params, options: options})
+}
+
+// IterAccountTotals is like ListAccountTotals, but reads all pages.
+func (l *Ledger) IterAccountTotals(ctx context.Context, accountID string, params *ListAccountTotalsParams, options ...Option) *Iterator[CodeTotal] {
+	return iterate[CodeTotal](ctx, l.client, request{route: routeListAccountTotals, path: []any{l.name, accountID}, query: params, options: options})
+}
+
 var routeListHolds = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts/{account_id}/holds", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 3}
 
 // ListHolds calls GET /v1/ledgers/{ledger}/accounts/{account_id}/holds. List an account's open holds. Requires the scopes
@@ -224,6 +238,7 @@ var routeReadIncomeStatement = &route{method: "GET", path: "/v1/ledgers/{ledger}
 // ReadIncomeStatement calls GET /v1/ledgers/{ledger}/reports/income-statement. Get the income statement. Requires the scope
 // `accounts:read`. Shows the revenue and the expenses that were posted on a range of business days, by the classes of the current
 // chart. The default range is from the beginning through today. Returns 404 `chart_not_found` if the ledger has no classes.
+// Transfers with the chart's `closing_code` are left out, and so are their captures and refunds.
 func (l *Ledger) ReadIncomeStatement(ctx context.Context, params *ReadIncomeStatementParams, options ...Option) (*IncomeStatement, error) {
 	return callForStruct[IncomeStatement](ctx, l.client, request{route: routeReadIncomeStatement, path: []any{l.name}, query: params, options: options})
 }
@@ -446,6 +461,27 @@ func (l *Ledger) ReadTransaction(ctx context.Context, transactionID string, para
 	return callForStruct[Transaction](ctx, l.client, request{route: routeReadTransaction, path: []any{l.name, transactionID}, query: params, options: options})
 }
 
+var routeReadAnnotations = &route{method: "GET", path: "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 2}
+
+// ReadAnnotations calls GET /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations. Get a transaction's annotations.
+// Requires the scope `transfers:read`. Annotations are your own fields that, unlike `metadata`, can change after the booking. A
+// transaction that was never annotated has an empty object and version 0. An id that is unknown, declined or cancelled returns
+// 404.
+func (l *Ledger) ReadAnnotations(ctx context.Context, transactionID string, options ...Option) (*TransactionAnnotations, error) {
+	return callForStruct[TransactionAnnotations](ctx, l.client, request{route: routeReadAnnotations, path: []any{l.name, transactionID}, options: options})
+}
+
+var routeChangeAnnotations = &route{method: "PATCH", path: "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations", writes: true, identity: identityItself, shape: shapeObject, accepts202: false, priority: 3}
+
+// ChangeAnnotations calls PATCH /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations. Change a transaction's
+// annotations. Requires the scope `transfers:annotate`. The body is a merge patch (RFC 7396): omitted fields keep their values,
+// and null removes a field. Each change is recorded in the journal with its author, and emits an `annotated` event. It is allowed
+// in a closed period. It changes no balance, report, `metadata` or proof. Earlier values stay in the journal unencrypted, so do
+// not put personal data here.
+func (l *Ledger) ChangeAnnotations(ctx context.Context, transactionID string, body AnnotationsChange, options ...Option) (*TransactionAnnotations, error) {
+	return callForStruct[TransactionAnnotations](ctx, l.client, request{route: routeChangeAnnotations, path: []any{l.name, transactionID}, body: body, options: options})
+}
+
 var routeCancelTransaction = &route{method: "POST", path: "/v1/ledgers/{ledger}/transactions/{transaction_id}/cancel", writes: true, identity: identityItself, shape: shapeResource, accepts202: false, priority: 1}
 
 // CancelTransaction calls POST /v1/ledgers/{ledger}/transactions/{transaction_id}/cancel. Cancel a transaction whose outcome is
@@ -479,9 +515,9 @@ func (l *Ledger) VoidTransaction(ctx context.Context, transactionID string, body
 var routeAdjustTransaction = &route{method: "POST", path: "/v1/ledgers/{ledger}/transactions/{transaction_id}/adjust", writes: true, identity: identityID, shape: shapeResource, accepts202: false, priority: 1}
 
 // AdjustTransaction calls POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust. Change the amount or timeout of a held
-// transaction. Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. `amount` is the new held total,
-// and scales every leg. A leg that is scaled to 0 is released. An increase is checked like a new hold of the difference. If it is
-// declined, the transaction stays as it was.
+// transaction. Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. `amount` is the new held total.
+// It scales every leg, or applies its `share` again. A leg that comes to 0 is released. An increase is checked like a new hold of
+// the difference. If it is declined, the transaction stays as it was.
 func (l *Ledger) AdjustTransaction(ctx context.Context, transactionID string, body HoldAdjustment, options ...Option) (*Transaction, error) {
 	return callForStruct[Transaction](ctx, l.client, request{route: routeAdjustTransaction, path: []any{l.name, transactionID}, body: body, options: options})
 }

@@ -227,6 +227,13 @@ type AccountClass struct {
 
 	// The time within which each account should return to zero. See `GET .../uncleared-accounts`.
 	ClearsWithinHours *int64 `json:"clears_within_hours,omitempty"`
+
+	// A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+	// `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+	Require *AccountClassRequire `json:"require,omitempty"`
+
+	// Whether a refund may name these accounts in `paid_by`. The default is false.
+	PaysRefunds *bool `json:"pays_refunds,omitempty"`
 }
 
 // AccountClassOpenOnFirstCredit is part of a request.
@@ -243,6 +250,20 @@ type AccountClassOpenOnFirstCredit struct {
 
 	// An `Amount`, or 0.
 	Overdraft *Amount `json:"overdraft,omitempty"`
+}
+
+// AccountClassRequire is part of a request.
+// A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+// `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+type AccountClassRequire struct {
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
+	Asset string `json:"asset,omitempty"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side,omitempty"`
+
+	// One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits.
+	Limit string `json:"limit,omitempty"`
 }
 
 // AccountPage is part of a response.
@@ -323,6 +344,44 @@ type AccountSpent struct {
 	Month *Amount `json:"month,omitempty"`
 }
 
+// AccountTotals is part of a response.
+type AccountTotals struct {
+	Account string `json:"account"`
+
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
+	Asset string `json:"asset"`
+
+	// One of: debit, credit.
+	NormalSide string `json:"normal_side"`
+
+	// Such as 2026-03-31.
+	FromDate string `json:"from_date"`
+
+	// Such as 2026-03-31.
+	UntilDate string `json:"until_date"`
+
+	// The totals include what was committed by this time.
+	At *time.Time `json:"at"`
+
+	// In a read by business day, true if the days are closed, so that the result can never change.
+	Final bool `json:"final"`
+
+	// Of all codes, on every page.
+	Debits *Amount `json:"debits"`
+
+	// Of all codes, on every page.
+	Credits *Amount `json:"credits"`
+
+	// The change of the balance on these days.
+	Net *Amount `json:"net"`
+
+	Data []CodeTotal `json:"data"`
+
+	HasMore bool `json:"has_more"`
+
+	NextCursor string `json:"next_cursor"`
+}
+
 // Alert is part of a response.
 type Alert struct {
 	Name string `json:"name"`
@@ -348,6 +407,21 @@ type AlertList struct {
 	Node string `json:"node"`
 
 	Data []Alert `json:"data"`
+}
+
+// AnnotationsChange is part of a request.
+type AnnotationsChange struct {
+	// Merged into the existing annotations (RFC 7396). The result can have up to 3,000 bytes. Null removes all annotations.
+	Annotations map[string]any `json:"annotations"`
+
+	// NullFields names the JSON fields to send as null, which removes their values.
+	NullFields []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v AnnotationsChange) MarshalJSON() ([]byte, error) {
+	type plain AnnotationsChange
+	return marshalWithNulls(plain(v), v.NullFields)
 }
 
 // Approval is part of a response.
@@ -716,7 +790,8 @@ type AuditStatusBooksRestoresItem struct {
 }
 
 // Author is part of a response.
-// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+// see it.
 type Author struct {
 	// The name of the API key, token or certificate.
 	Caller string `json:"caller"`
@@ -833,6 +908,15 @@ type BalanceRow struct {
 
 // BalanceSheet is part of a response.
 type BalanceSheet struct {
+	// If the chart has `year_starts`, the first day of the fiscal year. Such as 2026-03-31.
+	YearFrom string `json:"year_from,omitempty"`
+
+	// The asset into which the report was translated.
+	In string `json:"in,omitempty"`
+
+	// Only with `in`.
+	Rates []ReportRate `json:"rates,omitempty"`
+
 	Ledger string `json:"ledger"`
 
 	// A business day. Such as 2026-03-31.
@@ -865,6 +949,15 @@ type BalanceSheetItem struct {
 
 	// All revenue minus all expenses.
 	RetainedEarnings *Amount `json:"retained_earnings"`
+
+	// The part of `retained_earnings` from before `year_from`.
+	EarlierYears *Amount `json:"earlier_years,omitempty"`
+
+	// The part of `retained_earnings` since `year_from`.
+	ThisYear *Amount `json:"this_year,omitempty"`
+
+	// With `in`, what different rates and rounding leave over. It is part of `equity`.
+	TranslationDifference *Amount `json:"translation_difference,omitempty"`
 
 	// Credits minus debits of the accounts without a class.
 	Unclassified *Amount `json:"unclassified"`
@@ -977,6 +1070,12 @@ type Chart struct {
 	CreatedAt *time.Time `json:"created_at"`
 
 	Strict bool `json:"strict"`
+
+	// The month and day on which the fiscal year starts.
+	YearStarts string `json:"year_starts,omitempty"`
+
+	// The `code` of closing entries.
+	ClosingCode string `json:"closing_code,omitempty"`
 
 	Classes []AccountClass `json:"classes"`
 
@@ -1098,6 +1197,24 @@ type ClusterPinsItem struct {
 	Shard int64 `json:"shard"`
 
 	Node string `json:"node"`
+}
+
+// CodeTotal is part of a response.
+type CodeTotal struct {
+	// Null stands for the lines without a code.
+	Code string `json:"code"`
+
+	// The number of statement lines.
+	Lines int64 `json:"lines"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Debits *Amount `json:"debits"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Credits *Amount `json:"credits"`
+
+	// On the account's normal side.
+	Net *Amount `json:"net"`
 }
 
 // Condition is part of a request.
@@ -1422,6 +1539,14 @@ type EventPage struct {
 	NextCursor string `json:"next_cursor"`
 }
 
+// FailedSettlement is part of a response.
+type FailedSettlement struct {
+	ID string `json:"id"`
+
+	// The amount that came back.
+	Amount *Amount `json:"amount"`
+}
+
 // FieldError is part of a response.
 // An error in one field. `pointer`, `parameter` or `header` identifies the field.
 type FieldError struct {
@@ -1488,14 +1613,18 @@ type HoldAdjustment struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// The amount to hold from now on. It does not include what was already captured.
+	// The total to hold from now on. It does not include what was already captured.
 	Amount *Amount `json:"amount,omitempty"`
 
-	// Seconds from now until the hold expires, or 0 for never.
+	// Seconds from now until the holds expire, or 0 for never.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
-	// Declines the request with `unexpected_amount` unless this much is held.
+	// Declines the request with `unexpected_amount` unless this total is held.
 	ExpectedAmount *Amount `json:"expected_amount,omitempty"`
+
+	// What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
+	// as it is. Cannot be combined with `amount`.
+	Transfers map[string]*Amount `json:"transfers,omitempty"`
 }
 
 // HoldCapture is part of a request.
@@ -1737,6 +1866,15 @@ type InDoubtTransaction struct {
 
 // IncomeStatement is part of a response.
 type IncomeStatement struct {
+	// The `code` of the closing entries that are left out.
+	ClosingCode string `json:"closing_code,omitempty"`
+
+	// The asset into which the report was translated.
+	In string `json:"in,omitempty"`
+
+	// Only with `in`.
+	Rates []ReportRate `json:"rates,omitempty"`
+
 	Ledger string `json:"ledger"`
 
 	// Such as 2026-03-31.
@@ -1769,6 +1907,9 @@ type IncomeStatementItem struct {
 
 	// The exact sum over many accounts, in integer minor units. It can be negative.
 	NetIncome *Amount `json:"net_income"`
+
+	// With `in`, the net income at `rate` minus `net_income`. It is not part of `net_income`.
+	TranslationDifference *Amount `json:"translation_difference,omitempty"`
 
 	// Credits minus debits of the accounts without a class. Not part of `net_income`.
 	Unclassified *Amount `json:"unclassified"`
@@ -2001,6 +2142,16 @@ type LedgerEvent struct {
 	// An approval as it was when its event was emitted.
 	Approval *ApprovalSummary `json:"approval,omitempty"`
 
+	// Your own JSON object of up to 3,000 bytes, which can change after the booking.
+	Annotations map[string]any `json:"annotations,omitempty"`
+
+	// The number of changes of the annotations so far. It is also their `ETag`.
+	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
+
+	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+	// see it.
+	Author *Author `json:"author,omitempty"`
+
 	// The ledger of the event. Only a webhook with `ledgers` includes it.
 	Ledger string `json:"ledger,omitempty"`
 }
@@ -2191,6 +2342,12 @@ type NewChart struct {
 	// Whether to reject new accounts that have no class. The default is false.
 	Strict *bool `json:"strict,omitempty"`
 
+	// The month and day on which the fiscal year starts. The balance sheet then splits retained earnings there.
+	YearStarts string `json:"year_starts,omitempty"`
+
+	// The `code` of closing entries, which the income statement leaves out.
+	ClosingCode string `json:"closing_code,omitempty"`
+
 	// No two classes may match the same id.
 	Classes []AccountClass `json:"classes"`
 
@@ -2243,8 +2400,9 @@ type NewKey struct {
 type NewLeg struct {
 	CreditAccount string `json:"credit_account"`
 
-	// A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
-	Amount *Amount `json:"amount"`
+	// Required unless the leg has `share`. A named leg other than the first can be 0. It is then not booked, but a held order can
+	// raise it later.
+	Amount *Amount `json:"amount,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
 	// and may need approval. Not supported in a batch.
@@ -2296,6 +2454,14 @@ type NewLeg struct {
 	// The credit account's ledger, if it is not the ledger in the path.
 	CreditLedger string `json:"credit_ledger,omitempty"`
 
+	// Unique in the transaction. Shares, captures, adjustments and refunds refer to the leg by it.
+	Name string `json:"name,omitempty"`
+
+	// Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`,
+	// within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
+	// everything that is captured so far.
+	Share *Share `json:"share,omitempty"`
+
 	// Required unless the leg has `sources`.
 	DebitAccount string `json:"debit_account,omitempty"`
 
@@ -2303,7 +2469,7 @@ type NewLeg struct {
 	// accounts of the transaction must be on one shard.
 	Sources []Source `json:"sources,omitempty"`
 
-	// Only single transfers support `up_to`.
+	// Only single transfers support `up_to` and `settle`.
 	AmountMode string `json:"amount_mode,omitempty"`
 }
 
@@ -2395,8 +2561,21 @@ type NewTransfer struct {
 
 	DebitAccount string `json:"debit_account"`
 
-	// `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to.
+	// `up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account earned. Defaults to
+	// `exact`. One of: exact, up_to, settle.
 	AmountMode string `json:"amount_mode,omitempty"`
+
+	// The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the
+	// past.
+	Until *time.Time `json:"until,omitempty"`
+
+	// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+	// do not count.
+	Reserve *Reserve `json:"reserve,omitempty"`
+
+	// Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
+	// Not compared in a retry.
+	RecordedAmount *Amount `json:"recorded_amount,omitempty"`
 
 	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
 	MinBalance *Amount `json:"min_balance,omitempty"`
@@ -2583,6 +2762,9 @@ type OpenedItem struct {
 
 	// One of: opened, exists, refused, invalid, in_doubt, aborted.
 	Status string `json:"status"`
+
+	// With the code `class_requirement_not_met`, the settings that the class requires.
+	Detail string `json:"detail,omitempty"`
 
 	// A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
 	// credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
@@ -2922,8 +3104,21 @@ type ProposedTransfer struct {
 
 	DebitAccount string `json:"debit_account"`
 
-	// `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to.
+	// `up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account earned. Defaults to
+	// `exact`. One of: exact, up_to, settle.
 	AmountMode string `json:"amount_mode,omitempty"`
+
+	// The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the
+	// past.
+	Until *time.Time `json:"until,omitempty"`
+
+	// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+	// do not count.
+	Reserve *Reserve `json:"reserve,omitempty"`
+
+	// Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
+	// Not compared in a retry.
+	RecordedAmount *Amount `json:"recorded_amount,omitempty"`
 
 	// With `up_to`, the debit account keeps at least this much available, whatever its limit.
 	MinBalance *Amount `json:"min_balance,omitempty"`
@@ -3350,6 +3545,31 @@ type ReportClassesItem struct {
 	Amount *Amount `json:"amount"`
 }
 
+// ReportRate is part of a response.
+// The rates at which one asset was translated.
+type ReportRate struct {
+	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
+	Asset string `json:"asset"`
+
+	Rate string `json:"rate"`
+
+	AverageRate string `json:"average_rate"`
+
+	// Only in a balance sheet.
+	HistoricalRate string `json:"historical_rate,omitempty"`
+}
+
+// Reserve is part of a request.
+// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+// do not count.
+type Reserve struct {
+	// A fraction from 0 to 1, such as `10/100`.
+	Rate string `json:"rate"`
+
+	// Days of 24 hours.
+	Days int64 `json:"days"`
+}
+
 // ResolveHoldsRequest is part of a request.
 type ResolveHoldsRequest struct {
 	Holds []HoldItem `json:"holds"`
@@ -3558,6 +3778,38 @@ type SettingValue struct {
 	Value string `json:"value"`
 }
 
+// Settlement is part of a response.
+// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+// `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
+// `transfers:read`.
+type Settlement struct {
+	// The id of the account's previous settlement.
+	Previous string `json:"previous"`
+
+	// The cut-off of the previous settlement.
+	After *time.Time `json:"after"`
+
+	Until time.Time `json:"until"`
+
+	// What was earned up to `after`, less all settlements that were pending or paid.
+	BroughtForward *Amount `json:"brought_forward"`
+
+	// The credits after `after` and up to `until`, without those that returned a settlement.
+	Credits *Amount `json:"credits"`
+
+	// The debits in that range, without those that paid a settlement.
+	Debits *Amount `json:"debits"`
+
+	// What the reserve withheld. Never more than was due.
+	Reserved *Amount `json:"reserved"`
+
+	// What was due but not available or above `amount`. Negative if the account is in debt.
+	CarriedForward *Amount `json:"carried_forward"`
+
+	// The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`.
+	Failed []FailedSettlement `json:"failed"`
+}
+
 // ShardArchive is part of a response.
 // How much of a shard's history is in the archive, as one node sees it.
 type ShardArchive struct {
@@ -3705,6 +3957,36 @@ type ShardStatus struct {
 	InDoubt int64 `json:"in_doubt,omitempty"`
 }
 
+// Share is part of a request.
+// Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`,
+// within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
+// everything that is captured so far.
+type Share struct {
+	// The name of an earlier leg.
+	Of string `json:"of"`
+
+	// Earlier legs that are subtracted before `rate` applies.
+	Less []string `json:"less,omitempty"`
+
+	// A fraction from 0 to 1, such as `29/1000` for 2.9%.
+	Rate string `json:"rate,omitempty"`
+
+	// Charged once, however many captures there are.
+	Fixed *Amount `json:"fixed,omitempty"`
+
+	// An `Amount`, or 0.
+	Min *Amount `json:"min,omitempty"`
+
+	// An `Amount`, or 0.
+	Max *Amount `json:"max,omitempty"`
+
+	// How the result of `rate` is rounded. Defaults to `half_up`. One of: half_up, half_even, down, up.
+	Round string `json:"round,omitempty"`
+
+	// If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`.
+	Rest *bool `json:"rest,omitempty"`
+}
+
 // ShortToken is part of a response.
 type ShortToken struct {
 	AccessToken string `json:"access_token"`
@@ -3731,6 +4013,13 @@ type Source struct {
 
 	// The most that this entry of `sources` pays, also over later adjustments and captures.
 	Max *Amount `json:"max,omitempty"`
+
+	// If true, the source also pays from the account's `overdraft`.
+	Overdraft *bool `json:"overdraft,omitempty"`
+
+	// If true, the source pays whatever is still owed, and only the account's own limit applies. Cannot be combined with
+	// `overdraft`.
+	Unlimited *bool `json:"unlimited,omitempty"`
 }
 
 // Spending is part of a request.
@@ -3779,6 +4068,12 @@ type StatementLine struct {
 	// Present if that account is in another ledger.
 	CounterpartLedger string `json:"counterpart_ledger,omitempty"`
 
+	// The settlement that covers this line. Absent until there is one.
+	Settlement string `json:"settlement,omitempty"`
+
+	// The settlement of this account that the line pays or returns. No settlement covers such a line.
+	OfSettlement string `json:"of_settlement,omitempty"`
+
 	CommittedAt time.Time `json:"committed_at"`
 
 	EffectiveAt *time.Time `json:"effective_at"`
@@ -3795,6 +4090,9 @@ type StatementLine struct {
 	Code string `json:"code"`
 
 	Reference string `json:"reference"`
+
+	// The name of the order's leg.
+	Name string `json:"name,omitempty"`
 
 	// What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
 	// `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
@@ -3958,7 +4256,8 @@ type Transaction struct {
 	// scheduled_void.
 	Type string `json:"type,omitempty"`
 
-	// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+	// see it.
 	Author *Author `json:"author,omitempty"`
 
 	// Present if all legs have the same.
@@ -3969,6 +4268,12 @@ type Transaction struct {
 
 	// Present if all legs have the same.
 	Metadata map[string]any `json:"metadata,omitempty"`
+
+	// Present if you ask with `with_annotations`.
+	Annotations map[string]any `json:"annotations,omitempty"`
+
+	// The number of changes of the annotations so far. It is also their `ETag`.
+	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
 
 	// The transaction that this one captures, voids, adjusts or refunds.
 	Follows string `json:"follows,omitempty"`
@@ -3990,6 +4295,23 @@ type Transaction struct {
 
 	// Present in the result of a dry run if the request would wait for approval.
 	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
+}
+
+// TransactionAnnotations is part of a response.
+type TransactionAnnotations struct {
+	TransactionID string `json:"transaction_id"`
+
+	// The number of changes of the annotations so far. It is also their `ETag`.
+	Version int64 `json:"version"`
+
+	// Your own JSON object of up to 3,000 bytes, which can change after the booking.
+	Annotations map[string]any `json:"annotations,omitempty"`
+
+	// Who made the last change. Absent at version 0.
+	Author *Author `json:"author,omitempty"`
+
+	// Marks the result of a dry run. Nothing was changed.
+	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // TransactionCapture is part of a request.
@@ -4025,7 +4347,8 @@ type TransactionCapture struct {
 	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+	// The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
 	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
@@ -4080,11 +4403,22 @@ type TransactionRefund struct {
 	// and may need approval. Not supported in a batch.
 	Force *bool `json:"force,omitempty"`
 
-	// The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+	// The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
 	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
 	Others string `json:"others,omitempty"`
+
+	// The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`.
+	Keep []string `json:"keep,omitempty"`
+
+	// By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
+	// accounts must have `pays_refunds`.
+	PaidBy map[string]string `json:"paid_by,omitempty"`
+
+	// Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`.
+	OverRefund *bool `json:"over_refund,omitempty"`
 }
 
 // TransactionTotals is part of a response.
@@ -4120,8 +4454,8 @@ type Transfer struct {
 
 	CreditAccount string `json:"credit_account,omitempty"`
 
-	// The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves
-	// nothing.
+	// The amount. If the request did not fix it (`up_to`, `settle`, or a full capture), this is the amount moved. 0 for a transfer
+	// that moves nothing.
 	Amount *Amount `json:"amount,omitempty"`
 
 	// The asset in the request, or else that of the accounts. Null if the node could not read them in time.
@@ -4140,8 +4474,26 @@ type Transfer struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata,omitempty"`
 
-	// One of: exact, up_to.
+	// One of: exact, up_to, settle.
 	AmountMode string `json:"amount_mode,omitempty"`
+
+	// The cut-off of a settlement.
+	Until *time.Time `json:"until,omitempty"`
+
+	// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+	// do not count.
+	Reserve *Reserve `json:"reserve,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	RecordedAmount *Amount `json:"recorded_amount,omitempty"`
+
+	// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+	// `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
+	// `transfers:read`.
+	Settlement *Settlement `json:"settlement,omitempty"`
+
+	// The settlement that this capture, void or refund belongs to.
+	OfSettlement string `json:"of_settlement,omitempty"`
 
 	// One entry for each bound.
 	Conditions []Condition `json:"conditions,omitempty"`
@@ -4181,14 +4533,19 @@ type Transfer struct {
 	// scheduled_void.
 	Type string `json:"type,omitempty"`
 
-	// Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it.
+	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+	// see it.
 	Author *Author `json:"author,omitempty"`
 
 	// What this leg has moved. Present if its transaction is shown with `totals`.
 	Captured *Amount `json:"captured,omitempty"`
 
-	// How much of `captured` was refunded, including pending refunds.
+	// How much of `captured` was refunded, including pending refunds and what other accounts paid. With `over_refund` it can be
+	// more.
 	Refunded *Amount `json:"refunded,omitempty"`
+
+	// The name of the order's leg. Its captures, voids, adjustments and refunds have it too.
+	Name string `json:"name,omitempty"`
 
 	// True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg.
 	HeldAsOne bool `json:"held_as_one,omitempty"`
@@ -4196,6 +4553,14 @@ type Transfer struct {
 	Force bool `json:"force,omitempty"`
 
 	OverCapture bool `json:"over_capture,omitempty"`
+
+	OverRefund bool `json:"over_refund,omitempty"`
+
+	// The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund.
+	PaidFor string `json:"paid_for,omitempty"`
+
+	// The ledger of `paid_for`, if it is another one.
+	PaidForLedger string `json:"paid_for_ledger,omitempty"`
 
 	// A whole number of minor units from 0 to 2^128-1.
 	MinBalance *Amount `json:"min_balance,omitempty"`
@@ -4256,6 +4621,12 @@ type Transfer struct {
 
 	// The encrypted form of `personal`, in base64url.
 	PersonalSealed string `json:"personal_sealed,omitempty"`
+
+	// Those of its transaction. Present if you ask with `with_annotations`.
+	Annotations map[string]any `json:"annotations,omitempty"`
+
+	// The number of changes of the annotations so far. It is also their `ETag`.
+	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
 
 	// The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
 	// `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
@@ -4548,6 +4919,16 @@ type TypedEvent struct {
 	// An approval as it was when its event was emitted.
 	Approval *ApprovalSummary `json:"approval,omitempty"`
 
+	// Your own JSON object of up to 3,000 bytes, which can change after the booking.
+	Annotations map[string]any `json:"annotations,omitempty"`
+
+	// The number of changes of the annotations so far. It is also their `ETag`.
+	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
+
+	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+	// see it.
+	Author *Author `json:"author,omitempty"`
+
 	// The ledger of the event. Only a webhook with `ledgers` includes it.
 	Ledger string `json:"ledger,omitempty"`
 }
@@ -4777,6 +5158,9 @@ type ReadBalanceParams struct {
 
 // ListPostingsParams has the query parameters of ListPostings.
 type ListPostingsParams struct {
+	// Lists only the lines that this settlement of the account covers. Cannot be combined with times or dates.
+	Settlement string `query:"settlement"`
+
 	From *time.Time `query:"from"`
 
 	Until *time.Time `query:"until"`
@@ -4803,6 +5187,22 @@ type ListPostingsParams struct {
 	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
 	// a snapshot, and needs a majority. One of: strong, snapshot, local.
 	Consistency string `query:"consistency"`
+}
+
+// ListAccountTotalsParams has the query parameters of ListAccountTotals.
+type ListAccountTotalsParams struct {
+	// The first business day to include. Such as 2026-03-31.
+	FromDate string `query:"from_date"`
+
+	// The last business day to include. Such as 2026-03-31.
+	UntilDate string `query:"until_date"`
+
+	// Which code counts if a capture or refund and its original payment both have one: its own (`code`), or the payment's
+	// (`original_code`). If only one of them has a code, that one counts. One of: code, original_code.
+	GroupBy string `query:"group_by"`
+
+	// For pagination, the `next_cursor` of the previous page.
+	Cursor string `query:"cursor"`
 }
 
 // ListHoldsParams has the query parameters of ListHolds.
@@ -4920,6 +5320,20 @@ type ListUnclearedAccountsParams struct {
 type ReadBalanceSheetParams struct {
 	// A business day. Such as 2026-03-31.
 	On string `query:"on"`
+
+	// Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for each asset,
+	// half away from zero.
+	In string `query:"in"`
+
+	// With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger does not store
+	// rates.
+	Rate []string `query:"rate"`
+
+	// With `in`, the rate of an asset for revenue and expenses. The default is its `rate`.
+	AverageRate []string `query:"average_rate"`
+
+	// With `in`, the rate of an asset for equity classes and `earlier_years`. The default is its `rate`.
+	HistoricalRate []string `query:"historical_rate"`
 }
 
 // ReadIncomeStatementParams has the query parameters of ReadIncomeStatement.
@@ -4929,6 +5343,17 @@ type ReadIncomeStatementParams struct {
 
 	// The last business day to include. Such as 2026-03-31.
 	UntilDate string `query:"until_date"`
+
+	// Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for each asset,
+	// half away from zero.
+	In string `query:"in"`
+
+	// With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger does not store
+	// rates.
+	Rate []string `query:"rate"`
+
+	// With `in`, the rate of an asset for revenue and expenses. The default is its `rate`.
+	AverageRate []string `query:"average_rate"`
 }
 
 // ListPeriodsParams has the query parameters of ListPeriods.
@@ -4982,6 +5407,15 @@ type ListTransfersParams struct {
 	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
 	Metadata map[string]string `query:"metadata"`
 
+	// Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies
+	// `with_annotations`. The transaction that was annotated last comes first. `limit` counts transactions, so a page can have more
+	// transfers.
+	Annotations map[string]string `query:"annotations"`
+
+	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those
+	// of its transaction.
+	WithAnnotations *bool `query:"with_annotations"`
+
 	// Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
 	// separates words.
 	ReferencePrefix string `query:"reference_prefix"`
@@ -5020,6 +5454,10 @@ type ListTransfersParams struct {
 type ReadTransferParams struct {
 	// The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
 	Recovery string `query:"recovery"`
+
+	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those
+	// of its transaction.
+	WithAnnotations *bool `query:"with_annotations"`
 }
 
 // ListTransactionsParams has the query parameters of ListTransactions.
@@ -5043,6 +5481,15 @@ type ListTransactionsParams struct {
 
 	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
 	Metadata map[string]string `query:"metadata"`
+
+	// Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies
+	// `with_annotations`. The transaction that was annotated last comes first. `limit` counts transactions, so a page can have more
+	// transfers.
+	Annotations map[string]string `query:"annotations"`
+
+	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those
+	// of its transaction.
+	WithAnnotations *bool `query:"with_annotations"`
 
 	// Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
 	// separates words.
@@ -5082,6 +5529,10 @@ type ListTransactionsParams struct {
 type ReadTransactionParams struct {
 	// The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
 	Recovery string `query:"recovery"`
+
+	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those
+	// of its transaction.
+	WithAnnotations *bool `query:"with_annotations"`
 }
 
 // ReconcileFileParams has the query parameters of ReconcileFile.

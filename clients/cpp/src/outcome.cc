@@ -41,6 +41,7 @@ WriteKind WriteKindOf(const ClientRequest& request) {
   if (path.size() < 5 || path[4] == "webhooks" || path[4] == "subjects") return WriteKind::kAdministrative;
   if (path[4] == "trials" || (path[4] == "imports" && path.back() == "preview")) return WriteKind::kNone;
   if (request.method == HttpMethod::kPost && path.size() == 6 && path[5] == "batch") return WriteKind::kBatch;
+  if (request.method == HttpMethod::kPatch) return WriteKind::kOther;  // also that of annotations
   return path[4] == "transfers" || path[4] == "transactions" ? WriteKind::kPayment : WriteKind::kOther;
 }
 

@@ -108,6 +108,12 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   if (follow_up.timeout_seconds.has_value()) to.Number("timeout_seconds", *follow_up.timeout_seconds);
   if (follow_up.expected_amount.has_value()) to.Amount("expected_amount", *follow_up.expected_amount);
   if (follow_up.only_named) to.Text("others", "none");
+  if (follow_up.over_refund) to.Flag("over_refund", true);
+  if (!follow_up.keep.empty()) to.TextList("keep", follow_up.keep);
+  if (!follow_up.paid_by.empty()) {
+    JsonFields payers(to.Value("paid_by"));
+    for (const auto& [leg, account] : follow_up.paid_by) payers.Text(leg, account);
+  }
   if (follow_up.legs.empty()) return;
   JsonFields amounts(to.Value("transfers"));
   for (const LegAmount& leg : follow_up.legs) amounts.Amount(leg.transfer_id, leg.amount);

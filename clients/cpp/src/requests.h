@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -23,7 +24,7 @@ void AppendHeldTransactionJson(std::string* out, std::string_view id,
                                std::span<const TransferFields> transfers, int64_t timeout_seconds);
 
 struct LegAmount {
-  std::string transfer_id;
+  std::string transfer_id;  // or the name of the leg
   Amount amount = 0;
 };
 
@@ -44,6 +45,10 @@ struct FollowUpFields {
   std::optional<Amount> expected_amount = {};   // of an adjustment
   std::span<const LegAmount> legs = {};         // of a transaction, in place of `amount`
   bool only_named = false;                      // skips the legs that `legs` does not name
+  // Of a refund of a transaction. A leg is given by its id or its name.
+  std::vector<std::string> keep = {};               // the legs that are not refunded
+  std::map<std::string, std::string> paid_by = {};  // by leg: the account that pays its refund
+  bool over_refund = false;                         // with `force`: it may exceed what is refundable
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 

@@ -6,9 +6,11 @@ import { waitForJob, type WaitOptions } from "./jobs.js";
 import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
 import { generatedId, homeSuffix, segment } from "./perform.js";
-import type { Account, Cancelled, LedgerEvent, NewAccount, NewTransaction, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
+import type { Account, Cancelled, LedgerEvent, NewAccount, NewOrder, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
 
 type Item = Received<"PostedItem"> & { id: string };
+type FieldFilters = Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string>;
+type PaymentReadOptions = CallOptions & { withAnnotations?: boolean };
 type Balances = Omit<Received<"GroupBalances">, "data"> & { data: Received<"NamedBalance">[] };
 
 interface Page<T> {
@@ -55,7 +57,7 @@ export class Ledger extends LedgerOperations {
   }
 
   /** Several transfers, all or nothing. */
-  postTransaction(transaction: NewTransaction, options?: CallOptions): Promise<Written<Transaction>> {
+  postTransaction(transaction: NewOrder, options?: CallOptions): Promise<Written<Transaction>> {
     return this.#write("/transactions", transaction, Work.payment, options);
   }
 
@@ -81,8 +83,8 @@ export class Ledger extends LedgerOperations {
     return await this.#write(`/transactions/${segment(id)}/void`, followUp, Work.followUp, options);
   }
 
-  /** Changes the held total of a transaction, its timeout, or both. */
-  async adjustTransaction(id: string, adjustment: Sent<"HoldAdjustment">, options?: CallOptions): Promise<Written<Transaction>> {
+  /** Changes the held total of a transaction or the amounts of its legs, and its timeout. */
+  async adjustTransaction(id: string, adjustment: Sent<"TransactionAdjustment">, options?: CallOptions): Promise<Written<Transaction>> {
     return await this.#write(`/transactions/${segment(id)}/adjust`, adjustment, Work.payment, options);
   }
 
@@ -127,12 +129,12 @@ export class Ledger extends LedgerOperations {
     return this.#read("accounts", id, query, options);
   }
 
-  readTransfer(id: string, options?: CallOptions): Promise<Transfer> {
-    return this.#read("transfers", id, {}, options);
+  readTransfer(id: string, { withAnnotations, ...options }: PaymentReadOptions = {}): Promise<Transfer> {
+    return this.#read("transfers", id, { with_annotations: withAnnotations }, options);
   }
 
-  readTransaction(id: string, options?: CallOptions): Promise<Transaction> {
-    return this.#read("transactions", id, {}, options);
+  readTransaction(id: string, { withAnnotations, ...options }: PaymentReadOptions = {}): Promise<Transaction> {
+    return this.#read("transactions", id, { with_annotations: withAnnotations }, options);
   }
 
   /** Of all pages; so do the next three. */
@@ -140,11 +142,11 @@ export class Ledger extends LedgerOperations {
     return this.#pages("/accounts", query, options);
   }
 
-  transfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string>, options?: CallOptions): AsyncGenerator<Transfer> {
+  transfers(query: Query<"listTransfers"> & FieldFilters, options?: CallOptions): AsyncGenerator<Transfer> {
     return this.#pages("/transfers", query, options);
   }
 
-  transactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string>, options?: CallOptions): AsyncGenerator<Transaction> {
+  transactions(query: Query<"listTransactions"> & FieldFilters, options?: CallOptions): AsyncGenerator<Transaction> {
     return this.#pages("/transactions", query, options);
   }
 

@@ -718,6 +718,21 @@ export abstract class LedgerOperations {
   }
 
   /**
+   * Get an account's totals by code. Requires the scope `accounts:read`. Sums the lines of the account's statement on a range of
+   * business days, with a row for each `code`. The default range is all days. Rows are sorted by code, and a page has at most
+   * 100. All pages are of one moment.
+   * `GET /v1/ledgers/{ledger}/accounts/{account_id}/totals`
+   */
+  async listAccountTotals(accountId: string, query: Query<"listAccountTotals"> = {}, options?: CallOptions): Promise<Result<"listAccountTotals">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/totals`, identity: "itself", shape: "list", work: 3, query }, options);
+  }
+
+  /** Like `listAccountTotals`, but yields the items of all pages. */
+  iterAccountTotals(accountId: string, query: Query<"listAccountTotals"> = {}, options?: CallOptions): AsyncGenerator<Result<"listAccountTotals">["data"][number]> {
+    return iterate(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/totals`, identity: "itself", shape: "list", work: 3, query }, options);
+  }
+
+  /**
    * List an account's open holds. Requires the scopes `accounts:read` and `transfers:read`. Each page shows the holds and the
    * balances at one instant. Different pages show different instants. `consistency=local` is treated as `snapshot`.
    * `GET /v1/ledgers/{ledger}/accounts/{account_id}/holds`
@@ -809,7 +824,8 @@ export abstract class LedgerOperations {
   /**
    * Get the income statement. Requires the scope `accounts:read`. Shows the revenue and the expenses that were posted on a range
    * of business days, by the classes of the current chart. The default range is from the beginning through today. Returns 404
-   * `chart_not_found` if the ledger has no classes.
+   * `chart_not_found` if the ledger has no classes. Transfers with the chart's `closing_code` are left out, and so are their
+   * captures and refunds.
    * `GET /v1/ledgers/{ledger}/reports/income-statement`
    */
   async readIncomeStatement(query: Omit<Query<"readIncomeStatement">, "format"> = {}, options?: CallOptions): Promise<Result<"readIncomeStatement">> {
@@ -909,12 +925,12 @@ export abstract class LedgerOperations {
    * committed, use `/events`.
    * `GET /v1/ledgers/{ledger}/transfers`
    */
-  async listTransfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): Promise<Result<"listTransfers">> {
+  async listTransfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string> = {}, options?: CallOptions): Promise<Result<"listTransfers">> {
     return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transfers`, identity: "itself", shape: "list", work: 3, query }, options);
   }
 
   /** Like `listTransfers`, but yields the items of all pages. */
-  iterTransfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): AsyncGenerator<Result<"listTransfers">["data"][number]> {
+  iterTransfers(query: Query<"listTransfers"> & Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string> = {}, options?: CallOptions): AsyncGenerator<Result<"listTransfers">["data"][number]> {
     return iterate(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transfers`, identity: "itself", shape: "list", work: 3, query }, options);
   }
 
@@ -946,13 +962,34 @@ export abstract class LedgerOperations {
    * shorter. A transaction that another ledger owns has no totals, and shows only the legs that touch this ledger.
    * `GET /v1/ledgers/{ledger}/transactions`
    */
-  async listTransactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): Promise<Result<"listTransactions">> {
+  async listTransactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string> = {}, options?: CallOptions): Promise<Result<"listTransactions">> {
     return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transactions`, identity: "itself", shape: "list", work: 3, query }, options);
   }
 
   /** Like `listTransactions`, but yields the items of all pages. */
-  iterTransactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): AsyncGenerator<Result<"listTransactions">["data"][number]> {
+  iterTransactions(query: Query<"listTransactions"> & Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string> = {}, options?: CallOptions): AsyncGenerator<Result<"listTransactions">["data"][number]> {
     return iterate(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transactions`, identity: "itself", shape: "list", work: 3, query }, options);
+  }
+
+  /**
+   * Get a transaction's annotations. Requires the scope `transfers:read`. Annotations are your own fields that, unlike
+   * `metadata`, can change after the booking. A transaction that was never annotated has an empty object and version 0. An id
+   * that is unknown, declined or cancelled returns 404.
+   * `GET /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations`
+   */
+  async readAnnotations(transactionId: string, options?: CallOptions): Promise<Result<"readAnnotations">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/transactions/${segment(transactionId)}/annotations`, identity: "itself", shape: "object", work: 2 }, options);
+  }
+
+  /**
+   * Change a transaction's annotations. Requires the scope `transfers:annotate`. The body is a merge patch (RFC 7396): omitted
+   * fields keep their values, and null removes a field. Each change is recorded in the journal with its author, and emits an
+   * `annotated` event. It is allowed in a closed period. It changes no balance, report, `metadata` or proof. Earlier values stay
+   * in the journal unencrypted, so do not put personal data here.
+   * `PATCH /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations`
+   */
+  async changeAnnotations(transactionId: string, body: Body<"changeAnnotations">, options?: CallOptions): Promise<Written<Result<"changeAnnotations">>> {
+    return await perform(this.calls, { method: "PATCH", path: `/v1/ledgers/${segment(this.name)}/transactions/${segment(transactionId)}/annotations`, identity: "itself", shape: "object", work: 3, body }, options);
   }
 
   /**

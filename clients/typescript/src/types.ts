@@ -23,7 +23,10 @@ export type Result<Name extends keyof operations> = Exact<Json<Success<Responses
 
 export type NewAccount = Sent<"NewAccount">;
 export type NewTransfer = Sent<"NewTransfer">;
-export type NewTransaction = Sent<"NewTransaction">;
+/** A transaction whose legs have an `amount` or a `share`. */
+export type NewOrder = Sent<"NewTransaction">;
+/** A transaction whose legs all have an `amount`. */
+export type NewTransaction = Omit<NewOrder, "transfers"> & { transfers: (NewOrder["transfers"][number] & { amount: string | bigint })[] };
 export type Account = Received<"Account">;
 export type Transfer = Received<"Transfer">;
 export type Transaction = Received<"Transaction">;

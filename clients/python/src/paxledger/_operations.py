@@ -2146,6 +2146,7 @@ class LedgerOperations(SyncCaller):
         self,
         account_id: Text,
         *,
+        settlement: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         on: dt.date | None = None,
@@ -2164,6 +2165,7 @@ class LedgerOperations(SyncCaller):
         GET /v1/ledgers/{ledger}/accounts/{account_id}/postings
 
         Args:
+            settlement: Lists only the lines that this settlement of the account covers. Cannot be combined with times or dates.
             on: A business day. Cannot be combined with `at`.
             from_date: The first business day to include.
             until_date: The last business day to include.
@@ -2180,6 +2182,7 @@ class LedgerOperations(SyncCaller):
                 "account_id": account_id,
             },
             query={
+                "settlement": given(settlement),
                 "from": given(from_),
                 "until": given(until),
                 "on": given(on),
@@ -2197,6 +2200,7 @@ class LedgerOperations(SyncCaller):
         self,
         account_id: Text,
         *,
+        settlement: Text | None = None,
         from_: dt.datetime | None = None,
         until: dt.datetime | None = None,
         on: dt.date | None = None,
@@ -2218,6 +2222,7 @@ class LedgerOperations(SyncCaller):
                 "account_id": account_id,
             },
             query={
+                "settlement": given(settlement),
                 "from": given(from_),
                 "until": given(until),
                 "on": given(on),
@@ -2226,6 +2231,71 @@ class LedgerOperations(SyncCaller):
                 "order": given(order),
                 "limit": given(limit),
                 "consistency": given(consistency),
+            },
+        )
+        return result
+
+    def list_account_totals(
+        self,
+        account_id: Text,
+        *,
+        from_date: dt.date | None = None,
+        until_date: dt.date | None = None,
+        group_by: Literal["code", "original_code"] | None = None,
+        cursor: Text | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.AccountTotals:
+        """Get an account's totals by code. Requires the scope `accounts:read`. Sums the lines of the account's statement on a range
+        of business days, with a row for each `code`. The default range is all days. Rows are sorted by code, and a page has at
+        most 100. All pages are of one moment.
+
+        GET /v1/ledgers/{ledger}/accounts/{account_id}/totals
+
+        Args:
+            from_date: The first business day to include.
+            until_date: The last business day to include.
+            group_by: Which code counts if a capture or refund and its original payment both have one: its own (`code`), or the
+            payment's (`original_code`). If only one of them has a code, that one counts.
+            cursor: For pagination, the `next_cursor` of the previous page.
+        """
+        result: models.AccountTotals = self._call(
+            _routes.LIST_ACCOUNT_TOTALS,
+            options,
+            path={
+                "account_id": account_id,
+            },
+            query={
+                "from_date": given(from_date),
+                "until_date": given(until_date),
+                "group_by": given(group_by),
+                "cursor": given(cursor),
+            },
+        )
+        return result
+
+    def iter_account_totals(
+        self,
+        account_id: Text,
+        *,
+        from_date: dt.date | None = None,
+        until_date: dt.date | None = None,
+        group_by: Literal["code", "original_code"] | None = None,
+        options: RequestOptions | None = None,
+    ) -> Iterator[models.CodeTotal]:
+        """Like `list_account_totals`, but yields the items of all pages.
+
+        GET /v1/ledgers/{ledger}/accounts/{account_id}/totals
+        """
+        result: Iterator[models.CodeTotal] = self._iterate(
+            _routes.LIST_ACCOUNT_TOTALS,
+            options,
+            path={
+                "account_id": account_id,
+            },
+            query={
+                "from_date": given(from_date),
+                "until_date": given(until_date),
+                "group_by": given(group_by),
             },
         )
         return result
@@ -2450,6 +2520,8 @@ class LedgerOperations(SyncCaller):
         self,
         *,
         strict: bool | None = None,
+        year_starts: Text | None | NotGiven = NOT_GIVEN,
+        closing_code: Text | None | NotGiven = NOT_GIVEN,
         classes: Sequence[params.AccountClassParams | models.AccountClass],
         ledger: Text | None = None,
         version: Any | None = None,
@@ -2465,6 +2537,8 @@ class LedgerOperations(SyncCaller):
 
         Args:
             strict: Whether to reject new accounts that have no class. The default is false.
+            year_starts: The month and day on which the fiscal year starts. The balance sheet then splits retained earnings there.
+            closing_code: The `code` of closing entries, which the income statement leaves out.
             classes: No two classes may match the same id.
             version: Ignored.
             created_at: Ignored.
@@ -2478,6 +2552,8 @@ class LedgerOperations(SyncCaller):
             },
             body={
                 "strict": given(strict),
+                "year_starts": year_starts,
+                "closing_code": closing_code,
                 "classes": classes,
                 "ledger": given(ledger),
                 "version": given(version),
@@ -2615,6 +2691,10 @@ class LedgerOperations(SyncCaller):
         self,
         *,
         on: dt.date | None = None,
+        in_: Text | None = None,
+        rate: Sequence[Text] | None = None,
+        average_rate: Sequence[Text] | None = None,
+        historical_rate: Sequence[Text] | None = None,
         options: RequestOptions | None = None,
     ) -> models.BalanceSheet:
         """Get the balance sheet. Requires the scope `accounts:read`. Shows the posted balances at the end of a business day, by the
@@ -2625,12 +2705,22 @@ class LedgerOperations(SyncCaller):
 
         Args:
             on: A business day.
+            in_: Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for
+            each asset, half away from zero.
+            rate: With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger
+            does not store rates.
+            average_rate: With `in`, the rate of an asset for revenue and expenses. The default is its `rate`.
+            historical_rate: With `in`, the rate of an asset for equity classes and `earlier_years`. The default is its `rate`.
         """
         result: models.BalanceSheet = self._call(
             _routes.READ_BALANCE_SHEET,
             options,
             query={
                 "on": given(on),
+                "in": given(in_),
+                "rate": given(rate),
+                "average_rate": given(average_rate),
+                "historical_rate": given(historical_rate),
             },
         )
         return result
@@ -2640,17 +2730,26 @@ class LedgerOperations(SyncCaller):
         *,
         from_date: dt.date | None = None,
         until_date: dt.date | None = None,
+        in_: Text | None = None,
+        rate: Sequence[Text] | None = None,
+        average_rate: Sequence[Text] | None = None,
         options: RequestOptions | None = None,
     ) -> models.IncomeStatement:
         """Get the income statement. Requires the scope `accounts:read`. Shows the revenue and the expenses that were posted on a
         range of business days, by the classes of the current chart. The default range is from the beginning through today.
-        Returns 404 `chart_not_found` if the ledger has no classes.
+        Returns 404 `chart_not_found` if the ledger has no classes. Transfers with the chart's `closing_code` are left out, and so
+        are their captures and refunds.
 
         GET /v1/ledgers/{ledger}/reports/income-statement
 
         Args:
             from_date: The first business day to include.
             until_date: The last business day to include.
+            in_: Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for
+            each asset, half away from zero.
+            rate: With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger
+            does not store rates.
+            average_rate: With `in`, the rate of an asset for revenue and expenses. The default is its `rate`.
         """
         result: models.IncomeStatement = self._call(
             _routes.READ_INCOME_STATEMENT,
@@ -2658,6 +2757,9 @@ class LedgerOperations(SyncCaller):
             query={
                 "from_date": given(from_date),
                 "until_date": given(until_date),
+                "in": given(in_),
+                "rate": given(rate),
+                "average_rate": given(average_rate),
             },
         )
         return result
@@ -2912,6 +3014,8 @@ class LedgerOperations(SyncCaller):
         code: Text | None = None,
         reference: Text | None = None,
         metadata: Mapping[str, Text] | None = None,
+        annotations: Mapping[str, Text] | None = None,
+        with_annotations: bool | None = None,
         reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
@@ -2936,6 +3040,11 @@ class LedgerOperations(SyncCaller):
             account: Matches the debit or the credit account. An unknown account returns 404.
             scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
             metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+            annotations: Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search`
+            setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
+            transactions, so a page can have more transfers.
+            with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
+            owns. A leg shows those of its transaction.
             reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
             a letter or digit separates words.
             amount_min: An inclusive bound, in minor units.
@@ -2959,6 +3068,8 @@ class LedgerOperations(SyncCaller):
                 "code": given(code),
                 "reference": given(reference),
                 "metadata": given(metadata),
+                "annotations": given(annotations),
+                "with_annotations": given(with_annotations),
                 "reference_prefix": given(reference_prefix),
                 "amount": given(amount),
                 "amount_min": given(amount_min),
@@ -2984,6 +3095,8 @@ class LedgerOperations(SyncCaller):
         code: Text | None = None,
         reference: Text | None = None,
         metadata: Mapping[str, Text] | None = None,
+        annotations: Mapping[str, Text] | None = None,
+        with_annotations: bool | None = None,
         reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
@@ -3011,6 +3124,8 @@ class LedgerOperations(SyncCaller):
                 "code": given(code),
                 "reference": given(reference),
                 "metadata": given(metadata),
+                "annotations": given(annotations),
+                "with_annotations": given(with_annotations),
                 "reference_prefix": given(reference_prefix),
                 "amount": given(amount),
                 "amount_min": given(amount_min),
@@ -3048,7 +3163,10 @@ class LedgerOperations(SyncCaller):
         credit_ledger: Text | None | NotGiven = NOT_GIVEN,
         id: Text | None | NotGiven = NOT_GIVEN,
         debit_account: Text,
-        amount_mode: Literal["exact", "up_to"] | None = None,
+        amount_mode: Literal["exact", "up_to", "settle"] | None = None,
+        until: dt.datetime | None = None,
+        reserve: params.ReserveParams | models.Reserve | None = None,
+        recorded_amount: Amount | None = None,
         min_balance: Amount | None = None,
         execute_on: dt.date | None | NotGiven = NOT_GIVEN,
         retry_until: dt.date | None | NotGiven = NOT_GIVEN,
@@ -3082,7 +3200,14 @@ class LedgerOperations(SyncCaller):
             debit_ledger: The debit account's ledger, if it is not the ledger in the path.
             credit_ledger: The credit account's ledger, if it is not the ledger in the path.
             id: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
-            amount_mode: `up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`.
+            amount_mode: `up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account
+            earned. Defaults to `exact`.
+            until: The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must
+            be in the past.
+            reserve: A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down.
+            Returned payouts do not count.
+            recorded_amount: Records a settlement that was already paid, as after a restore. It pays exactly this much, and
+            carries the difference forward. Not compared in a retry.
             min_balance: With `up_to`, the debit account keeps at least this much available, whatever its limit.
             execute_on: Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an
             effective date.
@@ -3117,6 +3242,9 @@ class LedgerOperations(SyncCaller):
                 "id": id,
                 "debit_account": debit_account,
                 "amount_mode": given(amount_mode),
+                "until": given(until),
+                "reserve": given(reserve),
+                "recorded_amount": given(recorded_amount),
                 "min_balance": given(min_balance),
                 "execute_on": execute_on,
                 "retry_until": retry_until,
@@ -3150,6 +3278,7 @@ class LedgerOperations(SyncCaller):
         transfer_id: Text,
         *,
         recovery: Text | None = None,
+        with_annotations: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
         """Get a transfer. Requires the scope `transfers:read`. A hold is `pending` until it becomes `posted`, `voided` or `expired`.
@@ -3161,6 +3290,8 @@ class LedgerOperations(SyncCaller):
 
         Args:
             recovery: The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
+            with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
+            owns. A leg shows those of its transaction.
         """
         result: models.Transfer = self._call(
             _routes.READ_TRANSFER,
@@ -3170,6 +3301,7 @@ class LedgerOperations(SyncCaller):
             },
             query={
                 "recovery": given(recovery),
+                "with_annotations": given(with_annotations),
             },
         )
         return result
@@ -3453,6 +3585,8 @@ class LedgerOperations(SyncCaller):
         code: Text | None = None,
         reference: Text | None = None,
         metadata: Mapping[str, Text] | None = None,
+        annotations: Mapping[str, Text] | None = None,
+        with_annotations: bool | None = None,
         reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
@@ -3478,6 +3612,11 @@ class LedgerOperations(SyncCaller):
             account: Matches the debit or the credit account. An unknown account returns 404.
             scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
             metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+            annotations: Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search`
+            setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
+            transactions, so a page can have more transfers.
+            with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
+            owns. A leg shows those of its transaction.
             reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
             a letter or digit separates words.
             amount_min: An inclusive bound, in minor units.
@@ -3501,6 +3640,8 @@ class LedgerOperations(SyncCaller):
                 "code": given(code),
                 "reference": given(reference),
                 "metadata": given(metadata),
+                "annotations": given(annotations),
+                "with_annotations": given(with_annotations),
                 "reference_prefix": given(reference_prefix),
                 "amount": given(amount),
                 "amount_min": given(amount_min),
@@ -3526,6 +3667,8 @@ class LedgerOperations(SyncCaller):
         code: Text | None = None,
         reference: Text | None = None,
         metadata: Mapping[str, Text] | None = None,
+        annotations: Mapping[str, Text] | None = None,
+        with_annotations: bool | None = None,
         reference_prefix: Text | None = None,
         amount: Amount | None = None,
         amount_min: Amount | None = None,
@@ -3553,6 +3696,8 @@ class LedgerOperations(SyncCaller):
                 "code": given(code),
                 "reference": given(reference),
                 "metadata": given(metadata),
+                "annotations": given(annotations),
+                "with_annotations": given(with_annotations),
                 "reference_prefix": given(reference_prefix),
                 "amount": given(amount),
                 "amount_min": given(amount_min),
@@ -3620,6 +3765,7 @@ class LedgerOperations(SyncCaller):
         transaction_id: Text,
         *,
         recovery: Text | None = None,
+        with_annotations: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
         """Get a transaction. Requires the scope `transfers:read`. The `status` is `pending` while any of its transfers is pending.
@@ -3630,6 +3776,8 @@ class LedgerOperations(SyncCaller):
 
         Args:
             recovery: The token from the `Location` of a 202. With it, the read also drives the transaction to a final outcome.
+            with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
+            owns. A leg shows those of its transaction.
         """
         result: models.Transaction = self._call(
             _routes.READ_TRANSACTION,
@@ -3639,6 +3787,63 @@ class LedgerOperations(SyncCaller):
             },
             query={
                 "recovery": given(recovery),
+                "with_annotations": given(with_annotations),
+            },
+        )
+        return result
+
+    def read_annotations(
+        self,
+        transaction_id: Text,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.TransactionAnnotations:
+        """Get a transaction's annotations. Requires the scope `transfers:read`. Annotations are your own fields that, unlike
+        `metadata`, can change after the booking. A transaction that was never annotated has an empty object and version 0. An id
+        that is unknown, declined or cancelled returns 404.
+
+        GET /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations
+        """
+        result: models.TransactionAnnotations = self._call(
+            _routes.READ_ANNOTATIONS,
+            options,
+            path={
+                "transaction_id": transaction_id,
+            },
+        )
+        return result
+
+    def change_annotations(
+        self,
+        transaction_id: Text,
+        *,
+        annotations: Mapping[str, Any],
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.TransactionAnnotations:
+        """Change a transaction's annotations. Requires the scope `transfers:annotate`. The body is a merge patch (RFC 7396): omitted
+        fields keep their values, and null removes a field. Each change is recorded in the journal with its author, and emits an
+        `annotated` event. It is allowed in a closed period. It changes no balance, report, `metadata` or proof. Earlier values
+        stay in the journal unencrypted, so do not put personal data here.
+
+        PATCH /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations
+
+        Args:
+            annotations: Merged into the existing annotations (RFC 7396). The result can have up to 3,000 bytes. Null removes all
+            annotations.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.TransactionAnnotations = self._call(
+            _routes.CHANGE_ANNOTATIONS,
+            options,
+            path={
+                "transaction_id": transaction_id,
+            },
+            query={
+                "dry_run": given(dry_run),
+            },
+            body={
+                "annotations": annotations,
             },
         )
         return result
@@ -3711,7 +3916,8 @@ class LedgerOperations(SyncCaller):
             over_capture: Lets the amount exceed the hold. The excess is checked like a new payment.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
             `transfers:force`, and may need approval. Not supported in a batch.
-            transfers: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+            transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
+            follows its rule. Cannot be combined with `amount`.
             others: What the legs that `transfers` does not list get. Defaults to `all`.
             dry_run: Shows what would happen, and changes nothing.
         """
@@ -3792,21 +3998,25 @@ class LedgerOperations(SyncCaller):
         amount: Amount | None = None,
         timeout_seconds: int | None = None,
         expected_amount: Amount | None = None,
+        transfers: Mapping[str, Amount] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
         """Change the amount or timeout of a held transaction. Requires the scope `transfers:post`. You must send an `id` or
-        `Idempotency-Key`. `amount` is the new held total, and scales every leg. A leg that is scaled to 0 is released. An
-        increase is checked like a new hold of the difference. If it is declined, the transaction stays as it was.
+        `Idempotency-Key`. `amount` is the new held total. It scales every leg, or applies its `share` again. A leg that comes to
+        0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction stays as it
+        was.
 
         POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust
 
         Args:
             id: The id of the new transfer. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
-            amount: The amount to hold from now on. It does not include what was already captured.
-            timeout_seconds: Seconds from now until the hold expires, or 0 for never.
-            expected_amount: Declines the request with `unexpected_amount` unless this much is held.
+            amount: The total to hold from now on. It does not include what was already captured.
+            timeout_seconds: Seconds from now until the holds expire, or 0 for never.
+            expected_amount: Declines the request with `unexpected_amount` unless this total is held.
+            transfers: What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and
+            any other leg stays as it is. Cannot be combined with `amount`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = self._call(
@@ -3826,6 +4036,7 @@ class LedgerOperations(SyncCaller):
                 "amount": given(amount),
                 "timeout_seconds": given(timeout_seconds),
                 "expected_amount": given(expected_amount),
+                "transfers": given(transfers),
             },
         )
         return result
@@ -3848,6 +4059,9 @@ class LedgerOperations(SyncCaller):
         force: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
+        keep: Sequence[Text] | None = None,
+        paid_by: Mapping[str, Text] | None = None,
+        over_refund: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
@@ -3869,8 +4083,15 @@ class LedgerOperations(SyncCaller):
             timeout_seconds: Seconds until a pending refund expires.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
             `transfers:force`, and may need approval. Not supported in a batch.
-            transfers: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`.
+            transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
+            follows its rule. Cannot be combined with `amount`.
             others: What the legs that `transfers` does not list get. Defaults to `all`.
+            keep: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with
+            `transfers`.
+            paid_by: By leg name or id, the account that pays the leg's part in place of its credit account. The account's class
+            in the chart of accounts must have `pays_refunds`.
+            over_refund: Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or
+            `pending`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = self._call(
@@ -3897,6 +4118,9 @@ class LedgerOperations(SyncCaller):
                 "force": given(force),
                 "transfers": transfers,
                 "others": given(others),
+                "keep": given(keep),
+                "paid_by": given(paid_by),
+                "over_refund": given(over_refund),
             },
         )
         return result

@@ -39,6 +39,9 @@ READ_BALANCE = Route(
 LIST_POSTINGS = Route(
     "GET", "/v1/ledgers/{ledger}/accounts/{account_id}/postings", models.StatementPage, None,
     writes=False, identity="itself", shape="list", accepts_202=False, priority=3)
+LIST_ACCOUNT_TOTALS = Route(
+    "GET", "/v1/ledgers/{ledger}/accounts/{account_id}/totals", models.AccountTotals, None,
+    writes=False, identity="itself", shape="list", accepts_202=False, priority=3)
 LIST_HOLDS = Route(
     "GET", "/v1/ledgers/{ledger}/accounts/{account_id}/holds", models.HoldPage, None,
     writes=False, identity="itself", shape="list", accepts_202=False, priority=3)
@@ -135,6 +138,12 @@ POST_TRANSACTION = Route(
 READ_TRANSACTION = Route(
     "GET", "/v1/ledgers/{ledger}/transactions/{transaction_id}", models.Transaction, None,
     writes=False, identity="itself", shape="resource", accepts_202=False, priority=2)
+READ_ANNOTATIONS = Route(
+    "GET", "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations", models.TransactionAnnotations, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=2)
+CHANGE_ANNOTATIONS = Route(
+    "PATCH", "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations", models.TransactionAnnotations, params.AnnotationsChange,
+    writes=True, identity="itself", shape="object", accepts_202=False, priority=3)
 CANCEL_TRANSACTION = Route(
     "POST", "/v1/ledgers/{ledger}/transactions/{transaction_id}/cancel", models.Transaction, None,
     writes=True, identity="itself", shape="resource", accepts_202=False, priority=1)

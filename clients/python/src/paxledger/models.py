@@ -216,6 +216,44 @@ class AccountResult(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class CodeTotal(Model):
+    code: str | None = None
+    """Null stands for the lines without a code."""
+    lines: int
+    """The number of statement lines."""
+    debits: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    credits: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    net: Amount
+    """On the account's normal side."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountTotals(Model):
+    account: str
+    asset: str
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
+    normal_side: str
+    """One of: debit, credit."""
+    from_date: dt.date | None = None
+    until_date: dt.date | None = None
+    at: dt.datetime | None = None
+    """The totals include what was committed by this time."""
+    final: bool
+    """In a read by business day, true if the days are closed, so that the result can never change."""
+    debits: Amount
+    """Of all codes, on every page."""
+    credits: Amount
+    """Of all codes, on every page."""
+    net: Amount
+    """The change of the balance on these days."""
+    data: list[CodeTotal]
+    has_more: bool
+    next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class Alert(Model):
     name: str
     severity: str
@@ -569,6 +607,17 @@ class BackupList(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ReportRate(Model):
+    """The rates at which one asset was translated."""
+    asset: str
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
+    rate: str
+    average_rate: str
+    historical_rate: str | None = None
+    """Only in a balance sheet."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReportClassesItem(Model):
     type: str
     """One of: asset, liability, equity, revenue, expense."""
@@ -593,6 +642,12 @@ class BalanceSheetItem(Model):
     """Includes `retained_earnings`."""
     retained_earnings: Amount
     """All revenue minus all expenses."""
+    earlier_years: Amount | None = None
+    """The part of `retained_earnings` from before `year_from`."""
+    this_year: Amount | None = None
+    """The part of `retained_earnings` since `year_from`."""
+    translation_difference: Amount | None = None
+    """With `in`, what different rates and rounding leave over. It is part of `equity`."""
     unclassified: Amount
     """Credits minus debits of the accounts without a class."""
     other_ledgers: Amount
@@ -603,6 +658,12 @@ class BalanceSheetItem(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class BalanceSheet(Model):
+    year_from: dt.date | None = None
+    """If the chart has `year_starts`, the first day of the fiscal year."""
+    in_: str | None = None
+    """The asset into which the report was translated."""
+    rates: list[ReportRate] | None = None
+    """Only with `in`."""
     ledger: str
     on: dt.date
     """A business day."""
@@ -664,6 +725,19 @@ class AccountClassOpenOnFirstCredit(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class AccountClassRequire(Model):
+    """A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+    `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+    """
+    asset: str | None = None
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
+    normal_side: str | None = None
+    """One of: debit, credit."""
+    limit: str | None = None
+    """One of: none, debits_must_not_exceed_credits, credits_must_not_exceed_debits."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class AccountClass(Model):
     """The accounts whose ids match a pattern."""
     match: str
@@ -678,6 +752,12 @@ class AccountClass(Model):
     """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     clears_within_hours: int | None = None
     """The time within which each account should return to zero. See `GET .../uncleared-accounts`."""
+    require: AccountClassRequire | None = None
+    """A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+    `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+    """
+    pays_refunds: bool | None = None
+    """Whether a refund may name these accounts in `paid_by`. The default is false."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -691,6 +771,10 @@ class Chart(Model):
     """Counts from 1."""
     created_at: dt.datetime | None = None
     strict: bool
+    year_starts: str | None = None
+    """The month and day on which the fiscal year starts."""
+    closing_code: str | None = None
+    """The `code` of closing entries."""
     classes: list[AccountClass]
     accounts_without_class: list[str] | None = None
     """In a dry run, up to 1,000 accounts that would have no class."""
@@ -933,6 +1017,49 @@ class EndpointList(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class Reserve(Model):
+    """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+    do not count.
+    """
+    rate: str
+    """A fraction from 0 to 1, such as `10/100`."""
+    days: int
+    """Days of 24 hours."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FailedSettlement(Model):
+    id: str
+    amount: Amount
+    """The amount that came back."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Settlement(Model):
+    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+    `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
+    `transfers:read`.
+    """
+    previous: str | None = None
+    """The id of the account's previous settlement."""
+    after: dt.datetime | None = None
+    """The cut-off of the previous settlement."""
+    until: dt.datetime
+    brought_forward: Amount
+    """What was earned up to `after`, less all settlements that were pending or paid."""
+    credits: Amount
+    """The credits after `after` and up to `until`, without those that returned a settlement."""
+    debits: Amount
+    """The debits in that range, without those that paid a settlement."""
+    reserved: Amount
+    """What the reserve withheld. Never more than was due."""
+    carried_forward: Amount
+    """What was due but not available or above `amount`. Negative if the account is in debt."""
+    failed: list[FailedSettlement]
+    """The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Bounds(Model):
     gte: Amount | None = None
     """The inclusive minimum."""
@@ -960,7 +1087,9 @@ class Original(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Author(Model):
-    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
+    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+    see it.
+    """
     caller: str
     """The name of the API key, token or certificate."""
     person: str | None = None
@@ -1010,8 +1139,8 @@ class Transfer(Model):
     debit_account: str | None = None
     credit_account: str | None = None
     amount: Amount | None = None
-    """The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves
-    nothing.
+    """The amount. If the request did not fix it (`up_to`, `settle`, or a full capture), this is the amount moved. 0 for a transfer
+    that moves nothing.
     """
     asset: str | None = None
     """The asset in the request, or else that of the accounts. Null if the node could not read them in time."""
@@ -1023,7 +1152,22 @@ class Transfer(Model):
     metadata: dict[str, Any] | None = None
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     amount_mode: str | None = None
-    """One of: exact, up_to."""
+    """One of: exact, up_to, settle."""
+    until: dt.datetime | None = None
+    """The cut-off of a settlement."""
+    reserve: Reserve | None = None
+    """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+    do not count.
+    """
+    recorded_amount: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    settlement: Settlement | None = None
+    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+    `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
+    `transfers:read`.
+    """
+    of_settlement: str | None = None
+    """The settlement that this capture, void or refund belongs to."""
     conditions: list[Condition] | None = None
     """One entry for each bound."""
     debit_ledger: str | None = None
@@ -1052,15 +1196,26 @@ class Transfer(Model):
     scheduled_void.
     """
     author: Author | None = None
-    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
+    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+    see it.
+    """
     captured: Amount | None = None
     """What this leg has moved. Present if its transaction is shown with `totals`."""
     refunded: Amount | None = None
-    """How much of `captured` was refunded, including pending refunds."""
+    """How much of `captured` was refunded, including pending refunds and what other accounts paid. With `over_refund` it can be
+    more.
+    """
+    name: str | None = None
+    """The name of the order's leg. Its captures, voids, adjustments and refunds have it too."""
     held_as_one: bool | None = None
     """True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg."""
     force: bool | None = None
     over_capture: bool | None = None
+    over_refund: bool | None = None
+    paid_for: str | None = None
+    """The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund."""
+    paid_for_ledger: str | None = None
+    """The ledger of `paid_for`, if it is another one."""
     min_balance: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     expected_amount: Amount | None = None
@@ -1102,6 +1257,10 @@ class Transfer(Model):
     """The id of the person that `personal` belongs to. The id itself can never be erased, so use a number and not a name."""
     personal_sealed: str | None = None
     """The encrypted form of `personal`, in base64url."""
+    annotations: dict[str, Any] | None = None
+    """Those of its transaction. Present if you ask with `with_annotations`."""
+    annotations_version: int | None = None
+    """The number of changes of the annotations so far. It is also their `ETag`."""
     refusal_figures: DeclineDetails | None = None
     """The details of a decline. Every retry returns the same details. They are stored for `refund_exceeds_payment`, `period_closed`,
     `spending_limit_exceeded`, `day_is_over` and `dated_before_payment`, and for `already_reversed` after a partial refund. A
@@ -1177,13 +1336,19 @@ class Transaction(Model):
     scheduled_void.
     """
     author: Author | None = None
-    """Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it."""
+    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+    see it.
+    """
     reference: str | None = None
     """Present if all legs have the same."""
     code: str | None = None
     """Present if all legs have the same."""
     metadata: dict[str, Any] | None = None
     """Present if all legs have the same."""
+    annotations: dict[str, Any] | None = None
+    """Present if you ask with `with_annotations`."""
+    annotations_version: int | None = None
+    """The number of changes of the annotations so far. It is also their `ETag`."""
     follows: str | None = None
     """The transaction that this one captures, voids, adjusts or refunds."""
     totals: list[TransactionTotals] | None = None
@@ -1309,6 +1474,14 @@ class LedgerEvent(Model):
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
     approval: ApprovalSummary | None = None
     """An approval as it was when its event was emitted."""
+    annotations: dict[str, Any] | None = None
+    """Your own JSON object of up to 3,000 bytes, which can change after the booking."""
+    annotations_version: int | None = None
+    """The number of changes of the annotations so far. It is also their `ETag`."""
+    author: Author | None = None
+    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+    see it.
+    """
     ledger: str | None = None
     """The ledger of the event. Only a webhook with `ledgers` includes it."""
 
@@ -1473,7 +1646,21 @@ class ProposedTransfer(Model):
     """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
     debit_account: str
     amount_mode: str | None = None
-    """`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`. One of: exact, up_to."""
+    """`up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account earned. Defaults to
+    `exact`. One of: exact, up_to, settle.
+    """
+    until: dt.datetime | None = None
+    """The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the
+    past.
+    """
+    reserve: Reserve | None = None
+    """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+    do not count.
+    """
+    recorded_amount: Amount | None = None
+    """Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
+    Not compared in a retry.
+    """
     min_balance: Amount | None = None
     """With `up_to`, the debit account keeps at least this much available, whatever its limit."""
     execute_on: dt.date | None = None
@@ -1574,6 +1761,8 @@ class IncomeStatementItem(Model):
     """The exact sum over many accounts, in integer minor units. It can be negative."""
     net_income: Amount
     """The exact sum over many accounts, in integer minor units. It can be negative."""
+    translation_difference: Amount | None = None
+    """With `in`, the net income at `rate` minus `net_income`. It is not part of `net_income`."""
     unclassified: Amount
     """Credits minus debits of the accounts without a class. Not part of `net_income`."""
     classes: list[ReportClassesItem]
@@ -1582,6 +1771,12 @@ class IncomeStatementItem(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class IncomeStatement(Model):
+    closing_code: str | None = None
+    """The `code` of the closing entries that are left out."""
+    in_: str | None = None
+    """The asset into which the report was translated."""
+    rates: list[ReportRate] | None = None
+    """Only with `in`."""
     ledger: str
     from_date: dt.date | None = None
     until_date: dt.date
@@ -1868,6 +2063,8 @@ class OpenedItem(Model):
     id: str | None = None
     status: str
     """One of: opened, exists, refused, invalid, in_doubt, aborted."""
+    detail: str | None = None
+    """With the code `class_requirement_not_met`, the settings that the class requires."""
     code: str | None = None
     """A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403 concern the
     credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if `retryable` is
@@ -2391,6 +2588,10 @@ class StatementLine(Model):
     """The transfer's other account."""
     counterpart_ledger: str | None = None
     """Present if that account is in another ledger."""
+    settlement: str | None = None
+    """The settlement that covers this line. Absent until there is one."""
+    of_settlement: str | None = None
+    """The settlement of this account that the line pays or returns. No settlement covers such a line."""
     committed_at: dt.datetime
     effective_at: dt.datetime | None = None
     effective_date: dt.date | None = None
@@ -2401,6 +2602,8 @@ class StatementLine(Model):
     """For a correction, the day that it corrects."""
     code: str | None = None
     reference: str | None = None
+    name: str | None = None
+    """The name of the order's leg."""
     type: str | None = None
     """What a transfer or a transaction did. `payment`, `capture`, `refund` and `refund_reversal` move money. A pending refund is a
     `hold`, and its capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that
@@ -2446,6 +2649,19 @@ class SubjectKey(Model):
     """One of: active, forgetting, forgotten."""
     waiting_for: list[str] | None = None
     """Nodes that may still have the key."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransactionAnnotations(Model):
+    transaction_id: str
+    version: int
+    """The number of changes of the annotations so far. It is also their `ETag`."""
+    annotations: dict[str, Any] | None = None
+    """Your own JSON object of up to 3,000 bytes, which can change after the booking."""
+    author: Author | None = None
+    """Who made the last change. Absent at version 0."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2691,6 +2907,14 @@ class TypedEvent(Model):
     """An accounting period. While it is `closing`, only its ledger and last day are known."""
     approval: ApprovalSummary | None = None
     """An approval as it was when its event was emitted."""
+    annotations: dict[str, Any] | None = None
+    """Your own JSON object of up to 3,000 bytes, which can change after the booking."""
+    annotations_version: int | None = None
+    """The number of changes of the annotations so far. It is also their `ETag`."""
+    author: Author | None = None
+    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
+    see it.
+    """
     ledger: str | None = None
     """The ledger of the event. Only a webhook with `ledgers` includes it."""
 

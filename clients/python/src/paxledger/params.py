@@ -48,6 +48,11 @@ class AccountChange(TypedDict, total=False):
     """
 
 
+class AnnotationsChange(TypedDict, total=False):
+    annotations: Required[Mapping[str, Any] | None]
+    """Merged into the existing annotations (RFC 7396). The result can have up to 3,000 bytes. Null removes all annotations."""
+
+
 class ApprovalRulesRequest(TypedDict, total=False):
     amounts: Mapping[str, Amount]
     """A threshold for each asset. A refund or a new limit of at least this amount needs approval. Assets that are not listed need
@@ -180,11 +185,15 @@ class HoldAdjustment(TypedDict, total=False):
     metadata: Mapping[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     amount: Amount
-    """The amount to hold from now on. It does not include what was already captured."""
+    """The total to hold from now on. It does not include what was already captured."""
     timeout_seconds: int
-    """Seconds from now until the hold expires, or 0 for never."""
+    """Seconds from now until the holds expire, or 0 for never."""
     expected_amount: Amount
-    """Declines the request with `unexpected_amount` unless this much is held."""
+    """Declines the request with `unexpected_amount` unless this total is held."""
+    transfers: Mapping[str, Amount]
+    """What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
+    as it is. Cannot be combined with `amount`.
+    """
 
 
 class HoldCapture(TypedDict, total=False):
@@ -304,6 +313,16 @@ class AccountClassOpenOnFirstCreditParams(TypedDict, total=False):
     """An `Amount`, or 0."""
 
 
+class AccountClassRequireParams(TypedDict, total=False):
+    """A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+    `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+    """
+    asset: Text
+    """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""
+    normal_side: Literal["debit", "credit"]
+    limit: Literal["none", "debits_must_not_exceed_credits", "credits_must_not_exceed_debits"]
+
+
 class AccountClassParams(TypedDict, total=False):
     """The accounts whose ids match a pattern."""
     match: Required[Text]
@@ -317,12 +336,22 @@ class AccountClassParams(TypedDict, total=False):
     """A booked credit to an account that does not exist opens it with these settings. A declined transfer opens nothing."""
     clears_within_hours: int | None
     """The time within which each account should return to zero. See `GET .../uncleared-accounts`."""
+    require: AccountClassRequireParams | None
+    """A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+    `open_on_first_credit` must agree, and takes its default limit and normal side from here.
+    """
+    pays_refunds: bool
+    """Whether a refund may name these accounts in `paid_by`. The default is false."""
 
 
 class NewChart(TypedDict, total=False):
     """You can send back a chart that you have read. Its `version` and `created_at` are ignored."""
     strict: bool
     """Whether to reject new accounts that have no class. The default is false."""
+    year_starts: Text | None
+    """The month and day on which the fiscal year starts. The balance sheet then splits retained earnings there."""
+    closing_code: Text | None
+    """The `code` of closing entries, which the income statement leaves out."""
     classes: Required[Sequence[AccountClassParams]]
     """No two classes may match the same id."""
     ledger: Text
@@ -372,16 +401,47 @@ class ConditionParams(TypedDict, total=False):
     balance: BoundsParams
 
 
+class Share(TypedDict, total=False):
+    """Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`,
+    within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
+    everything that is captured so far.
+    """
+    of: Required[Text]
+    """The name of an earlier leg."""
+    less: Sequence[Text]
+    """Earlier legs that are subtracted before `rate` applies."""
+    rate: Text
+    """A fraction from 0 to 1, such as `29/1000` for 2.9%."""
+    fixed: Amount
+    """Charged once, however many captures there are."""
+    min: Amount
+    """An `Amount`, or 0."""
+    max: Amount
+    """An `Amount`, or 0."""
+    round: Literal["half_up", "half_even", "down", "up"]
+    """How the result of `rate` is rounded. Defaults to `half_up`."""
+    rest: bool
+    """If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`."""
+
+
 class Source(TypedDict, total=False):
     account: Required[Text]
     max: Amount
     """The most that this entry of `sources` pays, also over later adjustments and captures."""
+    overdraft: bool
+    """If true, the source also pays from the account's `overdraft`."""
+    unlimited: bool
+    """If true, the source pays whatever is still owed, and only the account's own limit applies. Cannot be combined with
+    `overdraft`.
+    """
 
 
 class NewLeg(TypedDict, total=False):
     credit_account: Required[Text]
-    amount: Required[Amount]
-    """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
+    amount: Amount
+    """Required unless the leg has `share`. A named leg other than the first can be 0. It is then not booked, but a held order can
+    raise it later.
+    """
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
     and may need approval. Not supported in a batch.
@@ -419,6 +479,13 @@ class NewLeg(TypedDict, total=False):
     """The debit account's ledger, if it is not the ledger in the path."""
     credit_ledger: Text | None
     """The credit account's ledger, if it is not the ledger in the path."""
+    name: Text
+    """Unique in the transaction. Shares, captures, adjustments and refunds refer to the leg by it."""
+    share: Share
+    """Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`,
+    within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
+    everything that is captured so far.
+    """
     debit_account: Text
     """Required unless the leg has `sources`."""
     sources: Sequence[Source]
@@ -426,7 +493,7 @@ class NewLeg(TypedDict, total=False):
     accounts of the transaction must be on one shard.
     """
     amount_mode: Literal["exact"]
-    """Only single transfers support `up_to`."""
+    """Only single transfers support `up_to` and `settle`."""
 
 
 class NewTransaction(TypedDict, total=False):
@@ -443,6 +510,16 @@ class NewTransaction(TypedDict, total=False):
     timeout_seconds: int
     """Seconds until its holds expire."""
     transfers: Required[Sequence[NewLeg]]
+
+
+class ReserveParams(TypedDict, total=False):
+    """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+    do not count.
+    """
+    rate: Required[Text]
+    """A fraction from 0 to 1, such as `10/100`."""
+    days: Required[int]
+    """Days of 24 hours."""
 
 
 class NewTransfer(TypedDict, total=False):
@@ -489,8 +566,22 @@ class NewTransfer(TypedDict, total=False):
     id: Text
     """The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one."""
     debit_account: Required[Text]
-    amount_mode: Literal["exact", "up_to"]
-    """`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`."""
+    amount_mode: Literal["exact", "up_to", "settle"]
+    """`up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account earned. Defaults to
+    `exact`.
+    """
+    until: dt.datetime
+    """The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the
+    past.
+    """
+    reserve: ReserveParams
+    """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
+    do not count.
+    """
+    recorded_amount: Amount
+    """Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
+    Not compared in a retry.
+    """
     min_balance: Amount
     """With `up_to`, the debit account keeps at least this much available, whatever its limit."""
     execute_on: dt.date | None
@@ -755,7 +846,9 @@ class TransactionCapture(TypedDict, total=False):
     and may need approval. Not supported in a batch.
     """
     transfers: Mapping[str, Amount]
-    """The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`."""
+    """The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+    Cannot be combined with `amount`.
+    """
     others: Literal["all", "none"]
     """What the legs that `transfers` does not list get. Defaults to `all`."""
 
@@ -785,9 +878,19 @@ class TransactionRefund(TypedDict, total=False):
     and may need approval. Not supported in a batch.
     """
     transfers: Mapping[str, Amount]
-    """The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`."""
+    """The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+    Cannot be combined with `amount`.
+    """
     others: Literal["all", "none"]
     """What the legs that `transfers` does not list get. Defaults to `all`."""
+    keep: Sequence[Text]
+    """The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`."""
+    paid_by: Mapping[str, Text]
+    """By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
+    accounts must have `pays_refunds`.
+    """
+    over_refund: bool
+    """Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`."""
 
 
 class TryTransfersRequest(TypedDict, total=False):

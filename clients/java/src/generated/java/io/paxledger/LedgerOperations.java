@@ -5,6 +5,8 @@ import io.paxledger.model.Account;
 import io.paxledger.model.AccountChange;
 import io.paxledger.model.AccountPage;
 import io.paxledger.model.AccountResult;
+import io.paxledger.model.AccountTotals;
+import io.paxledger.model.AnnotationsChange;
 import io.paxledger.model.Approval;
 import io.paxledger.model.ApprovalPage;
 import io.paxledger.model.ApprovalRules;
@@ -15,6 +17,7 @@ import io.paxledger.model.BalanceRow;
 import io.paxledger.model.BalanceSheet;
 import io.paxledger.model.Chart;
 import io.paxledger.model.ClosePeriodRequest;
+import io.paxledger.model.CodeTotal;
 import io.paxledger.model.DeadLetter;
 import io.paxledger.model.DeadLetterPage;
 import io.paxledger.model.Decisions;
@@ -35,6 +38,7 @@ import io.paxledger.model.Job;
 import io.paxledger.model.LedgerChange;
 import io.paxledger.model.LedgerInfo;
 import io.paxledger.model.ListAccountReconciliationsQuery;
+import io.paxledger.model.ListAccountTotalsQuery;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListApprovalsQuery;
 import io.paxledger.model.ListDeadLettersQuery;
@@ -88,6 +92,7 @@ import io.paxledger.model.StatementPage;
 import io.paxledger.model.StoredRecord;
 import io.paxledger.model.SubjectKey;
 import io.paxledger.model.Transaction;
+import io.paxledger.model.TransactionAnnotations;
 import io.paxledger.model.TransactionCapture;
 import io.paxledger.model.TransactionPage;
 import io.paxledger.model.TransactionRefund;
@@ -363,6 +368,51 @@ public abstract class LedgerOperations {
   /** Like <code>listPostings</code>, but reads all pages as the stream is consumed. */
   public Stream<StatementLine> streamPostings(String accountId, ListPostingsQuery query, RequestOptions options) {
     return Pages.items(transport, new Request(Routes.LIST_POSTINGS, options, ledger, accountId).query(query.toJson()), StatementLine.class);
+  }
+
+  /**
+   * Get an account's totals by code. Requires the scope <code>accounts:read</code>. Sums the lines of the account's statement on
+   * a range of business days, with a row for each <code>code</code>. The default range is all days. Rows are sorted by code, and
+   * a page has at most 100. All pages are of one moment. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/totals</code>.
+   */
+  public AccountTotals listAccountTotals(String accountId) {
+    return listAccountTotals(accountId, new ListAccountTotalsQuery(), new RequestOptions());
+  }
+
+  /**
+   * Get an account's totals by code. Requires the scope <code>accounts:read</code>. Sums the lines of the account's statement on
+   * a range of business days, with a row for each <code>code</code>. The default range is all days. Rows are sorted by code, and
+   * a page has at most 100. All pages are of one moment. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/totals</code>.
+   */
+  public AccountTotals listAccountTotals(String accountId, ListAccountTotalsQuery query) {
+    return listAccountTotals(accountId, query, new RequestOptions());
+  }
+
+  /**
+   * Get an account's totals by code. Requires the scope <code>accounts:read</code>. Sums the lines of the account's statement on
+   * a range of business days, with a row for each <code>code</code>. The default range is all days. Rows are sorted by code, and
+   * a page has at most 100. All pages are of one moment. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/totals</code>.
+   */
+  public AccountTotals listAccountTotals(String accountId, ListAccountTotalsQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.LIST_ACCOUNT_TOTALS, options, ledger, accountId).query(query.toJson()), Json.type(AccountTotals.class));
+  }
+
+  /** Like <code>listAccountTotals</code>, but reads all pages as the stream is consumed. */
+  public Stream<CodeTotal> streamAccountTotals(String accountId) {
+    return streamAccountTotals(accountId, new ListAccountTotalsQuery(), new RequestOptions());
+  }
+
+  /** Like <code>listAccountTotals</code>, but reads all pages as the stream is consumed. */
+  public Stream<CodeTotal> streamAccountTotals(String accountId, ListAccountTotalsQuery query) {
+    return streamAccountTotals(accountId, query, new RequestOptions());
+  }
+
+  /** Like <code>listAccountTotals</code>, but reads all pages as the stream is consumed. */
+  public Stream<CodeTotal> streamAccountTotals(String accountId, ListAccountTotalsQuery query, RequestOptions options) {
+    return Pages.items(transport, new Request(Routes.LIST_ACCOUNT_TOTALS, options, ledger, accountId).query(query.toJson()), CodeTotal.class);
   }
 
   /**
@@ -673,8 +723,8 @@ public abstract class LedgerOperations {
   /**
    * Get the income statement. Requires the scope <code>accounts:read</code>. Shows the revenue and the expenses that were posted
    * on a range of business days, by the classes of the current chart. The default range is from the beginning through today.
-   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Calls <code>GET
-   * /v1/ledgers/{ledger}/reports/income-statement</code>.
+   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Transfers with the chart's <code>closing_code</code>
+   * are left out, and so are their captures and refunds. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>.
    */
   public IncomeStatement readIncomeStatement() {
     return readIncomeStatement(new ReadIncomeStatementQuery(), new RequestOptions());
@@ -683,8 +733,8 @@ public abstract class LedgerOperations {
   /**
    * Get the income statement. Requires the scope <code>accounts:read</code>. Shows the revenue and the expenses that were posted
    * on a range of business days, by the classes of the current chart. The default range is from the beginning through today.
-   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Calls <code>GET
-   * /v1/ledgers/{ledger}/reports/income-statement</code>.
+   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Transfers with the chart's <code>closing_code</code>
+   * are left out, and so are their captures and refunds. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>.
    */
   public IncomeStatement readIncomeStatement(ReadIncomeStatementQuery query) {
     return readIncomeStatement(query, new RequestOptions());
@@ -693,8 +743,8 @@ public abstract class LedgerOperations {
   /**
    * Get the income statement. Requires the scope <code>accounts:read</code>. Shows the revenue and the expenses that were posted
    * on a range of business days, by the classes of the current chart. The default range is from the beginning through today.
-   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Calls <code>GET
-   * /v1/ledgers/{ledger}/reports/income-statement</code>.
+   * Returns 404 <code>chart_not_found</code> if the ledger has no classes. Transfers with the chart's <code>closing_code</code>
+   * are left out, and so are their captures and refunds. Calls <code>GET /v1/ledgers/{ledger}/reports/income-statement</code>.
    */
   public IncomeStatement readIncomeStatement(ReadIncomeStatementQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_INCOME_STATEMENT, options, ledger).query(query.toJson()), Json.type(IncomeStatement.class));
@@ -1261,6 +1311,48 @@ public abstract class LedgerOperations {
   }
 
   /**
+   * Get a transaction's annotations. Requires the scope <code>transfers:read</code>. Annotations are your own fields that, unlike
+   * <code>metadata</code>, can change after the booking. A transaction that was never annotated has an empty object and version
+   * 0. An id that is unknown, declined or cancelled returns 404. Calls <code>GET
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations</code>.
+   */
+  public TransactionAnnotations readAnnotations(String transactionId) {
+    return readAnnotations(transactionId, new RequestOptions());
+  }
+
+  /**
+   * Get a transaction's annotations. Requires the scope <code>transfers:read</code>. Annotations are your own fields that, unlike
+   * <code>metadata</code>, can change after the booking. A transaction that was never annotated has an empty object and version
+   * 0. An id that is unknown, declined or cancelled returns 404. Calls <code>GET
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations</code>.
+   */
+  public TransactionAnnotations readAnnotations(String transactionId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_ANNOTATIONS, options, ledger, transactionId), Json.type(TransactionAnnotations.class));
+  }
+
+  /**
+   * Change a transaction's annotations. Requires the scope <code>transfers:annotate</code>. The body is a merge patch (RFC 7396):
+   * omitted fields keep their values, and null removes a field. Each change is recorded in the journal with its author, and emits
+   * an <code>annotated</code> event. It is allowed in a closed period. It changes no balance, report, <code>metadata</code> or
+   * proof. Earlier values stay in the journal unencrypted, so do not put personal data here. Calls <code>PATCH
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations</code>.
+   */
+  public TransactionAnnotations changeAnnotations(String transactionId, AnnotationsChange body) {
+    return changeAnnotations(transactionId, body, new RequestOptions());
+  }
+
+  /**
+   * Change a transaction's annotations. Requires the scope <code>transfers:annotate</code>. The body is a merge patch (RFC 7396):
+   * omitted fields keep their values, and null removes a field. Each change is recorded in the journal with its author, and emits
+   * an <code>annotated</code> event. It is allowed in a closed period. It changes no balance, report, <code>metadata</code> or
+   * proof. Earlier values stay in the journal unencrypted, so do not put personal data here. Calls <code>PATCH
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/annotations</code>.
+   */
+  public TransactionAnnotations changeAnnotations(String transactionId, AnnotationsChange body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.CHANGE_ANNOTATIONS, options, ledger, transactionId).body(body.toJson()), Json.type(TransactionAnnotations.class));
+  }
+
+  /**
    * Cancel a transaction whose outcome is unknown. Requires the scope <code>transfers:post</code> or
    * <code>transfers:correct</code>. Check the <code>status</code> of the response. <code>cancelled</code> means that nothing was
    * booked under this id and nothing ever will be. Any later request with the id returns 409 <code>idempotency_conflict</code>.
@@ -1343,9 +1435,10 @@ public abstract class LedgerOperations {
 
   /**
    * Change the amount or timeout of a held transaction. Requires the scope <code>transfers:post</code>. You must send an
-   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total, and scales every leg. A leg that
-   * is scaled to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction
-   * stays as it was. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total. It scales every leg, or applies
+   * its <code>share</code> again. A leg that comes to 0 is released. An increase is checked like a new hold of the difference. If
+   * it is declined, the transaction stays as it was. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
    */
   public Transaction adjustTransaction(String transactionId) {
     return adjustTransaction(transactionId, new HoldAdjustment(), new RequestOptions());
@@ -1353,9 +1446,10 @@ public abstract class LedgerOperations {
 
   /**
    * Change the amount or timeout of a held transaction. Requires the scope <code>transfers:post</code>. You must send an
-   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total, and scales every leg. A leg that
-   * is scaled to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction
-   * stays as it was. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total. It scales every leg, or applies
+   * its <code>share</code> again. A leg that comes to 0 is released. An increase is checked like a new hold of the difference. If
+   * it is declined, the transaction stays as it was. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
    */
   public Transaction adjustTransaction(String transactionId, HoldAdjustment body) {
     return adjustTransaction(transactionId, body, new RequestOptions());
@@ -1363,9 +1457,10 @@ public abstract class LedgerOperations {
 
   /**
    * Change the amount or timeout of a held transaction. Requires the scope <code>transfers:post</code>. You must send an
-   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total, and scales every leg. A leg that
-   * is scaled to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction
-   * stays as it was. Calls <code>POST /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
+   * <code>id</code> or <code>Idempotency-Key</code>. <code>amount</code> is the new held total. It scales every leg, or applies
+   * its <code>share</code> again. A leg that comes to 0 is released. An increase is checked like a new hold of the difference. If
+   * it is declined, the transaction stays as it was. Calls <code>POST
+   * /v1/ledgers/{ledger}/transactions/{transaction_id}/adjust</code>.
    */
   public Transaction adjustTransaction(String transactionId, HoldAdjustment body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.ADJUST_TRANSACTION, options, ledger, transactionId).body(body.toJson()), Json.type(Transaction.class));

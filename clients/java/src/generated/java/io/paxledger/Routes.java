@@ -26,6 +26,8 @@ final class Routes {
       false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 2);
   static final Route LIST_POSTINGS = new Route("GET", "/v1/ledgers/{ledger}/accounts/{account_id}/postings",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, 3);
+  static final Route LIST_ACCOUNT_TOTALS = new Route("GET", "/v1/ledgers/{ledger}/accounts/{account_id}/totals",
+      false, Route.Identity.ITSELF, Route.Shape.LIST, false, 3);
   static final Route LIST_HOLDS = new Route("GET", "/v1/ledgers/{ledger}/accounts/{account_id}/holds",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, 3);
   static final Route LIST_EVENTS = new Route("GET", "/v1/ledgers/{ledger}/events",
@@ -90,6 +92,10 @@ final class Routes {
       true, Route.Identity.ID, Route.Shape.RESOURCE, false, 1);
   static final Route READ_TRANSACTION = new Route("GET", "/v1/ledgers/{ledger}/transactions/{transaction_id}",
       false, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 2);
+  static final Route READ_ANNOTATIONS = new Route("GET", "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 2);
+  static final Route CHANGE_ANNOTATIONS = new Route("PATCH", "/v1/ledgers/{ledger}/transactions/{transaction_id}/annotations",
+      true, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 3);
   static final Route CANCEL_TRANSACTION = new Route("POST", "/v1/ledgers/{ledger}/transactions/{transaction_id}/cancel",
       true, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 1);
   static final Route CAPTURE_TRANSACTION = new Route("POST", "/v1/ledgers/{ledger}/transactions/{transaction_id}/capture",

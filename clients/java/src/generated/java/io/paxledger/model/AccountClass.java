@@ -13,11 +13,26 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * opens nothing. May be null.
  * @param clearsWithinHours The time within which each account should return to zero. See <code>GET .../uncleared-accounts</code>.
  * May be null.
+ * @param require A new account with other settings gets 422 <code>class_requirement_not_met</code>. Existing accounts and later
+ * changes are not checked. <code>open_on_first_credit</code> must agree, and takes its default limit and normal side from here.
+ * May be null.
+ * @param paysRefunds Whether a refund may name these accounts in <code>paid_by</code>. The default is false. May be null.
  */
 public record AccountClass(
     @JsonProperty("match") String match,
     @JsonProperty("type") String type,
     @JsonProperty("name") String name,
     @JsonProperty("open_on_first_credit") AccountClassOpenOnFirstCredit openOnFirstCredit,
-    @JsonProperty("clears_within_hours") Long clearsWithinHours) {
+    @JsonProperty("clears_within_hours") Long clearsWithinHours,
+    @JsonProperty("require") AccountClassRequire require,
+    @JsonProperty("pays_refunds") Boolean paysRefunds) {
+  /** Leaves the newer fields null. */
+  public AccountClass(
+      String match,
+      String type,
+      String name,
+      AccountClassOpenOnFirstCredit openOnFirstCredit,
+      Long clearsWithinHours) {
+    this(match, type, name, openOnFirstCredit, clearsWithinHours, null, null);
+  }
 }

@@ -35,4 +35,19 @@ public final class AccountClassParams extends RequestObject {
     set("clears_within_hours", value);
     return this;
   }
+
+  /**
+   * A new account with other settings gets 422 <code>class_requirement_not_met</code>. Existing accounts and later changes are
+   * not checked. <code>open_on_first_credit</code> must agree, and takes its default limit and normal side from here.
+   */
+  public AccountClassParams require(AccountClassRequireParams value) {
+    set("require", value);
+    return this;
+  }
+
+  /** Whether a refund may name these accounts in <code>paid_by</code>. The default is false. */
+  public AccountClassParams paysRefunds(boolean value) {
+    set("pays_refunds", value);
+    return this;
+  }
 }

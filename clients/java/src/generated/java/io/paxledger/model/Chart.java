@@ -11,6 +11,8 @@ import java.util.List;
  * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param version Counts from 1.
  * @param createdAt May be null.
+ * @param yearStarts The month and day on which the fiscal year starts. May be null.
+ * @param closingCode The <code>code</code> of closing entries. May be null.
  * @param accountsWithoutClass In a dry run, up to 1,000 accounts that would have no class. May be null.
  * @param moreAccountsWithoutClass In a dry run, whether that list is incomplete. May be null.
  */
@@ -21,9 +23,26 @@ public record Chart(
     @JsonProperty("version") long version,
     @JsonProperty("created_at") Instant createdAt,
     @JsonProperty("strict") boolean strict,
+    @JsonProperty("year_starts") String yearStarts,
+    @JsonProperty("closing_code") String closingCode,
     @JsonProperty("classes") List<AccountClass> classes,
     @JsonProperty("accounts_without_class") List<String> accountsWithoutClass,
     @JsonProperty("more_accounts_without_class") Boolean moreAccountsWithoutClass) {
+  /** Leaves the newer fields null. */
+  public Chart(
+      Boolean dryRun,
+      ApprovalNeeded approvalNeeded,
+      String ledger,
+      long version,
+      Instant createdAt,
+      boolean strict,
+      List<AccountClass> classes,
+      List<String> accountsWithoutClass,
+      Boolean moreAccountsWithoutClass) {
+    this(dryRun, approvalNeeded, ledger, version, createdAt, strict, null, null, classes, accountsWithoutClass,
+    moreAccountsWithoutClass);
+  }
+
   /** Leaves the newer fields null. */
   public Chart(
       Boolean dryRun,
@@ -34,6 +53,6 @@ public record Chart(
       List<AccountClass> classes,
       List<String> accountsWithoutClass,
       Boolean moreAccountsWithoutClass) {
-    this(dryRun, null, ledger, version, createdAt, strict, classes, accountsWithoutClass, moreAccountsWithoutClass);
+    this(dryRun, null, ledger, version, createdAt, strict, null, null, classes, accountsWithoutClass, moreAccountsWithoutClass);
   }
 }

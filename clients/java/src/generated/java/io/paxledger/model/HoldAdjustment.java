@@ -28,33 +28,42 @@ public final class HoldAdjustment extends RequestObject {
     return this;
   }
 
-  /** The amount to hold from now on. It does not include what was already captured. */
+  /** The total to hold from now on. It does not include what was already captured. */
   public HoldAdjustment amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** The amount to hold from now on. It does not include what was already captured. */
+  /** The total to hold from now on. It does not include what was already captured. */
   public HoldAdjustment amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
   }
 
-  /** Seconds from now until the hold expires, or 0 for never. */
+  /** Seconds from now until the holds expire, or 0 for never. */
   public HoldAdjustment timeoutSeconds(long value) {
     set("timeout_seconds", value);
     return this;
   }
 
-  /** Declines the request with <code>unexpected_amount</code> unless this much is held. */
+  /** Declines the request with <code>unexpected_amount</code> unless this total is held. */
   public HoldAdjustment expectedAmount(BigInteger value) {
     set("expected_amount", value);
     return this;
   }
 
-  /** Declines the request with <code>unexpected_amount</code> unless this much is held. */
+  /** Declines the request with <code>unexpected_amount</code> unless this total is held. */
   public HoldAdjustment expectedAmount(long value) {
     set("expected_amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /**
+   * What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
+   * as it is. Cannot be combined with <code>amount</code>.
+   */
+  public HoldAdjustment transfers(Map<String, BigInteger> value) {
+    set("transfers", value);
     return this;
   }
 }

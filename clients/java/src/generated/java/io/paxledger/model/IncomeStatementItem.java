@@ -12,6 +12,8 @@ import java.util.List;
  * @param revenue The exact sum over many accounts, in integer minor units. It can be negative.
  * @param expenses The exact sum over many accounts, in integer minor units. It can be negative.
  * @param netIncome The exact sum over many accounts, in integer minor units. It can be negative.
+ * @param translationDifference With <code>in</code>, the net income at <code>rate</code> minus <code>net_income</code>. It is not
+ * part of <code>net_income</code>. May be null.
  * @param unclassified Credits minus debits of the accounts without a class. Not part of <code>net_income</code>.
  * @param classes The classes that have transfers on the report's days, by type and then in the order of the chart.
  */
@@ -20,6 +22,17 @@ public record IncomeStatementItem(
     @JsonProperty("revenue") BigInteger revenue,
     @JsonProperty("expenses") BigInteger expenses,
     @JsonProperty("net_income") BigInteger netIncome,
+    @JsonProperty("translation_difference") BigInteger translationDifference,
     @JsonProperty("unclassified") BigInteger unclassified,
     @JsonProperty("classes") List<ReportClassesItem> classes) {
+  /** Leaves the newer fields null. */
+  public IncomeStatementItem(
+      String asset,
+      BigInteger revenue,
+      BigInteger expenses,
+      BigInteger netIncome,
+      BigInteger unclassified,
+      List<ReportClassesItem> classes) {
+    this(asset, revenue, expenses, netIncome, null, unclassified, classes);
+  }
 }

@@ -4,6 +4,7 @@ package io.paxledger.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * Part of a response.
@@ -29,6 +30,10 @@ import java.time.Instant;
  * @param refusal May be null.
  * @param period An accounting period. While it is <code>closing</code>, only its ledger and last day are known. May be null.
  * @param approval An approval as it was when its event was emitted. May be null.
+ * @param annotations Your own JSON object of up to 3,000 bytes, which can change after the booking. May be null.
+ * @param annotationsVersion The number of changes of the annotations so far. It is also their <code>ETag</code>. May be null.
+ * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
+ * ledgers do not see it. May be null.
  * @param ledger The ledger of the event. Only a webhook with <code>ledgers</code> includes it. May be null.
  */
 public record LedgerEvent(
@@ -54,7 +59,40 @@ public record LedgerEvent(
     @JsonProperty("refusal") String refusal,
     @JsonProperty("period") Period period,
     @JsonProperty("approval") ApprovalSummary approval,
+    @JsonProperty("annotations") Map<String, Object> annotations,
+    @JsonProperty("annotations_version") Long annotationsVersion,
+    @JsonProperty("author") Author author,
     @JsonProperty("ledger") String ledger) {
+  /** Leaves the newer fields null. */
+  public LedgerEvent(
+      String id,
+      String type,
+      long shard,
+      Instant committedAt,
+      Transaction transaction,
+      Instant at,
+      String account,
+      String accountLedger,
+      String asset,
+      BigInteger threshold,
+      BigInteger balance,
+      String transactionId,
+      String transferId,
+      String debitAccount,
+      String creditAccount,
+      String debitLedger,
+      String creditLedger,
+      BigInteger amount,
+      Instant expiresAt,
+      String refusal,
+      Period period,
+      ApprovalSummary approval,
+      String ledger) {
+    this(id, type, shard, committedAt, transaction, at, account, accountLedger, asset, threshold, balance, transactionId,
+    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, approval, null, null,
+    null, ledger);
+  }
+
   /** Leaves the newer fields null. */
   public LedgerEvent(
       String id,
@@ -79,6 +117,7 @@ public record LedgerEvent(
       String refusal,
       Period period) {
     this(id, type, shard, committedAt, transaction, at, account, accountLedger, asset, threshold, balance, transactionId,
-    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null, null);
+    transferId, debitAccount, creditAccount, debitLedger, creditLedger, amount, expiresAt, refusal, period, null, null, null,
+    null, null);
   }
 }

@@ -6,6 +6,12 @@ import java.time.LocalDate;
 
 /** The query parameters of <code>listPostings</code>. */
 public final class ListPostingsQuery extends RequestObject {
+  /** Lists only the lines that this settlement of the account covers. Cannot be combined with times or dates. */
+  public ListPostingsQuery settlement(String value) {
+    set("settlement", value);
+    return this;
+  }
+
   public ListPostingsQuery from(Instant value) {
     set("from", value);
     return this;

@@ -57,6 +57,25 @@ public final class ListTransactionsQuery extends RequestObject {
   }
 
   /**
+   * Filters by the current value of an annotation, as in <code>annotations.invoice=77</code>. It needs no <code>search</code>
+   * setting, and implies <code>with_annotations</code>. The transaction that was annotated last comes first. <code>limit</code>
+   * counts transactions, so a page can have more transfers.
+   */
+  public ListTransactionsQuery annotations(Map<String, String> value) {
+    set("annotations", value);
+    return this;
+  }
+
+  /**
+   * Adds the current <code>annotations</code> and <code>annotations_version</code> of each booked transaction that this ledger
+   * owns. A leg shows those of its transaction.
+   */
+  public ListTransactionsQuery withAnnotations(boolean value) {
+    set("with_annotations", value);
+    return this;
+  }
+
+  /**
    * Each word must match the start of a word in the reference. Case is ignored. Any character other than a letter or digit
    * separates words.
    */

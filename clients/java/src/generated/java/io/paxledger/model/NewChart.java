@@ -11,6 +11,18 @@ public final class NewChart extends RequestObject {
     return this;
   }
 
+  /** The month and day on which the fiscal year starts. The balance sheet then splits retained earnings there. */
+  public NewChart yearStarts(String value) {
+    set("year_starts", value);
+    return this;
+  }
+
+  /** The <code>code</code> of closing entries, which the income statement leaves out. */
+  public NewChart closingCode(String value) {
+    set("closing_code", value);
+    return this;
+  }
+
   /** No two classes may match the same id. Required. */
   public NewChart classes(List<AccountClassParams> value) {
     set("classes", value);

@@ -15,13 +15,19 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  /**
+   * Required unless the leg has <code>share</code>. A named leg other than the first can be 0. It is then not booked, but a held
+   * order can raise it later.
+   */
   public NewLeg amount(BigInteger value) {
     set("amount", value);
     return this;
   }
 
-  /** A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero. Required. */
+  /**
+   * Required unless the leg has <code>share</code>. A named leg other than the first can be 0. It is then not booked, but a held
+   * order can raise it later.
+   */
   public NewLeg amount(long value) {
     set("amount", BigInteger.valueOf(value));
     return this;
@@ -137,6 +143,22 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
+  /** Unique in the transaction. Shares, captures, adjustments and refunds refer to the leg by it. */
+  public NewLeg name(String value) {
+    set("name", value);
+    return this;
+  }
+
+  /**
+   * Computes the leg's amount from an earlier leg: <code>rate</code> times that leg's amount, less the legs in <code>less</code>,
+   * rounded, plus <code>fixed</code>, within <code>min</code> and <code>max</code>. A share of a leg of 0 is 0. A held order
+   * applies the rule again at each capture and adjustment, to everything that is captured so far.
+   */
+  public NewLeg share(Share value) {
+    set("share", value);
+    return this;
+  }
+
   /** Required unless the leg has <code>sources</code>. */
   public NewLeg debitAccount(String value) {
     set("debit_account", value);
@@ -152,7 +174,7 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** Only single transfers support <code>up_to</code>. */
+  /** Only single transfers support <code>up_to</code> and <code>settle</code>. */
   public NewLeg amountMode(String value) {
     set("amount_mode", value);
     return this;

@@ -150,11 +150,47 @@ public final class NewTransfer extends RequestObject {
   }
 
   /**
-   * <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. Defaults to <code>exact</code>. One
-   * of: exact, up_to.
+   * <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. <code>settle</code> pays what the
+   * debit account earned. Defaults to <code>exact</code>. One of: exact, up_to, settle.
    */
   public NewTransfer amountMode(String value) {
     set("amount_mode", value);
+    return this;
+  }
+
+  /**
+   * The cut-off of a settlement, which covers the lines committed up to this time. Required with <code>settle</code>, and must be
+   * in the past.
+   */
+  public NewTransfer until(Instant value) {
+    set("until", value);
+    return this;
+  }
+
+  /**
+   * A rolling reserve. The settlement withholds <code>rate</code> of the credits in the <code>days</code> before
+   * <code>until</code>, rounded down. Returned payouts do not count.
+   */
+  public NewTransfer reserve(ReserveParams value) {
+    set("reserve", value);
+    return this;
+  }
+
+  /**
+   * Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference
+   * forward. Not compared in a retry.
+   */
+  public NewTransfer recordedAmount(BigInteger value) {
+    set("recorded_amount", value);
+    return this;
+  }
+
+  /**
+   * Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference
+   * forward. Not compared in a retry.
+   */
+  public NewTransfer recordedAmount(long value) {
+    set("recorded_amount", BigInteger.valueOf(value));
     return this;
   }
 

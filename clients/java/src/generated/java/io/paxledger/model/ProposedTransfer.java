@@ -34,8 +34,14 @@ import java.util.Map;
  * @param creditLedger The credit account's ledger, if it is not the ledger in the path. May be null.
  * @param id The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one. May be
  * null.
- * @param amountMode <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. Defaults to
- * <code>exact</code>. One of: exact, up_to. May be null.
+ * @param amountMode <code>up_to</code> moves or holds as much of <code>amount</code> as both accounts allow. <code>settle</code>
+ * pays what the debit account earned. Defaults to <code>exact</code>. One of: exact, up_to, settle. May be null.
+ * @param until The cut-off of a settlement, which covers the lines committed up to this time. Required with <code>settle</code>,
+ * and must be in the past. May be null.
+ * @param reserve A rolling reserve. The settlement withholds <code>rate</code> of the credits in the <code>days</code> before
+ * <code>until</code>, rounded down. Returned payouts do not count. May be null.
+ * @param recordedAmount Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries
+ * the difference forward. Not compared in a retry. May be null.
  * @param minBalance With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. May be
  * null.
  * @param executeOn Schedules the transfer for this business day. Cannot be combined with <code>pending</code>,
@@ -65,7 +71,40 @@ public record ProposedTransfer(
     @JsonProperty("id") String id,
     @JsonProperty("debit_account") String debitAccount,
     @JsonProperty("amount_mode") String amountMode,
+    @JsonProperty("until") Instant until,
+    @JsonProperty("reserve") Reserve reserve,
+    @JsonProperty("recorded_amount") BigInteger recordedAmount,
     @JsonProperty("min_balance") BigInteger minBalance,
     @JsonProperty("execute_on") LocalDate executeOn,
     @JsonProperty("retry_until") LocalDate retryUntil) {
+  /** Leaves the newer fields null. */
+  public ProposedTransfer(
+      String creditAccount,
+      BigInteger amount,
+      Boolean force,
+      String asset,
+      Instant effectiveAt,
+      LocalDate effectiveDate,
+      LocalDate concerns,
+      String code,
+      String reference,
+      Map<String, Object> metadata,
+      String subject,
+      Map<String, Object> personal,
+      Boolean pending,
+      Long timeoutSeconds,
+      Long noticeSeconds,
+      List<Condition> conditions,
+      String debitLedger,
+      String creditLedger,
+      String id,
+      String debitAccount,
+      String amountMode,
+      BigInteger minBalance,
+      LocalDate executeOn,
+      LocalDate retryUntil) {
+    this(creditAccount, amount, force, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject, personal,
+    pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, null, null, null,
+    minBalance, executeOn, retryUntil);
+  }
 }

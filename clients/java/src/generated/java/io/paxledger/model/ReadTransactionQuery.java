@@ -8,4 +8,13 @@ public final class ReadTransactionQuery extends RequestObject {
     set("recovery", value);
     return this;
   }
+
+  /**
+   * Adds the current <code>annotations</code> and <code>annotations_version</code> of each booked transaction that this ledger
+   * owns. A leg shows those of its transaction.
+   */
+  public ReadTransactionQuery withAnnotations(boolean value) {
+    set("with_annotations", value);
+    return this;
+  }
 }

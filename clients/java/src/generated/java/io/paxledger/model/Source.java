@@ -22,4 +22,19 @@ public final class Source extends RequestObject {
     set("max", BigInteger.valueOf(value));
     return this;
   }
+
+  /** If true, the source also pays from the account's <code>overdraft</code>. */
+  public Source overdraft(boolean value) {
+    set("overdraft", value);
+    return this;
+  }
+
+  /**
+   * If true, the source pays whatever is still owed, and only the account's own limit applies. Cannot be combined with
+   * <code>overdraft</code>.
+   */
+  public Source unlimited(boolean value) {
+    set("unlimited", value);
+    return this;
+  }
 }

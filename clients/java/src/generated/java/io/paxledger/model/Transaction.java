@@ -18,11 +18,13 @@ import java.util.Map;
  * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
  * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
  * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
- * @param author Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not
- * see it. May be null.
+ * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
+ * ledgers do not see it. May be null.
  * @param reference Present if all legs have the same. May be null.
  * @param code Present if all legs have the same. May be null.
  * @param metadata Present if all legs have the same. May be null.
+ * @param annotations Present if you ask with <code>with_annotations</code>. May be null.
+ * @param annotationsVersion The number of changes of the annotations so far. It is also their <code>ETag</code>. May be null.
  * @param follows The transaction that this one captures, voids, adjusts or refunds. May be null.
  * @param totals One entry for each asset. Present when you read or list a transaction that moves or holds money. May be null.
  * @param related Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has
@@ -50,12 +52,40 @@ public record Transaction(
     @JsonProperty("reference") String reference,
     @JsonProperty("code") String code,
     @JsonProperty("metadata") Map<String, Object> metadata,
+    @JsonProperty("annotations") Map<String, Object> annotations,
+    @JsonProperty("annotations_version") Long annotationsVersion,
     @JsonProperty("follows") String follows,
     @JsonProperty("totals") List<TransactionTotals> totals,
     @JsonProperty("related") List<RelatedTransaction> related,
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public Transaction(
+      String id,
+      String status,
+      String refusal,
+      String transactionId,
+      String ledger,
+      Instant committedAt,
+      List<Long> shards,
+      String refusedTransfer,
+      List<Transfer> transfers,
+      String type,
+      Author author,
+      String reference,
+      String code,
+      Map<String, Object> metadata,
+      String follows,
+      List<TransactionTotals> totals,
+      List<RelatedTransaction> related,
+      DeclineDetails refusalFigures,
+      Boolean dryRun,
+      ApprovalNeeded approvalNeeded) {
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, reference,
+    code, metadata, null, null, follows, totals, related, refusalFigures, dryRun, approvalNeeded);
+  }
+
   /** Leaves the newer fields null. */
   public Transaction(
       String id,
@@ -76,6 +106,6 @@ public record Transaction(
       DeclineDetails refusalFigures,
       Boolean dryRun) {
     this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, null, null, reference, code,
-    metadata, follows, totals, related, refusalFigures, dryRun, null);
+    metadata, null, null, follows, totals, related, refusalFigures, dryRun, null);
   }
 }

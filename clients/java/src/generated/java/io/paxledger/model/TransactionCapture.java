@@ -80,7 +80,10 @@ public final class TransactionCapture extends RequestObject {
     return this;
   }
 
-  /** The amount for each transfer id. 0 skips that leg. Cannot be combined with <code>amount</code>. */
+  /**
+   * The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+   * Cannot be combined with <code>amount</code>.
+   */
   public TransactionCapture transfers(Map<String, BigInteger> value) {
     set("transfers", value);
     return this;

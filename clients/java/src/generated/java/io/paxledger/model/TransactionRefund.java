@@ -4,6 +4,7 @@ package io.paxledger.model;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 
 /** Part of a request. */
@@ -89,7 +90,10 @@ public final class TransactionRefund extends RequestObject {
     return this;
   }
 
-  /** The amount for each transfer id. 0 skips that leg. Cannot be combined with <code>amount</code>. */
+  /**
+   * The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
+   * Cannot be combined with <code>amount</code>.
+   */
   public TransactionRefund transfers(Map<String, BigInteger> value) {
     set("transfers", value);
     return this;
@@ -98,6 +102,33 @@ public final class TransactionRefund extends RequestObject {
   /** What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. One of: all, none. */
   public TransactionRefund others(String value) {
     set("others", value);
+    return this;
+  }
+
+  /**
+   * The names or ids of legs that are not refunded. The other legs pay the whole <code>amount</code>. Cannot be combined with
+   * <code>transfers</code>.
+   */
+  public TransactionRefund keep(List<String> value) {
+    set("keep", value);
+    return this;
+  }
+
+  /**
+   * By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
+   * accounts must have <code>pays_refunds</code>.
+   */
+  public TransactionRefund paidBy(Map<String, String> value) {
+    set("paid_by", value);
+    return this;
+  }
+
+  /**
+   * Lets a chargeback exceed what is refundable. Requires <code>force</code>, and cannot be combined with <code>rest</code> or
+   * <code>pending</code>.
+   */
+  public TransactionRefund overRefund(boolean value) {
+    set("over_refund", value);
     return this;
   }
 }

@@ -14,8 +14,8 @@ import java.util.Map;
  * <code>committed_at</code> and <code>shards</code>.
  * @param debitAccount May be null.
  * @param creditAccount May be null.
- * @param amount The amount. If the request did not fix it (<code>up_to</code>, or a full capture), this is the amount moved. 0
- * for a transfer that moves nothing. May be null.
+ * @param amount The amount. If the request did not fix it (<code>up_to</code>, <code>settle</code>, or a full capture), this is
+ * the amount moved. 0 for a transfer that moves nothing. May be null.
  * @param asset The asset in the request, or else that of the accounts. Null if the node could not read them in time. May be null.
  * @param pending May be null.
  * @param timeoutSeconds May be null.
@@ -23,7 +23,15 @@ import java.util.Map;
  * @param code May be null.
  * @param reference May be null.
  * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it. May be null.
- * @param amountMode One of: exact, up_to. May be null.
+ * @param amountMode One of: exact, up_to, settle. May be null.
+ * @param until The cut-off of a settlement. May be null.
+ * @param reserve A rolling reserve. The settlement withholds <code>rate</code> of the credits in the <code>days</code> before
+ * <code>until</code>, rounded down. Returned payouts do not count. May be null.
+ * @param recordedAmount A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param settlement How the amount of a settlement was calculated. The amount is <code>brought_forward</code> +
+ * <code>credits</code> - <code>debits</code> - <code>reserved</code> - <code>carried_forward</code>. You see it only in the
+ * ledger of the settled account, and with the scope <code>accounts:read</code> or <code>transfers:read</code>. May be null.
+ * @param ofSettlement The settlement that this capture, void or refund belongs to. May be null.
  * @param conditions One entry for each bound. May be null.
  * @param debitLedger May be null.
  * @param creditLedger May be null.
@@ -40,14 +48,20 @@ import java.util.Map;
  * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
  * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
  * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
- * @param author Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not
- * see it. May be null.
+ * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
+ * ledgers do not see it. May be null.
  * @param captured What this leg has moved. Present if its transaction is shown with <code>totals</code>. May be null.
- * @param refunded How much of <code>captured</code> was refunded, including pending refunds. May be null.
+ * @param refunded How much of <code>captured</code> was refunded, including pending refunds and what other accounts paid. With
+ * <code>over_refund</code> it can be more. May be null.
+ * @param name The name of the order's leg. Its captures, voids, adjustments and refunds have it too. May be null.
  * @param heldAsOne True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg. May
  * be null.
  * @param force May be null.
  * @param overCapture May be null.
+ * @param overRefund May be null.
+ * @param paidFor The account that would have paid this refund without <code>paid_by</code>. Also present on what captures, voids
+ * or undoes that refund. May be null.
+ * @param paidForLedger The ledger of <code>paid_for</code>, if it is another one. May be null.
  * @param minBalance A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expectedAmount A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expiresAt When the hold expires. Present when you read a hold. May be null.
@@ -72,6 +86,8 @@ import java.util.Map;
  * @param subject The id of the person that <code>personal</code> belongs to. The id itself can never be erased, so use a number
  * and not a name. May be null.
  * @param personalSealed The encrypted form of <code>personal</code>, in base64url. May be null.
+ * @param annotations Those of its transaction. Present if you ask with <code>with_annotations</code>. May be null.
+ * @param annotationsVersion The number of changes of the annotations so far. It is also their <code>ETag</code>. May be null.
  * @param refusalFigures The details of a decline. Every retry returns the same details. They are stored for
  * <code>refund_exceeds_payment</code>, <code>period_closed</code>, <code>spending_limit_exceeded</code>, <code>day_is_over</code>
  * and <code>dated_before_payment</code>, and for <code>already_reversed</code> after a partial refund. A ledger with
@@ -93,6 +109,11 @@ public record Transfer(
     @JsonProperty("reference") String reference,
     @JsonProperty("metadata") Map<String, Object> metadata,
     @JsonProperty("amount_mode") String amountMode,
+    @JsonProperty("until") Instant until,
+    @JsonProperty("reserve") Reserve reserve,
+    @JsonProperty("recorded_amount") BigInteger recordedAmount,
+    @JsonProperty("settlement") Settlement settlement,
+    @JsonProperty("of_settlement") String ofSettlement,
     @JsonProperty("conditions") List<Condition> conditions,
     @JsonProperty("debit_ledger") String debitLedger,
     @JsonProperty("credit_ledger") String creditLedger,
@@ -109,9 +130,13 @@ public record Transfer(
     @JsonProperty("author") Author author,
     @JsonProperty("captured") BigInteger captured,
     @JsonProperty("refunded") BigInteger refunded,
+    @JsonProperty("name") String name,
     @JsonProperty("held_as_one") Boolean heldAsOne,
     @JsonProperty("force") Boolean force,
     @JsonProperty("over_capture") Boolean overCapture,
+    @JsonProperty("over_refund") Boolean overRefund,
+    @JsonProperty("paid_for") String paidFor,
+    @JsonProperty("paid_for_ledger") String paidForLedger,
     @JsonProperty("min_balance") BigInteger minBalance,
     @JsonProperty("expected_amount") BigInteger expectedAmount,
     @JsonProperty("expires_at") Instant expiresAt,
@@ -132,9 +157,75 @@ public record Transfer(
     @JsonProperty("plan") String plan,
     @JsonProperty("subject") String subject,
     @JsonProperty("personal_sealed") String personalSealed,
+    @JsonProperty("annotations") Map<String, Object> annotations,
+    @JsonProperty("annotations_version") Long annotationsVersion,
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public Transfer(
+      String id,
+      String debitAccount,
+      String creditAccount,
+      BigInteger amount,
+      String asset,
+      Boolean pending,
+      Long timeoutSeconds,
+      Instant effectiveAt,
+      String code,
+      String reference,
+      Map<String, Object> metadata,
+      String amountMode,
+      List<Condition> conditions,
+      String debitLedger,
+      String creditLedger,
+      String status,
+      String refusal,
+      String transactionId,
+      String ledger,
+      Instant committedAt,
+      List<Long> shards,
+      String kind,
+      String follows,
+      Original original,
+      String type,
+      Author author,
+      BigInteger captured,
+      BigInteger refunded,
+      Boolean heldAsOne,
+      Boolean force,
+      Boolean overCapture,
+      BigInteger minBalance,
+      BigInteger expectedAmount,
+      Instant expiresAt,
+      BigInteger postedAmount,
+      BigInteger remainingAmount,
+      String resolvedBy,
+      String reversedBy,
+      BigInteger refundedAmount,
+      BigInteger refundableAmount,
+      LocalDate effectiveDate,
+      LocalDate concerns,
+      Long noticeSeconds,
+      LocalDate executeOn,
+      LocalDate retryUntil,
+      Instant dueAt,
+      Long tries,
+      String lastRefusal,
+      String plan,
+      String subject,
+      String personalSealed,
+      DeclineDetails refusalFigures,
+      Boolean dryRun,
+      ApprovalNeeded approvalNeeded) {
+    this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
+    amountMode, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal, transactionId, ledger,
+    committedAt, shards, kind, follows, original, type, author, captured, refunded, null, heldAsOne, force, overCapture, null,
+    null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount,
+    refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject,
+    personalSealed, null, null, refusalFigures, dryRun, approvalNeeded);
+  }
+
   /** Leaves the newer fields null. */
   public Transfer(
       String id,
@@ -187,9 +278,10 @@ public record Transfer(
       DeclineDetails refusalFigures,
       Boolean dryRun) {
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
-    amountMode, conditions, debitLedger, creditLedger, status, refusal, transactionId, ledger, committedAt, shards, kind, follows,
-    original, null, null, null, null, heldAsOne, force, overCapture, minBalance, expectedAmount, expiresAt, postedAmount,
-    remainingAmount, resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn,
-    retryUntil, dueAt, tries, lastRefusal, plan, subject, personalSealed, refusalFigures, dryRun, null);
+    amountMode, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal, transactionId, ledger,
+    committedAt, shards, kind, follows, original, null, null, null, null, null, heldAsOne, force, overCapture, null, null, null,
+    minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount,
+    refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject,
+    personalSealed, null, null, refusalFigures, dryRun, null);
   }
 }
