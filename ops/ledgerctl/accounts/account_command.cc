@@ -6,6 +6,7 @@
 #include "ledger/account.h"
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/accounts/postings_command.h"
+#include "ops/ledgerctl/accounts/totals_command.h"
 #include "ops/ledgerctl/cli/account_asset.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/consistency.h"
@@ -64,6 +65,8 @@ std::vector<Flag> AccountFlags() {
       {"at", "TIME", "", "the balance at this time, such as 2026-03-31T12:00:00Z"},
       {"from-date", "DATE", "", "only lines of this business day or later"},
       {"until-date", "DATE", "", "only lines of this business day or earlier"},
+      {"settlement", "ID", "", "only the lines that this settlement of the account covers"},
+      {"group-by", "CODE", "code", "code, or original_code to count a refund under the code of its payment"},
       {"newest-first", "", "", "show the newest line first"},
       {"dry-run", "", "", "show what would happen, and change nothing"},
       {"local", "", "", "read from one data centre only; the result may be out of date"},
@@ -307,10 +310,12 @@ CliCommand AccountCommand() {
            List,
            {kAllOrMax, kOneConsistency, Excludes("prefix", "subject metadata")}},
           {"statement|postings ID",
-           "from until on from-date until-date newest-first max all local snapshot",
+           "from until on from-date until-date settlement newest-first max all local snapshot",
            PrintPostings,
            {kAllOrMax, kOneConsistency, Excludes("on", "from-date until-date"),
-            Excludes("local", "on from-date until-date"), Excludes("from until", "on from-date until-date")}},
+            Excludes("local", "on from-date until-date"), Excludes("from until", "on from-date until-date"),
+            Excludes("settlement", "from until on from-date until-date")}},
+          {"totals ID", "from-date until-date group-by", PrintAccountTotals},
           {"balance ID",
            "on at local snapshot",
            PrintAccountBalance,

@@ -43,6 +43,7 @@ Usage: ledgerctl account statement ID [flags]
 
 Select lines by commit time with --from and --until, or by business day with --on, --from-date and --until-date.
 A capture or refund without a code or reference shows that of its hold or payment. With --json, they are in `original`.
+The last two columns have the name of the leg, and the settlement that covers the line.
 Also accepted: `account postings`. See docs/guides/statements.md.
 
 Examples:
@@ -50,6 +51,15 @@ Examples:
   ledgerctl account statement alice --from-date 2026-03-01 --until-date 2026-03-31 --all
 )",
      {{{"on", "only lines of this business day"}}}},
+    {"ledgerctl account totals", R"(Sum the lines of an account by code.
+
+Usage: ledgerctl account totals ID [flags]
+
+A capture or refund without a code counts under that of its hold or payment. `net` is on the account's normal side.
+
+Examples:
+  ledgerctl account totals alice --from-date 2026-01-01 --until-date 2026-12-31
+)"},
     {"ledgerctl account balance", R"(Show the balance of an account, now or in the past.
 
 Usage: ledgerctl account balance ID [flags]

@@ -27,13 +27,14 @@ void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::stri
   std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "type"), ids.Id("transfer_id"),
                                 ids.Counterpart(), debit ? amount : "", debit ? "" : amount,
                                 JsonMoney(line, "balance", asset), OwnOrOriginal(line, "code"),
-                                OwnOrOriginal(line, "reference")});
+                                OwnOrOriginal(line, "reference"), JsonText(line, "name"),
+                                JsonText(line, "settlement")});
   if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
   table->Add(std::move(row));
 }
 
 std::string FirstPage(const Arguments& arguments) {
-  std::string query = QueryOf(arguments, {"from", "until", "on", "from-date", "until-date"});
+  std::string query = QueryOf(arguments, {"from", "until", "on", "from-date", "until-date", "settlement"});
   if (arguments.Given("newest-first")) query += "&order=newest_first";
   return query;
 }
@@ -41,8 +42,8 @@ std::string FirstPage(const Arguments& arguments) {
 }  // namespace
 
 ExitCode PrintPostings(const Arguments& arguments, Client& client) {
-  std::vector<std::string> header(
-      {"committed at", "type", "transfer", "counterpart", "debit", "credit", "balance", "code", "reference"});
+  std::vector<std::string> header({"committed at", "type", "transfer", "counterpart", "debit", "credit",
+                                   "balance", "code", "reference", "name", "settlement"});
   if (!QueryOf(arguments, {"on", "from-date", "until-date"}).empty()) header.insert(header.begin(), "date");
   TextTable table(std::move(header));
   const ListAddress list{

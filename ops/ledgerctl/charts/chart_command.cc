@@ -37,7 +37,7 @@ Exit codes:
 
 std::vector<Flag> ChartFlags() {
   return WithConnectionFlags({
-      {"asset", "ASSET", "USD/2", "the asset of the accounts that open on their first credit"},
+      {"asset", "ASSET", "USD/2", "the asset that the classes require"},
       {"chart-version", "N", "", "show this earlier version"},
       {"if-version", "N", "",
        "change the chart only if this is its current version; 0: only if there is none"},
@@ -53,11 +53,13 @@ ExitCode PrintTemplate(const Arguments& arguments) {
     return ReportUsage(kName, absl::InvalidArgumentError("KIND must be wallet, marketplace or cards"));
   if (!IsAsset(arguments.Get("asset")))
     return ReportUsage(kName, absl::InvalidArgumentError("--asset must be an asset, such as EUR/2"));
-  const bool written = WriteDocument(
-      absl::StrCat("# A chart of accounts. Edit it, and then run: ledgerctl chart set FILE\n"
-                   "# In a pattern, * matches one segment of an id, and a final ** any number of segments.\n"
-                   "strict: false  # true rejects new accounts that have no class\nclasses:",
-                   absl::StrReplaceAll(ToAbsl(chosen->classes), {{"$ASSET", arguments.Get("asset")}})));
+  const bool written = WriteDocument(absl::StrCat(
+      "# A chart of accounts. Edit it, and then run: ledgerctl chart set FILE\n"
+      "# In a pattern, * matches one segment of an id, and a final ** any number of segments.\n"
+      "strict: false  # true rejects new accounts that have no class\n"
+      "year_starts: \"01-01\"  # the month and day on which your fiscal year starts\n"
+      "closing_code: closing  # the income statement leaves out transfers with this code\nclasses:",
+      absl::StrReplaceAll(ToAbsl(chosen->classes), {{"$ASSET", arguments.Get("asset")}})));
   return written && FlushOutput()
              ? ExitCode::kOk
              : ReportFailure(kName, absl::FailedPreconditionError("cannot write to standard output"));
@@ -66,9 +68,13 @@ ExitCode PrintTemplate(const Arguments& arguments) {
 /// A string in JSON is also one in YAML.
 void PrintChartAsYaml(const boost::json::object& chart) {
   const boost::json::array& classes = JsonArray(chart, "classes");
-  Say("# Version %d of the chart of accounts of ledger %s, set at %s.\nstrict: %s\nclasses:%s\n",
+  Say("# Version %d of the chart of accounts of ledger %s, set at %s.\nstrict: %s\n",
       JsonInteger(chart, "version"), JsonText(chart, "ledger"), JsonText(chart, "created_at"),
-      JsonTrue(chart, "strict") ? "true" : "false", classes.empty() ? " []" : "");
+      JsonTrue(chart, "strict") ? "true" : "false");
+  for (const char* name : {"year_starts", "closing_code"}) {
+    if (chart.contains(name)) Say("%s: %s\n", name, ExactJsonText(chart.at(name)));
+  }
+  Say("classes:%s\n", classes.empty() ? " []" : "");
   for (const boost::json::object& one : JsonObjects(chart, "classes")) {
     for (const auto& field : one) {
       Say("  %s %s:", &field == one.begin() ? "-" : " ", std::string(field.key()));

@@ -32,8 +32,9 @@ boost::json::value ValueOfField(std::string_view field, std::string_view text) {
   const std::string lower = absl::AsciiStrToLower(ToAbsl(text));
   if (field == "type" || field == "limit" || field == "normal_side") return boost::json::string(lower);
   if (field == "asset") return boost::json::string(absl::AsciiStrToUpper(lower));
-  if (field == "strict" && (lower == "true" || lower == "yes" || lower == "on")) return true;
-  if (field == "strict" && (lower == "false" || lower == "no" || lower == "off")) return false;
+  const bool is_switch = field == "strict" || field == "pays_refunds";
+  if (is_switch && (lower == "true" || lower == "yes" || lower == "on")) return true;
+  if (is_switch && (lower == "false" || lower == "no" || lower == "off")) return false;
   if (const std::optional<uint64_t> hours = ParseUint64(text);
       hours.has_value() && field == "clears_within_hours")
     return *hours;

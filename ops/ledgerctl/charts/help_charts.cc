@@ -11,6 +11,7 @@ constexpr HelpTopic kChartTopics[] = {
 Usage: ledgerctl chart init [KIND] [flags]
 
 KIND is wallet (the default), marketplace or cards. This needs no cluster.
+Each class requires the asset and the normal side of its new accounts. For a second asset, remove `asset` from `require`, or add classes.
 
 Examples:
   ledgerctl chart init marketplace --asset EUR/2 > chart.yaml
@@ -39,10 +40,13 @@ Usage: ledgerctl report balance-sheet [flags]
 Examples:
   ledgerctl report balance-sheet --on 2026-03-31
   ledgerctl report balance-sheet --on 2026-03-31 --format html > march.html
+  ledgerctl report balance-sheet --in USD/2 --rates EUR/2=1.0850,JPY/0=0.0067
 )"},
     {"ledgerctl report income-statement", R"(Show revenue and expenses over a range of business days.
 
 Usage: ledgerctl report income-statement [flags]
+
+Transfers with the chart's closing_code are left out.
 
 Examples:
   ledgerctl report income-statement --from-date 2026-03-01 --until-date 2026-03-31

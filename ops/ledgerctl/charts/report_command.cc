@@ -1,8 +1,11 @@
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
+#include "absl/strings/str_split.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/filters.h"
 #include "ops/ledgerctl/cli/json_read.h"
@@ -34,6 +37,10 @@ std::vector<Flag> FinancialReportFlags() {
       {"from-date", "DATE", "", "the first day (default: the beginning)"},
       {"until-date", "DATE", "", "the last day (default: today)"},
       {"format", "FORMAT", "", "csv or html (default: a table)"},
+      {"in", "CODE/SCALE", "", "translate the report into this asset, such as USD/2"},
+      {"rates", "ASSET=RATE,...", "", "the closing rate of every other asset, such as EUR/2=1.0850"},
+      {"average-rates", "ASSET=RATE,...", "", "the rates for revenue and expenses (default: --rates)"},
+      {"historical-rates", "ASSET=RATE,...", "", "the rates for equity and earlier years (default: --rates)"},
       {"overdue", "", "", "only the accounts whose time is up"},
       {"max", "N", "100", "show at most this many; 0 shows all"},
       kAllFlag,
@@ -47,13 +54,19 @@ struct ReportHeading {
   bool hides_zero = false;
 };
 constexpr ReportHeading kUnclassifiedHeading = {"unclassified", "Accounts without a class", "", true};
-constexpr ReportHeading kBalanceSheetHeadings[] = {
-    {"assets", "Assets", "asset"},  {"liabilities", "Liabilities", "liability"},
-    {"equity", "Equity", "equity"}, {"retained_earnings", "  Retained earnings"},
-    kUnclassifiedHeading,           {"other_ledgers", "Owed to other ledgers", "", true}};
+constexpr ReportHeading kBalanceSheetHeadings[] = {{"assets", "Assets", "asset"},
+                                                   {"liabilities", "Liabilities", "liability"},
+                                                   {"equity", "Equity", "equity"},
+                                                   {"retained_earnings", "  Retained earnings"},
+                                                   {"earlier_years", "    Earlier years"},
+                                                   {"this_year", "    This year"},
+                                                   {"translation_difference", "  Translation difference"},
+                                                   kUnclassifiedHeading,
+                                                   {"other_ledgers", "Owed to other ledgers", "", true}};
 constexpr ReportHeading kIncomeStatementHeadings[] = {{"revenue", "Revenue", "revenue"},
                                                       {"expenses", "Expenses", "expense"},
                                                       {"net_income", "Net income"},
+                                                      {"translation_difference", "Translation difference"},
                                                       kUnclassifiedHeading};
 
 void PrintReportOfAsset(const boost::json::object& row, std::span<const ReportHeading> headings) {
@@ -61,7 +74,7 @@ void PrintReportOfAsset(const boost::json::object& row, std::span<const ReportHe
   const std::vector<boost::json::object> classes = JsonObjects(row, "classes");
   TextTable table({asset, "accounts", "amount"});
   for (const ReportHeading& heading : headings) {
-    if (heading.hides_zero && JsonText(row, heading.field) == "0") continue;
+    if (!row.contains(heading.field) || (heading.hides_zero && JsonText(row, heading.field) == "0")) continue;
     table.Add({heading.label, "", JsonMoney(row, heading.field, asset)});
     for (const boost::json::object& one : classes) {
       if (JsonText(one, "type") == heading.type)
@@ -73,11 +86,35 @@ void PrintReportOfAsset(const boost::json::object& row, std::span<const ReportHe
   WriteTable(table);
 }
 
+/// The API repeats a parameter for each asset, as in `rate=EUR/2:1.0850`.
+std::string RatesQuery(const Arguments& arguments) {
+  std::string query;
+  for (const auto& [flag, parameter] :
+       {std::pair("rates", "rate"), std::pair("average-rates", "average_rate"),
+        std::pair("historical-rates", "historical_rate")}) {
+    if (!arguments.Given(flag)) continue;
+    for (const absl::string_view rate : absl::StrSplit(arguments.Get(flag), ','))
+      absl::StrAppend(&query, "&", parameter, "=", UrlEncode(absl::StrReplaceAll(rate, {{"=", ":"}})));
+  }
+  return query;
+}
+
+void PrintRates(const boost::json::object& report) {
+  TextTable table({"asset", "rate", "average rate", "historical rate"});
+  for (const boost::json::object& one : JsonObjects(report, "rates"))
+    table.Add({JsonText(one, "asset"), JsonText(one, "rate"), JsonText(one, "average_rate"),
+               JsonText(one, "historical_rate")});
+  table.DropEmptyColumns();
+  Say("\nTranslated into %s at these rates:\n", JsonText(report, "in"));
+  WriteTable(table);
+}
+
 ExitCode ShowFinancialReport(const Arguments& arguments, Client& client) {
   const std::string& kind = arguments.positional().front();
   const ClientAnswer answer =
       client.Call({.target = WithQuery(LedgerPath(arguments) + "/reports/" + kind,
-                                       QueryOf(arguments, {"on", "from-date", "until-date", "format"}))});
+                                       QueryOf(arguments, {"on", "from-date", "until-date", "format", "in"}) +
+                                           RatesQuery(arguments))});
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
   if (arguments.Given("json")) {
     WriteJson(answer.body);
@@ -100,6 +137,7 @@ ExitCode ShowFinancialReport(const Arguments& arguments, Client& client) {
   for (const boost::json::object& row : JsonObjects(*report, "data"))
     PrintReportOfAsset(
         row, is_sheet ? std::span<const ReportHeading>(kBalanceSheetHeadings) : kIncomeStatementHeadings);
+  if (!JsonArray(*report, "rates").empty()) PrintRates(*report);
   return ExitCode::kOk;
 }
 
@@ -124,11 +162,14 @@ CliCommand ReportCommand() {
           FinancialReportFlags(),
           kExitCodes,
           {
-              {"balance-sheet", "on format", ShowFinancialReport, {Excludes("format", "json")}},
-              {"income-statement",
-               "from-date until-date format",
+              {"balance-sheet",
+               "on format in rates average-rates historical-rates",
                ShowFinancialReport,
-               {Excludes("format", "json")}},
+               {Excludes("format", "json"), Needs("rates average-rates historical-rates", "in")}},
+              {"income-statement",
+               "from-date until-date format in rates average-rates",
+               ShowFinancialReport,
+               {Excludes("format", "json"), Needs("rates average-rates", "in")}},
               {"uncleared", "overdue max all", ShowUncleared, {kAllOrMax}},
           }};
 }

@@ -22,13 +22,13 @@ std::string WithQuery(const std::string& path, const std::string& query) {
   return query.empty() ? path : absl::StrCat(path, "?", query.substr(1));
 }
 
-absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments) {
+absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments, std::string_view flag) {
   std::string query;
-  if (!arguments.Given("metadata")) return query;
-  const absl::StatusOr<MetadataPairs> pairs = ParseMetadataPairs(arguments.Get("metadata"));
+  if (!arguments.Given(flag)) return query;
+  const absl::StatusOr<MetadataPairs> pairs = ParseMetadataPairs(arguments.Get(flag), flag);
   if (!pairs.ok()) return pairs.status();
   for (const auto& [name, text] : *pairs)
-    absl::StrAppend(&query, "&metadata.", UrlEncode(name), "=", UrlEncode(text));
+    absl::StrAppend(&query, "&", ToAbsl(flag), ".", UrlEncode(name), "=", UrlEncode(text));
   return query;
 }
 

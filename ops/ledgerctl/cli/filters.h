@@ -14,8 +14,9 @@ namespace paxledger {
 std::string QueryOf(const Arguments& arguments, std::initializer_list<std::string_view> flags);
 /// `query`: as QueryOf gives it.
 std::string WithQuery(const std::string& path, const std::string& query);
-/// Of --metadata, as ParseMetadataPairs reads it.
+/// Of --metadata or --annotations, as ParseMetadataPairs reads it.
 /// Errors: kInvalidArgument
-[[nodiscard]] absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments);
+[[nodiscard]] absl::StatusOr<std::string> MetadataQuery(const Arguments& arguments,
+                                                        std::string_view flag = "metadata");
 
 }  // namespace paxledger

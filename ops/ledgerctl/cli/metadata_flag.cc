@@ -8,7 +8,7 @@
 
 namespace paxledger {
 
-absl::StatusOr<MetadataPairs> ParseMetadataPairs(std::string_view text) {
+absl::StatusOr<MetadataPairs> ParseMetadataPairs(std::string_view text, std::string_view flag) {
   MetadataPairs pairs;
   for (const absl::string_view piece : absl::StrSplit(ToAbsl(text), ',')) {
     const std::string_view word = ToStd(piece);
@@ -17,7 +17,7 @@ absl::StatusOr<MetadataPairs> ParseMetadataPairs(std::string_view text) {
       pairs.emplace_back(word.substr(0, equals), word.substr(equals + 1));
     } else if (pairs.empty()) {
       return absl::InvalidArgumentError(
-          absl::StrCat("--metadata must be NAME=TEXT, such as order=17, not '", ToAbsl(text), "'"));
+          absl::StrCat("--", ToAbsl(flag), " must be NAME=TEXT, such as order=17, not '", ToAbsl(text), "'"));
     } else {
       absl::StrAppend(&pairs.back().second, ",", piece);
     }

@@ -15,9 +15,10 @@ inline constexpr Flag kMetadataFlag{"metadata", "NAME=TEXT,...", "",
 
 using MetadataPairs = std::vector<std::pair<std::string, std::string>>;
 
-/// Reads "order=17,channel=web". A comma that no NAME= follows is part of the text.
+/// Reads "order=17,channel=web". A comma that no NAME= follows is part of the text. `flag` is named in the error.
 /// Errors: kInvalidArgument
-[[nodiscard]] absl::StatusOr<MetadataPairs> ParseMetadataPairs(std::string_view text);
+[[nodiscard]] absl::StatusOr<MetadataPairs> ParseMetadataPairs(std::string_view text,
+                                                               std::string_view flag = "metadata");
 
 /// The --metadata of a write as a JSON object, or empty without the flag. JSON is passed on as typed, so that no number is rounded.
 /// Errors: kInvalidArgument

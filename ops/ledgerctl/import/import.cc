@@ -71,13 +71,15 @@ absl::Status Import::OpenAccounts() {
   work.items = ids.size();
   work.order = RowOrder::Free(ids.size());
   work.encode = [&](uint32_t item, std::string* out) {
+    const std::string_view limit = ids[item] == funder ? std::string_view("none") : options_.open_limit;
     if (const boost::json::object* settings = options_.chart.SettingsOf(ids[item])) {
       boost::json::object account = *settings;
       account["id"] = std::string(ids[item]);
+      account.emplace("asset", std::string(options_.asset));
+      account.emplace("limit", std::string(limit));
       out->append(ExactJsonText(account));
       return;
     }
-    const std::string_view limit = ids[item] == funder ? std::string_view("none") : options_.open_limit;
     AppendAccountJson(out, {.id = ids[item], .asset = options_.asset, .limit = limit});
   };
   work.on_final = [&](uint32_t item, const ItemResult& account) {

@@ -22,7 +22,13 @@ absl::Status ImportChart::Read(Client& client, const std::string& ledger_path) {
     const std::string& match = classes.emplace_back(AccountClass{JsonText(one, "match")}).match;
     if (!IsAccountPattern(match))
       return absl::InternalError("the ledger's chart has a pattern that this release does not know");
-    if (one.contains("open_on_first_credit")) settings_[match] = JsonObject(one, "open_on_first_credit");
+    boost::json::object settings = JsonObject(one, "open_on_first_credit");
+    for (const auto& required : JsonObject(one, "require"))
+      settings.emplace(required.key(), required.value());
+    // The import's own limit is meant for customer accounts, and would block a bank or expense account.
+    if (one.contains("open_on_first_credit") || JsonText(settings, "normal_side") == "debit")
+      settings.emplace("limit", "none");
+    if (!settings.empty()) settings_[match] = std::move(settings);
   }
   chart_ = Chart(std::move(classes), JsonTrue(*chart, "strict") ? Chart::Strict::kYes : Chart::Strict::kNo);
   return absl::OkStatus();

@@ -18,7 +18,8 @@ class ImportChart {
   /// Errors: those of ReadObject
   [[nodiscard]] absl::Status Read(Client& client, const std::string& ledger_path);
 
-  /// The settings with which a first credit would open the account, as fields of a request; nullptr: there are none.
+  /// The settings with which a first credit would open the account, or else those that its class requires. They are fields of a request, and
+  /// may lack the asset and the limit. nullptr: there are none.
   const boost::json::object* SettingsOf(std::string_view id) const;
   bool Forbids(std::string_view id) const { return chart_.strict() && chart_.ClassOf(id) == nullptr; }
 

@@ -56,6 +56,17 @@ boost::json::object DeclinedTransfer(Client& client, const std::string& ledger, 
   return is_named && index < legs.size() ? legs[index] : boost::json::object();
 }
 
+/// The account that `paid_by` names for this leg; empty if the leg's own account pays.
+std::string PayerOfRefund(const TransferWrite& write, const boost::json::object& leg) {
+  const boost::json::object sent = ParseJsonObject(write.request.body).value_or(boost::json::object());
+  const boost::json::object& payers = JsonObject(sent, "paid_by");
+  for (const std::string& key :
+       {JsonText(leg, "id"), JsonText(JsonObject(leg, "original"), "id"), JsonText(leg, "name")}) {
+    if (payers.contains(key)) return JsonText(payers, key);
+  }
+  return "";
+}
+
 /// For codes that either account can cause. An account may have changed since the decline, so this states only what is true now.
 std::string DescribeParties(Client& client, const Parties& parties, const std::string& code) {
   std::vector<std::string> facts;
@@ -87,7 +98,11 @@ std::string ExplainDeclinedAccount(Client& client, const std::string& ledger, co
   const boost::json::object transfer = DeclinedTransfer(client, ledger, write, problem);
   Parties parties{PartyOf(transfer, "debit", ledger), PartyOf(transfer, "credit", ledger)};
   if (parties.debit.id.empty() || parties.credit.id.empty()) return "";
-  if (write.is_refund) std::swap(parties.debit, parties.credit);
+  if (write.is_refund) {
+    std::swap(parties.debit, parties.credit);
+    if (const std::string payer = PayerOfRefund(write, transfer); !payer.empty())
+      parties.debit = {ledger, payer, payer};
+  }
   if (by_either) return DescribeParties(client, parties, code);
   return absl::StrCat("the account at fault is ", (by_debit ? parties.debit : parties.credit).shown);
 }

@@ -26,7 +26,8 @@ Each committed transaction is printed once, on one line, in order within its sha
 The last line has a cursor. To continue from it, pass it to --cursor with the same --types and --account.
 The types are payment, hold, hold_adjusted, hold_released, refund, refund_reversed, balance_low, hold_expiring, period_closed and
 `refused` (a decline), and for scheduled transfers `plan`, `plan_voided` and `plan_lapsed` (expired). `refund` also selects refund_reversed.
-`all` does not include approval_requested and approval_finished, so name them if you want them. See docs/guides/events.md.
+`all` does not include annotated, approval_requested and approval_finished, so name them if you want them.
+See docs/guides/events.md.
 
 Examples:
   ledgerctl events --account alice --types all
@@ -75,6 +76,9 @@ std::string ApprovalEventInWords(const boost::json::object& approval) {
 /// Of an event that is no transaction.
 std::string NoticeInWords(const boost::json::object& event, const QualifiedIds& ids) {
   if (event.contains("approval")) return ApprovalEventInWords(JsonObject(event, "approval"));
+  if (event.contains("annotations"))
+    return absl::StrCat(ids.Id("transaction_id"), "  version ", JsonInteger(event, "annotations_version"),
+                        "  ", ExactJsonText(event.at("annotations")));
   if (event.contains("period")) return "through " + JsonText(JsonObject(event, "period"), "through");
   if (event.contains("threshold"))
     return absl::StrCat(ids.Id("transaction_id"), "  ", ids.Account("account", "account_ledger"), " has ",

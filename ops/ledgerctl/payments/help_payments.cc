@@ -27,6 +27,22 @@ Examples:
   ledgerctl transfer hold --debit alice --credit hotel --amount 200.00 --id auth-1 --timeout 7d
 )",
      {{{"up-to", "hold as much as the limits of both accounts allow, up to --amount"}}}},
+    {"ledgerctl transfer settle",
+     R"(Pay out what an account has earned up to a cut-off.
+
+Usage: ledgerctl transfer settle --debit ID --credit ID --amount DECIMAL --until TIME [flags]
+
+It pays the account's lines up to --until, less its earlier settlements and the reserve. If nothing is due, it succeeds with 0.
+With --pending, capture it when the bank has paid, or void it if the bank rejects it. If the money comes back, refund the capture.
+`account statement ID --settlement ID` lists the lines that it covers. See docs/guides/settlements.md.
+
+Examples:
+  ledgerctl transfer settle --debit driver --credit bank --amount 5000.00 --until 2026-03-30T05:00:00Z --pending --id payout-13
+  ledgerctl transfer settle --debit shop --credit bank --amount 9000.00 --until 2026-04-01T00:00:00Z --reserve-rate 10/100 --reserve-days 30
+)",
+     {{{"debit", "the account to settle (required)"},
+       {"amount", "the most that it may pay (required)"},
+       {"pending", "hold the payout until you capture or void it"}}}},
     {"ledgerctl transfer adjust",
      R"(Change the amount or the timeout of a hold.
 
@@ -97,7 +113,7 @@ Examples:
 
 Usage: ledgerctl transfer get ID [flags]
 
-Add --json to see every field, including the metadata.
+A settlement also shows how its amount was calculated. Add --json to see every field, including the metadata.
 
 Examples:
   ledgerctl transfer get pay-1

@@ -115,6 +115,8 @@ std::vector<Flag> WithPaymentFlags(std::vector<Flag> own) {
        {"until-date", "DATE", "", "only transfers of this business day or earlier"},
        {"follows", "ID", "",
         "only captures and refunds of this transfer, or the payment of this scheduled transfer"},
+       {"annotations", "NAME=TEXT,...", "", "only transactions whose annotations now have these values"},
+       {"with-annotations", "", "", "also read the annotations of the transaction"},
        {"related", "", "", "also list the captures, voids, adjustments and refunds of each result"},
        {"max", "N", "100", "show at most this many; 0 shows all"},
        kAllFlag});
@@ -140,7 +142,8 @@ ExitCode SendPayment(std::string_view command, const Arguments& arguments, Clien
 ExitCode GetPayment(std::string_view command, const Arguments& arguments, Client& client) {
   const std::string target =
       absl::StrCat(LedgerPath(arguments), command == kTransferName ? "/transfers/" : "/transactions/",
-                   UrlEncode(arguments.positional()[1]));
+                   UrlEncode(arguments.positional()[1]),
+                   arguments.Given("with-annotations") ? "?with_annotations=true" : "");
   return PrintAnswer(arguments, client.Call({.target = target, .timeout = absl::Seconds(30)}), command);
 }
 

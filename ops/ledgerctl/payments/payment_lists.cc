@@ -27,6 +27,10 @@ constexpr uint64_t kTransfersInAPage = 100;
 absl::StatusOr<std::string> FiltersOf(const Arguments& arguments, Client& client) {
   absl::StatusOr<std::string> filters = MetadataQuery(arguments);
   if (!filters.ok()) return filters;
+  absl::StatusOr<std::string> annotations = MetadataQuery(arguments, "annotations");
+  if (!annotations.ok()) return annotations;
+  *filters += *annotations;
+  if (arguments.Given("with-annotations")) *filters += "&with_annotations=true";
   *filters += QueryOf(arguments, {"account", "status", "code", "reference", "reference-prefix", "on",
                                   "from-date", "until-date", "follows", "subject"});
   if (arguments.Given("related")) *filters += "&related=true";
@@ -89,12 +93,13 @@ std::vector<std::string> TransactionRow(const boost::json::object& transaction, 
 TextTable ListTable(std::string_view command, const Arguments& arguments) {
   const bool declined = arguments.Get("status") == "refused";
   const char* time = declined ? "declined at" : "committed at";
-  if (command == kTransactionName)
-    return TextTable({time, "transaction", "total", "held", "captured", "refunded", "asset", "status",
-                      "reference", "kind"});
   std::vector<std::string> header(
       {time, "transfer", "debit", "credit", "amount", "asset", "status", "reference", "kind"});
-  if (declined) header.emplace_back("reason");
+  if (command == kTransactionName)
+    header = {time,       "transaction", "total",  "held",      "captured",
+              "refunded", "asset",       "status", "reference", "kind"};
+  if (declined && command != kTransactionName) header.emplace_back("reason");
+  if (arguments.Given("with-annotations")) header.insert(header.begin() + 2, "annotations");
   return TextTable(std::move(header));
 }
 
@@ -125,7 +130,10 @@ ExitCode PrintList(std::string_view command, const Arguments& arguments, Client&
           last = t;
           return;
         }
-        table.Add((whole ? TransactionRow : TransferRow)(t, arguments.Get("ledger")));
+        std::vector<std::string> row = (whole ? TransactionRow : TransferRow)(t, arguments.Get("ledger"));
+        if (arguments.Given("with-annotations"))
+          row.insert(row.begin() + 2, ExactJsonText(JsonObject(t, "annotations")));
+        table.Add(std::move(row));
       });
   if (!last.has_value() && arguments.Given("json") && more.value_or(false)) last.emplace();
   if (last.has_value()) {
@@ -141,7 +149,7 @@ ExitCode PrintList(std::string_view command, const Arguments& arguments, Client&
 Subcommand ListWith(ExitCode (*run)(const Arguments&, Client&)) {
   return {"list",
           "account status code reference reference-prefix metadata amount amount-min amount-max asset "
-          "on from-date until-date follows subject related max all",
+          "on from-date until-date follows subject annotations with-annotations related max all",
           run,
           {kAllOrMax, Needs("asset", "amount amount-min amount-max"),
            Excludes("amount", "amount-min amount-max"), Excludes("on", "from-date until-date")}};

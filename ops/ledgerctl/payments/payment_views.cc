@@ -15,10 +15,28 @@
 namespace paxledger {
 namespace {
 
-std::string AuthorInWords(const boost::json::object& item) {
-  const std::string caller = JsonText(JsonObject(item, "author"), "caller");
-  const std::string person = JsonText(JsonObject(item, "author"), "person");
-  return person.empty() || person == caller ? caller : absl::StrCat(person, " with ", caller);
+/// How the amount of a settlement was calculated. Other transfers add no row.
+void AddSettlementRows(const boost::json::object& transfer, TextTable* table) {
+  if (const boost::json::object& reserve = JsonObject(transfer, "reserve"); !reserve.empty())
+    table->Add({"reserve", absl::StrCat(JsonText(reserve, "rate"), " of the credits of ",
+                                        JsonInteger(reserve, "days"), " days")});
+  const boost::json::object& settlement = JsonObject(transfer, "settlement");
+  const std::string asset = JsonText(transfer, "asset");
+  for (const char* name : {"previous", "after"}) {
+    if (const std::string text = JsonText(settlement, name); !text.empty()) table->Add({name, text});
+  }
+  if (transfer.contains("until")) table->Add({"until", JsonText(transfer, "until")});
+  for (const char* name : {"brought_forward", "credits", "debits", "reserved", "carried_forward"}) {
+    if (settlement.contains(name)) table->Add({name, JsonMoney(settlement, name, asset)});
+  }
+  for (const boost::json::object& failed : JsonObjects(settlement, "failed"))
+    table->Add(
+        {"failed", absl::StrCat(JsonText(failed, "id"), " (", JsonMoney(failed, "amount", asset), ")")});
+}
+
+/// Empty unless the record was read with its annotations.
+std::string AnnotationsText(const boost::json::object& record) {
+  return record.contains("annotations") ? ExactJsonText(record.at("annotations")) : "";
 }
 
 void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_transaction) {
@@ -26,17 +44,18 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
   const bool are_alike = std::ranges::all_of(legs, [&](const boost::json::object& leg) {
     return JsonText(leg, "kind") == JsonText(legs.front(), "kind");
   });
-  TextTable table(
-      {"transfer", "debit", "credit", "amount", "asset", "status", "held", "captured", "refunded", "kind"});
+  TextTable table({"transfer", "name", "debit", "credit", "amount", "asset", "status", "held", "captured",
+                   "refunded", "paid for", "kind"});
   for (const boost::json::object& leg : legs) {
     const QualifiedIds ids = of_transaction.Of(leg);
     const std::string asset = JsonText(leg, "asset");
     const auto money = [&](std::string_view name) {
       return MovesNothing(leg) ? "" : JsonMoney(leg, name, asset);
     };
-    table.Add({ids.Id("id"), ids.Debit(), ids.Credit(), money("amount"), asset, JsonText(leg, "status"),
-               money("remaining_amount"), money(leg.contains("captured") ? "captured" : "posted_amount"),
-               money("refunded"), are_alike ? "" : ids.Kind()});
+    table.Add({ids.Id("id"), JsonText(leg, "name"), ids.Debit(), ids.Credit(), money("amount"), asset,
+               JsonText(leg, "status"), money("remaining_amount"),
+               money(leg.contains("captured") ? "captured" : "posted_amount"), money("refunded"),
+               ids.Account("paid_for", "paid_for_ledger"), are_alike ? "" : ids.Kind()});
   }
   table.DropEmptyColumns();
   WriteTable(table);
@@ -62,10 +81,17 @@ void PrintOrder(const boost::json::object& transaction) {
 
 }  // namespace
 
+std::string AuthorInWords(const boost::json::object& item) {
+  const std::string caller = JsonText(JsonObject(item, "author"), "caller");
+  const std::string person = JsonText(JsonObject(item, "author"), "person");
+  return person.empty() || person == caller ? caller : absl::StrCat(person, " with ", caller);
+}
+
 void PrintTransfer(const boost::json::object& transfer) {
   TextTable table({"transfer", JsonText(transfer, "id")});
   for (const char* name :
-       {"type", "kind", "follows", "debit_account", "debit_ledger", "credit_account", "credit_ledger"}) {
+       {"name", "type", "kind", "follows", "of_settlement", "debit_account", "debit_ledger", "credit_account",
+        "credit_ledger", "paid_for", "paid_for_ledger"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
   }
   if (transfer.contains("amount") && !MovesNothing(transfer))
@@ -78,9 +104,12 @@ void PrintTransfer(const boost::json::object& transfer) {
   for (const char* name : {"posted_amount", "remaining_amount", "refunded_amount", "refundable_amount"}) {
     if (transfer.if_contains(name) != nullptr) table.Add({name, DecimalAmount(transfer, name)});
   }
-  for (const auto& [name, label] : {std::pair("force", "forced"), std::pair("held_as_one", "held_as_one")}) {
+  for (const auto& [name, label] : {std::pair("force", "forced"), std::pair("held_as_one", "held_as_one"),
+                                    std::pair("over_refund", "over_refund")}) {
     if (JsonTrue(transfer, name)) table.Add({label, "yes"});
   }
+  AddSettlementRows(transfer, &table);
+  if (transfer.contains("annotations")) table.Add({"annotations", AnnotationsText(transfer)});
   if (transfer.contains("author")) table.Add({"author", AuthorInWords(transfer)});
   const boost::json::object& original = JsonObject(transfer, "original");
   for (const std::string name : {"id", "code", "reference"}) {
@@ -103,7 +132,8 @@ void PrintTransaction(const boost::json::object& transaction, const std::string&
   for (const auto& [name, text] :
        {std::pair("refusal", JsonText(transaction, "refusal")),
         std::pair("committed_at", JsonText(transaction, "committed_at")), std::pair("kind", ids.Kind()),
-        std::pair("author", AuthorInWords(transaction))}) {
+        std::pair("author", AuthorInWords(transaction)),
+        std::pair("annotations", AnnotationsText(transaction))}) {
     if (!text.empty()) Say("%s: %s\n", name, text);
   }
   PrintLegs(transaction, ids);

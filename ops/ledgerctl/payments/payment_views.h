@@ -6,6 +6,9 @@
 /// Transfers and transactions as text. Fields that an older node lacks, or that the key may not read, are left out.
 namespace paxledger {
 
+/// The `author` of a record, as "ann with till-key". Empty if it has none.
+std::string AuthorInWords(const boost::json::object& item);
+
 void PrintTransfer(const boost::json::object& transfer);
 /// `ledger`: the one that was asked.
 void PrintTransaction(const boost::json::object& transaction, const std::string& ledger);

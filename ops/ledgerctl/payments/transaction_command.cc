@@ -4,6 +4,7 @@
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/personal.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/payments/annotations_command.h"
 #include "ops/ledgerctl/payments/payment_calls.h"
 #include "ops/ledgerctl/payments/payment_lists.h"
 
@@ -50,29 +51,40 @@ CliCommand TransactionCommand() {
   return {
       kTransactionName,
       kTransactionHelp,
-      WithPaymentFlags({{"amount", "DECIMAL", "", "a part of the total, in the asset of the first leg"},
-                        {"only-named", "", "", "skip the legs that you do not name"}}),
+      WithPaymentFlags(
+          {{"amount", "DECIMAL", "", "a part of the total, in the asset of the first leg"},
+           {"only-named", "", "", "skip the legs that you do not name"},
+           {"keep", "TRANSFER,...", "", "do not refund these legs, such as a booking fee"},
+           {"paid-by", "TRANSFER=ACCOUNT,...", "",
+            "take the refund of these legs from another account; its class needs pays_refunds"},
+           {"over-refund", "", "", "let a chargeback exceed what is left to refund; needs --force"},
+           {"if-version", "N", "",
+            "change the annotations only if this is their version; 0: only if there never were any"}}),
       kPaymentExitCodes,
       {
           CreateTransactionAs("create DEBIT,CREDIT,AMOUNT..."),
           CreateTransactionAs("hold DEBIT,CREDIT,AMOUNT..."),
           {"capture ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount only-named keep-rest over-capture force", kWriteFlags), ChangeTransaction},
-          {"void ID", "id code reference metadata dry-run", ChangeTransaction},
-          {"adjust ID", "amount timeout expected-amount id code reference metadata dry-run",
+           absl::StrCat("amount only-named keep-rest over-capture force asset", kWriteFlags),
            ChangeTransaction},
+          {"void ID", "id code reference metadata dry-run", ChangeTransaction},
+          {"adjust ID [TRANSFER=AMOUNT...]",
+           "amount timeout expected-amount asset id code reference metadata dry-run", ChangeTransaction},
           {"refund|reverse ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount rest only-named pending timeout force", kWriteFlags),
+           absl::StrCat("amount rest only-named pending timeout force keep paid-by over-refund", kWriteFlags),
            ChangeTransaction,
-           {Excludes("amount", "rest"), Needs("timeout", "pending")}},
+           {Excludes("amount", "rest"), Needs("timeout", "pending"), Needs("over-refund", "force"),
+            Excludes("over-refund", "rest pending")}},
           {"cancel ID", "",
            +[](const Arguments& arguments, Client& client) {
              return CancelPayment(kTransactionName, arguments, client);
            }},
-          {"get ID", "",
+          {"get ID", "with-annotations",
            +[](const Arguments& arguments, Client& client) {
              return GetPayment(kTransactionName, arguments, client);
            }},
+          AnnotateSubcommand(),
+          ShowAnnotationsSubcommand(),
           ListTransactionsSubcommand(),
       }};
 }

@@ -10,7 +10,7 @@
 namespace paxledger {
 namespace {
 
-constexpr char kHelp[] = R"(Create, hold, adjust, capture, void, refund and find transfers.
+constexpr char kHelp[] = R"(Create, hold, adjust, capture, void, refund, settle and find transfers.
 
 Usage: ledgerctl transfer COMMAND [flags]
 
@@ -29,10 +29,13 @@ std::vector<Flag> TransferFlags() {
       {"execute-on", "DATE", "",
        "schedule it for this business day; a declined attempt is retried every hour"},
       {"retry-until", "DATE", "", "the last day for those retries (default: the day of --execute-on)"},
+      {"until", "TIME", "", "the cut-off: pay the lines that were committed up to this time (required)"},
+      {"reserve-rate", "N/D", "", "withhold this part of the recent credits, such as 10/100"},
+      {"reserve-days", "N", "", "how many days of credits before --until the reserve covers"},
   });
 }
 
-/// `create` and `hold`.
+/// `create`, `hold` and `settle`.
 ExitCode Pay(const Arguments& arguments, Client& client) {
   for (const char* name : {"execute-on", "retry-until"}) {
     if (arguments.Given(name) && arguments.Get(name).empty())
@@ -87,6 +90,11 @@ CliCommand TransferCommand() {
                         kWriteFlags),
            Pay,
            {Needs("notice", "timeout"), Needs("min-balance", "up-to"), Excludes("force", "up-to")}},
+          {"settle",
+           absl::StrCat("debit credit amount until reserve-rate reserve-days pending asset subject personal",
+                        kWriteFlags),
+           Pay,
+           {Needs("reserve-rate", "reserve-days"), Needs("reserve-days", "reserve-rate")}},
           {"adjust ID",
            "amount timeout expected-amount asset id code reference metadata dry-run",
            Resolve,
@@ -101,7 +109,7 @@ CliCommand TransferCommand() {
            +[](const Arguments& arguments, Client& client) {
              return CancelPayment(kTransferName, arguments, client);
            }},
-          {"get ID", "",
+          {"get ID", "with-annotations",
            +[](const Arguments& arguments, Client& client) {
              return GetPayment(kTransferName, arguments, client);
            }},

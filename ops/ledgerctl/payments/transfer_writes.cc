@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <random>
-#include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -18,7 +17,8 @@
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/metadata_flag.h"
 #include "ops/ledgerctl/cli/transfer_ids.h"
-#include "ops/ledgerctl/cli/words/change_words.h"
+#include "ops/ledgerctl/payments/leg_words.h"
+#include "ops/ledgerctl/payments/order_legs.h"
 
 namespace paxledger {
 namespace {
@@ -83,21 +83,35 @@ absl::Status ReadAmountFlag(const Arguments& arguments, const char* flag, const 
   return amount.status();
 }
 
-/// The accounts of a DEBIT such as `promo=5.00+cash`, which they point into. Empty: it is one account.
-absl::StatusOr<std::vector<SourceFields>> SourcesOf(std::string_view debit, const std::string& asset) {
-  std::vector<SourceFields> sources;
-  if (debit.find_first_of("+=") == std::string_view::npos) return sources;
-  for (size_t begin = 0; begin <= debit.size();) {
-    const std::string_view part = debit.substr(begin, debit.find('+', begin) - begin);
-    begin += part.size() + 1;
-    const size_t equals = part.find('=');
-    SourceFields& source = sources.emplace_back(SourceFields{part.substr(0, equals)});
-    if (equals == std::string_view::npos) continue;
-    const absl::StatusOr<Amount> most = InMinorUnits(std::string(part.substr(equals + 1)), asset);
-    if (!most.ok()) return most.status();
-    source.max = *most;
+/// Makes the transfer in `body` a settlement.
+absl::Status AddSettlement(const Arguments& arguments, std::string* body) {
+  if (arguments.Get("until").empty())
+    return absl::InvalidArgumentError("--until is needed: the cut-off, such as 2026-03-30T05:00:00Z");
+  boost::json::object terms{{"amount_mode", "settle"}, {"until", arguments.Get("until")}};
+  if (arguments.Given("pending")) terms["pending"] = true;
+  if (arguments.Given("reserve-rate") || arguments.Given("reserve-days")) {
+    const absl::StatusOr<uint64_t> days = arguments.GetNumber("reserve-days", 1, UINT32_MAX);
+    if (!days.ok()) return days.status();
+    terms["reserve"] = boost::json::object{{"rate", arguments.Get("reserve-rate")}, {"days", *days}};
   }
-  return sources;
+  body->back() = ',';
+  body->append(ExactJsonText(terms), 1);
+  return absl::OkStatus();
+}
+
+/// Adds what TransferFields cannot hold to the legs of the transaction in `body`.
+absl::Status AddRulesOfLegs(const std::vector<LegWord>& words, std::string* body) {
+  if (std::ranges::none_of(words, &LegWord::HasRules)) return absl::OkStatus();
+  absl::StatusOr<boost::json::object> transaction = ParseJsonObject(*body);
+  if (!transaction.ok()) return transaction.status();
+  for (size_t i = 0; i < words.size(); ++i) {
+    boost::json::object& leg = transaction->at("transfers").as_array().at(i).as_object();
+    // With shares, only the transaction may say that it is held.
+    if (JsonTrue(*transaction, "pending")) leg.erase("pending");
+    if (absl::Status status = AddLegRules(words[i], &leg); !status.ok()) return status;
+  }
+  *body = ExactJsonText(*transaction);
+  return absl::OkStatus();
 }
 
 /// What the flags say of a capture, void, adjustment or refund. Their amounts are in `asset`.
@@ -121,32 +135,11 @@ absl::StatusOr<FollowUpFields> FollowUpOfFlags(const Arguments& arguments, const
   if (amount == Amount{0}) return absl::InvalidArgumentError("--amount must be greater than 0");
   follow_up.amount = amount.value_or(0);
   if (arguments.Given("timeout")) follow_up.timeout_seconds = expiry.timeout_seconds;
-  if (arguments.positional()[0] == "adjust" && !amount.has_value() && !arguments.Given("timeout"))
+  const bool names_legs = arguments.positional().size() > 2;
+  if (arguments.positional()[0] == "adjust" && !amount.has_value() && !arguments.Given("timeout") &&
+      !names_legs)
     return absl::InvalidArgumentError("--amount or --timeout is needed");
   return follow_up;
-}
-
-/// Reads words of the form TRANSFER=AMOUNT. `assets`: those of the transfers of the transaction `of`.
-absl::StatusOr<std::vector<LegAmount>> LegAmountsOf(const std::vector<std::string>& parts,
-                                                    const std::string& of,
-                                                    std::map<std::string, std::string> assets) {
-  std::vector<LegAmount> legs;
-  for (const std::string& part : parts) {
-    const size_t equals = part.find('=');
-    auto leg = assets.find(part.substr(0, equals));
-    if (leg == assets.end()) leg = assets.find(absl::StrCat(of, "~", part.substr(0, equals)));
-    // The only leg that an order began with has the id of the order.
-    if (leg == assets.end() && part.starts_with("0=")) leg = assets.find(of);
-    if (equals == std::string::npos || leg == assets.end())
-      return absl::InvalidArgumentError(
-          absl::StrCat("'", part, "' must be TRANSFER=AMOUNT, such as 0=10.50, for a transfer of ", of,
-                       " that you have not already named"));
-    const absl::StatusOr<Amount> amount = InMinorUnits(part.substr(equals + 1), leg->second);
-    if (!amount.ok()) return amount.status();
-    legs.push_back({leg->first, *amount});
-    assets.erase(leg);
-  }
-  return legs;
 }
 
 }  // namespace
@@ -195,6 +188,9 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
   transfer.id = *id;
   std::string body;
   AppendTransferJson(&body, transfer);
+  if (verb == "settle") {
+    if (absl::Status terms = AddSettlement(arguments, &body); !terms.ok()) return terms;
+  }
   return TransferWrite{PostTo(arguments, "/transfers", std::move(body)), *id, *asset};
 }
 
@@ -203,44 +199,41 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
                                                const std::vector<std::string>& moves) {
   const absl::StatusOr<std::string> metadata = MetadataToWrite(arguments);
   if (!metadata.ok()) return metadata.status();
-  std::vector<MoveWord> words;  // which the transfers point into
+  std::vector<LegWord> words;  // which the transfers point into
   for (const std::string& move : moves) {
-    absl::StatusOr<MoveWord> word = ParseMove(move);
+    absl::StatusOr<LegWord> word = ParseLeg(move);
     if (!word.ok()) return word.status();
     words.push_back(*std::move(word));
   }
   std::map<std::string, std::string> assets;  // by debit account
   std::vector<TransferFields> transfers;
   std::vector<std::vector<SourceFields>> sources;  // of each transfer
-  const auto first_debit = [](const MoveWord& word) {
-    return word.debit_account.substr(0, word.debit_account.find_first_of("+="));
-  };
-  for (const MoveWord& word : words) {
-    std::string& asset = assets[first_debit(word)];
+  for (const LegWord& word : words) {
+    std::string& asset = assets[word.FirstDebit()];
     if (asset.empty()) {
-      absl::StatusOr<std::string> found = FindAsset(arguments, client, first_debit(word));
+      absl::StatusOr<std::string> found = FindAsset(arguments, client, word.FirstDebit());
       // An earlier leg may open the account.
       const auto funding =
-          std::ranges::find(transfers, std::string_view(first_debit(word)), &TransferFields::credit_account);
+          std::ranges::find(transfers, std::string_view(word.FirstDebit()), &TransferFields::credit_account);
       if (absl::IsNotFound(found.status()) && funding != transfers.end()) found = std::string(funding->asset);
       if (!found.ok()) return found.status();
       asset = *std::move(found);
     }
-    const absl::StatusOr<Amount> amount = InMinorUnits(word.amount, asset);
+    const absl::StatusOr<Amount> amount = InMinorUnits(word.IsShare() ? "0" : word.move.amount, asset);
     if (!amount.ok()) return amount.status();
-    transfers.push_back(WithNotes(arguments, {.debit_account = word.debit_account,
-                                              .credit_account = word.credit_account,
+    transfers.push_back(WithNotes(arguments, {.debit_account = word.move.debit_account,
+                                              .credit_account = word.move.credit_account,
                                               .amount = *amount,
                                               .asset = asset,
                                               .metadata = *metadata}));
-    absl::StatusOr<std::vector<SourceFields>> drawn = SourcesOf(word.debit_account, asset);
+    absl::StatusOr<std::vector<SourceFields>> drawn = SourcesOf(word, asset);
     if (!drawn.ok()) return drawn.status();
     if (!drawn->empty()) transfers.back().debit_account = {};
     transfers.back().sources = sources.emplace_back(*std::move(drawn));
     if (arguments.Given("timeout")) transfers.back().pending = true;
     if (absl::Status expiry = AddExpiry(arguments, &transfers.back()); !expiry.ok()) return expiry;
   }
-  const absl::StatusOr<std::string> id = FindId(arguments, client, first_debit(words.front()));
+  const absl::StatusOr<std::string> id = FindId(arguments, client, words.front().FirstDebit());
   if (!id.ok()) return id.status();
   std::string body;
   if (verb == "hold") {
@@ -248,6 +241,7 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
   } else {
     AppendTransactionJson(&body, *id, transfers);
   }
+  if (absl::Status rules = AddRulesOfLegs(words, &body); !rules.ok()) return rules;
   const std::string& asset = assets.begin()->second;
   const bool one_asset = std::ranges::all_of(assets, [&](const auto& of) { return of.second == asset; });
   return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id, one_asset ? asset : ""};
@@ -290,31 +284,33 @@ absl::StatusOr<TransferWrite> WriteTransactionFollowUp(const Arguments& argument
   if (!metadata.ok()) return metadata.status();
   TransferWrite write{
       .request = {}, .id = arguments.Get("id"), .follows = of, .is_refund = verb == "reverse"};
-  std::map<std::string, std::string> assets;  // by transfer
+  absl::StatusOr<boost::json::object> original = boost::json::object();
   std::string first_asset;
   // A full capture or a void needs no id of ours, and no read: the server recognises its retry.
   if (write.is_refund || verb == "adjust" || arguments.Given("amount") || !parts.empty()) {
-    const absl::StatusOr<boost::json::object> original = Read(arguments, client, "transactions", of);
+    original = Read(arguments, client, "transactions", of);
     if (!original.ok()) return original.status();
-    std::set<std::string> all_assets;
-    std::string debit;
-    for (const boost::json::object& transfer : JsonObjects(*original, "transfers")) {
-      if (assets.empty()) first_asset = JsonText(transfer, "asset");
-      all_assets.insert(assets[JsonText(transfer, "id")] = JsonText(transfer, "asset"));
-      debit = JsonText(transfer, "debit_account");
-    }
-    if (all_assets.size() == 1) write.asset = first_asset;
-    const absl::StatusOr<std::string> id = FindId(arguments, client, debit);
+    const std::vector<boost::json::object> booked = JsonObjects(*original, "transfers");
+    if (!booked.empty()) first_asset = JsonText(booked.front(), "asset");
+    const absl::StatusOr<std::string> id =
+        FindId(arguments, client, booked.empty() ? "" : JsonText(booked.back(), "debit_account"));
     if (!id.ok()) return id.status();
     write.id = *id;
   }
-  const absl::StatusOr<std::vector<LegAmount>> legs = LegAmountsOf(parts, of, std::move(assets));
+  const OrderLegs order(of, *original);
+  write.asset = order.OnlyAsset();
+  const absl::StatusOr<std::vector<LegAmount>> legs = order.Amounts(parts, arguments.Get("asset"));
   if (!legs.ok()) return legs.status();
+  if (arguments.Given("asset") && parts.empty())
+    return absl::InvalidArgumentError(
+        "--asset needs TRANSFER=AMOUNT: --amount is in the asset of the first leg");
   absl::StatusOr<FollowUpFields> follow_up = FollowUpOfFlags(arguments, first_asset);
   if (!follow_up.ok()) return follow_up.status();
+  if (absl::Status options = order.AddRefundOptions(arguments, &*follow_up); !options.ok()) return options;
   follow_up->id = write.id;
   follow_up->legs = *legs;
   follow_up->only_named = arguments.Given("only-named");
+  follow_up->over_refund = arguments.Given("over-refund");
   std::string body;
   AppendFollowUpJson(&body, *follow_up);
   write.request = PostTo(arguments, absl::StrCat("/transactions/", UrlEncode(of), "/", verb),

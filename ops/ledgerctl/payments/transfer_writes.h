@@ -22,7 +22,7 @@ struct TransferWrite {
 // Errors: kInvalidArgument  the command line is wrong; the message says what is needed
 //         others            a read failed
 
-/// `create` (or `post`) and `hold`: one transfer, of --debit, --credit and --amount.
+/// `create` (or `post`), `hold` and `settle`: one transfer, of --debit, --credit and --amount.
 [[nodiscard]] absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& client,
                                                          const std::string& verb);
 /// `transaction create DEBIT,CREDIT,AMOUNT...`, whose transfers are separate holds with --timeout; or `transaction hold`.

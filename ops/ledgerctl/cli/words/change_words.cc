@@ -23,15 +23,17 @@ absl::StatusOr<std::string> LimitJson(const AccountVerb& verb) {
   return out + "}";
 }
 
-/// NAME=TEXT sets a member, NAME= removes it; or the merge patch itself.
-absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) {
+}  // namespace
+
+absl::StatusOr<std::string> MergePatchJson(const std::string& field, const std::vector<std::string>& words) {
+  std::string out = absl::StrCat("{\"", field, "\":");
   if (words.size() == 1 && words.front().starts_with("{")) {
     if (!ParseJsonObject(words.front()).ok())
       return absl::InvalidArgumentError(
-          absl::StrCat("the metadata is not a valid JSON object: ", words.front()));
-    return absl::StrCat("{\"metadata\":", words.front(), "}");
+          absl::StrCat("the ", field, " patch is not a valid JSON object: ", words.front()));
+    return absl::StrCat(out, words.front(), "}");
   }
-  std::string out = "{\"metadata\":{";
+  out.push_back('{');
   for (const std::string& word : words) {
     const size_t equals = word.find('=');
     if (equals == std::string::npos || equals == 0) {
@@ -47,14 +49,13 @@ absl::StatusOr<std::string> MetadataJson(const std::vector<std::string>& words) 
       AppendJsonString(&out, std::string_view(word).substr(equals + 1));
     }
   }
-  if (words.empty()) return absl::InvalidArgumentError("'metadata ID NAME=TEXT...' is needed");
+  if (words.empty())
+    return absl::InvalidArgumentError(absl::StrCat("'", field, " ID NAME=TEXT...' is needed"));
   return out + "}}";
 }
 
-}  // namespace
-
 absl::StatusOr<std::string> AccountChangeJson(const AccountVerb& verb) {
-  if (verb.name == "metadata") return MetadataJson(verb.words);
+  if (verb.name == "metadata") return MergePatchJson("metadata", verb.words);
   if (verb.words.size() > (verb.name == "limit" ? 1 : 0))
     return absl::InvalidArgumentError(absl::StrCat("unexpected argument '", verb.words.back(), "'"));
   if (verb.name == "limit") return LimitJson(verb);

@@ -21,6 +21,11 @@ struct AccountVerb {
 /// Errors: kInvalidArgument  what is missing or wrong, and what to write instead
 [[nodiscard]] absl::StatusOr<std::string> AccountChangeJson(const AccountVerb& verb);
 
+/// A body whose member `field` is a merge patch. NAME=TEXT sets a member and NAME= removes it. A single word can be the patch itself.
+/// Errors: kInvalidArgument
+[[nodiscard]] absl::StatusOr<std::string> MergePatchJson(const std::string& field,
+                                                         const std::vector<std::string>& words);
+
 /// One movement of `ledgerctl transaction create`: "alice,bob,10.50".
 struct MoveWord {
   std::string debit_account;
