@@ -7,11 +7,12 @@
 #include <utility>
 
 #include "base/async/join.h"
-#include "txn/index/business_day_cache.h"
+#include "txn/index/search/leg_filter.h"
 #include "txn/index/search/search_merge.h"
 #include "txn/index/search/word_index.h"
 #include "txn/index/search/words.h"
 #include "txn/read/transfer_lister.h"
+#include "txn/shard/annotation_record.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -28,8 +29,9 @@ Task<absl::Status> Into(Task<absl::StatusOr<T>> reading, T* value) {
 }  // namespace
 
 Task<absl::StatusOr<SearchPage>> Searcher::Search(SearchRequest request, Deadline deadline) {
-  const auto read =
+  auto read =
       request.collection == Collection::kAccounts ? &Searcher::ReadAccounts : &Searcher::ReadTransfers;
+  if (!request.filters.annotations.empty()) read = &Searcher::ReadAnnotated;
   for (;;) {
     SearchPage page;
     const absl::StatusOr<std::vector<SearchHit>> hits = co_await FindHits(request, deadline, &page);
@@ -48,16 +50,20 @@ Task<absl::StatusOr<std::vector<SearchHit>>> Searcher::FindHits(SearchRequest re
   SearchPage& page = *found;
   page.next.edition = EditionOf(IndexKind::kWords, *rules, node_.level());
   const std::vector<ShardId> shards = ShardsOfLedger(request.ledger, node_.shards());
-  std::vector<SearchQuestion> questions(
-      shards.size(), {{}, request.ledger, request.collection, {}, UINT64_MAX, request.limit});
+  const bool by_annotations = !request.filters.annotations.empty();
+  const Collection collection = by_annotations ? Collection::kAccounts : request.collection;
+  std::vector<SearchQuestion> questions(shards.size(),
+                                        {{}, request.ledger, collection, {}, UINT64_MAX, request.limit});
   if (!request.place.below.empty() &&
       (request.place.edition != page.next.edition || !ResumeSearch(request.place, &questions)))
     co_return absl::OutOfRangeError(
         "the ledger's calendar or search setting has changed since the first page");
 
   const absl::StatusOr<std::vector<WordRange>> ranges =
-      RangesOf(request.filters, request.collection, rules->search, node_.level());
+      by_annotations ? AnnotationRangesOf(request.filters)
+                     : RangesOf(request.filters, request.collection, rules->search, node_.level());
   if (!ranges.ok()) co_return ranges.status();
+  if (by_annotations) request.filters.metadata.clear();  // the index is not asked for it
   std::vector<SearchAnswer> answers(shards.size(), SearchAnswer{page.next.edition, {}, 0, {}});
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < shards.size(); ++i) {
@@ -124,38 +130,80 @@ Task<absl::StatusOr<std::set<std::string>>> Searcher::Matching(SearchRequest req
                                                                Deadline deadline) {
   std::set<std::string> ids;
   if (request.collection != Collection::kTransfers || reads->empty()) co_return ids;
-  absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
+  const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request.ledger, deadline);
   if (!rules.ok()) co_return rules.status();
-  rules->search.amount = true;  // the filters of a plain list need no index
-  const absl::StatusOr<std::vector<WordRange>> ranges =
-      RangesOf(request.filters, request.collection, rules->search, node_.level());
-  if (!ranges.ok()) co_return ranges.status();
-  DocumentWords finder;
-  BusinessDayCache days(rules->calendar);
+  LegFilter filter(request, *rules, node_.level());
+  if (!filter.status().ok()) co_return filter.status();
+  const bool by_annotations = !request.filters.annotations.empty();
+  std::set<std::string> own;
   for (const TransferRead& read : *reads) {
-    std::string bytes;
-    ByteWriter out(&bytes);
-    WriteTransaction(out, read.transaction);
-    ByteReader in(bytes);
-    TransactionView body;
-    ReadTransaction(in, &body);
-    for (size_t i = 0; i < body.transfers.size(); ++i) {
-      if (read.transaction.ledger != request.ledger)
-        body.transfers[i] = AsForeign(body.transfers[i], read.transaction.ledger);
-      const SearchedTransfer searched{body.transfers[i], request.ledger,
-                                      days.DateOf(body.transfers[i], read.result.committed_at),
-                                      read.result.moved};
-      const std::span<const std::string_view> words = finder.Of(searched, rules->search, node_.level());
-      const auto has = [&words](const WordRange& range) {
-        const auto word = std::ranges::lower_bound(words, range.first);
-        return word != words.end() && *word < range.end;
-      };
-      if (std::ranges::all_of(*ranges, has) &&
-          request.status.value_or(ListedStatus(read, i)) == ListedStatus(read, i))
-        ids.insert(read.transaction.transfers[i].id);
-    }
+    if (by_annotations && read.transaction.ledger == request.ledger) own.insert(read.transaction.id);
+  }
+  absl::StatusOr<std::map<std::string, uint64_t>> annotated = std::map<std::string, uint64_t>();
+  if (by_annotations) annotated = co_await MatchAnnotations(&request, std::move(own), deadline);
+  if (!annotated.ok()) co_return annotated.status();
+  for (const TransferRead& read : *reads) {
+    if (by_annotations &&
+        (read.transaction.ledger != request.ledger || !annotated->contains(read.transaction.id)))
+      continue;
+    for (const size_t leg : filter.MatchingLegs(read)) ids.insert(read.transaction.transfers[leg].id);
   }
   co_return ids;
+}
+
+Task<absl::StatusOr<std::map<std::string, uint64_t>>> Searcher::MatchAnnotations(const SearchRequest* request,
+                                                                                 std::set<std::string> ids,
+                                                                                 Deadline deadline) {
+  const absl::StatusOr<std::vector<WordRange>> ranges = AnnotationRangesOf(request->filters);
+  if (!ranges.ok()) co_return ranges.status();
+  std::map<std::string, AccountRead> accounts;
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (const std::string& id : ids) {
+    all.Spawn(Into(parts_.reader.ReadAccount(AnnotationAccountOf({request->ledger, id}, node_.shards()),
+                                             ReadMode::kSnapshot, LogTime{}, deadline),
+                   &accounts[id]));
+  }
+  const absl::Status failure = co_await all.Done();
+  if (!failure.ok()) co_return failure;
+  std::map<std::string, uint64_t> versions;
+  DocumentWords finder;
+  for (const auto& [id, read] : accounts) {
+    const absl::StatusOr<AnnotationRecord> record = AnnotationsIn(read.account, {request->ledger, id});
+    if (!record.ok()) co_return record.status();
+    if (MatchesAllRanges(finder.OfAnnotations(record->annotations), *ranges)) versions[id] = record->version;
+    co_await YieldIfDue(*node_.ports().executor);
+  }
+  co_return versions;
+}
+
+// The index has only the words of the annotations, so the other filters are applied to the transactions that it finds.
+Task<absl::StatusOr<size_t>> Searcher::ReadAnnotated(const SearchRequest* request,
+                                                     const std::vector<SearchHit>* hits, Deadline deadline,
+                                                     SearchPage* page) {
+  const absl::StatusOr<LedgerRules> rules = co_await parts_.rules.Read(request->ledger, deadline);
+  if (!rules.ok()) co_return rules.status();
+  LegFilter filter(*request, *rules, node_.level());
+  if (!filter.status().ok()) co_return filter.status();
+  std::set<std::string> ids;
+  for (const SearchHit& hit : *hits) ids.insert(hit.id);
+  const auto versions = co_await MatchAnnotations(request, std::move(ids), deadline);
+  if (!versions.ok()) co_return versions.status();
+  std::vector<size_t> current;  // positions in `hits`
+  std::vector<LedgerKey> keys;
+  for (size_t i = 0; i < hits->size(); ++i) {
+    const auto version = versions->find((*hits)[i].id);
+    if (version == versions->end() || version->second != (*hits)[i].part) continue;
+    current.push_back(i);
+    keys.push_back({request->ledger, version->first});
+  }
+  const auto reads = co_await ReadListed(parts_.follow_ups, std::move(keys), deadline);
+  if (!reads.ok()) co_return reads.status();
+  for (const std::shared_ptr<TransferRead>& read : *reads) {
+    if (read->result.state != TransactionState::kCommitted) continue;
+    for (const size_t leg : filter.MatchingLegs(*read)) page->transfers.emplace_back(read, leg);
+    co_await YieldIfDue(*node_.ports().executor);
+  }
+  co_return reads->size() == current.size() ? hits->size() : current[reads->size()];
 }
 
 Task<absl::StatusOr<SearchAnswer>> Searcher::FindHere(SearchQuestion question, Deadline deadline) {

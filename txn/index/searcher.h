@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -43,11 +44,17 @@ class Searcher {
  private:
   Task<absl::StatusOr<SearchAnswer>> SearchIn(const absl::StatusOr<IndexView>* view,
                                               const SearchQuestion* question, Deadline deadline);
-  /// Both return how many of the hits fit in a page.
+  /// These return how many of the hits fit in a page.
   Task<absl::StatusOr<size_t>> ReadAccounts(const SearchRequest* request, const std::vector<SearchHit>* hits,
                                             Deadline deadline, SearchPage* page);
   Task<absl::StatusOr<size_t>> ReadTransfers(const SearchRequest* request, const std::vector<SearchHit>* hits,
                                              Deadline deadline, SearchPage* page);
+  Task<absl::StatusOr<size_t>> ReadAnnotated(const SearchRequest* request, const std::vector<SearchHit>* hits,
+                                             Deadline deadline, SearchPage* page);
+  /// Of the ledger's own transactions `ids`, those whose current annotations match the request, with the versions of these.
+  Task<absl::StatusOr<std::map<std::string, uint64_t>>> MatchAnnotations(const SearchRequest* request,
+                                                                         std::set<std::string> ids,
+                                                                         Deadline deadline);
 
   NodeContext& node_;
   Parts parts_;

@@ -193,7 +193,8 @@ void IndexSums::AddTransaction(const Committed& committed) {
     if (is_home && kind != kPlan && (kind != kCancel || has_newer_rows))
       AddCodeAndReference(committed, i, body.ledger);
     const auto add_side = [&](std::string_view ledger, std::string_view account, bool is_first) {
-      const bool has_no_line = kind == kHold || kind == kVoid || kind == kCancel || kind == kAdjust;
+      const bool has_no_line = kind == kHold || kind == kVoid || kind == kCancel || kind == kAdjust ||
+                               (transfer.settlement.any() && transfer.amount == 0);
       if (has_no_line && has_newer_rows && IsHere(ledger, account))
         AddLookup(committed, i, ledger, kByAccount, account);
       if (ledger == body.ledger || !is_first || !IsHere(ledger, account)) return;
@@ -223,13 +224,23 @@ void IndexSums::AddTransferDocument(const Committed& committed, uint32_t number,
 }
 
 void IndexSums::AddAccount(const Command& command, uint64_t version) {
-  if (!is_complete_ || (command.metadata.empty() && command.subject.empty())) return;
+  if (!is_complete_ || (command.metadata.empty() && command.subject.empty()) ||
+      HoldsAnnotations(command.ledger))
+    return;
   Ledger& ledger = LedgerOf(command.ledger);
   ledger.is_used = true;
   const SearchWords words = AccountWords(command, ledger.rules.search);
   if (words.empty() || (version == 1 && !opened_.insert(KeyOf(command.ledger, command.id)).second)) return;
   AddDocuments(command.ledger, SearchCollection::kAccounts,
                DocumentSum(RowIdentity(command.id, version, entry_at_us_), words));
+}
+
+void IndexSums::AddAnnotation(const Annotation& annotation) {
+  const SearchWords words = AnnotationWords(annotation.fields);
+  if (!is_complete_ || words.empty()) return;
+  LedgerOf(annotation.ledger).is_used = true;
+  AddDocuments(annotation.ledger, SearchCollection::kAccounts,
+               DocumentSum(RowIdentity(annotation.transaction, annotation.version, entry_at_us_), words));
 }
 
 void IndexSums::AddDocuments(std::string_view ledger, SearchCollection collection, const RowSum& sum) {

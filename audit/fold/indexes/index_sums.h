@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "audit/fold/annotations.h"
 #include "audit/fold/indexes/index_pages.h"
 #include "audit/fold/indexes/search_words.h"
 #include "audit/fold/journal_format.h"
@@ -76,6 +77,7 @@ class IndexSums {
   void AddTransaction(const Committed& committed);
   void AddLine(const Committed& committed, uint32_t transfer, Side side, Amount amount, Day day);
   void AddAccount(const Command& command, uint64_t version);
+  void AddAnnotation(const Annotation& annotation);
   /// The journal does not say which transfers were declined. So these documents get buckets without checksums.
   void CountDeclined(std::string_view ledger, uint64_t documents);
 

@@ -28,22 +28,26 @@ std::string NumberWord(char type, Amount number) {
   return std::string{type, static_cast<char>('0' + hex.size())} + hex;
 }
 
+void AddFieldWords(char type, std::string_view name, JsonValue field, SearchWords* words) {
+  for (std::vector<JsonValue> left{field}; !left.empty();) {
+    const JsonValue value = left.back();
+    left.pop_back();
+    if (value.is_array()) {
+      for (const JsonValue item : value) left.push_back(item);
+    } else if (!value.is_object() && value.kind() != JsonKind::kNull) {
+      words->insert(HashWord(type, name, value.text()));
+    }
+  }
+}
+
 void AddMetadataWords(std::string_view metadata, const SearchSettings& settings, SearchWords* words) {
   if (settings.metadata.empty() || metadata.empty()) return;
   JsonDocument json;
   if (!json.Parse(metadata).ok() || !json.root().is_object()) return;
   for (auto member = json.root().begin(); member != json.root().end(); ++member) {
     const std::string_view name = (*member).text();
-    std::vector<JsonValue> left{*++member};
-    while (!left.empty() && std::ranges::count(settings.metadata, name) > 0) {
-      const JsonValue value = left.back();
-      left.pop_back();
-      if (value.is_array()) {
-        for (const JsonValue item : value) left.push_back(item);
-      } else if (!value.is_object() && value.kind() != JsonKind::kNull) {
-        words->insert(HashWord('m', name, value.text()));
-      }
-    }
+    const JsonValue value = *++member;
+    if (std::ranges::count(settings.metadata, name) > 0) AddFieldWords('m', name, value, words);
   }
 }
 
@@ -79,6 +83,17 @@ SearchWords AccountWords(const Command& command, const SearchSettings& settings)
   SearchWords words;
   AddIdWord('u', command.subject, &words);
   AddMetadataWords(command.metadata, settings, &words);
+  return words;
+}
+
+SearchWords AnnotationWords(std::string_view fields) {
+  SearchWords words;
+  JsonDocument json;
+  if (!json.Parse(fields).ok() || !json.root().is_object()) return words;
+  for (auto member = json.root().begin(); member != json.root().end(); ++member) {
+    const std::string_view name = (*member).text();
+    AddFieldWords('t', name, *++member, &words);
+  }
   return words;
 }
 

@@ -15,6 +15,9 @@ using SearchWords = std::set<std::string>;
 
 SearchWords AccountWords(const Command& command, const SearchSettings& settings);
 
+/// Every top-level field is searchable, whatever the settings.
+SearchWords AnnotationWords(std::string_view fields);
+
 /// Some transfers can be found even in a ledger without search.
 bool IsSearchable(const BodyTransfer& transfer, const SearchSettings& settings);
 

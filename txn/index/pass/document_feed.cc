@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "txn/shard/annotation_record.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -44,6 +45,7 @@ bool DocumentFeed::HasDocuments(const LedgerIndex& index, const CommandView& com
 bool DocumentFeed::NeedsOutcome(const CommandView& command) {
   const bool opens = command.kind == CommandKind::kOpenAccount;
   if (command.kind > CommandKind::kPrepare && !opens) return false;
+  if (opens && IsAnnotationLedger(command.ledger)) return true;
   return std::ranges::any_of(IndexesOf(command), [&](const LedgerIndex* index) {
     if (opens) return !WordsOfAccount(*index, command).empty();
     return (command.kind == CommandKind::kPrepare || index->rules->search.refused) &&
@@ -71,6 +73,7 @@ void DocumentFeed::Add(const CommandView& command, const Place& place, const Com
   if (command.kind <= CommandKind::kPrepare) {
     for (LedgerIndex* index : IndexesOf(command)) AddTransaction(*index, command, place, outcome);
   } else if (command.kind == CommandKind::kOpenAccount || command.kind == CommandKind::kChangeAccount) {
+    if (IsAnnotationLedger(command.ledger)) return AddAnnotations(command, place, outcome);
     for (LedgerIndex* index : IndexesOf(command)) AddAccount(*index, command, place, outcome);
   }
 }
@@ -115,8 +118,11 @@ void DocumentFeed::AddTransfers(LedgerIndex& index, const CommandView& command, 
         transfer.kind == TransferKind::kPlan ? Collection::kPlans : Collection::kTransfers;
     if (is_declined) collection = Collection::kRefused;
     IndexChange& change = changes_.Of(index);
-    const SearchedTransfer searched{transfer, index.name.ledger, change.days.DateOf(transfer, at),
-                                    transfers.size() == 1 ? outcome.amount : 0};
+    SearchedTransfer searched{transfer, index.name.ledger, change.days.DateOf(transfer, at),
+                              transfers.size() == 1 ? outcome.amount : 0};
+    // A declined settlement shows the amount that was requested.
+    if (is_declined && transfer.extras->settlement.any())
+      searched.moved = transfer.extras->settlement->max_amount;
     change.WriterOf(collection).Add(id, number, at, words_.Of(searched, index.rules->search, index.level));
   };
   for (size_t i = 0; i < transfers.size(); ++i) {
@@ -149,6 +155,26 @@ void DocumentFeed::AddAccount(LedgerIndex& index, const CommandView& command, co
   changes_.Of(index)
       .WriterOf(Collection::kAccounts)
       .Add(command.id, opens ? 1 : command.version + 1, place.at, words);
+}
+
+// As for accounts, a search drops the documents of earlier versions.
+void DocumentFeed::AddAnnotations(const CommandView& command, const Place& place,
+                                  const CommandOutcome& outcome) {
+  const bool took_effect =
+      command.kind == CommandKind::kOpenAccount
+          ? outcome.at == place.at && first_annotations_.insert(command.id).second
+          : std::ranges::binary_search(slice_.at(place.index).row.changes, place.command);
+  const std::optional<AnnotationRecord> record = took_effect ? AnnotationWrittenBy(command) : std::nullopt;
+  if (!record.has_value()) return;
+  const std::span<const std::string_view> words = words_.OfAnnotations(record->annotations);
+  if (words.empty()) return;
+  for (LedgerIndex* index :
+       changes_.IndexesOf(*annotated_ledgers_.insert(record->transaction.ledger).first)) {
+    if (!IsSearchIndex(index->name.kind)) continue;
+    changes_.Of(*index)
+        .WriterOf(Collection::kAccounts)
+        .Add(record->transaction.id, record->version, place.at, words);
+  }
 }
 
 }  // namespace paxledger

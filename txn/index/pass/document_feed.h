@@ -3,6 +3,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -48,6 +49,7 @@ class DocumentFeed {
   std::span<const std::string_view> WordsOfAccount(const LedgerIndex& index, const CommandView& command);
   void AddAccount(LedgerIndex& index, const CommandView& command, const Place& place,
                   const CommandOutcome& outcome);
+  void AddAnnotations(const CommandView& command, const Place& place, const CommandOutcome& outcome);
 
   const ShardId shard_;
   const uint32_t shards_;
@@ -57,6 +59,8 @@ class DocumentFeed {
   // An entry may hold a command twice.
   std::set<std::pair<Digest, LedgerIndex*>> taken_;
   std::set<std::pair<std::string_view, LedgerIndex*>> opened_;
+  std::set<std::string_view> first_annotations_;  // the ids of their accounts
+  std::set<std::string> annotated_ledgers_;       // `changes_` keeps a view of a name
   CommandView prepare_;
   DocumentWords words_;
 };

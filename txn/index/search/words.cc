@@ -27,6 +27,7 @@ constexpr char kFollows = 'f';
 constexpr char kMember = 'm';
 constexpr char kAmount = 'n';
 constexpr char kReference = 'r';
+constexpr char kAnnotation = 't';
 constexpr char kSubject = 'u';
 constexpr char kOfReference = 'w';
 
@@ -68,6 +69,12 @@ std::string DayWord(Date date) { return Number(kDay, DaysFromFirst(date)); }
 
 WordRange Between(std::string first, const std::string& last) { return {std::move(first), last + '\1'}; }
 WordRange Exactly(const std::string& word) { return Between(word, word); }
+
+absl::StatusOr<std::vector<WordRange>> WithinFilterLimit(std::vector<WordRange> ranges) {
+  if (ranges.size() <= limits::kSearchFiltersMax) return ranges;
+  return absl::InvalidArgumentError(
+      absl::StrCat("a search can have at most ", limits::kSearchFiltersMax, " filters and words"));
+}
 
 /// The message has the whole setting, because a PATCH replaces it.
 absl::Status NotSearched(std::string_view what, const SearchRules& needed) {
@@ -155,19 +162,22 @@ void DocumentWords::Begin(std::string_view metadata, std::string_view subject, c
   for (auto at = object.begin(); at != object.end(); ++at) {
     const std::string_view name = (*at).text();
     const JsonValue value = *++at;
-    if (std::ranges::find(search.metadata, name) == search.metadata.end()) continue;
-    const bool all = IsActive(Feature::kStrictOrder, level);
-    std::vector<JsonValue> values = {value};
-    for (size_t next = 0; next < values.size(); ++next) {
-      const JsonValue one = values[next];
-      if (one.is_array() && (all || next == 0)) {
-        for (auto item = one.begin(); item != one.end() && (all || values.size() <= kValuesOfMemberMax);
-             ++item)
-          values.push_back(*item);
-      }
-      if (!one.is_object() && !one.is_array() && one.kind() != JsonKind::kNull)
-        Add(kMember, WordHash(name, one.text()).view());
+    if (std::ranges::find(search.metadata, name) != search.metadata.end())
+      AddField(kMember, name, value, level);
+  }
+}
+
+void DocumentWords::AddField(char kind, std::string_view name, JsonValue value, uint32_t level) {
+  const bool all = IsActive(Feature::kStrictOrder, level);
+  std::vector<JsonValue> values = {value};
+  for (size_t next = 0; next < values.size(); ++next) {
+    const JsonValue one = values[next];
+    if (one.is_array() && (all || next == 0)) {
+      for (auto item = one.begin(); item != one.end() && (all || values.size() <= kValuesOfMemberMax); ++item)
+        values.push_back(*item);
     }
+    if (!one.is_object() && !one.is_array() && one.kind() != JsonKind::kNull)
+      Add(kind, WordHash(name, one.text()).view());
   }
 }
 
@@ -211,6 +221,18 @@ std::span<const std::string_view> DocumentWords::OfAccount(std::string_view meta
   return End();
 }
 
+std::span<const std::string_view> DocumentWords::OfAnnotations(std::string_view annotations) {
+  text_.Clear();
+  ends_.clear();
+  if (!metadata_.Parse(annotations).ok() || !metadata_.root().is_object()) return End();
+  const JsonValue object = metadata_.root();
+  for (auto at = object.begin(); at != object.end(); ++at) {
+    const std::string_view name = (*at).text();
+    AddField(kAnnotation, name, *++at, kLevelMax);
+  }
+  return End();
+}
+
 bool CanServe(const LedgerRules& old, const LedgerRules& now, const SearchQuestion& question) {
   const auto asks_for = [&](char kind) {
     return std::ranges::any_of(question.ranges,
@@ -222,7 +244,8 @@ bool CanServe(const LedgerRules& old, const LedgerRules& now, const SearchQuesti
   const bool has_documents = question.collection == Collection::kRefused
                                  ? old.search.refused
                                  : NumberAlike(old.search, now.search, question.collection) ||
-                                       asks_for(kFollows) || asks_for(kSubject) || asks_for(kMember);
+                                       asks_for(kFollows) || asks_for(kSubject) || asks_for(kMember) ||
+                                       asks_for(kAnnotation);
   return has_documents && (old.search.amount || !asks_for(kAmount)) &&
          (old.search.reference || !asks_for(kOfReference)) &&
          (old.calendar == now.calendar || !asks_for(kDay)) &&
@@ -259,10 +282,21 @@ absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Co
   if (filters.from.has_value() || filters.until.has_value())
     ranges.push_back(
         Between(DayWord(filters.from.value_or(kDateMin)), DayWord(filters.until.value_or(kDateMax))));
-  if (ranges.size() > limits::kSearchFiltersMax)
-    return absl::InvalidArgumentError(
-        absl::StrCat("a search can have at most ", limits::kSearchFiltersMax, " filters and words"));
-  return ranges;
+  return WithinFilterLimit(std::move(ranges));
+}
+
+absl::StatusOr<std::vector<WordRange>> AnnotationRangesOf(const SearchFilters& filters) {
+  std::vector<WordRange> ranges;
+  for (const auto& [name, value] : filters.annotations)
+    ranges.push_back(Exactly(Hashed(kAnnotation, name, value)));
+  return WithinFilterLimit(std::move(ranges));
+}
+
+bool MatchesAllRanges(std::span<const std::string_view> words, const std::vector<WordRange>& ranges) {
+  return std::ranges::all_of(ranges, [words](const WordRange& range) {
+    const auto word = std::ranges::lower_bound(words, range.first);
+    return word != words.end() && *word < range.end;
+  });
 }
 
 }  // namespace paxledger

@@ -40,10 +40,13 @@ class DocumentWords {
                                        uint32_t level);
   std::span<const std::string_view> OfAccount(std::string_view metadata, std::string_view subject,
                                               const SearchRules& search, uint32_t level);
+  /// Of every top-level field, whatever the ledger's rules.
+  std::span<const std::string_view> OfAnnotations(std::string_view annotations);
 
  private:
   void Begin(std::string_view metadata, std::string_view subject, const SearchRules& search, uint32_t level);
   void Add(char kind, std::string_view text);
+  void AddField(char kind, std::string_view name, JsonValue value, uint32_t level);
   std::span<const std::string_view> End();
 
   ByteBuffer text_;
@@ -63,5 +66,11 @@ bool NumberAlike(const SearchRules& old, const SearchRules& now, Collection coll
 /// Errors: kInvalidArgument  the index of a ledger with these rules cannot answer it; the message says what to set
 absl::StatusOr<std::vector<WordRange>> RangesOf(const SearchFilters& filters, Collection collection,
                                                 const SearchRules& search, uint32_t level = kLevelMax);
+/// The ranges of `filters.annotations`, which `RangesOf` leaves out. Annotations are stored in accounts, and their documents are in
+/// Collection::kAccounts: each has the id of its transaction and the version of the annotations.
+/// Errors: kInvalidArgument  there are too many
+absl::StatusOr<std::vector<WordRange>> AnnotationRangesOf(const SearchFilters& filters);
+/// Whether each range has one of the words, which ascend.
+bool MatchesAllRanges(std::span<const std::string_view> words, const std::vector<WordRange>& ranges);
 
 }  // namespace paxledger
