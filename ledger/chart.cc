@@ -6,6 +6,8 @@
 #include <map>
 
 #include "base/digest.h"
+#include "base/limits.h"
+#include "base/text/decimal.h"
 #include "ledger/account_pattern.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
@@ -16,6 +18,13 @@ namespace {
 constexpr std::array<std::string_view, 5> kTypeNames = {"asset", "liability", "equity", "revenue", "expense"};
 constexpr unsigned kClassOpens = 1;
 constexpr unsigned kClassClears = 2;
+constexpr unsigned kClassPaysRefunds = 4;
+constexpr unsigned kClassRequiresAsset = 8;
+constexpr unsigned kClassRequiresLimit = 16;
+constexpr unsigned kClassRequiresSide = 32;
+constexpr unsigned kChartIsStrict = 1;
+constexpr unsigned kChartHasYearStart = 2;
+constexpr unsigned kChartHasClosingCode = 4;
 
 /// The patterns that begin with the same segments. A lookup takes time by the length of the id, not by the number of classes.
 struct PatternNode {
@@ -46,13 +55,50 @@ struct PatternNode {
   }
 };
 
+ClassRequirements ReadRequirements(ByteReader& in, unsigned flags) {
+  ClassRequirements read;
+  if ((flags & kClassRequiresAsset) != 0 && !IsAsset(read.asset.emplace(in.Bytes()))) in.Fail();
+  if ((flags & kClassRequiresLimit) != 0) read.limit = static_cast<LimitRule>(in.U8());
+  if ((flags & kClassRequiresSide) != 0) read.normal_side = static_cast<Side>(in.U8());
+  if (read.limit > LimitRule::kCreditsMustNotExceedDebits || read.normal_side > Side::kCredit) in.Fail();
+  return read;
+}
+
+FiscalYear ReadFiscalYear(ByteReader& in, unsigned flags) {
+  FiscalYear read;
+  if ((flags & kChartHasYearStart) != 0 && !read.starts.emplace(YearStart{in.U8(), in.U8()}).IsValid())
+    in.Fail();
+  if ((flags & kChartHasClosingCode) == 0) return read;
+  read.closing_code = in.Bytes();
+  if (read.closing_code.empty() || read.closing_code.size() > 4 * limits::kCodeCharactersMax) in.Fail();
+  return read;
+}
+
+void WriteClass(ByteWriter& out, const AccountClass& one) {
+  const ClassRequirements& require = one.require;
+  out.Bytes(one.match);
+  out.U8(static_cast<uint8_t>(one.type));
+  out.Bytes(one.name);
+  out.U8(static_cast<uint8_t>((one.open_on_first_credit.has_value() ? kClassOpens : 0) |
+                              (one.clears_within_hours.has_value() ? kClassClears : 0) |
+                              (one.pays_refunds ? kClassPaysRefunds : 0) |
+                              (require.asset.has_value() ? kClassRequiresAsset : 0) |
+                              (require.limit.has_value() ? kClassRequiresLimit : 0) |
+                              (require.normal_side.has_value() ? kClassRequiresSide : 0)));
+  if (one.open_on_first_credit.has_value()) WriteAccountSpec(out, *one.open_on_first_credit);
+  if (one.clears_within_hours.has_value()) out.Varint(*one.clears_within_hours);
+  if (require.asset.has_value()) out.Bytes(*require.asset);
+  if (require.limit.has_value()) out.U8(static_cast<uint8_t>(*require.limit));
+  if (require.normal_side.has_value()) out.U8(static_cast<uint8_t>(*require.normal_side));
+}
+
 AccountClass ReadClass(ByteReader& in) {
   AccountClass read{std::string(in.Bytes())};
   const uint8_t type = in.U8();
   read.name = in.Bytes();
   const unsigned flags = in.U8();
   if (!IsAccountPattern(read.match) || type == 0 || type > kTypeNames.size() ||
-      read.name.size() > 4 * limits::kClassNameCharactersMax || flags >= 2 * kClassClears)
+      read.name.size() > 4 * limits::kClassNameCharactersMax || flags >= 2 * kClassRequiresSide)
     in.Fail();
   if (in.ok()) read.type = static_cast<AccountType>(type);
   if ((flags & kClassOpens) != 0) {
@@ -64,6 +110,10 @@ AccountClass ReadClass(ByteReader& in) {
     if (hours > limits::kClearingHoursMax) in.Fail();
     read.clears_within_hours = static_cast<uint32_t>(hours);
   }
+  read.pays_refunds = (flags & kClassPaysRefunds) != 0;
+  read.require = ReadRequirements(in, flags);
+  if (read.open_on_first_credit.has_value() && read.require.UnmetBy(*read.open_on_first_credit).any())
+    in.Fail();
   return read;
 }
 
@@ -79,6 +129,14 @@ std::optional<AccountType> AccountTypeNamed(std::string_view name) {
 
 Side NormalSideOf(AccountType type) {
   return type == AccountType::kAsset || type == AccountType::kExpense ? Side::kDebit : Side::kCredit;
+}
+
+ClassRequirements ClassRequirements::UnmetBy(const AccountSpec& spec) const {
+  ClassRequirements unmet;
+  if (asset != spec.asset) unmet.asset = asset;
+  if (limit != spec.limit) unmet.limit = limit;
+  if (normal_side != spec.normal_side) unmet.normal_side = normal_side;
+  return unmet;
 }
 
 std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountClass>& classes) {
@@ -98,14 +156,16 @@ std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountCl
 struct Chart::Parts {
   std::vector<AccountClass> classes;
   bool strict = false;
+  FiscalYear fiscal_year;
   PatternNode patterns;  // points into `classes`
   uint64_t fingerprint = 0;
 };
 
-Chart::Chart(std::vector<AccountClass> classes, Strict strict) {
+Chart::Chart(std::vector<AccountClass> classes, Strict strict, FiscalYear fiscal_year) {
   auto parts = std::make_shared<Parts>();
   parts->classes = std::move(classes);
   parts->strict = strict == Strict::kYes;
+  parts->fiscal_year = std::move(fiscal_year);
   for (const AccountClass& one : parts->classes) {
     parts->patterns.Add(Segments(one.match), &one);
     // A sum, so that the order of the classes does not count.
@@ -121,6 +181,16 @@ const std::vector<AccountClass>& Chart::classes() const {
 
 bool Chart::strict() const { return parts_ != nullptr && parts_->strict; }
 
+const FiscalYear& Chart::fiscal_year() const {
+  static const FiscalYear kNone;
+  return parts_ == nullptr ? kNone : parts_->fiscal_year;
+}
+
+bool Chart::HasChartRules() const {
+  const auto has_rules = [](const AccountClass& one) { return one.pays_refunds || one.require.any(); };
+  return fiscal_year() != FiscalYear{} || std::ranges::any_of(classes(), has_rules);
+}
+
 uint64_t Chart::fingerprint() const { return parts_ == nullptr ? 0 : parts_->fingerprint; }
 
 const AccountClass* Chart::ClassOf(std::string_view id) const {
@@ -133,30 +203,32 @@ const AccountClass* Chart::Find(std::string_view match) const {
 }
 
 void WriteChart(ByteWriter& out, const Chart& chart) {
-  out.U8(chart.strict() ? 1 : 0);
-  out.Varint(chart.classes().size());
-  for (const AccountClass& one : chart.classes()) {
-    out.Bytes(one.match);
-    out.U8(static_cast<uint8_t>(one.type));
-    out.Bytes(one.name);
-    out.U8(static_cast<uint8_t>((one.open_on_first_credit.has_value() ? kClassOpens : 0) |
-                                (one.clears_within_hours.has_value() ? kClassClears : 0)));
-    if (one.open_on_first_credit.has_value()) WriteAccountSpec(out, *one.open_on_first_credit);
-    if (one.clears_within_hours.has_value()) out.Varint(*one.clears_within_hours);
+  const FiscalYear& year = chart.fiscal_year();
+  out.U8(static_cast<uint8_t>((chart.strict() ? kChartIsStrict : 0) |
+                              (year.starts.has_value() ? kChartHasYearStart : 0) |
+                              (year.closing_code.empty() ? 0 : kChartHasClosingCode)));
+  if (year.starts.has_value()) {
+    out.U8(year.starts->month);
+    out.U8(year.starts->day);
   }
+  if (!year.closing_code.empty()) out.Bytes(year.closing_code);
+  out.Varint(chart.classes().size());
+  for (const AccountClass& one : chart.classes()) WriteClass(out, one);
 }
 
 Chart ReadChart(ByteReader& in) {
-  const uint8_t strict = in.U8();
+  const unsigned flags = in.U8();
+  FiscalYear year = ReadFiscalYear(in, flags);
   const uint64_t count = in.Varint();
-  if (strict > 1 || count > limits::kChartClassesMax) in.Fail();
+  if (flags >= 2 * kChartHasClosingCode || count > limits::kChartClassesMax) in.Fail();
   std::vector<AccountClass> classes;
   while (classes.size() < count && in.ok()) classes.push_back(ReadClass(in));
   if (!in.ok() || FindOverlap(classes).has_value()) {
     in.Fail();
     return {};
   }
-  return {std::move(classes), strict == 1 ? Chart::Strict::kYes : Chart::Strict::kNo};
+  return {std::move(classes), (flags & kChartIsStrict) != 0 ? Chart::Strict::kYes : Chart::Strict::kNo,
+          std::move(year)};
 }
 
 }  // namespace paxledger

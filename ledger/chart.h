@@ -11,6 +11,7 @@
 
 #include "base/bytes.h"
 #include "ledger/account.h"
+#include "ledger/fiscal_year.h"
 
 namespace paxledger {
 
@@ -23,6 +24,18 @@ std::optional<AccountType> AccountTypeNamed(std::string_view name);
 /// The side on which accounts of the type grow.
 Side NormalSideOf(AccountType type);
 
+/// The settings that every new account of a class must have. An absent one is free.
+struct ClassRequirements {
+  std::optional<std::string> asset;
+  std::optional<LimitRule> limit;
+  std::optional<Side> normal_side;
+
+  bool any() const { return asset.has_value() || limit.has_value() || normal_side.has_value(); }
+  /// The requirements that `spec` does not meet.
+  ClassRequirements UnmetBy(const AccountSpec& spec) const;
+  friend bool operator==(const ClassRequirements&, const ClassRequirements&) = default;
+};
+
 /// The accounts whose ids match one pattern (account_pattern.h).
 struct AccountClass {
   std::string match;
@@ -30,6 +43,8 @@ struct AccountClass {
   std::string name{};
   std::optional<AccountSpec> open_on_first_credit{};  // without metadata and extras
   std::optional<uint32_t> clears_within_hours{};
+  bool pays_refunds = false;    // a refund may name its accounts in `paid_by`
+  ClassRequirements require{};  // `open_on_first_credit` meets them
   friend bool operator==(const AccountClass&, const AccountClass&) = default;
 };
 
@@ -44,12 +59,15 @@ class Chart {
   Chart() = default;
   enum class Strict : uint8_t { kNo, kYes };
   /// The patterns must be valid, and must not overlap.
-  Chart(std::vector<AccountClass> classes, Strict strict);
+  Chart(std::vector<AccountClass> classes, Strict strict, FiscalYear fiscal_year = {});
 
   const std::vector<AccountClass>& classes() const;
   bool empty() const { return classes().empty(); }
   /// An account without a class cannot be opened.
   bool strict() const;
+  const FiscalYear& fiscal_year() const;
+  /// Whether it has a field that needs `Feature::kChartRules`.
+  bool HasChartRules() const;
   /// nullptr: the account has no class. The pointer is good while any copy of the chart lives.
   const AccountClass* ClassOf(std::string_view id) const;
   /// nullptr: no class has exactly this pattern.
@@ -58,7 +76,8 @@ class Chart {
   uint64_t fingerprint() const;
 
   friend bool operator==(const Chart& a, const Chart& b) {
-    return a.parts_ == b.parts_ || (a.strict() == b.strict() && a.classes() == b.classes());
+    return a.parts_ == b.parts_ ||
+           (a.strict() == b.strict() && a.classes() == b.classes() && a.fiscal_year() == b.fiscal_year());
   }
 
  private:

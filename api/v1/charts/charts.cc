@@ -12,6 +12,7 @@
 #include "api/v1/requests/chart_body.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_charts.h"
+#include "base/level.h"
 #include "base/limits.h"
 #include "base/text/fields.h"
 #include "txn/shard/limits.h"
@@ -79,6 +80,10 @@ Task<HttpResponse> PutChart(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const Chart chart = ParseChart(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  if (chart.HasChartRules()) {
+    if (std::optional<HttpResponse> problem = RequireFeature(Feature::kChartRules, context, call))
+      co_return *std::move(problem);
+  }
   if (call.dry_run) {
     HttpResponse tried = co_await TryChart(context, call, chart);
     co_return tried;

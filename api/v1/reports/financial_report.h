@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "absl/status/statusor.h"
+#include "api/v1/reports/translation.h"
 #include "txn/context/balance_requests.h"
 
 /// The balance sheet and the income statement, made of a ledger's sums by class. All amounts are signed (IsNegative).
@@ -18,6 +20,7 @@ struct ReportLine {
   std::string_view key{};            // of such a line, in JSON
   std::string_view label{};
   WideAmount amount{};
+  bool is_split = false;  // the next lines are its parts, so only JSON shows it too
 };
 
 /// A total, with the lines that make it up.
@@ -44,11 +47,30 @@ struct FinancialReport {
   uint64_t chart_version = 0;
   Chart chart;  // that the lines point into
   std::vector<ReportOfAsset> assets;
+  std::optional<Date> year_from{};           // the day at which retained earnings are split
+  std::optional<Translation> translation{};  // with the rates that were used
 };
 
-/// `page`: the result of `request`, which is by class and business day.
-FinancialReport MakeFinancialReport(ReportKind kind, const BalancesRequest& request,
-                                    const BalancesPage& page);
+/// What a report is made of.
+struct ReportSums {
+  ReportKind kind = ReportKind::kBalanceSheet;
+  std::string ledger;
+  Date from = kDateMin;
+  Date through;
+  LogTime at{};
+  bool is_final = false;
+  uint64_t edition = 0;  // of the calendar
+  uint64_t chart_version = 0;
+  Chart chart{};
+  GroupSums classes{};              // in an income statement, without closing entries
+  std::optional<Date> year_from{};  // of a balance sheet whose chart has a fiscal year
+  GroupSums earlier_years{};        // the part of `classes` that belongs to the days before `year_from`
+};
+
+/// Shows each asset separately.
+FinancialReport MakeFinancialReport(const ReportSums& sums);
+/// Errors: kInvalidArgument  the message says what is wrong with the parameter `rate`
+absl::StatusOr<FinancialReport> MakeTranslatedReport(const ReportSums& sums, const Translation& translation);
 
 // report_documents.cc
 std::string FinancialReportJson(const FinancialReport& report);

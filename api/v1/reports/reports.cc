@@ -10,6 +10,7 @@
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
 #include "api/v1/reports/financial_report.h"
+#include "api/v1/reports/report_sums.h"
 
 namespace paxledger {
 namespace {
@@ -49,27 +50,30 @@ Task<HttpResponse> GetFinancialReport(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const ReportFormat& format = ReadReportFormat(call, &errors);
   const DateRange days = ReadDateRange(call, &errors);
+  const std::optional<Translation> translation = ReadTranslation(call.query, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  BalancesRequest request{call.ledger};
-  request.grouping = Grouping::kClass;
-  request.time = BalancesTime::kDay;
-  if (kind == ReportKind::kIncomeStatement) request.from = days.from.value_or(kDateMin);
   const absl::StatusOr<LedgerRules> rules =
       co_await context.node.Ask(&AccountingService::ChangeRules, RulesRequest{call.ledger}, call.deadline);
   if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   if (rules->chart.empty()) co_return NoChart(call);
-  request.through = days.until.value_or(rules->calendar.DateOf(LogTime{context.clock.WallMicros()}));
-  if (request.from > request.through)
+  ReportSums wanted{kind, call.ledger,
+                    kind == ReportKind::kIncomeStatement ? days.from.value_or(kDateMin) : kDateMin,
+                    days.until.value_or(rules->calendar.DateOf(LogTime{context.clock.WallMicros()}))};
+  if (wanted.from > wanted.through)
     co_return RenderFieldErrors({WrongParameter("from_date", "is after today: give an until_date too")},
                                 call.path);
-  const absl::StatusOr<BalancesPage> page =
-      co_await context.node.Ask(&AccountingService::ReadBalances, request, call.deadline);
-  if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kLedgerNotFound, call.path);
+  const absl::StatusOr<ReportSums> sums =
+      co_await ReadReportSums(context, std::move(wanted), *rules, call.deadline);
+  if (!sums.ok()) co_return ReadProblem(sums.status(), ApiCode::kLedgerNotFound, call.path);
+  const absl::StatusOr<FinancialReport> report =
+      translation.has_value() ? MakeTranslatedReport(*sums, *translation) : MakeFinancialReport(*sums);
+  if (!report.ok())
+    co_return RenderFieldErrors({WrongParameter("rate", ToStd(report.status().message()))}, call.path);
   HttpResponse response;
   response.content_type = format.content_type;
-  response.body = format.write(MakeFinancialReport(kind, request, *page));
+  response.body = format.write(*report);
   response.AddHeader("Vary", "Accept");
-  if (page->at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(page->at));
+  if (sums->at.value > 0) response.AddHeader("Consistency-Token", EncodeConsistencyToken(sums->at));
   co_return response;
 }
 

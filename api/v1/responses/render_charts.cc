@@ -8,7 +8,7 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/json/json_fields.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
 
 namespace paxledger {
 namespace {
@@ -71,7 +71,7 @@ std::string SignedText(const WideAmount& difference) {
 void AppendChart(std::string* out, std::string_view ledger, const ChartVersion& chart) {
   JsonFields to(out);
   AddTime(to.Text("ledger", ledger).Number("version", chart.version), "created_at", chart.created_at.value);
-  to.Flag("strict", chart.chart.strict()).List("classes", chart.chart.classes(), AppendAccountClass);
+  AddChartFields(to, chart.chart);
 }
 
 HttpResponse RenderGroupBalances(std::string_view ledger, const BalancesRequest& request,

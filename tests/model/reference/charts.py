@@ -32,6 +32,19 @@ def lacks_required_class(ledger: Ledger, account_id: str) -> bool:
     return ledger.chart["strict"] and class_of(ledger.chart, account_id) is None
 
 
+def _meets(required: Json, settings: Json) -> bool:
+    return all(settings[name] == value for name, value in required.items())
+
+
+def breaks_requirements(ledger: Ledger, account: Account) -> bool:
+    required = (class_of(ledger.chart, account.key[1]) or {}).get("require", {})
+    return not _meets(required, {"asset": account.asset, "normal_side": account.normal_side, "limit": account.settings.limit})
+
+
+def pays_refunds(ledger: Ledger, account_id: str) -> bool:
+    return bool((class_of(ledger.chart, account_id) or {}).get("pays_refunds"))
+
+
 def opened_by_credit(world: World, key: AccountKey) -> Account | None:
     """The account that a credit would open, if it does not exist."""
     one = class_of(world.ledgers[key[0]].chart, key[1]) if key[0] in world.ledgers else None
@@ -44,19 +57,28 @@ def opened_by_credit(world: World, key: AccountKey) -> Account | None:
 
 def _with_defaults(one: Json) -> Json:
     defaults = {"limit": "none", "overdraft": "0", "normal_side": "debit" if grows_with_debits(one) else "credit"}
+    defaults |= one.get("require", {})
+    one = {name: value for name, value in one.items() if name not in ("require", "pays_refunds") or value}
     return one | ({"open_on_first_credit": defaults | one["open_on_first_credit"]} if "open_on_first_credit" in one else {})
 
 
+def _is_contradictory(one: Json) -> bool:
+    opening = one.get("open_on_first_credit")
+    return bool(opening and (not _meets(one.get("require", {}), opening) or (opening["limit"] == "none" and int(opening["overdraft"]))))
+
+
 def chart_document(ledger: Ledger, chart: Json, version: int) -> Json:
-    absent = dict.fromkeys(("name", "open_on_first_credit", "clears_within_hours"))
-    return {"ledger": ledger.id, "version": version, "strict": chart["strict"], "classes": [absent | one for one in chart["classes"]]}
+    absent = dict.fromkeys(("name", "open_on_first_credit", "clears_within_hours", "require", "pays_refunds"))
+    return {"ledger": ledger.id, "version": version, "strict": chart["strict"], "classes": [absent | one for one in chart["classes"]],
+            "year_starts": chart.get("year_starts"), "closing_code": chart.get("closing_code")}
 
 
 def set_chart(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
     body = request.body or {}
     chart = {"strict": body.get("strict", False), "classes": [_with_defaults(one) for one in body["classes"]]}
+    chart |= {name: body[name] for name in ("year_starts", "closing_code") if name in body}
     overlaps = any(_overlap(first["match"], second["match"]) for first, second in itertools.combinations(chart["classes"], 2))
-    if overlaps or (chart["strict"] and not chart["classes"]):
+    if overlaps or (chart["strict"] and not chart["classes"]) or any(map(_is_contradictory, chart["classes"])):
         return problem(400, "invalid_field")
     versions = ledger.charts if ledger.charts[-1:] == [chart] else [*ledger.charts, chart]
     document = chart_document(ledger, chart, len(versions))

@@ -1,4 +1,4 @@
-"""Charts of accounts, sums over groups of accounts, financial reports, and accounts that have not cleared."""
+"""Charts of accounts, sums over groups of accounts, financial reports, totals by code, and accounts that have not cleared."""
 import collections
 import itertools
 import urllib.parse
@@ -6,12 +6,10 @@ import urllib.parse
 from harness.session import Session
 from patterns import one_of
 from protocol import Json, format_time, parse_time, with_query
-from reference import charts, documents
+from reference import charts, documents, reports
 from reference.business_days import DAY
 from reference.state import Account, Ledger
 from views.periods import by_asset, head, moments, sums, sums_as_of
-
-_TYPES = ("asset", "liability", "equity", "revenue", "expense")
 
 
 def check_chart(session: Session, ledger: Ledger) -> None:
@@ -81,24 +79,6 @@ def check_sums(session: Session, ledger: Ledger) -> None:
         _check_named(session, ledger, time)
 
 
-def _report_rows(session: Session, ledger: Ledger, first: str, last: str, types: tuple[str, ...]) -> list[tuple[Json, dict[str, int]]]:
-    """For each asset: the members that both reports have, and the total of each type."""
-    nets: dict[str, dict[str, int]] = {}  # Debits less credits, by asset and pattern.
-    for name, account in ledger.accounts.items():
-        debits, credits = sums(posting for posting in account.postings if first <= str(session.world.day_of(posting.transfer, ledger.id)) <= last)
-        if debits or credits:
-            nets.setdefault(account.asset, collections.defaultdict(int))[_group_of(ledger, name, "class")] += debits - credits
-    rows = []
-    for asset, net in sorted(nets.items()):
-        lines = [(one, net[one["match"]] * (1 if charts.grows_with_debits(one) else -1))
-                 for kind in _TYPES for one in ledger.chart["classes"] if one["type"] == kind and one["match"] in net]
-        classes = [{"match": one["match"], "type": one["type"], "name": one.get("name"), "amount": str(amount)}
-                   for one, amount in lines if one["type"] in types]
-        totals = {kind: sum(amount for one, amount in lines if one["type"] == kind) for kind in _TYPES}
-        rows.append(({"asset": asset, "classes": classes, "unclassified": str(-net.get("", 0))}, totals | {"all": sum(net.values())}))
-    return rows
-
-
 def check_reports(session: Session, ledger: Ledger) -> None:
     path = f"/{ledger.id}/reports"
     if session.old_release:
@@ -109,18 +89,41 @@ def check_reports(session: Session, ledger: Ledger) -> None:
     today = session.world.today(ledger.id)
     days = [today, *(session.world.day_of(posting.transfer, ledger.id) for account in ledger.accounts.values() for posting in account.postings)]
     first, last = sorted(str(session.random.choice(days) + session.random.choice((-1, 0, 0, 1)) * DAY) for _ in range(2))
-    for on in (None, first):
-        data = [row | {"assets": str(total["asset"]), "liabilities": str(total["liability"]), "other_ledgers": str(total["all"]),
-                       "equity": str(total["equity"] + total["revenue"] - total["expense"]),
-                       "retained_earnings": str(total["revenue"] - total["expense"])}
-                for row, total in _report_rows(session, ledger, "", on or str(today), _TYPES[:3])]
-        session.check("balance sheet", with_query(f"{path}/balance-sheet", {"on": on}),
-                      head(ledger, {"on": on or str(today)}) | {"chart_version": len(ledger.charts), "data": data})
-    data = [row | {"revenue": str(total["revenue"]), "expenses": str(total["expense"]), "net_income": str(total["revenue"] - total["expense"])}
-            for row, total in _report_rows(session, ledger, first, last, _TYPES[3:])]
+    for on, translation in ((None, None), (first, None), (last, _translation(session, ledger, reports.RATES))):
+        expected = reports.balance_sheet(session.world, ledger, on or str(today), translation)
+        _check_report(session, "balance sheet", f"{path}/balance-sheet", {"on": on} if on else {}, translation,
+                      head(ledger, {"on": on or str(today)}) | {"chart_version": len(ledger.charts)} | expected)
     query = {"from_date": first, "until_date": last}
-    session.check("income statement", with_query(f"{path}/income-statement", query),
-                  query | {"final": head(ledger, {"on": last})["final"], "data": data})
+    for translation in (None, _translation(session, ledger, reports.RATES[:2])):
+        expected = reports.income_statement(session.world, ledger, first, last, translation)
+        _check_report(session, "income statement", f"{path}/income-statement", query, translation,
+                      query | {"final": head(ledger, {"on": last})["final"]} | expected)
+
+
+def _translation(session: Session, ledger: Ledger, kinds: tuple[str, ...]) -> reports.Translation:
+    target = session.random.choice(("EUR/2", "JPY/0", "CHF/4"))
+    assets = sorted({account.asset for account in ledger.accounts.values()} - {target})
+    return reports.Translation(target, {(kind, asset): session.random.choice(("1.0850", "0.5", "157", "0.000000067", "0"))
+                                        for kind in kinds for asset in assets if kind == "rate" or session.random.random() < 0.5})
+
+
+def _check_report(session: Session, what: str, path: str, query: Json, translation: reports.Translation | None, expected: Json) -> None:
+    parameters = list(query.items())
+    if translation:
+        parameters += [("in", translation.asset), *((kind, f"{asset}:{rate}") for (kind, asset), rate in translation.rates.items())]
+    text = urllib.parse.urlencode(parameters, safe="{}")  # An asset can have `{run}` in its name.
+    session.check(("translated " if translation else "") + what, f"{path}?{text}" if text else path, expected)
+
+
+def check_totals(session: Session, ledger: Ledger) -> None:
+    for account in [] if session.old_release else session.sample([account for account in ledger.accounts.values() if account.postings], 2):
+        days = [session.world.day_of(posting.transfer, ledger.id) for posting in account.postings]
+        first, last = sorted(str(session.random.choice(days) + session.random.choice((-1, 0, 0, 1)) * DAY) for _ in range(2))
+        query = {name: value for name, value in (("from_date", first), ("until_date", last), ("group_by", "original_code"))
+                 if session.random.random() < 0.5}
+        final = head(ledger, {"on": query.get("until_date", "9999")})["final"]
+        session.check("by code", with_query(f"/{ledger.id}/accounts/{account.key[1]}/totals", query),
+                      reports.totals_by_code(session.world, account, query) | {"final": final})
 
 
 def _left_zero_at(account: Account) -> list[str | None]:
