@@ -86,7 +86,8 @@ class Annotations(Case):
 
         def views():
             proof = self.ask(200, "GET", "/v1/audit/proofs/transfers/main/paid")
-            return [(page := self.ask(200, "GET", path)).get("data", page) for path in unchanged], proof["transfer"], proof["path"], proof["head"]["root"]
+            pages = [self.ask(200, "GET", path) for path in unchanged]
+            return [page.get("data", page) for page in pages], proof["transfer"], proof["path"], proof["head"]["root"]
         before = views()
         self.assertEqual(self.ask(200, "GET", MAIN + "/transactions/paid/annotations"), {"transaction_id": "paid", "version": 0, "annotations": {}})
         first = self.patch("paid", {"invoice": TEXT, "case": {"open": True, "by": "kim"}}, key="support", If_Match='"0"')
