@@ -77,6 +77,14 @@ class Client:
         self._patience = patience
         self._log = log
         self._attempts = 0
+        self._nodes = nodes
+
+    def at_each_node(self):
+        """New clients whose first requests go to different nodes. The caller closes them."""
+        clients = [Client(self._nodes, self._patience, self._log) for _ in self._connections]
+        for number, client in enumerate(clients):
+            client._attempts = number
+        return clients
 
     def close(self):
         for connection in self._connections:

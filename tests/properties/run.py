@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Checks what users are promised about orders and approvals, on a three-node cluster. See README.md in this folder."""
+"""Checks what users are promised about orders, approvals and marketplaces, on a three-node cluster. See README.md in this folder."""
 import argparse
 import collections
 import concurrent.futures
@@ -11,6 +11,9 @@ import traceback
 
 import check_reports
 import deployment
+from market import Market
+from payouts import Payouts
+from rides import Ride
 from stories import Story
 from tenant import Result, Tenant
 
@@ -20,14 +23,28 @@ JOBS = 6
 PATIENCE = 60
 
 
-def _run_seed(nodes, seed, patience):
+def play_orders(nodes, client, result):
+    tenant = Tenant(client, result)
+    for name in ORDERS:
+        Story(tenant, name).play()
+    check_reports.check(tenant, nodes)
+
+
+def play_marketplace(nodes, client, result):
+    market = Market(client, result)
+    for name in ORDERS:
+        Ride(market, name).play()
+    Payouts(market).play()
+
+
+SUBJECTS = {"orders": play_orders, "marketplace": play_marketplace}
+
+
+def _run_seed(nodes, seed, patience, subject):
     result = Result(seed)
     with contextlib.closing(deployment.Client(nodes, patience, result.log)) as client:
         try:
-            tenant = Tenant(client, result)
-            for name in ORDERS:
-                Story(tenant, name).play()
-            check_reports.check(tenant, nodes)
+            SUBJECTS[subject](nodes, client, result)
         except deployment.NoOutcome as error:
             result.expect(False, "every request reaches an outcome", str(error))
         except Exception:  # Report it with the seed's requests, and let the other seeds run.
@@ -35,13 +52,13 @@ def _run_seed(nodes, seed, patience):
     return result
 
 
-def run_seeds(seeds, programs=deployment.PROGRAMS, jobs=JOBS, keep_going=False, patience=PATIENCE):
+def run_seeds(seeds, programs=deployment.PROGRAMS, jobs=JOBS, keep_going=False, patience=PATIENCE, subject="orders"):
     """Returns the results of the seeds that ran, and the findings of the audits."""
     results, findings, stop = [], [], threading.Event()
 
     def run(nodes, seed):
         if not stop.is_set():
-            result = _run_seed(nodes, seed, patience)
+            result = _run_seed(nodes, seed, patience, subject)
             results.append(result)
             if result.failures and not keep_going:
                 stop.set()
@@ -85,6 +102,7 @@ def _seed_range(text):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=_seed_range, default=range(1, 101), metavar="A..B", help="both included (default: 1..100)")
+    parser.add_argument("--subject", choices=SUBJECTS, default="orders", help="the properties to check (default: %(default)s)")
     parser.add_argument("--bin", default=deployment.PROGRAMS, metavar="FOLDER", help="where ledgerd and ledgerctl are (default: %(default)s)")
     parser.add_argument("--jobs", type=int, default=JOBS, metavar="N", help="seeds that run at once (default: %(default)s)")
     parser.add_argument("--keep-going", action="store_true", help="run all seeds, even after a failure")
@@ -92,7 +110,7 @@ def main():
     parser.add_argument("--situations", action="store_true", help="also print how many seeds reached each situation")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # So that the cluster is stopped and removed.
-    results, findings = run_seeds(arguments.seeds, arguments.bin, arguments.jobs, arguments.keep_going, arguments.patience)
+    results, findings = run_seeds(arguments.seeds, arguments.bin, arguments.jobs, arguments.keep_going, arguments.patience, arguments.subject)
     failures = describe(results)
     print(failures or "all properties hold", *(findings or ["the audit passed"]), sep="\n")
     if arguments.situations:

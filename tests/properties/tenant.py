@@ -30,6 +30,14 @@ class Balance(typing.NamedTuple):
     pending: int  # Credits less debits.
 
 
+def read_balances(client, ledger_path, prefix=""):
+    found = {}
+    for account in client.items(f"{ledger_path}/accounts", prefix and f"prefix={prefix}"):
+        sums = {name: int(value) for name, value in account["balances"].items()}
+        found[account["id"]] = Balance(sums["balance"], sums["available"], sums["credits_pending"] - sums["debits_pending"])
+    return found
+
+
 class Tenant:
     """Requests go to the ledger `shop`. Some legs pay into the ledger `partner`. No account id is used in both."""
 
@@ -79,11 +87,7 @@ class Tenant:
         self.accounts[ledger] |= accounts
 
     def balances(self, ledger, prefix=""):
-        found = {}
-        for account in self.client.items(f"/v1/ledgers/{ledger}/accounts", prefix and f"prefix={prefix}"):
-            sums = {name: int(value) for name, value in account["balances"].items()}
-            found[account["id"]] = Balance(sums["balance"], sums["available"], sums["credits_pending"] - sums["debits_pending"])
-        return found
+        return read_balances(self.client, f"/v1/ledgers/{ledger}", prefix)
 
     def moved(self, flow):
         """By ledger, the amount to compare with its threshold."""
