@@ -30,6 +30,7 @@ POST /one{run}/accounts {"id": "b", "asset": "USD/2", "metadata": {"order": "x"}
 POST /one{run}/transfers {"id": "early", "debit_account": "a", "credit_account": "b", "amount": "4711", "effective_date": "2024-05-06"}
 POST /one{run}/transfers {"id": "hold", "debit_account": "a", "credit_account": "b", "amount": "4711", "pending": true}
 POST /one{run}/transfers {"debit_account": "b", "credit_account": "a", "amount": "9"} => id1
+PATCH /one{run}/transactions/early/annotations {"annotations": {"case": "open"}}
 PUT /one{run}/chart {"classes": [{"match": "a", "type": "asset", "clears_within_hours": 0}, {"match": "b", "type": "revenue"}]}
 POST /one{run}/periods {"through": "2024-05-31"}""".splitlines()]
 
@@ -46,9 +47,11 @@ WRONG_RESPONSES = {
     "chart": ("GET .*/chart$", '"type":"revenue"', '"type":"equity"'),
     "sums": ("GET .*/balances[?]group_by=class", '"credits_pending":"4711"', '"credits_pending":"0"'),
     "reports": ("GET .*/balance-sheet$", '"retained_earnings":"4702"', '"retained_earnings":"4711"'),
+    "totals": ("GET .*/totals", '"net":"', '"net":"1'),
     "uncleared": ("GET .*/uncleared-accounts", '"balance":"4702"', '"balance":"-4702"'),
     "lists": ("GET .*/transfers[?]amount=4711", '"id":"early"', '"id":"other"'),
     "account-search": ("GET .*/accounts[?]metadata", '"id":"b"', '"id":"a"'),
+    "annotations": ("GET .*[?]annotations", '"case":"open"', '"case":"closed"'),
     "reconciliation": ("GET .*/reconciliations/", '"missing_here":0', '"missing_here":1'),
     "exports": ("GET .*/export", "-47.11", "-47.12"),
     "events": ("GET .*/events", '"type":"hold"', '"type":"payment"'),
@@ -74,6 +77,26 @@ WRONG_ORDERS = [
     ("type", "POST .*/post", '"type":"capture"', '"type":"void"'),
     ("author.caller", "POST .*/post", '"caller":"test"', '"caller":"other"'),
     ("transfers.captured", "GET .*/transactions/order", '"captured":"80"', '"captured":"0"'),
+]
+
+
+RIDE = ORDER[:4] + [Request("PUT", "/one{run}/chart", {"classes": [{"match": "promo", "type": "expense", "pays_refunds": True}]})]
+RIDE += [Request("POST", f"/one{{run}}/{path}", body) for path, body in (
+    ("transactions", {"id": "ride", "pending": True, "transfers": [
+        {"name": "charge", "debit_account": "cash", "credit_account": "shop", "amount": "400"},
+        {"name": "fee", "debit_account": "shop", "credit_account": "bank", "share": {"of": "charge", "rate": "1/10", "fixed": "25"}}]}),
+    ("transactions/ride/post", {"id": "paid", "amount": "200"}),
+    ("transfers", {"id": "payout", "debit_account": "shop", "credit_account": "bank", "amount": "999", "amount_mode": "settle",
+                   "until": "{at paid}", "reserve": {"rate": "1/10", "days": 30}}),
+    ("transactions/ride/reverse", {"id": "back", "amount": "50", "keep": ["fee"], "paid_by": {"charge": "promo"}}))] + [Request(CHECK, "statements")]
+
+WRONG_RIDES = [
+    ("transfers.amount", "POST .*/post", '"amount":"45"', '"amount":"32"'),  # The fixed fee was scaled.
+    ("transfers.name", "POST .*/post", '"name":"fee"', '"name":"tax"'),
+    ("amount", "POST .*/transfers$", '"amount":"135"', '"amount":"155"'),
+    ("settlement.reserved", "POST .*/transfers$", '"reserved":"20"', '"reserved":"0"'),
+    ("transfers.debit_account", "POST .*/reverse", '"debit_account":"promo"', '"debit_account":"shop"'),
+    ("data.settlement", "GET .*/postings", '"settlement":"payout"', '"settlement":"other"'),
 ]
 
 
@@ -110,10 +133,11 @@ class Detection(unittest.TestCase):
 
     def test_a_wrong_order_is_detected(self):
         with deploy(Options()) as deployment:
-            self.assertEqual(runner.replay(deployment, 0, ORDER).differences, [])
-            for member, *fault in WRONG_ORDERS:
-                with self.subTest(fault), with_wrong_response(*fault, replayed=False):
-                    self.assertIn(member, [difference.kind.rpartition(": ")[2] for difference in runner.replay(deployment, 0, ORDER).differences])
+            for steps, faults in (ORDER, WRONG_ORDERS), (RIDE, WRONG_RIDES):
+                self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
+                for member, *fault in faults:
+                    with self.subTest(fault), with_wrong_response(*fault, replayed=False):
+                        self.assertIn(member, [found.kind.rpartition(": ")[2] for found in runner.replay(deployment, 0, steps).differences])
 
     def test_a_wrong_part_of_a_combined_response_is_detected(self):
         parts = [HISTORY[4].body, {"id": "new", "debit_account": "a", "credit_account": "b", "amount": "5"}]

@@ -17,8 +17,10 @@ FEATURES = {"holds": 0.6, "expiry": 0.2, "refunds": 0.6, "transactions": 0.5, "b
             "limits": 0.7, "spending": 0.4, "low_balance": 0.3, "freezing": 0.3, "closing": 0.3, "calendars": 0.5, "calendar_changes": 0.35,
             "dates": 0.6, "periods": 0.35, "cross_ledger": 0.45, "personal": 0.35, "search": 0.6, "texts": 0.6, "huge": 0.12, "cancel": 0.3,
             "repeats": 0.6, "dry_runs": 0.4, "mistakes": 0.5, "webhooks": 0.25, "sandbox": 0.12, "no_ids": 0.4, "orders": 0.5, "force": 0.3,
-            "sources": 0.25, "long_names": 0.15, "chart": 0.45}
-_NEW_FEATURES = {"cancel", "orders", "force", "sources", "long_names", "chart"}  # An old release lacks them.
+            "sources": 0.25, "long_names": 0.15, "chart": 0.45, "settlements": 0.35, "shares": 0.35, "refund_options": 0.35,
+            "annotations": 0.3}
+# An old release lacks these.
+_NEW_FEATURES = {"annotations", "cancel", "orders", "force", "sources", "long_names", "chart", "settlements", "shares", "refund_options"}
 
 AMOUNT_MAX = 2**127 - 1
 # Every end of a day falls on a quarter of an hour, and none falls into a change of daylight saving time.
@@ -41,7 +43,7 @@ class Chooser:
         self.old_release = old_release
         self.features = {name for name, share in FEATURES.items() if self.chance(share)} - (_NEW_FEATURES if old_release else set())
         if "huge" in self.features:  # The model does not know when the sums of an order overflow.
-            self.features -= {"orders", "sources"}
+            self.features -= {"orders", "sources", "settlements", "shares", "refund_options"}
         self.steps: list[Request] = []
         self._generated_ids = generated_ids
         self._labels = 0

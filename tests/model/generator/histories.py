@@ -3,7 +3,7 @@ import dataclasses
 import random
 from collections.abc import Callable, Iterator
 
-from generator import administration, charts, combinations, follow_ups, orders, payments
+from generator import administration, annotations, charts, combinations, follow_ups, orders, payments, rides, settlements
 from generator.chooser import Chooser
 from protocol import ARCHIVE, CHECK, Json, Request
 from reference.state import World
@@ -59,6 +59,11 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
     (orders.resolve_holds, 1.5, {"holds", "orders"}),
     (orders.draw, 4, {"sources"}),
     (orders.held_draw, 4, {"sources"}),
+    (rides.ride, 7, {"shares"}),
+    (orders.refund_with_options, 5, {"refund_options"}),
+    (settlements.settle, 6, {"settlements"}),
+    (settlements.report, 2, {"settlements"}),
+    (settlements.settle_in_batch, 2, {"settlements", "batches"}),
     (administration.create_ledger, 2, {"cross_ledger"}),
     (administration.create_ledger_again, 0.4, {"repeats"}),
     (administration.change_calendar, 2, {"calendar_changes"}),
@@ -74,7 +79,9 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
     (combinations.calendar_change_under_spending_limit, 1, {"calendar_changes", "spending"}),
     (combinations.sale_in_debt, 2, {"force", "limits"}),
     (combinations.refund_around_undoing, 1, {"orders", "refunds", "dates"}),
+    (annotations.annotate, 4, {"annotations"}),
     (charts.set_chart, 2, {"chart"}),
+    (charts.close_year, 1.5, {"chart"}),
     (_check_sums, 1, {"chart"}),
     (_repeat, 3, {"repeats"}),
     (_check_view, 0.6, set()),

@@ -5,15 +5,28 @@ from generator import follow_ups
 from generator.chooser import Chooser
 from generator.payments import between, some_account
 from protocol import Json, Request
-from reference import flows, rules
-from reference.state import Ledger, Transaction
+from reference import charts, flows, rules
+from reference.state import Ledger, Transaction, Transfer
 
 
-def _shared(choose: Chooser, ledger: Ledger, hold_share: float) -> Json:
+def shared_fields(choose: Chooser, ledger: Ledger, hold_share: float) -> Json:
     fields = {"id": choose.new_id(ledger)} | choose.texts() | {name: value for name, value in choose.dates(ledger).items() if name != "concerns"}
     if choose.chance(hold_share):
         fields |= {"pending": True, "timeout_seconds": 1 if choose.uses("expiry", 0.2) else choose.pick((0, 86400))}
     return fields
+
+
+def reach(choose: Chooser) -> Json:
+    """How far a source may be drawn."""
+    return {choose.pick(("overdraft", "overdraft", "unlimited")): True} if choose.uses("shares", 0.3) else {}
+
+
+def _with_names(choose: Chooser, legs: list[Json]) -> list[Json]:
+    return [leg | ({"name": f"leg{n}"} if choose.chance(0.7) else {}) for n, leg in enumerate(legs)] if choose.uses("shares", 0.4) else legs
+
+
+def _key(choose: Chooser, leg: Transfer) -> str:
+    return leg.name if leg.name and choose.chance(0.8) else leg.id or ""
 
 
 def order(choose: Chooser) -> Iterator[Request]:
@@ -30,12 +43,12 @@ def order(choose: Chooser) -> Iterator[Request]:
         legs.append(between(ledger, debit, credit, amount) | (choose.texts() | choose.dates(ledger) if choose.chance(0.2) else {}))
     if choose.chance(0.2):
         choose.random.shuffle(legs)
-    force, body = choose.force(), _shared(choose, ledger, 0.75)
-    yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": [leg | force for leg in legs]})
-    yield from _act_on(choose, ledger, body["id"], choose.pick(_SEQUENCES))
+    force, body = choose.force(), shared_fields(choose, ledger, 0.75)
+    yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": [leg | force for leg in _with_names(choose, legs)]})
+    yield from act_on(choose, ledger, body["id"], choose.pick(SEQUENCES))
 
 
-def _act_on(choose: Chooser, ledger: Ledger, name: str, actions: Sequence[Callable[[Chooser, Transaction], Iterator[Request]]]) -> Iterator[Request]:
+def act_on(choose: Chooser, ledger: Ledger, name: str, actions: Sequence[Callable[[Chooser, Transaction], Iterator[Request]]]) -> Iterator[Request]:
     target = ledger.transactions.get(name)
     if target and target.transfers and not target.decline:
         for action in actions:
@@ -47,7 +60,7 @@ def _some_order(choose: Chooser, *kinds: str) -> Transaction | None:
     return target.transaction if target and "@" not in (target.transaction.id or "@") else None
 
 
-def _request(choose: Chooser, target: Transaction, verb: str, body: Json) -> Request:
+def request(choose: Chooser, target: Transaction, verb: str, body: Json) -> Request:
     body |= {"id": choose.new_id(choose.world.ledgers[target.ledger])} | (choose.texts() if choose.chance(0.3) else {})
     return Request("POST", f"/{target.ledger}/transactions/{target.id}/{verb}", body)
 
@@ -64,7 +77,7 @@ def _held(target: Transaction) -> flows.Amounts:
 def _how_much(choose: Chooser, left: flows.Amounts) -> Json:
     if choose.chance(0.5):
         return {"amount": follow_ups.some_part(choose, _total(choose, left))}
-    named = {leg.id: choose.pick(("0", follow_ups.some_part(choose, amount))) for leg, amount in left.items() if choose.chance(0.4)}
+    named = {_key(choose, leg): choose.pick(("0", follow_ups.some_part(choose, amount))) for leg, amount in left.items() if choose.chance(0.4)}
     return {"transfers": named} | choose.pick(({}, {"others": "none"})) if named and choose.chance(0.5) else {}
 
 
@@ -75,17 +88,17 @@ def capture(choose: Chooser, target: Transaction | None = None) -> Iterator[Requ
             body |= choose.pick(({}, {"final": False}, {"final": False}, {"over_capture": True} | choose.force()))
         if "over_capture" in body and "amount" in body:
             body["amount"] = str(int(body["amount"]) * choose.pick((1, 3)))
-        yield _request(choose, target, "post", body | choose.dates(choose.world.ledgers[target.ledger]))
+        yield request(choose, target, "post", body | choose.dates(choose.world.ledgers[target.ledger]))
 
 
 def void(choose: Chooser) -> Iterator[Request]:
     if target := _some_order(choose, "hold"):
-        yield _request(choose, target, "void", {})
+        yield request(choose, target, "void", {})
 
 
 def adjust(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
     if target := target or _some_order(choose, "hold"):
-        yield _request(choose, target, "adjust", follow_ups.adjustment(choose, _total(choose, _held(target))))
+        yield request(choose, target, "adjust", follow_ups.adjustment(choose, _total(choose, _held(target))))
 
 
 def refund(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
@@ -93,37 +106,63 @@ def refund(choose: Chooser, target: Transaction | None = None) -> Iterator[Reque
         body = _how_much(choose, flows.paid(target, "refundable"))
         body |= {"rest": True} if "amount" not in body and choose.chance(0.5) else {}
         dates = follow_ups.refund_dates(choose, target.transfers[0]) if choose.chance(0.3) else {}
-        yield _request(choose, target, "reverse", body | dates | follow_ups.pending_refund(choose) | choose.force())
+        yield request(choose, target, "reverse", body | dates | follow_ups.pending_refund(choose) | choose.force())
+        if choose.uses("refund_options", 0.5):
+            yield from refund_with_options(choose, target)
+
+
+def refund_with_options(choose: Chooser, target: Transaction | None = None) -> Iterator[Request]:
+    """Keeps legs, lets another account pay, or exceeds what is left. Most such refunds are then confirmed or undone."""
+    if not (target := target or _some_order(choose, "move", "hold", "post")):
+        return
+    ledger, body = choose.world.ledgers[target.ledger], _how_much(choose, flows.paid(target, choose.pick(("refundable", "amount"))))
+    payers = [name for name in ledger.accounts if charts.pays_refunds(ledger, name) or choose.chance(0.05)]
+    if not payers and not ledger.chart["classes"] and ledger.accounts:
+        payers = [choose.pick(list(ledger.accounts))]
+        yield Request("PUT", f"/{ledger.id}/chart", {"classes": [{"match": payers[0], "type": "expense", "pays_refunds": True}]})
+    first, second = choose.random.sample(target.legs, 2) if len(target.legs) > 1 else target.legs * 2
+    body |= {"keep": [_key(choose, first)]} if "transfers" not in body and choose.chance(0.1 if first is second else 0.5) else {}
+    body |= {"paid_by": {_key(choose, second): choose.pick(payers)}} if payers and choose.chance(0.5) else {}
+    if choose.chance(0.4):
+        body |= {"over_refund": True, "force": True}
+    else:
+        body |= ({"rest": True} if "amount" not in body and choose.chance(0.5) else {}) | choose.pick(({}, {}, {"pending": True}))
+    yield request(choose, target, "reverse", body)
+    yield from act_on(choose, ledger, body["id"], choose.pick(((), (capture, _undo) if "pending" in body else (_undo,))))
+
+
+def _undo(choose: Chooser, target: Transaction) -> Iterator[Request]:
+    yield request(choose, target, "reverse", _how_much(choose, flows.paid(target, "refundable")) if choose.chance(0.4) else {})
 
 
 def _use_up(choose: Chooser, target: Transaction) -> Iterator[Request]:
     """Leaves so little on hold that some legs end."""
     left = choose.pick((1, 2, 5))
     if choose.chance(0.4):
-        yield _request(choose, target, "adjust", {"amount": str(left)})
+        yield request(choose, target, "adjust", {"amount": str(left)})
     else:
-        yield _request(choose, target, "post", {"amount": str(max(1, _total(choose, _held(target)) - left)), "final": False})
+        yield request(choose, target, "post", {"amount": str(max(1, _total(choose, _held(target)) - left)), "final": False})
 
 
 def _raise(choose: Chooser, target: Transaction) -> Iterator[Request]:
     body: Json = {"amount": str(_total(choose, _held(target)) + choose.pick((1, 4, 15, 60)))}
     if choose.chance(0.7):
-        yield _request(choose, target, "adjust", body)
+        yield request(choose, target, "adjust", body)
     else:
-        yield _request(choose, target, "post", body | {"over_capture": True} | choose.force())
+        yield request(choose, target, "post", body | {"over_capture": True} | choose.force())
 
 
 def _change_leg(choose: Chooser, target: Transaction) -> Iterator[Request]:
     leg = choose.pick(target.legs)
     if leg.as_one or choose.chance(0.3):
         body = {"transfers": {leg.id: follow_ups.some_part(choose, leg.remaining)}, "others": "none", "final": False}
-        yield _request(choose, target, "post", body | choose.pick(({}, {"over_capture": True})))
+        yield request(choose, target, "post", body | choose.pick(({}, {"over_capture": True})))
     else:
         yield from choose.pick((follow_ups.capture, follow_ups.adjust, follow_ups.void))(choose, leg)
 
 
 _RAISES = ((_raise, capture, refund), (_use_up, _raise, _use_up, _raise), (_change_leg, _raise, capture), (_raise, _change_leg, adjust))
-_SEQUENCES = ((), (), (), (capture, capture), (adjust, capture), (capture, capture, refund, refund), (adjust, capture, refund, refund), *_RAISES)
+SEQUENCES = ((), (), (), (capture, capture), (adjust, capture), (capture, capture, refund, refund), (adjust, capture, refund, refund), *_RAISES)
 
 
 def held_draw(choose: Chooser) -> Iterator[Request]:
@@ -135,7 +174,8 @@ def held_draw(choose: Chooser) -> Iterator[Request]:
     for account in accounts:
         if (missing := choose.pick((0, 8, 40, 200)) - rules.net_credit(account.totals)) > 0:
             yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | between(ledger, bank.key, account.key, missing))
-    sources = [{"account": account.key[1]} | ({"max": choose.pick(("5", "12", "30"))} if choose.chance(0.4) else {}) for account in accounts]
+    sources = [{"account": account.key[1]} | ({"max": choose.pick(("5", "12", "30"))} if choose.chance(0.4) else {}) | reach(choose)
+               for account in accounts]
     legs = [{"sources": sources, "credit_account": seller.key[1], "amount": choose.pick(("4", "10", "21"))}]
     if choose.chance(0.6):
         legs.insert(choose.pick((0, 1, 1)), between(ledger, seller.key, bank.key, choose.pick((1, 3))))
@@ -143,9 +183,9 @@ def held_draw(choose: Chooser) -> Iterator[Request]:
         legs = [between(ledger, accounts[1].key, seller.key, 8),
                 {"sources": [sources[0], {"account": seller.key[1]}], "credit_account": bank.key[1], "amount": "6"}]
     as_one = choose.chance(0.8)
-    body = _shared(choose, ledger, as_one) | {"transfers": [leg | ({} if as_one else {"pending": True}) for leg in legs]}
+    body = shared_fields(choose, ledger, as_one) | {"transfers": [leg | ({} if as_one else {"pending": True}) for leg in _with_names(choose, legs)]}
     yield Request("POST", f"/{ledger.id}/transactions", body)
-    yield from _act_on(choose, ledger, body["id"], choose.pick(_RAISES))
+    yield from act_on(choose, ledger, body["id"], choose.pick(_RAISES))
 
 
 def draw(choose: Chooser) -> Iterator[Request]:
@@ -156,7 +196,7 @@ def draw(choose: Chooser) -> Iterator[Request]:
     legs = []
     for _ in range(choose.pick((1, 1, 2))):
         credit, *accounts = choose.random.sample(names, choose.pick((2, 3, 3)))
-        sources = [{"account": name} | ({"max": choose.pick(("0", "3", "10"))} if choose.chance(0.3) else {}) for name in accounts]
+        sources = [{"account": name} | ({"max": choose.pick(("0", "3", "10"))} if choose.chance(0.3) else {}) | reach(choose) for name in accounts]
         sources += [{"account": "nobody"}] if choose.uses("mistakes", 0.1) else []
         available = sum(rules.available_to_debit(ledger.accounts[name].totals) for name in accounts)
         legs.append({"sources": sources, "credit_account": credit, "amount": follow_ups.some_part(choose, available)})
@@ -165,9 +205,9 @@ def draw(choose: Chooser) -> Iterator[Request]:
         legs.insert(choose.pick((0, 1)), between(ledger, (ledger.id, debit), (ledger.id, credit), 5))
     elif choose.chance(0.4):  # A top-up of a source comes first.
         legs.insert(0, between(ledger, (ledger.id, credit), (ledger.id, accounts[0]), choose.pick((2, 20))))
-    body = _shared(choose, ledger, 0.4)
+    body = shared_fields(choose, ledger, 0.4)
     yield Request("POST", f"/{ledger.id}/transactions", body | {"transfers": legs})
-    yield from _act_on(choose, ledger, body["id"], choose.pick(_SEQUENCES) if "pending" in body else ())
+    yield from act_on(choose, ledger, body["id"], choose.pick(SEQUENCES) if "pending" in body else ())
 
 
 def resolve_holds(choose: Chooser) -> Iterator[Request]:

@@ -9,11 +9,13 @@ from protocol import CHECK, Request
 Steps = list[Request]
 
 # Members that a valid request needs. Of those that need each other, the first of each pair cannot go while the second is there.
-_REQUIRED = {"debit_account", "credit_account", "transfers", "accounts", "through", "url", "sandbox", "account", "gte", "lte", "available", "balance",
-             "sources", "holds", "capture", "void", "classes", "parts"}
+_REQUIRED = {"annotations",
+             "debit_account", "credit_account", "transfers", "accounts", "through", "url", "sandbox", "account", "gte", "lte", "available", "balance",
+             "sources", "holds", "capture", "void", "classes", "parts", "share"}
 _NEEDED_BY = {("id", "amount"), ("id", "rest"), ("id", "asset"), ("amount", "debit_account"), ("amount", "final"), ("subject", "personal"),
               ("pending", "timeout_seconds"), ("timeout_seconds", "notice_seconds"), ("execute_on", "retry_until"), ("limit", "overdraft"),
-              ("amount", "over_capture"), ("amount", "sources"), ("amount_mode", "min_balance"), ("id", "pending"), ("id", "timeout_seconds")}
+              ("amount", "over_capture"), ("amount", "sources"), ("amount_mode", "min_balance"), ("id", "pending"), ("id", "timeout_seconds"),
+              ("until", "amount_mode"), ("amount_mode", "until"), ("force", "over_refund"), ("name", "amount"), ("name", "share")}
 
 
 def shrink(steps: Steps, fails: Callable[[Steps], bool], jobs: int, attempts_max: int = 400) -> Steps:

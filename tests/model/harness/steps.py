@@ -5,11 +5,12 @@ import re
 
 from harness.session import Diverged, Session
 from harness.settling import await_expiries, await_scheduled_transfers
-from protocol import COMBINED, Json, Request, Response, parse_time
+from protocol import COMBINED, Json, Request, Response, format_time, parse_time
 from reference import background, routes
 from reference.outcome import Observed
 
 _LABEL = re.compile(r"\{(?!run\})([^{}]+)\}")
+_CUT = re.compile(r'"until": "\{(at|before) ([^{}]+)\}"')
 _ACCOUNT = re.compile(r'account": "([^"]*)"')
 
 
@@ -18,6 +19,10 @@ def execute(session: Session, step: Request) -> None:
     if any(label not in session.generated_ids for label in _LABEL.findall(step.path)):
         return
     request = dataclasses.replace(step, path=_LABEL.sub(lambda label: session.generated_ids[label[1]], step.path))
+    try:
+        request = _with_cuts(session, request)
+    except KeyError:
+        return
     if request.method == COMBINED:
         return _execute_combined(session, request)
     if not routes.is_specified(session.world, request):
@@ -26,6 +31,17 @@ def execute(session: Session, step: Request) -> None:
         await_expiries(session)
     _record(session, request, _send(session, request))
     await_scheduled_transfers(session)
+
+
+def _with_cuts(session: Session, step: Request) -> Request:
+    """Replaces `{at ID}` and `{before ID}` by times. Raises KeyError if that transaction was not booked."""
+    def cut(found: re.Match[str]) -> str:
+        committed_at = session.world.ledgers[step.parts[0]].transactions[found[2]].committed_at
+        if committed_at is None:
+            raise KeyError(found[2])
+        return f'"until": "{format_time(committed_at - (found[1] == "before"))}"'
+
+    return dataclasses.replace(step, body=json.loads(_CUT.sub(cut, json.dumps(step.body))))
 
 
 def _execute_combined(session: Session, step: Request) -> None:

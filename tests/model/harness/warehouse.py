@@ -12,7 +12,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 import export_files  # type: ignore  # noqa: E402
 from postgres_server import Postgres  # type: ignore  # noqa: E402
 
-_TABLES = ("transfers", "statement_lines", "account_changes")
+_TABLES = ("transfers", "statement_lines", "account_changes", "annotation_changes")
 _NUMBERS = ("window_number", "sequence", "version", "leg", "shard", "leaf_index")
 
 

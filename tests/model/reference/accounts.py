@@ -27,6 +27,8 @@ def open_account(world: World, ledger: Ledger, request: Request, seen: Observed)
         return problem(410, "subject_forgotten")
     if charts.lacks_required_class(ledger, body["id"]):
         return problem(422, "account_without_class")
+    if charts.breaks_requirements(ledger, account):
+        return problem(422, "class_requirement_not_met")
     if not request.dry_run:
         account.created_at = parse_time(seen.body["created_at"]) if seen.body.get("created_at") else seen.commit_times.get(body["id"], 0)
         ledger.accounts[body["id"]] = account

@@ -13,8 +13,8 @@ def normal_form(body: Json, ledger: str) -> Json:
     fields = {name: value for name, value in body.items() if name != "id" and value is not None and value != defaults.get(name)}
     if "amount" in fields:
         fields["amount"] = int(fields["amount"])
-    if "effective_at" in fields:
-        fields["effective_at"] = format_time(parse_time(fields["effective_at"]))
+    for name in fields.keys() & {"effective_at", "until"}:
+        fields[name] = format_time(parse_time(fields[name]))
     return fields
 
 

@@ -45,7 +45,7 @@ def commit(world: World, transaction: Transaction, committed_at: int | None) -> 
             balances_before.setdefault(account, account.balance(account.totals.debits, account.totals.credits))
             rules.add_to_totals(account, account.totals, transfer, side)
             account.may_exceed_limit |= "force" in transfer.fields
-            if transfer.kind in ("move", "post", "reverse"):
+            if transfer.kind in ("move", "post", "reverse") and transfer.amount:
                 account.postings.append(Posting(transfer, side, account.settings))
         transfer.status = FIRST_STATUS.get(transfer.kind, "posted")
         transfer.remaining = transfer.held = transfer.amount if transfer.kind == "hold" else 0
@@ -78,7 +78,7 @@ def _track_undoings(world: World, transfer: Transfer) -> None:
         payment.refundable_earlier = min(payment.refundable, payment.refundable_earlier) if payment.undoings else payment.refundable
         payment.undoings.append(transfer)
     elif transfer.dated_by and rules.is_before_undoing(world, transfer):
-        transfer.dated_by.refundable_earlier -= transfer.amount
+        transfer.dated_by.refundable_earlier = max(0, transfer.dated_by.refundable_earlier - transfer.amount)
 
 
 def _change_refunded(payment: Transfer, by: Transfer, amount: int) -> None:

@@ -1,13 +1,14 @@
 """Patterns for the documents of the API."""
 from patterns import ANYTHING, PRESENT, Matcher, SinceLevel7, amount_between, exactly, one_of
 from protocol import SECOND, Json, format_time, parse_time
-from reference import charts, flows, rules
+from reference import charts, flows, rules, settlements
 from reference.booking import FIRST_STATUS
 from reference.business_days import Date
 from reference.state import DEBIT_LIMIT, NO_SEARCH, TRANSFER_TYPES, Account, Ledger, Period, Transaction, Transfer, World
 
 _AUTHOR = {"caller": "test", "person": "test"}  # The test cluster has one API key.
-_COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until", "force", "min_balance")
+_COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until", "force", "min_balance",
+           "over_refund")
 
 
 def ledger_document(ledger: Ledger) -> Json:
@@ -92,7 +93,7 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
                  "author": SinceLevel7(_AUTHOR) if own and follows and transfer.kind not in ("move", "expire") else None}
     if transaction.decline and transaction.order:  # The server chooses the transfers that stand for a declined request.
         return {name: document[name] for name in ("id", "status", "refusal", "transaction_id", "ledger", "committed_at", "author")}
-    document["held_as_one"] = transfer.as_one or None
+    document |= {"held_as_one": transfer.as_one or None, "name": transfer.name} | settlements.members(transfer, own)
     if transaction.decline and transfer.inherits_date:
         document |= {name: one_of(document[name], None) for name in ("effective_at", "effective_date")}
     if transaction.decline and transaction.decline.code in ("not_posted", "not_pending"):
@@ -100,6 +101,8 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
     for side, (ledger, account_id) in transfer.sides:
         document |= {f"{side}_account": account_id, f"{side}_ledger": None if ledger == shown_in else ledger}
     if transaction.decline is None:
+        ledger, account_id = transfer.paid_for or (shown_in, None)
+        document |= {"paid_for": account_id, "paid_for_ledger": None if ledger == shown_in else ledger}
         account = world.account(transfer.debit) or charts.opened_by_credit(world, transfer.debit)  # A dry run has opened nothing.
         document |= {"amount": str(transfer.amount), "asset": account.asset if account else None}
     elif "amount" in fields:
@@ -124,7 +127,7 @@ def _conditions(fields: Json) -> Matcher:
 
 
 def refund_sums(payment: Transfer) -> Json:
-    return {"refunded_amount": str(payment.amount - payment.refundable), "refundable_amount": str(payment.refundable)}
+    return {"refunded_amount": str(payment.refunded), "refundable_amount": str(payment.refundable)}
 
 
 def expires_at(hold: Transfer) -> Matcher | None:

@@ -24,13 +24,16 @@ def nets(amounts: Amounts) -> collections.Counter[AccountKey]:
 
 def payments_of(leg: Transfer) -> list[Transfer]:
     """What moved money for a leg: the leg itself, or its captures."""
-    if leg.status == "refused":
+    if leg.status == "refused" or (leg.settles and leg.amount == 0):
         return []
     return [leg] if leg.kind in ("move", "post", "reverse") else leg.captures
 
 
 def paid(order: Transaction, figure: str = "amount") -> Amounts:
     """The `amount`, `refunded` or `refundable` of the payments of each leg."""
+    if figure == "refundable":
+        refunded = paid(order, "refunded")
+        return {leg: max(0, amount - refunded[leg]) for leg, amount in paid(order).items()}
     return {leg: sum(getattr(payment, figure) for payment in payments_of(leg)) for leg in order.legs}
 
 
@@ -44,16 +47,22 @@ class Flow:
     def __init__(self, world: World, order: Transaction, basis: Amounts) -> None:
         self.world = world
         self._asset = asset_of(world, order.transfers[0])
-        sourced = [leg for leg in order.transfers + order.standby if leg.source] if any(leg.kind == "hold" for leg in order.transfers) else []
+        legs, unbooked = order.transfers + order.standby, [leg for leg in order.standby if leg.unbooked]
+        sourced = [leg for leg in legs if leg.source and leg not in unbooked] if any(leg.kind == "hold" for leg in order.transfers) else []
         self._pays_for: dict[Transfer, AccountKey] = {}
         self._merge(sourced)
         # A standby payer was no account of the order as it was created, so it pays in the name of the other sources.
         booked = {leg.source.share: leg.debit for leg in order.transfers if leg.source}
         nets = self.nets(as_created(order))
-        self._pays_for = {leg: booked[leg.source.share] for leg in order.standby if leg.source and nets[self._group(leg.debit)] > 0}
+        self._pays_for = {leg: booked[leg.source.share] for leg in order.standby
+                          if leg in sourced and leg.source and nets[self._group(leg.debit)] > 0}
+        # A leg of 0 is a payer of its own, unless it only passes money on.
+        late = {leg: ("", str(leg.id)) for leg in unbooked if nets[self._group(leg.debit)] > 0 or all(other.credit != leg.debit for other in legs)}
+        self._pays_for |= late
         self._merge(sourced)
-        self._payers = [group for group, net in self.nets(basis).items() if net > 0]
-        credited = {leg.credit for leg, amount in basis.items() if amount}
+        self._payers = [group for group, net in self.nets(basis).items() if net > 0 and group.isdisjoint(late.values())]
+        self._payers += [self._group(key) for key in late.values()]
+        credited = {leg.credit for leg, amount in basis.items() if amount} | {leg.credit for leg in unbooked}
         # Sources that receive nothing are payers, even if their group is not.
         self.sponsors = {leg.debit for leg in sourced if self._group(self._pays_for.get(leg, leg.debit)) not in self._payers} - credited
 

@@ -1,5 +1,6 @@
 """Captures, voids, adjustments and refunds of single transfers, and refunds of plain transactions."""
 from protocol import Json, Request, parse_time
+from reference import settlements
 from reference.bodies import normal_form
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, Transaction, Transfer, World
@@ -13,9 +14,12 @@ def follow_up_fields(kind: str, body: Json, ledger: str) -> Json:
 
 def has_wrong_field(kind: str, target: Transfer, fields: Json) -> bool:
     is_pending_refund = target.kind == "hold" and target.payment is not None
+    if settlements.rejects(kind, target, fields):
+        return True
     if "pending" in fields:
         return is_pending_refund or target.can_be_undone
-    return is_pending_refund and ("over_capture" in fields or (kind == "adjust" and "amount" in fields))
+    changes_amount = kind == "adjust" and not fields.keys().isdisjoint(("amount", "transfers"))
+    return is_pending_refund and ("over_capture" in fields or changes_amount or bool(target.paid_for and "final" in fields))
 
 
 def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
@@ -26,7 +30,7 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     target = ledger.transfer(target_id)
     if target is None and seen.status == 404:  # Under an id that is in use, the 409 is true as well.
         return problem(404, "transfer_not_found")
-    if target and has_wrong_field(kind, target, fields):
+    if target and (has_wrong_field(kind, target, fields) or (target.paid_for and "rest" in fields)):
         return problem(400, "invalid_field")
 
     def build() -> Transaction | Expected:
@@ -67,12 +71,14 @@ def _took_effect(target: Transfer, kind: str) -> Transfer | None:
 
 
 def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
+    if target.unbooked:  # No stored transfer has these.
+        fields = {name: value for name, value in target.fields.items() if name in ("code", "reference")} | fields
     if kind != "reverse":
         amount = fields.get("amount", target.remaining if kind == "post" else 0)
-        return _with_date(world, Transfer(target.ledger, kind, target.debit, target.credit, amount, fields, target,
+        return _with_date(world, Transfer(target.ledger, kind, target.debit, target.credit, amount, fields, target, unbooked=target.unbooked,
                                           payment=target.payment if target.kind == "hold" else None))
     amount = target.refundable if "rest" in fields else fields.get("amount", target.amount)
-    refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target)
+    refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target, unbooked=target.unbooked)
     is_posted = target.status != "refused" and (target.kind in ("move", "post") or (target.can_be_undone and world.has_orders))
     if is_posted and target.can_be_undone:
         refund.payment = target.payment or target.follows

@@ -1,16 +1,18 @@
 """Requests that act on a whole transaction (docs/guides/orders.md)."""
 import bisect
 import dataclasses
+import itertools
 
 from patterns import ANYTHING, one_of
 from protocol import Json, Request, format_time
-from reference import booking, flows, follow_ups, rules, shares, sources
+from reference import booking, charts, flows, follow_ups, kept_legs, rules, shares, sources
 from reference.flows import payments_of
+from reference.named_holds import HoldChange, NamedHolds, set_listed_shares
 from reference.outcome import Expected, Observed, problem
 from reference.state import Decline, Ledger, Transaction, Transfer, World
 from reference.writes import Write
 
-_OF_THE_WHOLE = ("amount", "transfers", "others", "rest", "expected_amount")
+_OF_THE_WHOLE = ("amount", "transfers", "others", "rest", "expected_amount", "keep", "paid_by")
 
 
 class _Invalid(Exception):
@@ -25,11 +27,19 @@ class _Expansion:
     order: Transaction
     kind: str
     fields: Json
-    shown: list[Json]  # The transfers that the server computed.
+    seen: Observed
+
+    @property
+    def shown(self) -> list[Json]:
+        """The transfers that the server computed."""
+        return list(self.seen.stored.get("transfers", []))
 
     def run(self) -> list[Transfer] | Decline:
         legs = self.order.transfers + self.order.standby
-        if not self.fields.get("transfers", {}).keys() <= {leg.id for leg in legs}:
+        listed = self.fields.get("transfers", {})
+        if any(not self._legs(key) and int(amount) for key, amount in listed.items()) or any(leg.id in listed and leg.name in listed for leg in legs):
+            raise _Invalid
+        if not all(charts.pays_refunds(self.world.ledgers[self.order.ledger], account) for account in self.fields.get("paid_by", {}).values()):
             raise _Invalid
         if any(follow_ups.has_wrong_field(self.kind, leg, self.fields) for leg in legs):
             raise _Invalid
@@ -46,12 +56,30 @@ class _Expansion:
         transfer.as_one = target.as_one and target.kind == "hold" and kind != "reverse"
         return transfer
 
+    def _legs(self, key: str) -> list[Transfer]:
+        """The legs with that id or name. A leg of 0 has none, unless the order was held."""
+        legs = [leg for leg in self.order.transfers + self.order.standby if key in (leg.id, leg.name)]
+        if not legs and all(leg.get("name") != key for leg in self.order.terms):
+            raise _Invalid
+        return legs
+
     def _named(self, leg: Transfer) -> int | None:
-        amount = self.fields.get("transfers", {}).get(leg.id)
+        listed = self.fields.get("transfers", {})
+        amount = listed.get(leg.id, listed.get(leg.name))
         return (0 if "others" in self.fields else None) if amount is None else int(amount)
 
     def _by_leg(self, full: flows.Amounts) -> flows.Amounts:
-        return {leg: amount if (named := self._named(leg)) is None else named for leg, amount in full.items()}
+        """The amount for a name fills its legs in order, and the last that has something takes the excess."""
+        asked = {leg: amount if (named := self._named(leg)) is None else named for leg, amount in full.items()}
+        for key, amount in self.fields.get("transfers", {}).items():
+            left, legs = int(amount), [leg for leg in self._legs(key) if leg in full]
+            for leg in legs:
+                asked[leg] = min(full[leg], left)
+                left -= asked[leg]
+            if left:
+                last = ([leg for leg in legs if full[leg]] or self._legs(key)[:1])[-1]
+                asked[last] = asked.get(last, 0) + left
+        return asked
 
     def _shown(self, legs: list[Transfer]) -> flows.Amounts:
         return {leg: sum(int(one["amount"]) for one in self.shown if one.get("follows") in (leg.id, *(capture.id for capture in leg.captures)))
@@ -60,10 +88,8 @@ class _Expansion:
     def _asked_of_holds(self, flow: flows.Flow, holds: list[Transfer]) -> flows.Amounts | None:
         if "amount" not in self.fields:
             asked = self._by_leg({leg: leg.remaining for leg in self.order.transfers + self.order.standby})
-            if "over_capture" not in self.fields:
-                return asked
-            kept = [([leg], max(asked[leg], leg.remaining * ("final" in self.fields))) for leg in holds]
-            return sources.draw_again(self.world, kept, "force" in self.fields) and asked
+            may_raise = "over_capture" in self.fields or (self.kind == "adjust" and "transfers" in self.fields)
+            return asked if not may_raise or sources.can_raise(self.world, asked, self.fields) else None
         holds = [leg for leg in holds if any(one.can_be_held for one in sources.of_share(leg, holds))]
         if flow.without_sponsors().total({leg: leg.amount for leg in holds}) == 0:
             raise _Invalid
@@ -104,46 +130,110 @@ class _Expansion:
             return Decline("unexpected_amount", details)
         if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > flow.total(held):
             return Decline("amount_exceeds_pending", details)
-        asked = self._asked_of_holds(flow, holds)
-        if asked is None:
-            return Decline("insufficient_funds")
-        if self.kind == "post" and not any(asked.values()):
+        change = self._hold_change(flow, holds, held)
+        if isinstance(change, Decline):
+            return change
+        if not any(change.amounts.values()):
             raise _Invalid
-        keeps_amounts = self.kind == "void" or (self.kind == "adjust" and "amount" not in self.fields)
-        return [self.follow(self.kind, leg, 0 if keeps_amounts else amount) if amount else self.follow("void", leg, 0)
-                for leg, amount in asked.items() if amount or (held[leg] and "final" not in self.fields)]
+        return [self._change_hold(leg, amount, self.kind == "post" and leg in change.released) for leg, amount in change.amounts.items()
+                if amount or (held[leg] and ("final" not in self.fields or leg in change.released))]
+
+    def _hold_change(self, flow: flows.Flow, holds: list[Transfer], held: flows.Amounts) -> HoldChange | Decline:
+        if "transfers" in self.fields and any("name" in leg for leg in self.order.terms):
+            return NamedHolds(self.world, self.order, self.kind, self.fields).by_leg(self._by_leg(held))
+        if "amount" in self.fields and any("share" in leg for leg in self.order.terms):
+            return NamedHolds(self.world, self.order, self.kind, self.fields).by_total(self._shown(holds))
+        asked = self._asked_of_holds(flow, holds)
+        return Decline("insufficient_funds") if asked is None else HoldChange(asked)
+
+    def _change_hold(self, leg: Transfer, amount: int, is_released: bool) -> Transfer:
+        keeps_amount = self.kind == "void" or (self.kind == "adjust" and self.fields.keys().isdisjoint(("amount", "transfers")))
+        transfer = self.follow(self.kind, leg, 0 if keeps_amount else amount) if amount else self.follow("void", leg, 0)
+        if is_released:
+            transfer.fields.pop("final", None)
+            transfer.fields |= {"over_capture": True} if amount > leg.remaining else {}
+        return transfer
+
+    def _options(self) -> tuple[list[Transfer], dict[Transfer, str]]:
+        """The legs that a refund keeps, and the accounts that pay for other legs."""
+        first = self.order.transfers[0]
+        kept = [leg for key in self.fields.get("keep", ()) for leg in self._legs(key)]
+        paid_by = {leg: account for key, account in self.fields.get("paid_by", {}).items() for leg in self._legs(key)}
+        is_no_sale = first.kind == "reverse" or first.payment or (first.original or first).settles
+        if is_no_sale and not self.fields.keys().isdisjoint(("paid_by", "over_refund")):
+            raise _Invalid
+        if any(leg in kept or leg.debit == (self.order.ledger, account) for leg, account in paid_by.items()):
+            raise _Invalid
+        return [leg for leg in kept if leg in self.order.legs], paid_by
 
     def _refund(self) -> list[Transfer] | Decline:
-        payments = {leg: payments_of(leg) for leg in self.order.legs}
-        if not any(payments.values()):
+        kept, paid_by = ([], {}) if self.order.decline else self._options()
+        if kept and kept[0].settles and kept[0].amount == 0:
+            raise _Invalid
+        if not any(payments_of(leg) for leg in self.order.legs):
             return Decline("not_posted")
-        flow, paid, left = flows.of_payments(self.world, self.order), flows.paid(self.order), flows.paid(self.order, "refundable")
+        paid, left = flows.paid(self.order), flows.paid(self.order, "refundable")
+        choices = list(itertools.product(*(kept_legs.without_kept(amounts, kept, paid) for amounts in (paid, left))))
+        if not choices or not any(choices[0][0].values()):
+            raise _Invalid
+        results = [self._asked_back(*choice) for choice in choices]
+        asked = next((result for result in results if self._was_seen(result)), results[0])
+        return asked if isinstance(asked, Decline) else self._refund_legs(asked, paid_by)
+
+    def _was_seen(self, result: flows.Amounts | Decline) -> bool:
+        if isinstance(result, Decline):
+            return (result.details | {"code": result.code}).items() <= self.seen.body.items()
+        return result == self._shown(list(result))
+
+    def _asked_back(self, paid: flows.Amounts, left: flows.Amounts) -> flows.Amounts | Decline:
+        """`paid` and `left` are without the legs that are kept."""
+        flow, amount = flows.of_payments(self.world, self.order), self.fields.get("amount", 0)
         details = {"paid": str(flow.total(paid)), "refundable": str(flow.total(left))} if 0 < flow.total(paid) < 2**128 else {}
-        if not any(left.values()) and "amount" not in self.fields:
-            return Decline("already_reversed", details)
-        if self.fields.get("amount", 0) > flow.total(left) or (left != paid and self.fields.keys().isdisjoint(_OF_THE_WHOLE)):
-            return Decline("refund_exceeds_payment", details)
+        asked, refundable = self._by_leg(left if "rest" in self.fields else paid), flows.paid(self.order, "refundable")
+        if "over_refund" not in self.fields:
+            if not any(left.values()) and not amount:
+                return Decline("already_reversed", details)
+            if amount > flow.total(left) or (not amount and "transfers" not in self.fields and any(asked[leg] > refundable[leg] for leg in asked)):
+                return Decline("refund_exceeds_payment", details)
+        if amount <= flow.total(left):
+            return self._scaled(flow, left, amount, dict.fromkeys(left, 0)) if amount else asked
+        if flow.total(paid) == 0:
+            raise _Invalid
+        return self._scaled(flow, paid, amount - flow.total(left), left if flow.total(left) else dict.fromkeys(left, 0))
+
+    def _scaled(self, flow: flows.Flow, base: flows.Amounts, amount: int, on_top_of: flows.Amounts) -> flows.Amounts:
+        scaled = {leg: shown - on_top_of[leg] for leg, shown in self._shown(list(base)).items()}
+        if not shares.is_scaled(flow, base, scaled, amount):
+            scaled = self._not_shown(shares.rounded_up(flow, base, amount), scaled)
+        return {leg: part + on_top_of[leg] for leg, part in scaled.items()}
+
+    def _refund_legs(self, asked: flows.Amounts, paid_by: dict[Transfer, str]) -> list[Transfer] | Decline:
+        paid, left = flows.paid(self.order), flows.paid(self.order, "refundable")
         refunds = []
-        asked = self._shown(list(left)) if "amount" in self.fields else self._by_leg(left if "rest" in self.fields else paid)
-        if "amount" in self.fields and not shares.is_scaled(flow, left, asked, self.fields["amount"]):
-            asked = self._not_shown(shares.rounded_up(flow, left, self.fields["amount"]), asked)
         while asked:
             # Of legs that were held as one, an account passes money back only when it has received all of its own.
             ready = [leg for leg in asked if not leg.as_one or all(other.debit != leg.credit for other in asked)]
             leg = (ready or list(asked))[-1]
-            amount = asked.pop(leg)
-            if amount > left[leg] and "amount" not in self.fields:
-                code = "refund_exceeds_payment" if left[leg] else "already_reversed"
-                return Decline(code, {"paid": str(paid[leg]), "refundable": str(left[leg])}) if paid[leg] else Decline("not_posted")
-            for payment in payments[leg]:
-                part = amount if payment is payments[leg][-1] else min(amount, payment.refundable)
-                refunds += [self.follow("reverse", payment, part)] if part else []
+            amount, payments = asked.pop(leg), payments_of(leg)
+            if amount and not payments and "amount" not in self.fields:
+                return Decline("not_posted")
+            if amount > left.get(leg, 0) and self.fields.keys().isdisjoint(("amount", "over_refund")):
+                return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", {"paid": str(paid[leg]), "refundable": str(left[leg])})
+            for payment in payments:
+                part = amount if payment is payments[-1] else min(amount, payment.refundable)
+                refunds += [self._paid_by(self.follow("reverse", payment, part), paid_by.get(leg))] if part else []
                 amount -= part
         if not refunds:
             raise _Invalid
         for refund in refunds:
             refund.as_one = refund.kind == "hold" and len(refunds) > 1
         return refunds
+
+    @staticmethod
+    def _paid_by(refund: Transfer, account: str | None) -> Transfer:
+        if account and refund.debit != (refund.ledger, account):
+            refund.replaces, refund.debit = refund.debit, (refund.ledger, account)
+        return refund
 
 
 def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
@@ -152,13 +242,13 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     fields = follow_ups.follow_up_fields(kind, request.body or {}, ledger.id)
     order = ledger.transactions.get(order_id)
     is_order = order is not None and world.has_orders and (
-        len(order.transfers) > 1 or any((leg.kind == "hold" or leg.as_one) and not order.decline for leg in order.transfers))
-    if kind == "reverse" and not is_order and fields.keys().isdisjoint(("amount", "rest", "others", "pending")):
+        len(order.transfers) > 1 or any(leg.name or ((leg.kind == "hold" or leg.as_one) and not order.decline) for leg in order.transfers))
+    if kind == "reverse" and not is_order and fields.keys().isdisjoint(("amount", "rest", "others", "pending", "keep", "paid_by", "over_refund")):
         return follow_ups.refund_transaction(world, ledger, request, seen)
     if order is None or not order.transfers:
         return problem(404, "transfer_not_found")
     write, content = Write(world, ledger, request, seen), (kind, "transaction", order_id, fields)
-    expansion = _Expansion(world, order, kind, fields, seen.stored.get("transfers", []))
+    expansion = _Expansion(world, order, kind, fields, seen)
     try:
         result = expansion.run()
         skips_all = all(fields.get("transfers", {}).get(leg.id) in (0, "0") for leg in order.legs)
@@ -182,7 +272,9 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         return Transaction(ledger.id, write.id, content, [stand_in], decline, is_derived=True, order=order)
 
     expected = write.run(content, build)
-    order.changed_by_leg |= expected.status == 201 and kind == "post" and "transfers" in fields
+    order.changed_by_leg |= expected.status == 201 and kind != "reverse" and "transfers" in fields
+    if expected.status == 201 and kind == "adjust":
+        set_listed_shares(order, fields.get("transfers", {}))
     return expected
 
 

@@ -139,7 +139,10 @@ def totals_by_code(world: World, account: Account, query: Json) -> Json:
                 if query.get("from_date", "") <= str(world.day_of(posting.transfer, account.key[0])) <= query.get("until_date", "9999")]
     by_code = collections.defaultdict(list)
     for posting in postings:
-        own, original = (transfer.fields.get("code", "") for transfer in (posting.transfer, posting.transfer.original or posting.transfer))
-        by_code[(original or own) if query.get("group_by") == "original_code" else (own or original)].append(posting)
+        nearest = posting.transfer
+        while not nearest.fields.get("code") and nearest.original and nearest.follows:
+            nearest = nearest.follows
+        own, original = (transfer.fields.get("code", "") for transfer in (nearest, posting.transfer.original or posting.transfer))
+        by_code[(original or own) if query.get("group_by") == "original_code" else own].append(posting)
     data = [{"code": code or None, "lines": len(lines)} | _sums(account, lines) for code, lines in sorted(by_code.items())]
     return _sums(account, postings) | {"from_date": query.get("from_date"), "until_date": query.get("until_date"), "data": data, "has_more": False}

@@ -2,7 +2,7 @@
 from collections.abc import Callable
 
 from protocol import Request
-from reference import accounts, background, charts, follow_ups, ledgers, orders, personal, sources, transfers
+from reference import accounts, annotations, background, charts, follow_ups, ledgers, orders, personal, sources, transfers
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, World
 
@@ -16,6 +16,7 @@ ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "POST /*/accounts/batch": accounts.open_accounts,
     "PATCH /*/accounts/*": accounts.change_account,
     "DELETE /*/subjects/*/key": personal.erase,
+    "PATCH /*/transactions/*/annotations": annotations.change,
     "POST /*/transfers": transfers.post,
     "POST /*/transactions": sources.post,
     "POST /*/transfers/batch": transfers.post_batch,

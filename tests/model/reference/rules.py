@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from patterns import Matcher, amount_between
 from protocol import SECOND, Json, format_time
-from reference import charts, flows
+from reference import charts, flows, settlements
 from reference.business_days import DAY, Date
 from reference.state import CREDIT_LIMIT, DEBIT_LIMIT, Account, AccountKey, Decline, Settings, Totals, Transfer, World
 
@@ -18,7 +18,8 @@ CLOCK_SKEW = SECOND  # How far a shard's time may be from the wall clock.
 ORDER = ["same_account", "debit_account_not_found", "credit_account_not_found", "asset_mismatch", "account_closed", "account_frozen",
          "not_pending", "pending_expired", "amount_exceeds_pending", "condition_failed", "insufficient_funds", "credit_limit_exceeded",
          "amount_overflow", "account_not_empty", "already_resolved", "already_reversed", "not_posted", "refund_exceeds_payment",
-         "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment", "held_as_one", "unexpected_amount"]
+         "period_closed", "spending_limit_exceeded", "day_is_over", "dated_before_payment", "held_as_one", "unexpected_amount",
+         "shares_exceed_amount", "already_settled"]
 _NEVER_BLOCKED = ORDER[:ORDER.index("pending_expired")]
 
 
@@ -75,6 +76,10 @@ def available_to_debit(totals: Totals) -> int:
     return max(0, net_credit(totals))
 
 
+def debit_overdraft(account: Account) -> int:
+    return account.settings.overdraft if account.settings.limit == DEBIT_LIMIT else 0
+
+
 def _at_fault(transfer: Transfer, key: AccountKey) -> Json:
     return {"account": key[1], "account_ledger": None if key[0] == transfer.ledger else key[0]}
 
@@ -90,12 +95,13 @@ class Trial:
         self._running: list[Transfer] = []
         self._over_limit: list[tuple[Transfer, str]] = []  # Its legs that do not fit after the earlier ones, with the side.
         self._opened: dict[AccountKey, tuple[Account, Transfer]] = {}  # By a first credit.
+        self._settled: list[Transfer] = []  # The settlements that have passed.
         # A transaction over several shards is finished after its response, so it may still be in doubt at the next request.
         self._may_be_in_doubt = any(len(transfer.ledgers) > 1 or world.ledgers[transfer.ledger].created_with["placement"] == "spread"
                                     for transfer in world.transfers())
 
     def run(self, transfers: list[Transfer], seen: Json) -> list[Decline]:
-        """Returns the rules that the first transfer at fault breaks, in order. Sets the amount of an `up_to` transfer that passes.
+        """Returns the rules that the first transfer at fault breaks, in order. Sets the amount of an `up_to` transfer or a settlement.
 
         `seen` is the server's result. It counts only where the rules allow several outcomes.
         """
@@ -116,6 +122,9 @@ class Trial:
                     add_to_totals(account, self._totals_of(account), transfer, side)
         broken = [rule for rule in broken if not self._lowers_debt(rule)] + list(self._nets(transfers))
         if not broken:
+            if transfers[0].settlement:
+                self._settled.append(transfers[0])
+                transfers[0].kind = transfers[0].kind if transfers[0].amount else "move"  # There is no hold of 0.
             return []
         transfers[0].amount, self._totals, self._opened = asked, self._before, opened_before
         if transfers[0].as_one or transfers[0].transaction.is_derived:  # Nets are checked last on each shard, so any rule may be named.
@@ -203,17 +212,23 @@ class Trial:
             yield from self._conditions(transfer)
             if transfer.fields.get("amount_mode") == "up_to":
                 yield from self._reduce_to_what_fits(transfer, accounts, seen)
-            yield from self._limits(transfer, accounts, transfer.amount)
-            yield from self._refund(transfer) if transfer.is_refund else self._spending(transfer, accounts, transfer.amount)
+            if transfer.settles and "debit" in accounts:
+                yield from self._settle(transfer, accounts["debit"])
+            if transfer.amount or not transfer.settles:
+                yield from self._limits(transfer, accounts, transfer.amount)
+                yield from self._refund(transfer) if transfer.is_refund else self._spending(transfer, accounts, transfer.amount)
         yield from self._periods(transfer)
-        if transfer.dated_by and is_before_undoing(self.world, transfer) and transfer.amount > transfer.dated_by.refundable_earlier:
+        payment = None if "over_refund" in transfer.fields else transfer.dated_by
+        if payment and is_before_undoing(self.world, transfer) and transfer.amount > payment.refundable_earlier:
             yield Decline("dated_before_payment")
 
     def _source(self, transfer: Transfer, accounts: dict[str, Account], more: int) -> Iterator[Decline]:
         """A request for one leg draws only from that leg's source."""
         hold = transfer.follows
         if hold and hold.source and not transfer.transaction.is_derived:
-            is_short = more > available_to_debit(self._totals_of(accounts["debit"])) and "force" not in transfer.fields
+            has_overdraft = hold.source.reach == "overdraft" and debit_overdraft(accounts["debit"]) > 0  # Then its own limit declines.
+            is_unbounded = has_overdraft or hold.source.reach == "unlimited" or "force" in transfer.fields
+            is_short = more > available_to_debit(self._totals_of(accounts["debit"])) and not is_unbounded
             if is_short or hold.within_max(hold.remaining, more) < more:
                 yield Decline("insufficient_funds", _at_fault(transfer, hold.debit))
 
@@ -280,6 +295,15 @@ class Trial:
         # If the spending limits leave nothing, one unit is asked for, and they decline it.
         transfer.amount = max(1, least, min(most, int(seen.get("amount", 0))))
 
+    def _settle(self, transfer: Transfer, account: Account) -> Iterator[Decline]:
+        earlier = settlements.booked(self.world, account) + [other for other in self._settled if other.debit == account.key]
+        if earlier and settlements.until_of(transfer) <= settlements.until_of(earlier[-1]):
+            transfer.amount = 0
+            yield Decline("already_settled")
+        else:
+            available = available_to_debit(self._totals_of(account))
+            transfer.amount, transfer.settlement = settlements.evaluate(self.world, account, earlier, transfer, available)
+
     def _limits(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
             totals = self._totals_of(account)
@@ -317,6 +341,8 @@ class Trial:
     def _refund(self, refund: Transfer) -> Iterator[Decline]:
         payment = refund.follows
         assert payment is not None
+        if "over_refund" in refund.fields:
+            return
         left = payment.refundable
         details = {"paid": str(payment.amount), "refunded": str(payment.amount - left), "refundable": str(left)}
         if left == 0 or (payment.refunded and not refund.counts_parts):
@@ -373,7 +399,7 @@ def _wrong_target(world: World, transfer: Transfer) -> Decline | None:
         return None
     kinds = ("move", "post") if transfer.is_refund else ("hold", "plan") if transfer.kind == "void" else ("hold",)
     undoes = transfer.is_refund and target.can_be_undone and world.has_orders
-    if (target.kind in kinds or undoes) and target.status != "refused":
+    if (target.kind in kinds or undoes) and target.status != "refused" and not (target.settles and target.amount == 0):
         return None
     if not transfer.is_refund:
         return Decline("not_pending")

@@ -78,6 +78,14 @@ class Source:
     share: int  # The position of its leg in the request.
     rank: int  # Its position among the sources of that leg.
     max: int | None
+    reach: str = "balance"  # Or `overdraft`, or `unlimited`.
+
+
+@dataclasses.dataclass
+class Settlement:
+    previous: "Transfer | None"
+    sums: dict[str, int]  # By the names that the response has.
+    failed: dict[str, int]  # What came back since the previous settlement, by the id of the payout.
 
 
 @dataclasses.dataclass(eq=False)
@@ -110,6 +118,10 @@ class Transfer:
     source: Source | None = None
     undoings: "list[Transfer]" = dataclasses.field(default_factory=list)  # Of the refunds of a payment.
     refundable_earlier: int = 0  # What is left for refunds that are dated before one of those.
+    settlement: Settlement | None = None
+    position: int = 0  # Of its leg in the request, if its transaction has `terms`.
+    unbooked: bool = False  # Of a leg of 0, and of what follows it.
+    replaces: AccountKey | None = None  # Of a refund with `paid_by`: the account that would have paid.
 
     @property
     def type(self) -> str:
@@ -119,6 +131,18 @@ class Transfer:
             return "scheduled_void"
         return {"move": "payment", "post": "capture", "reverse": "refund", "adjust": "adjustment", "expire": "expiry",
                 "plan": "scheduled"}.get(self.kind, self.kind)
+
+    @property
+    def name(self) -> str | None:
+        return (self.original or self).fields.get("name")
+
+    @property
+    def paid_for(self) -> AccountKey | None:
+        return self.replaces or (self.follows and self.follows.paid_for)
+
+    @property
+    def settles(self) -> bool:
+        return self.fields.get("amount_mode") == "settle"
 
     @property
     def can_be_held(self) -> bool:
@@ -184,7 +208,7 @@ class Transfer:
 
     @property
     def refundable(self) -> int:
-        return self.amount - self.refunded
+        return max(0, self.amount - self.refunded)
 
     @property
     def is_partial_refund(self) -> bool:
@@ -212,8 +236,10 @@ class Transaction:
     committed_at: int | None = None
     sent_at: int = 0
     step: int = 0  # Transactions of one step ran concurrently.
+    annotations: list[Json] = dataclasses.field(default_factory=list)  # Every version.
     is_derived: bool = False  # The server computed its transfers from the state.
-    standby: list[Transfer] = dataclasses.field(default_factory=list)  # A hold of 0 for each source that paid nothing.
+    standby: list[Transfer] = dataclasses.field(default_factory=list)  # A hold of 0 for each leg or source that paid nothing.
+    terms: list[Json] = dataclasses.field(default_factory=list)  # The legs of its request, if they have sources, names or shares.
     changed_by_leg: bool = False  # A request by leg, or an expiry, may have taken its holds away from their shares.
     order: "Transaction | None" = None  # What a derived capture, void, adjustment or refund acts on.
 

@@ -3,7 +3,8 @@ from collections.abc import Callable
 
 from harness.session import Session
 from reference.state import Ledger
-from views import accounts, charts, cursors, events, exports, lists, periods, reconciliation, replays, statements, transfers, warehouse, webhooks
+from views import (accounts, annotations, charts, cursors, events, exports, lists, periods, reconciliation, replays, statements, transfers,
+                   warehouse, webhooks)
 
 READS: dict[str, Callable[[Session, Ledger], None]] = {
     "accounts": accounts.check_accounts,
@@ -17,9 +18,11 @@ READS: dict[str, Callable[[Session, Ledger], None]] = {
     "chart": charts.check_chart,
     "sums": charts.check_sums,
     "reports": charts.check_reports,
+    "totals": charts.check_totals,
     "uncleared": charts.check_uncleared,
     "lists": lists.check_transfer_lists,
     "account-search": lists.check_account_search,
+    "annotations": annotations.check_annotations,
     "exports": exports.check_exports,
     "reconciliation": reconciliation.check_reconciliation,
     "events": events.check_events,

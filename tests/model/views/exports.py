@@ -72,7 +72,7 @@ def _entry(world: World, transfer: Transfer, asset: str, day: object) -> Json:
     fields = transfer.fields
     return {"date": str(day), "concerns": SinceLevel7(fields.get("concerns")),
             "original": SinceLevel7(transfer.original.id) if transfer.original else None,
-            "original_reference": SinceLevel7(transfer.original.fields.get("reference")) if transfer.original else None,
+            "original_reference": SinceLevel7(transfer.original.fields.get("reference")) if transfer.original else None, "name": transfer.name,
             "id": transfer.id, "code": _code(world, transfer), "reference": fields.get("reference"),
             "committed": format_time(transfer.transaction.committed_at), "effective": fields.get("effective_at") or fields.get("effective_date"),
             "postings": [[_account_name(transfer.debit), _decimal(transfer.amount, asset)],
@@ -101,6 +101,7 @@ def _check_rows(session: Session, ledger: Ledger, query: Json) -> None:
 
 def _cells(row: Json) -> Json:
     cells = {name: row[name] for name in ("id", "committed_at", "amount", "asset", "debit_account", "credit_account", "type")}
+    cells |= {name: row.get(name, "") for name in ("name", "paid_for", "until", "of_settlement")}
     cells["author"] = Matcher(str(row.get("author")), lambda text: json.loads(text or "null") == row.get("author"))
     return cells | {f"original_{name}": (row.get("original") or {}).get(name) or "" for name in ("code", "reference")}
 
@@ -147,7 +148,7 @@ def _parse_journal(text: str) -> tuple[list[Json], list[list[str]], list[list[st
             balances.append([name(found[1] or found[3]), found[2] or found[4]])
         elif found := re.fullmatch(r'[\d-]{10} (?:\((\S+)\) ?(.*)|\* "(.*)"|(brought forward))', line):
             entries.append({"id": found[1], "date": line[:10], "code": urllib.parse.unquote(found[2] or found[3] or found[4] or ""), "postings": []})
-        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective|concerns|original\w*): "(.*)")', line):
+        elif found := re.fullmatch(r' +(?:; (\w+): (.*)|(transfer|reference|committed|effective|concerns|name|original\w*): "(.*)")', line):
             entries[-1]["id" if found[3] == "transfer" else found[1] or found[3]] = urllib.parse.unquote(found[2] or found[4] or "")
         elif found := re.fullmatch(r" +(\S+:\S+)  (\S+) \S+", line):
             entries[-1]["postings"].append([name(found[1]), found[2]])

@@ -5,6 +5,7 @@ from patterns import ANYTHING
 from protocol import Json, format_time
 from reference import documents
 from reference.state import Account, Ledger, Transfer, World
+from views.annotations import check_warehouse_rows
 from views.matching import Item, compare_items
 from views.statements import ordered_postings
 
@@ -23,6 +24,7 @@ def check_warehouse(session: Session, ledger: Ledger) -> None:
             raise Stop from error
         context = f"{destination} of {ledger.id}"
         _check_transfers(session, ledger, context, tables["transfers"])
+        check_warehouse_rows(session, ledger, context, tables["annotation_changes"])
         latest = {row["account"]: row for row in sorted(tables["account_changes"], key=lambda row: row["version"])}
         session.compare("accounts", context, sorted(ledger.accounts), sorted(latest))
         for account_id, account in ledger.accounts.items():
@@ -44,7 +46,8 @@ def _check_originals(session: Session, ledger: Ledger, context: str, rows: list[
         if transfer.transaction.decline or transfer.kind == "expire" or ledger.id not in (transfer.debit[0], transfer.credit[0]):
             continue
         first = transfer.original
-        expected = first and {"original_id": first.id, "original_reference": first.fields.get("reference"), "original_code": first.fields.get("code")}
+        texts = first.fields if first and not first.unbooked else {}  # A leg of 0 has no row.
+        expected = first and {"original_id": first.id, "original_reference": texts.get("reference"), "original_code": texts.get("code")}
         session.compare("original", f"{context}: {transfer.id}", expected, found.get((transfer.ledger, transfer.id)))
 
 
@@ -71,8 +74,8 @@ def _lines(session: Session, account: Account) -> list[Json]:
 def _transfer_row(world: World, transfer: Transfer, shown_in: str) -> Json:
     document = documents.transfer_as_booked(world, transfer, shown_in)
     same = {name: document[name] for name in ("id", "transaction_id", "asset", "code", "reference", "metadata", "effective_at", "effective_date",
-                                              "concerns", "follows", "subject")}
-    return same | {"ledger": transfer.ledger, "type": transfer.type, "posted": transfer.kind in _POSTED,
+                                              "concerns", "follows", "subject", "name")}
+    return same | {"ledger": transfer.ledger, "type": transfer.type, "posted": transfer.kind in _POSTED and transfer.amount > 0,
                    "committed_at": ANYTHING if transfer.kind == "expire" else document["committed_at"], "held_as_one": transfer.as_one,
                    "debit_ledger": transfer.debit[0], "debit_account": transfer.debit[1],
                    "credit_ledger": transfer.credit[0], "credit_account": transfer.credit[1],

@@ -1,0 +1,95 @@
+"""Payouts with `amount_mode: settle` (docs/guides/settlements.md)."""
+import math
+from fractions import Fraction
+
+from patterns import Matcher
+from protocol import SECOND, Json, format_time, parse_time
+from reference.state import Account, Posting, Settlement, Transfer, World
+
+_DAY = 86400 * SECOND
+
+
+def until_of(transfer: Transfer) -> int:
+    return parse_time(transfer.fields["until"])
+
+
+def booked(world: World, account: Account) -> list[Transfer]:
+    """The account's settlements, in the order of their cuts."""
+    return [transfer for transfer in world.transfers() if transfer.settlement and not transfer.transaction.decline and transfer.debit == account.key]
+
+
+def cause_of(account: Account, line: Posting) -> Transfer | None:
+    """The settlement of this account that the line pays or returns. All other lines are earned."""
+    first = line.transfer.original or line.transfer
+    return first if first.settles and first.debit == account.key else None
+
+
+def covering(settlements: list[Transfer], account: Account, line: Posting) -> Transfer | None:
+    return None if cause_of(account, line) else next((one for one in settlements if line.committed_at <= until_of(one)), None)
+
+
+def _earned(account: Account, side: str, after: int, until: int) -> int:
+    return sum(line.transfer.amount for line in account.postings
+               if line.side == side and after < line.committed_at <= until and not cause_of(account, line))
+
+
+def _paid(settlement: Transfer) -> int:
+    """What is pending or paid, less what came back. A pending return has not come back yet."""
+    if settlement.status == "pending" or settlement.transaction.committed_at is None:
+        return settlement.amount
+    payments = settlement.captures if settlement.kind == "hold" else [settlement]
+    return sum(payment.amount - payment.refunded + sum(refund.remaining for refund in payment.refunds) for payment in payments)
+
+
+def _failed(world: World, account: Account, previous: Transfer | None) -> dict[str, int]:
+    """What came back since the previous settlement, by payout."""
+    failed: dict[str, int] = {}
+    transfers = list(world.transfers())
+    for transfer in transfers[transfers.index(previous):] if previous in transfers else ():
+        payout = transfer.original
+        if payout and payout.settles and payout.debit == account.key and not transfer.transaction.decline:
+            is_rejection = transfer.kind == "void" and transfer.follows is payout
+            change = payout.amount if is_rejection else {"refund": 1, "refund_reversal": -1}.get(transfer.type, 0) * transfer.amount
+            failed[payout.id or ""] = max(0, failed.get(payout.id or "", 0) + change)
+    return {name: amount for name, amount in failed.items() if amount}
+
+
+def evaluate(world: World, account: Account, earlier: list[Transfer], request: Transfer, available: int) -> tuple[int, Settlement]:
+    """The amount that a settlement pays, and its figures. `earlier` has the account's settlements, also those of the same batch."""
+    previous, until = earlier[-1] if earlier else None, until_of(request)
+    after = until_of(previous) if previous else 0
+    brought_forward = _earned(account, "credit", 0, after) - _earned(account, "debit", 0, after) - sum(map(_paid, earlier))
+    credits, debits = _earned(account, "credit", after, until), _earned(account, "debit", after, until)
+    due, reserved = brought_forward + credits - debits, 0
+    if reserve := request.fields.get("reserve"):
+        reserved = min(max(0, due), math.floor(Fraction(reserve["rate"]) * _earned(account, "credit", until - reserve["days"] * _DAY, until)))
+    amount = max(0, min(due - reserved, request.amount, available))
+    sums = {"brought_forward": brought_forward, "credits": credits, "debits": debits, "reserved": reserved,
+            "carried_forward": due - reserved - amount}
+    return amount, Settlement(previous, sums, _failed(world, account, previous))
+
+
+def members(transfer: Transfer, is_own_ledger: bool) -> Json:
+    """What a settlement, or a transfer that follows one, adds to its document."""
+    first, settlement, reserve = transfer.original, transfer.settlement, transfer.fields.get("reserve")
+    document: Json = {"until": transfer.fields.get("until"), "settlement": None,
+                      "reserve": reserve and {"days": reserve["days"], "rate": Matcher(reserve["rate"], lambda rate: rate is not None
+                                                                                       and Fraction(rate) == Fraction(reserve["rate"]))}}
+    if not transfer.transaction.decline:
+        document["of_settlement"] = first.id if first and first.settles else None
+    if settlement and is_own_ledger and not transfer.transaction.decline:
+        previous = settlement.previous
+        failed = sorted((name, str(amount)) for name, amount in settlement.failed.items())  # The voids of one batch have no order.
+        document["settlement"] = {name: str(amount) for name, amount in settlement.sums.items()} | {
+            "previous": previous and previous.id, "after": previous and format_time(until_of(previous)), "until": transfer.fields["until"],
+            "failed": Matcher(str(failed), lambda found: sorted((one["id"], one["amount"]) for one in found or ()) == failed)}
+    return document
+
+
+def rejects(kind: str, target: Transfer, fields: Json) -> bool:
+    """A payout is paid in full or not at all."""
+    if not (target.settles and target.kind == "hold"):
+        return False
+    is_partial = fields.get("amount", target.amount) != target.amount or "final" in fields or "over_capture" in fields
+    is_partial = is_partial or any(int(amount) != target.amount for amount in fields.get("transfers", {}).values())
+    return kind == "adjust" or (kind == "post" and is_partial)

@@ -1,0 +1,109 @@
+"""The amounts of legs that have a `share` (docs/internals/orders.md, rule 13). Legs are identified by their position in the request."""
+import dataclasses
+import math
+from collections.abc import Callable
+from fractions import Fraction
+
+from protocol import Json
+
+_ROUNDINGS: dict[str, Callable[[Fraction], int]] = {"half_up": lambda exact: math.floor(exact + Fraction(1, 2)), "half_even": round,
+                                                    "down": math.floor, "up": math.ceil}
+
+
+def bounded(share: Json, part: int = 0) -> int:
+    """The share's amount if its rate gives `part`."""
+    amount = max(part + int(share.get("fixed", 0)), int(share.get("min", 0)))
+    return min(amount, int(share.get("max", amount)))
+
+
+def base_of(terms: list[Json], position: int) -> int:
+    return [leg.get("name") for leg in terms].index(terms[position]["share"]["of"])
+
+
+def is_deducted(terms: list[Json], position: int) -> bool:
+    leg = terms[position]
+    base = terms[base_of(terms, position)] if "share" in leg else {}
+    return bool(base) and (leg.get("debit_ledger"), leg.get("debit_account")) == (base.get("credit_ledger"), base["credit_account"])
+
+
+@dataclasses.dataclass
+class Sharing:
+    """One request to an order. `run` sets `amounts`, `released` and `too_small`."""
+
+    terms: list[Json]
+    given: dict[int, int]  # The legs that do not follow a rule in this request.
+    captured: list[int]
+    held: list[int]
+    ceilings: dict[int, int] = dataclasses.field(default_factory=dict)  # Of shares that are paid on top.
+    keeps_rest: bool = False
+    takes_leftovers: bool = False
+    amounts: dict[int, int] = dataclasses.field(default_factory=dict)
+    released: set[int] = dataclasses.field(default_factory=set)  # Shares that give up their hold, and may then exceed it.
+    too_small: set[int] = dataclasses.field(default_factory=set)  # Legs that cannot pay their shares.
+    _targets: dict[int, int] = dataclasses.field(default_factory=dict)  # What each leg should have over the order's life.
+    _floors: dict[int, int] = dataclasses.field(default_factory=dict)  # Likewise, if rates were rounded down.
+
+    def run(self) -> "Sharing":
+        for position in range(len(self.terms)):
+            self.amounts[position] = self.given[position] if position in self.given else self._follow_rule(position)
+            self._targets.setdefault(position, self._total(position))
+        return self
+
+    def unbacked(self) -> set[int]:
+        """A rest that gives up its hold takes all that is left of its leg. The leg's other shares, and their own shares, then hold nothing."""
+        bases = {position: base_of(self.terms, position) for position, leg in enumerate(self.terms) if "share" in leg}
+        used_up = {bases[position] for position in self.released if "rest" in self.terms[position]["share"]}
+        found: set[int] = set()
+        for position, base in bases.items():
+            if base in found or (base in used_up and is_deducted(self.terms, position)):
+                found.add(position)
+        return found
+
+    def _total(self, position: int) -> int:
+        return self.captured[position] + self.amounts[position]
+
+    def _rule(self, position: int, rounding: str | None = None) -> int:
+        share, names = self.terms[position]["share"], [leg.get("name") for leg in self.terms]
+        basis = self._total(base_of(self.terms, position)) - sum(self._targets[names.index(name)] for name in share.get("less", ()))
+        return bounded(share, _ROUNDINGS[rounding or share.get("round", "half_up")](max(0, basis) * Fraction(share.get("rate", 0))))
+
+    def _follow_rule(self, position: int) -> int:
+        base, held = base_of(self.terms, position), self.held[position]
+        if not self.keeps_rest or base in self.released or self.amounts[base] >= max(1, self.held[base]):
+            self.released.add(position)
+        if self.amounts[base] == 0:
+            return held if self.takes_leftovers and self.held[base] == 0 else 0
+        if is_deducted(self.terms, position):
+            return self._deduct(position, base)
+        self._targets[position] = self._rule(position)
+        return min(self._lacking(position), self.ceilings.get(position, self._targets[position]))
+
+    def _lacking(self, position: int) -> int:
+        lacking = max(0, self._targets[position] - self.captured[position])
+        return lacking if position in self.released else min(lacking, self.held[position])
+
+    def _deduct(self, position: int, base: int) -> int:
+        share = self.terms[position]["share"]
+        deducted = [other for other in range(len(self.terms)) if is_deducted(self.terms, other) and base_of(self.terms, other) == base]
+        listed = [other for other in deducted if other in self.given]
+        earlier = [other for other in deducted if other < position and other not in listed]
+        unlisted = self._total(base) - sum(self.captured[other] + self.given[other] for other in listed)
+        room = max(0, unlisted - sum(self._targets[other] for other in earlier))
+        self._floors[position] = 0 if "rest" in share else self._rule(position, "down")
+        if sum(self._floors[other] for other in (*earlier, position)) > unlisted or bounded(share) > room:
+            self.too_small.add(base)
+        self._targets[position] = room if "rest" in share else min(self._rule(position), room)
+
+        has_rest = any("rest" in self.terms[other]["share"] for other in deducted)
+        left = self._total(base) - sum(self.captured[other] for other in deducted)
+        left = left if has_rest else min(left, self.amounts[base])
+        left = max(0, left - sum(self.given[other] for other in listed) - sum(self.amounts[other] for other in earlier))
+        amount = left if "rest" in share else self._lacking(position)
+        if has_rest and not listed and position not in self.released:  # What stays on hold must still add up.
+            amount = max(amount, min(self.held[position], left - sum(self.held[other] for other in deducted if other > position)))
+        return min(amount, left)
+
+
+def at_creation(terms: list[Json]) -> Sharing:
+    zeros = [0] * len(terms)
+    return Sharing(terms, {position: leg["amount"] for position, leg in enumerate(terms) if "share" not in leg}, zeros, zeros).run()
