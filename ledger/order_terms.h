@@ -1,34 +1,50 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "ledger/share_rules.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
 
-/// How the legs of a committed transaction relate to its request (orders.md rules 9 and 10). A transaction with sources stores its
-/// request, so the terms are read from there and never change.
+/// How the legs of a committed transaction relate to its request (orders.md rules 9, 10 and 13). A transaction with sources, names or share
+/// rules stores its request, so the terms are read from there and never change.
 struct OrderTerms {
   struct Part {
     size_t leg = 0;                    // among the booked legs, followed by the standby legs
     std::optional<Amount> source_max;  // nullopt: the request named the debit account
+    SourceReach reach = SourceReach::kBalance;
   };
-  /// One leg of the request.
+  /// One leg of the request. Unless the order is held as one, those of 0 are left out.
   struct Share {
     std::vector<Part> parts;  // one for each source, in their order
-    size_t booked_leg = 0;    // the first of them that paid
+    size_t booked_leg = 0;    // the first of them that paid; if none did, its first standby leg
+    std::optional<ShareRule>
+        rule{};           // only in an order that is held as one; it names legs by their position in `shares`
+    size_t position = 0;  // in the stored request, if there is one
     bool has_sources() const { return parts.front().source_max.has_value(); }
   };
 
   std::vector<Share> shares;
-  size_t booked = 0;              // the number of booked legs
-  std::vector<Transfer> standby;  // holds of 0, for the sources that paid nothing when the order was created
+  size_t booked = 0;  // the number of booked legs
+  std::vector<Transfer>
+      standby;  // holds of 0, for the legs and sources that paid nothing when the order was created
+  /// All legs with that name, including standby legs. A leg of 0 in an order that is not held has none.
+  std::map<std::string, std::vector<size_t>, std::less<>> legs_by_name;
+
+  bool has_rules() const {
+    return std::ranges::any_of(shares, [](const Share& share) { return share.rule.has_value(); });
+  }
 };
 
+/// Its legs were computed from a stored request, because it has sources, names or share rules.
 inline bool HasSources(const Transaction& transaction) {
   return transaction.derived.any() && transaction.derived->action == TransferKind::kMove;
 }
@@ -41,7 +57,10 @@ OrderTerms TermsOfOrder(const Transaction& order);
 /// The id of a booked leg, or of a standby leg that was appended.
 std::string LegId(const Transaction& transaction, size_t number);
 
+/// Stands for the id in a hold's `last` in a guard.
+Amount FingerprintOfChange(std::string_view id);
+
 /// nullopt: the leg was not drawn from a source.
-std::optional<Amount> SourceMaxOf(const Transaction& order, std::string_view leg_id);
+std::optional<OrderTerms::Part> SourceOf(const Transaction& order, std::string_view leg_id);
 
 }  // namespace paxledger

@@ -8,170 +8,26 @@
 #include <vector>
 
 #include "base/json/canonical_json.h"
-#include "base/planted.h"
 #include "ledger/encoding.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
 #include "txn/orders/amount_split.h"
+#include "txn/orders/order_expander.h"
+#include "txn/orders/refund_bodies.h"
+#include "txn/orders/refund_options.h"
+#include "txn/orders/set_shares.h"
+#include "txn/orders/share_split.h"
 #include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
 
-// A refund with more guards keeps only those of the holds, and of the captures that it takes from.
-constexpr size_t kRefundGuardsMax = 256;
-
-Amount SumOf(const std::vector<LegPayment>& payments, Amount LegPayment::* figure) {
-  Amount sum = 0;
-  for (const LegPayment& payment : payments) sum += payment.*figure;
-  return sum;
-}
-
-/// The legs in the order of their refunds, so that an account has the money back before it passes it on. That is the reverse order, unless
-/// they were held as one: such legs need not have been listed in the order of the flow.
-std::vector<size_t> RefundSequence(const Transaction& order) {
-  const std::vector<Transfer>& legs = order.transfers;
-  std::map<LedgerKey, size_t> awaited;                 // by account: refunds that it has yet to receive
-  std::vector<std::pair<size_t, const size_t*>> left;  // each leg, and what the payer of its refund awaits
-  for (size_t i = legs.size(); i-- > 0;) {
-    ++awaited[DebitKey(order, legs[i])];
-    left.emplace_back(i, &awaited[CreditKey(order, legs[i])]);
-  }
-  std::vector<size_t> sequence;
-  while (!left.empty()) {
-    auto next = std::ranges::find_if(
-        left, [&](const auto& leg) { return !legs.front().extras->as_one || *leg.second == 0; });
-    if (next == left.end()) next = left.begin();  // a cycle
-    --awaited[DebitKey(order, legs[next->first])];
-    sequence.push_back(next->first);
-    left.erase(next);
-  }
-  return sequence;
-}
-
-class OrderExpander {
+class HoldExpander final : public OrderExpander {
  public:
-  OrderExpander(const FollowUpRequest& request, const OrderState& state, const RefundDating& dating,
-                uint32_t shards)
-      : request_(request),
-        state_(state),
-        order_(state.order),
-        legs_(order_.transaction.transfers),
-        dating_(dating),
-        shards_(shards),
-        of_leg_(request) {
-    of_leg_.amounts.clear();
-    of_leg_.rest = false;
-    of_leg_.expected.reset();
-    body_.transaction = {request.ledger, request.id, {}};
-    if (IsActive(Feature::kOrderTerms, request.level))
-      body_.transaction.submission =
-          Boxed(Submission{.author = request.author, .ignores_expiry = request.timers_paused});
-    derived_.action = request.kind;
-    derived_.order = order_.transaction.id;
-    derived_.request = RequestText(request);
-    std::set<ShardId> touched;
-    for (const Transfer& leg : legs_) {
-      for (const LedgerKey& account : {DebitKey(order_.transaction, leg), CreditKey(order_.transaction, leg)})
-        touched.insert(ShardOfAccount(account.ledger, account.id, shards));
-    }
-    derived_.shards.assign(touched.begin(), touched.end());
-  }
-
-  absl::StatusOr<Expansion> Run() {
-    if (absl::Status fits = CheckRequest(); !fits.ok()) return fits;
-    const bool refunds = request_.kind == TransferKind::kReverse;
-    absl::Status expanded;
-    if (order_.result.state != TransactionState::kCommitted) {
-      expanded = Declined(refunds ? Outcome::kNotPosted : Outcome::kNotPending, order_, 0);
-    } else {
-      expanded = refunds ? Refund(OrderFlow(order_)) : ChangeHolds(OrderFlow(order_));
-    }
-    if (!expanded.ok()) return expanded;
-    if (refunds && derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards();
-    NumberTransfers(request_.pending && !body_.decline.any() ? HeldAs::kOne : HeldAs::kTheyAre,
-                    &body_.transaction);
-    body_.transaction.derived = Boxed(std::move(derived_));
-    return Expansion{std::move(body_.transaction), body_.decline, body_.after};
-  }
+  using OrderExpander::OrderExpander;
 
  private:
-  absl::Status CheckRequest() const {
-    std::set<std::string_view> ids;
-    for (const Transfer& leg : legs_) {
-      ids.insert(leg.id);
-      if (absl::Status fits = CheckFields(request_, leg); !fits.ok()) return fits;
-    }
-    for (const auto& [id, amount] : request_.amounts) {
-      if (!ids.contains(id))
-        return InvalidField("transfers", "lists " + id + ", which is not a leg of the transaction");
-    }
-    // The legs of a refund are in reverse order, so its first asset is not the one in which its own amount was given.
-    const bool is_refund =
-        legs_.front().kind == TransferKind::kReverse || !legs_.front().extras->payment.empty();
-    if (request_.amount != 0 && is_refund && order_.result.state == TransactionState::kCommitted) {
-      const std::vector<FlowLeg> flow = FlowOf(order_, std::vector<Amount>(legs_.size()));
-      if (std::ranges::count(flow, flow.front().asset, &FlowLeg::asset) != std::ssize(flow))
-        return InvalidField("amount",
-                            "is ambiguous for a refund with several assets: leave it out, or give each leg's "
-                            "amount in transfers");
-    }
-    return absl::OkStatus();
-  }
-
-  void AddGuard(const TransferRead& read, size_t number) {
-    const Transfer& transfer = read.transaction.transfers[number];
-    const LedgerKey debit = DebitKey(read.transaction, transfer);
-    Guard guard{Guard::Of::kTransfer, ShardOfAccount(debit.ledger, debit.id, shards_), transfer.id, 0, 0, 0};
-    if (const FollowUp* row = RowOfTransfer(read, number)) {
-      guard.status = static_cast<uint8_t>(row->status);
-      guard.left = row->remaining;
-      guard.used = row->posted;
-    }
-    derived_.guards.push_back(std::move(guard));
-  }
-
-  /// Appends one transfer that follows up a transfer of `read`.
-  void Append(TransferKind kind, const TransferRead& read, size_t number, Amount amount) {
-    of_leg_.kind = kind;
-    of_leg_.amount = amount;
-    of_leg_.keeps_rest = request_.keeps_rest && amount != 0;
-    AppendFollowUp(of_leg_, read, number, dating_, &body_);
-  }
-
-  /// Makes the body one transfer that stands for the request, and is declined.
-  absl::Status Declined(Outcome reason, const TransferRead& read, size_t number) {
-    Append(request_.kind, read, number, request_.amount);
-    if (!body_.decline.any()) body_.decline = {reason, 0};
-    return absl::OkStatus();
-  }
-
-  static absl::Status CannotScale() {
-    return InvalidField("amount",
-                        "cannot scale this transaction, because its total is 0 or the amounts are too large");
-  }
-
-  /// What a request without `amount` asks of each leg. `full` is what a leg gets that the request does not name.
-  std::vector<Amount> AskedByLeg(std::vector<Amount> full) const {
-    for (size_t i = 0; i < legs_.size(); ++i) {
-      const auto named = request_.amounts.find(legs_[i].id);
-      if (named != request_.amounts.end() || request_.only_named)
-        full[i] = named == request_.amounts.end() ? 0 : named->second;
-    }
-    return full;
-  }
-
-  /// That amount of each hold's row, and 0 for the other legs.
-  std::vector<Amount> OfHolds(Amount FollowUp::* figure) const {
-    std::vector<Amount> amounts(legs_.size());
-    for (size_t i = 0; i < legs_.size(); ++i) {
-      const FollowUp* row = RowOfTransfer(order_, i);
-      if (row != nullptr && legs_[i].kind == TransferKind::kHold) amounts[i] = row->*figure;
-    }
-    return amounts;
-  }
-
-  absl::Status ChangeHolds(const OrderFlow& flow) {
+  absl::Status Expand(const OrderFlow& flow) override {
     const std::vector<Amount> held = OfHolds(&FollowUp::remaining);
     std::optional<size_t> any_hold;
     for (size_t i = 0; i < legs_.size(); ++i) {
@@ -195,41 +51,99 @@ class OrderExpander {
     const bool captures = request_.kind == TransferKind::kPost;
     if (captures && !request_.over_capture && WideAmount(request_.amount) > left)
       return Declined(Outcome::kAmountExceedsPending, order_, *any_hold);
-    const absl::StatusOr<SourceDraws::Result> asked = AskedOfHolds(flow, held);
-    if (!asked.ok()) return asked.status();
-    if (const std::optional<size_t> leg = asked->short_leg)
+    const std::optional<HoldAmounts> asked = AskedOfHolds(flow, held);
+    if (!asked.has_value()) return CannotScale();
+    return ChangeHolds(*asked, held, *any_hold, flow.terms());
+  }
+
+  absl::Status ChangeHolds(const HoldAmounts& asked, const std::vector<Amount>& held, size_t open_leg,
+                           const OrderTerms& terms) {
+    if (const std::optional<HoldAmounts::Decline>& decline = asked.decline) {
+      derived_.left = decline->available;
+      if (decline->reason == Outcome::kSharesExceedAmount) derived_.total = decline->needed;
+      return Declined(decline->reason, order_, decline->leg);
+    }
+    if (const std::optional<size_t> leg = asked.drawn.short_leg)
       return Declined(Outcome::kInsufficientFunds, order_, *leg);
-    if (captures && std::ranges::all_of(asked->legs, [](Amount amount) { return amount == 0; }))
-      return InvalidField("transfers", "leaves nothing to capture: void the transaction instead");
+    const std::vector<Amount>& amounts = asked.drawn.legs;
+    const bool captures = request_.kind == TransferKind::kPost;
+    if (std::ranges::count(amounts, 0U) == std::ssize(amounts))
+      return InvalidField("transfers", captures ? "leaves nothing to capture: void the transaction instead"
+                                                : "leaves nothing on hold: void the transaction instead");
     for (size_t i = 0; i < legs_.size(); ++i) {
-      ChangeHold(i, held[i], asked->legs[i]);
-      const bool raises = held[i] == 0 && asked->legs[i] != 0 && (!captures || request_.over_capture);
-      if (raises && CanReopen(order_, i, request_.level)) Reopen(i, *any_hold, flow.terms());
+      const bool replaces_hold = captures && i < asked.replaces_hold.size() && asked.replaces_hold[i];
+      replaces_hold ? CaptureShare(i, held[i], amounts[i]) : ChangeHold(i, held[i], amounts[i]);
+      const bool may_raise = !captures || request_.over_capture || replaces_hold;
+      if (held[i] == 0 && amounts[i] != 0 && may_raise && CanReopen(order_, i, request_.level))
+        Reopen(i, open_leg, terms);
     }
     return absl::OkStatus();
   }
 
-  absl::StatusOr<SourceDraws::Result> AskedOfHolds(const OrderFlow& flow, const std::vector<Amount>& held) {
+  /// nullopt: the order cannot be scaled.
+  std::optional<HoldAmounts> AskedOfHolds(const OrderFlow& flow, const std::vector<Amount>& held) {
+    const OrderTerms& terms = flow.terms();
     const std::vector<Amount> captured = OfHolds(&FollowUp::posted);
-    const SourceDraws draws(request_, state_, flow.terms(), captured, held);
-    SourceDraws::Result asked;
-    if (request_.amount == 0) {
-      asked = draws.Check(AskedByLeg(held));
+    const SourceDraws draws(request_, state_, terms, captured, held);
+    SetShares set = SetSharesOf(state_, terms);
+    std::optional<HoldAmounts> asked;
+    if (request_.amount != 0) {
+      asked = AskedByTotal(flow, draws, captured, held, set);
+    } else if (request_.amounts.empty() || terms.legs_by_name.empty()) {
+      asked = HoldAmounts{draws.Check(AskedByLeg(held))};
     } else {
-      const auto is_usable = [&](const OrderTerms::Part& part) {
-        return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
-      };
-      OrderShares shares = flow.Shares(captured, held);
-      for (size_t n = 0; n < shares.legs.size(); ++n) {
-        if (std::ranges::none_of(flow.terms().shares[n].parts, is_usable))
-          shares.legs[n].amount = shares.captured[n] = 0;
-      }
-      std::optional<SourceDraws::Result> split = SplitAmount(flow, shares, draws, held, request_.amount);
-      if (!split.has_value()) return CannotScale();
-      asked = *std::move(split);
+      const OrderShares shares = flow.Shares(captured, held);
+      asked = ShareSplit(request_, flow, shares, draws, held, set).ByLeg(AskedByLeg(held), ListedLegs());
+      if (request_.kind == TransferKind::kAdjust) SetListedShares(terms, shares, asked->drawn.legs, &set);
     }
-    draws.AddGuards(asked, derived_.shards.front(), &derived_.guards);
+    if (terms.has_rules() && (request_.kind == TransferKind::kPost || request_.kind == TransferKind::kAdjust))
+      AddSetShareGuards(state_, terms, set, &derived_.guards);
+    if (asked.has_value()) draws.AddGuards(asked->drawn, derived_.shards.front(), &derived_.guards);
     return asked;
+  }
+
+  std::optional<HoldAmounts> AskedByTotal(const OrderFlow& flow, const SourceDraws& draws,
+                                          const std::vector<Amount>& captured,
+                                          const std::vector<Amount>& held, const SetShares& set) const {
+    OrderShares shares = flow.Shares(captured, held);
+    if (flow.terms().has_rules()) return ShareSplit(request_, flow, shares, draws, held, set).ByTotal();
+    const auto is_usable = [&](const OrderTerms::Part& part) {
+      return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
+    };
+    for (size_t n = 0; n < shares.legs.size(); ++n) {
+      if (std::ranges::none_of(flow.terms().shares[n].parts, is_usable))
+        shares.legs[n].amount = shares.captured[n] = 0;
+    }
+    std::optional<SourceDraws::Result> split = SplitAmount(flow, shares, draws, held, request_.amount);
+    if (!split.has_value()) return std::nullopt;
+    return HoldAmounts{*std::move(split)};
+  }
+
+  /// A rest is never set, because money would otherwise stay in the account that it passes through.
+  void SetListedShares(const OrderTerms& terms, const OrderShares& shares, const std::vector<Amount>& holds,
+                       SetShares* set) const {
+    const std::vector<ShareSplit::Listed> listed = ListedLegs();
+    for (size_t n = 0; n < terms.shares.size(); ++n) {
+      const OrderTerms::Share& share = terms.shares[n];
+      if (!share.rule.has_value() || share.rule->is_rest) continue;
+      WideAmount total = shares.captured[n];
+      bool is_listed = false;
+      for (const OrderTerms::Part& part : share.parts) {
+        total.Add(holds[part.leg]);
+        is_listed = is_listed || listed[part.leg] != ShareSplit::Listed::kNot;
+      }
+      if (is_listed) (*set)[n] = CappedAmount(total);
+    }
+  }
+
+  std::vector<ShareSplit::Listed> ListedLegs() const {
+    using enum ShareSplit::Listed;
+    std::vector<ShareSplit::Listed> listed;
+    for (const Transfer& leg : legs_) {
+      const bool by_id = request_.amounts.contains(leg.id);
+      listed.push_back(by_id ? kById : (AmountByName(leg).has_value() ? kByName : kNot));
+    }
+    return listed;
   }
 
   /// Lets the body's last transfer raise `leg`, which then expires with `open_leg`.
@@ -238,8 +152,11 @@ class OrderExpander {
     TransferExtras& extras = body_.transaction.transfers.back().extras.Edit();
     Reopening& reopening = extras.reopens.emplace(Reopening{open.expires_at, ""});
     extras.notice_us = legs_[leg].extras->notice_us;
+    // No shard has seen the accounts of a leg of 0, so they must check the asset that its totals are counted in.
+    if (extras.unbooked) body_.transaction.transfers.back().asset = legs_[leg].asset;
     for (const OrderTerms::Share& share : terms.shares) {
-      if (IsStandby(legs_[leg]) && std::ranges::count(share.parts, leg, &OrderTerms::Part::leg) != 0)
+      if (IsStandby(legs_[leg]) && !extras.unbooked &&
+          std::ranges::count(share.parts, leg, &OrderTerms::Part::leg) != 0)
         reopening.drawn_for = legs_[share.booked_leg].id;
     }
     if (derived_.guards.back().of == Guard::Of::kExpiry) return;
@@ -254,7 +171,9 @@ class OrderExpander {
     for (size_t i = 0; i < legs_.size(); ++i) {
       const FollowUp* row = RowOfTransfer(order_, i);
       const auto named = request_.amounts.find(legs_[i].id);
-      const bool left_out = named == request_.amounts.end() ? request_.only_named : named->second == 0;
+      const std::optional<Amount> listed =
+          named == request_.amounts.end() ? AmountByName(legs_[i]) : std::optional(named->second);
+      const bool left_out = listed.has_value() ? *listed == 0 : request_.only_named;
       if (row != nullptr && row->status == FollowUpStatus::kExpired && !left_out) return i;
     }
     return std::nullopt;
@@ -264,82 +183,20 @@ class OrderExpander {
     const TransferKind kind = request_.kind;
     if (held == 0 && asked == 0) return;
     if (kind == TransferKind::kVoid || kind == TransferKind::kExpire) return Append(kind, order_, i, 0);
-    if (asked != 0)
-      return Append(kind, order_, i, kind == TransferKind::kAdjust && request_.amount == 0 ? 0 : asked);
+    const bool keeps_amount =
+        kind == TransferKind::kAdjust && request_.amount == 0 && request_.amounts.empty();
+    if (asked != 0) return Append(kind, order_, i, keeps_amount ? 0 : asked);
     if (!request_.keeps_rest) Append(TransferKind::kVoid, order_, i, 0);
   }
 
-  absl::Status Refund(const OrderFlow& flow) {
-    const std::vector<std::vector<LegPayment>> payments = PaymentsOf(state_);
-    std::vector<Amount> paid;
-    std::vector<Amount> left;
-    const LegPayment* any = nullptr;
-    for (size_t i = 0; i < legs_.size(); ++i) {
-      if (legs_[i].kind == TransferKind::kHold) AddGuard(order_, i);
-      for (const LegPayment& payment : payments[i]) {
-        AddGuard(*payment.read, payment.number);
-        if (any == nullptr) any = &payment;
-      }
-      paid.push_back(SumOf(payments[i], &LegPayment::paid));
-      left.push_back(SumOf(payments[i], &LegPayment::refundable));
-    }
-    if (any == nullptr) return Declined(Outcome::kNotPosted, order_, 0);
-    const Payers payers = flow.RefundedTo(paid, OfHolds(&FollowUp::remaining));
-    const WideAmount refundable = flow.Total(left, payers);
-    SetSums(flow.Total(paid, payers), refundable);
-    if (request_.amount == 0 && std::ranges::all_of(left, [](Amount amount) { return amount == 0; }))
-      return Declined(Outcome::kAlreadyReversed, *any->read, any->number);
-    if (WideAmount(request_.amount) > refundable && (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
-      return Declined(Outcome::kRefundExceedsPayment, *any->read, any->number);
-    std::optional<std::vector<Amount>> asked = AskedByLeg(request_.rest ? left : paid);
-    if (request_.amount != 0) asked = ScaleLegs(flow.With(left), request_.amount, refundable.low, payers);
-    if (!asked.has_value() || (request_.amount != 0 && refundable.high != 0)) return CannotScale();
-    const std::vector<size_t> sequence = RefundSequence(order_.transaction);
-    for (const size_t i : sequence) {
-      if (request_.amount != 0 || (*asked)[i] <= left[i]) continue;
-      if (payments[i].empty()) return Declined(Outcome::kNotPosted, order_, i);
-      const bool by_leg = !request_.amounts.empty();  // otherwise the decline has the order's figures
-      if (by_leg) SetSums(paid[i], left[i]);
-      return Declined(by_leg && left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
-                      *payments[i].back().read, payments[i].back().number);
-    }
-    for (const size_t i : sequence) RefundLeg(payments[i], (*asked)[i]);
-    return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
-                                               : absl::OkStatus();
+  /// A share gets what its rule says, whatever it holds: rounding or a waived fee can move money between the shares of one leg.
+  void CaptureShare(size_t i, Amount held, Amount asked) {
+    if (held == 0 && asked == 0) return;
+    Append(asked == 0 ? TransferKind::kVoid : TransferKind::kPost, order_, i, asked);
+    Transfer& capture = body_.transaction.transfers.back();
+    capture.keeps_rest = false;
+    if (asked > held) capture.extras.Edit().over_capture = true;
   }
-
-  /// What a decline reports. With a total of 0 it reports no sums, which is better than ones that were cut off.
-  void SetSums(const WideAmount& total, const WideAmount& left) {
-    derived_.total = total.high == 0 && left.high == 0 ? total.low : 0;
-    derived_.left = left.high == 0 ? left.low : ~Amount{0};
-  }
-
-  /// An order can have more captures than one body can guard. The shards still check each refund against its own capture.
-  void DropUnusedGuards() {
-    std::set<std::string_view> used;
-    for (const Transfer& leg : legs_) used.insert(leg.id);
-    for (const Transfer& refund : body_.transaction.transfers) used.insert(FollowedId(refund));
-    std::erase_if(derived_.guards, [&used](const Guard& guard) { return !used.contains(guard.id); });
-  }
-
-  /// Takes from the oldest payments first.
-  void RefundLeg(const std::vector<LegPayment>& payments, Amount amount) {
-    for (const LegPayment& payment : payments) {
-      const Amount part = &payment == &payments.back() ? amount : std::min(amount, payment.refundable);
-      if (part != 0) Append(TransferKind::kReverse, *payment.read, payment.number, part);
-      amount -= part;
-    }
-  }
-
-  const FollowUpRequest& request_;
-  const OrderState& state_;
-  const TransferRead& order_;
-  const std::vector<Transfer>& legs_;
-  const RefundDating& dating_;
-  uint32_t shards_;
-  FollowUpRequest of_leg_;  // the request, without what is about the whole
-  FollowUpBody body_;
-  Derivation derived_;
 };
 
 }  // namespace
@@ -373,6 +230,7 @@ std::string RequestText(const FollowUpRequest& request) {
     if (request.timeout_us.has_value()) to.Number("timeout_seconds", *request.timeout_us / 1'000'000);
     if (request.expected.has_value()) to.Amount("expected_amount", *request.expected);
     if (request.only_named) to.Text("others", "none");
+    AddRefundOptions(to, request);
     if (!request.amounts.empty()) {
       JsonFields amounts(to.Value("transfers"));
       for (const auto& [id, amount] : request.amounts) amounts.Amount(id, amount);
@@ -383,7 +241,8 @@ std::string RequestText(const FollowUpRequest& request) {
 
 absl::StatusOr<Expansion> ExpandOrder(const FollowUpRequest& request, const OrderState& state,
                                       const RefundDating& dating, uint32_t shards) {
-  return OrderExpander(request, state, dating, shards).Run();
+  if (request.kind == TransferKind::kReverse) return ExpandRefund(request, state, dating, shards);
+  return HoldExpander(request, state, dating, shards).Run();
 }
 
 void NumberTransfers(HeldAs held, Transaction* transaction) {

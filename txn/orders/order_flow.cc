@@ -28,6 +28,7 @@ OrderFlow::OrderFlow(const TransferRead& order) : terms_(TermsOfOrder(order.tran
   MergeSources();
   // What a standby payer receives from other legs was not set off when the order was created, and so never is.
   const Payers paying = PayingParties(legs_);
+  const Payers late_payers = SeparateLatePayers(order.transaction, paying);
   for (size_t i = terms_.booked; i < legs_.size(); ++i) {
     if (paying.contains(legs_[i].debit)) legs_[i].debit = {"", order.transaction.transfers[i].id};
   }
@@ -40,11 +41,28 @@ OrderFlow::OrderFlow(const TransferRead& order) : terms_(TermsOfOrder(order.tran
   payers_ = WithSponsors(PayingParties(legs_), legs_);
   share_payers_ = PayingParties(With(own));
   hold_payers_ = WithSponsors(share_payers_, With(own));
+  for (Payers* payers : {&payers_, &share_payers_, &hold_payers_})
+    payers->insert(late_payers.begin(), late_payers.end());
+}
+
+Payers OrderFlow::SeparateLatePayers(const Transaction& order, const Payers& paying) {
+  Payers late_payers;
+  std::set<LedgerKey> credited;
+  for (size_t i = 0; !terms_.standby.empty() && i < legs_.size(); ++i) credited.insert(legs_[i].credit);
+  for (size_t i = terms_.booked; i < legs_.size(); ++i) {
+    const Transfer& leg = order.transfers[i];
+    if (!leg.extras->unbooked || (credited.contains(legs_[i].debit) && !paying.contains(legs_[i].debit)))
+      continue;
+    legs_[i].debit = {"", leg.id};
+    late_payers.insert(legs_[i].debit);
+  }
+  return late_payers;
 }
 
 void OrderFlow::MergeSources() {
   merged_into_.clear();
   for (const OrderTerms::Share& share : terms_.shares) {
+    if (share.booked_leg >= terms_.booked) continue;
     for (const OrderTerms::Part& part : share.parts) {
       LedgerKey source = PartyOf(legs_[part.leg].debit);
       LedgerKey first = PartyOf(legs_[share.booked_leg].debit);
@@ -58,6 +76,9 @@ Payers OrderFlow::WithSponsors(Payers payers, const std::vector<FlowLeg>& legs) 
   std::set<LedgerKey> credited;
   for (const FlowLeg& leg : legs) {
     if (leg.amount != 0) credited.insert(leg.credit);
+  }
+  for (const OrderTerms::Share& share : terms_.shares) {
+    if (share.booked_leg >= terms_.booked) credited.insert(legs[share.booked_leg].credit);
   }
   for (const FlowLeg& leg : legs) {
     if (!credited.contains(leg.debit)) payers.insert(leg.debit);

@@ -43,6 +43,8 @@ class OrderFlow {
   /// The one account that represents all sources that pay a leg together with `account`.
   LedgerKey PartyOf(LedgerKey account) const;
   void MergeSources();
+  /// Gives each leg of 0 whose debit account would pay a payer of its own, and returns those.
+  Payers SeparateLatePayers(const Transaction& order, const Payers& paying);
   Payers PayingParties(std::vector<FlowLeg> legs) const;
   Payers WithSponsors(Payers payers, const std::vector<FlowLeg>& legs) const;
 

@@ -12,6 +12,8 @@
 #include "ledger/transfer_type.h"
 #include "txn/orders/moved_amounts.h"
 #include "txn/orders/order_bodies.h"
+#include "txn/orders/refund_options.h"
+#include "txn/orders/set_shares.h"
 #include "txn/orders/source_bodies.h"
 #include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
@@ -37,6 +39,7 @@ bool Derives(const FollowUpRequest& request, const TransferRead& target) {
   if (request.needs_derivation()) return true;
   if (!request.of_transaction || !IsActive(Feature::kOrders, request.level)) return false;
   const std::vector<Transfer>& legs = target.transaction.transfers;
+  if (std::ranges::any_of(legs, [](const Transfer& leg) { return !leg.extras->name.empty(); })) return true;
   // Before level 13, a retry can reach a node that refunds posted legs without a derivation. No node can do that with a leg of 0.
   return IsHeldOrCaptured(target) ||
          (legs.size() > 1 && (IsActive(Feature::kOrderTerms, request.level) ||
@@ -194,6 +197,12 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
     state->sources = SourcesToRead(request, state->order.transaction);
   const absl::Status sources = co_await ReadSources(request.ledger, &state->sources, deadline);
   if (!sources.ok()) co_return sources;
+  const absl::Status set_shares = co_await ReadSetShares(&request, &*state, deadline);
+  if (!set_shares.ok()) co_return set_shares;
+  if (!request.paid_by.empty()) {
+    const absl::Status allowed = co_await CheckPayingAccounts(node_, request, deadline);
+    if (!allowed.ok()) co_return BeforeSending(allowed);
+  }
   Transaction payments = state->order.transaction;
   LogTime committed_at = state->order.result.committed_at;
   std::set<std::string> calendars;
@@ -270,10 +279,11 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, L
     if (request.sources[i].empty()) add(DebitKey(transaction, leg));
     for (const FundingSource& source : request.sources[i]) add({transaction.ledger, source.account});
   }
-  if (shards.size() > 1) co_return absl::FailedPreconditionError("the accounts are on several shards");
+  if (shards.size() > 1 && !std::ranges::all_of(request.sources, &std::vector<FundingSource>::empty))
+    co_return absl::FailedPreconditionError("the accounts are on several shards");
   const Effect effect = request.dry_run ? Effect::kDryRun : Effect::kReal;
-  const Expander expand = [this, request, shard = *shards.begin(), after, deadline] {
-    return ExpandDraw(request, shard, after, deadline);
+  const Expander expand = [this, request, shards, after, deadline] {
+    return ExpandDraw(request, {shards.begin(), shards.end()}, after, deadline);
   };
   absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
   if (!absl::IsInvalidArgument(done.status())) co_return done;
@@ -285,6 +295,18 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, L
   co_return done;
 }
 
+Task<absl::Status> OrderWriter::ReadSetShares(const FollowUpRequest* request, OrderState* state,
+                                              Deadline deadline) {
+  const LedgerKey change{request->ledger, ChangeWithSetShares(*request, state->order)};
+  if (change.id.empty()) co_return absl::OkStatus();
+  const absl::StatusOr<TransferRead> read = co_await parts_.transactions.Read(change, {}, deadline);
+  if (!read.ok()) co_return AsUnavailable(read.status());
+  if (read->result.state != TransactionState::kCommitted || read->transaction.transfers.empty())
+    co_return absl::UnavailableError("the last change of the transaction could not be read");
+  state->last_change_guards = read->transaction.derived->guards;
+  co_return absl::OkStatus();
+}
+
 Task<absl::Status> OrderWriter::ReadSources(std::string ledger, SourceBalances* balances, Deadline deadline) {
   for (auto& [account, balance] : *balances) {
     const LedgerKey key{ledger, account};
@@ -292,20 +314,23 @@ Task<absl::Status> OrderWriter::ReadSources(std::string ledger, SourceBalances* 
         co_await parts_.accounts.ReadAccount(key, ReadMode::kSnapshot, LogTime{}, deadline);
     if (!read.ok()) co_return BeforeSending(read.status());
     if (const std::optional<Account>& found = read->account)
-      balance = SourceBalance{AvailableToDebit(*found), DeficitOf(*found)};
+      balance = SourceBalance{AvailableToDebit(*found), DeficitOf(*found), DebitOverdraftOf(*found)};
   }
   co_return absl::OkStatus();
 }
 
-Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
-                                                        Deadline deadline) {
+Task<absl::StatusOr<Expansion>> OrderWriter::ExpandDraw(SourcedRequest request, std::vector<ShardId> shards,
+                                                        LogTime after, Deadline deadline) {
   SourceBalances balances;
   for (const std::vector<FundingSource>& sources : request.sources) {
-    for (const FundingSource& source : sources) balances.try_emplace(source.account);
+    for (const FundingSource& source : sources) {
+      if (source.reach != SourceReach::kUnlimited) balances.try_emplace(source.account);
+    }
   }
   const absl::Status read = co_await ReadSources(request.transaction.ledger, &balances, deadline);
   if (!read.ok()) co_return read;
-  Expansion expansion = ExpandSources(request, balances, shard, node_.level());
+  Expansion expansion = ExpandSources(request, balances, shards.front(), node_.level());
+  expansion.transaction.derived.Edit().shards = std::move(shards);
   if (const absl::Status fits = CheckSize(expansion.transaction, node_.level()); !fits.ok()) co_return fits;
   expansion.after = after;
   co_return expansion;

@@ -44,9 +44,10 @@ class OrderWriter {
   /// The transfers that the request would book, with their amounts. There are none if it would be declined or replayed.
   Task<absl::StatusOr<Transaction>> ExpandOnly(FollowUpRequest request, const TransferRead* target,
                                                Deadline deadline);
+  Task<absl::Status> ReadSetShares(const FollowUpRequest* request, OrderState* state, Deadline deadline);
   Task<absl::Status> ReadSources(std::string ledger, SourceBalances* balances, Deadline deadline);
-  Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, ShardId shard, LogTime after,
-                                             Deadline deadline);
+  Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, std::vector<ShardId> shards,
+                                             LogTime after, Deadline deadline);
   /// The outcome that `key` has, if it is that of the request that `asked` describes.
   Task<absl::StatusOr<std::optional<FollowUpResult>>> FindEqual(LedgerKey key, Derivation asked,
                                                                 Deadline deadline);

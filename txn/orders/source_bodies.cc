@@ -1,12 +1,14 @@
 #include "txn/orders/source_bodies.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "base/level.h"
 #include "base/wide_amount.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
+#include "ledger/formats/stored_shares.h"
 #include "txn/orders/order_bodies.h"
 #include "txn/shard/placement.h"
 #include "txn/write/sandbox_names.h"
@@ -18,6 +20,8 @@ void AppendSource(const FundingSource& source, std::string* out) {
   JsonFields to(out);
   to.Text("account", source.account);
   if (source.most != kTransferAmountMax) to.Amount("max", source.most);
+  if (source.reach == SourceReach::kOverdraft) to.Flag("overdraft", true);
+  if (source.reach == SourceReach::kUnlimited) to.Flag("unlimited", true);
 }
 
 void AppendRequest(const SourcedRequest& request, std::string* text) {
@@ -33,23 +37,27 @@ void AppendRequest(const SourcedRequest& request, std::string* text) {
       if (ledger->starts_with(kOutOfReach)) ledger->erase(0, kOutOfReach.size());
       ledger->resize(ClientsName(*ledger).size());
     }
+    std::string share;
+    if (next < request.rules.size() && request.rules[next].has_value())
+      AppendShareRule(*request.rules[next], request.transaction.transfers, &share);
     JsonFields to(out);
-    AddTransferRequest(to, leg);
+    AddTransferRequest(to, leg, share);
     if (const std::vector<FundingSource>& sources = request.sources[next++]; !sources.empty())
       to.List("sources", sources, AppendSource);
   });
 }
 
-std::vector<Guard> GuardsOf(const SourcedRequest& request, const SourceBalances& balances, ShardId shard) {
+std::vector<Guard> GuardsOf(const SourcedRequest& request, const std::vector<Amount>& amounts,
+                            const SourceBalances& balances, ShardId shard) {
   std::map<std::string, Amount> wanted;
   const auto want = [&](const std::string& account, Amount amount) {
     wanted[account] = std::min(wanted[account] + amount, kTransferAmountMax);
   };
   for (size_t i = 0; i < request.sources.size(); ++i) {
     const Transfer& leg = request.transaction.transfers[i];
-    if (request.sources[i].empty() && leg.debit_ledger.empty()) want(leg.debit_account, leg.amount);
+    if (request.sources[i].empty() && leg.debit_ledger.empty()) want(leg.debit_account, amounts[i]);
     for (const FundingSource& source : request.sources[i])
-      want(source.account, std::min(source.most, leg.amount));
+      want(source.account, std::min(source.most, amounts[i]));
   }
   std::vector<Guard> guards;
   for (const auto& source : balances) guards.push_back(GuardOfSource(source, shard, wanted[source.first]));
@@ -87,9 +95,10 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, FundsB
     append(source, owed);
   };
   for (const FundingSource& source : sources) {
-    SourceFunds& left = funds->at(source.account);
-    if (!left.exists) return decline(source, Outcome::kDebitAccountNotFound);
-    const Amount amount = left.UpTo(std::min(owed, source.most));
+    SourceFunds& left = (*funds)[source.account];
+    if (!left.exists && source.reach != SourceReach::kUnlimited)
+      return decline(source, Outcome::kDebitAccountNotFound);
+    const Amount amount = left.UpTo(std::min(owed, source.most), source.reach);
     if (amount != 0) append(source, amount);
     left.debits.Add(amount);
     owed -= amount;
@@ -102,7 +111,29 @@ void Draw(const Transfer& leg, const std::vector<FundingSource>& sources, FundsB
   decline(sources.back(), Outcome::kInsufficientFunds);
 }
 
+/// A credit or an overdraft first covers a deficit, which the guard of the available balance does not see.
+void AddDeficitGuards(const SourcedRequest& request, const SourceBalances& balances,
+                      const FundsBySource& funds, ShardId shard, std::vector<Guard>* guards) {
+  std::set<std::string_view> overdrawn;
+  for (const std::vector<FundingSource>& sources : request.sources) {
+    for (const FundingSource& source : sources) {
+      if (source.reach == SourceReach::kOverdraft) overdrawn.insert(source.account);
+    }
+  }
+  for (const auto& [account, balance] : balances) {
+    if (!balance.has_value()) continue;
+    const bool uses_overdraft = overdrawn.contains(account);
+    if (balance->available == 0 && (uses_overdraft || funds.at(account).credits != WideAmount{}))
+      guards->push_back({Guard::Of::kDeficit, shard, account, 1, balance->deficit, 0});
+    if (uses_overdraft) guards->push_back(GuardOfOverdraft(account, *balance, shard));
+  }
+}
+
 }  // namespace
+
+Guard GuardOfOverdraft(const std::string& account, const SourceBalance& balance, ShardId shard) {
+  return {Guard::Of::kOverdraft, shard, account, 1, balance.overdraft, 0};
+}
 
 Guard GuardOfSource(const SourceBalances::value_type& source, ShardId shard, Amount wanted) {
   const auto& [account, balance] = source;
@@ -123,16 +154,30 @@ std::string RequestText(const SourcedRequest& request) {
 Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard,
                         uint32_t level) {
   const Transaction& asked = request.transaction;
-  Derivation derived{
-      TransferKind::kMove, {}, RequestText(request), {shard}, GuardsOf(request, balances, shard)};
+  std::vector<Amount> amounts(asked.transfers.size());
+  std::ranges::transform(asked.transfers, amounts.begin(), &Transfer::amount);
+  const ShareAmounts shares = ApplyShares(amounts, request.rules);
+  Derivation derived{TransferKind::kMove,
+                     {},
+                     RequestText(request),
+                     {shard},
+                     GuardsOf(request, shares.amounts, balances, shard)};
   Expansion expansion{{asked.ledger, asked.id, {}, Boxed(std::move(derived))}, {}, {}};
   FundsBySource funds;
   for (const auto& [account, balance] : balances) {
     const SourceBalance before = balance.value_or(SourceBalance{});
-    funds[account] = {balance.has_value(), before.available, before.deficit};
+    funds[account] = {balance.has_value(), before.available, before.deficit, before.overdraft};
   }
   for (size_t i = 0; i < asked.transfers.size(); ++i) {
-    const Transfer& leg = asked.transfers[i];
+    Transfer leg = asked.transfers[i];
+    leg.amount = shares.amounts[i];
+    if (leg.amount == 0) continue;
+    if (shares.exceeded == i && !expansion.decline.any()) {
+      expansion.transaction.derived.Edit().total = shares.needed;
+      expansion.transaction.derived.Edit().left = leg.amount;
+      expansion.decline = {Outcome::kSharesExceedAmount,
+                           static_cast<uint32_t>(expansion.transaction.transfers.size())};
+    }
     if (request.sources[i].empty()) {
       expansion.transaction.transfers.push_back(leg);
       if (leg.debit_ledger.empty() && funds.contains(leg.debit_account))
@@ -142,15 +187,12 @@ Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& bal
     }
     if (IsActive(Feature::kOrderChecks, level)) CountCredit(leg, &funds);
   }
-  // A credit first covers a deficit, which the guard of the available balance does not see.
-  for (const auto& [account, balance] : balances) {
-    const SourceBalance before = balance.value_or(SourceBalance{});
-    if (balance.has_value() && before.available == 0 && funds[account].credits != WideAmount{})
-      expansion.transaction.derived.Edit().guards.push_back(
-          {Guard::Of::kDeficit, shard, account, 1, before.deficit, 0});
-  }
-  NumberTransfers(asked.transfers.front().extras->as_one ? HeldAs::kOne : HeldAs::kTheyAre,
-                  &expansion.transaction);
+  AddDeficitGuards(request, balances, funds, shard, &expansion.transaction.derived.Edit().guards);
+  // Legs of 0 can join the only booked leg later, and must then be held as one with it.
+  const bool has_legs_of_zero = std::ranges::count(shares.amounts, 0U) != 0;
+  NumberTransfers(
+      asked.transfers.front().extras->as_one && !has_legs_of_zero ? HeldAs::kOne : HeldAs::kTheyAre,
+      &expansion.transaction);
   return expansion;
 }
 

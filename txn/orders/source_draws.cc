@@ -19,16 +19,22 @@ SourceFunds* FundsOf(FundsBySource& funds, const std::string& ledger, const std:
   return found == funds.end() ? nullptr : &found->second;
 }
 
+/// It states the amounts of legs, and they may exceed the holds.
+bool RaisesByLeg(const FollowUpRequest& request) {
+  return request.over_capture || (request.kind == TransferKind::kAdjust && !request.amounts.empty());
+}
+
 }  // namespace
 
 SourceBalances SourcesToRead(const FollowUpRequest& request, const Transaction& order) {
   SourceBalances sources;
   if (!HasSources(order) || request.kind == TransferKind::kReverse ||
-      (request.amount == 0 && !request.over_capture))
+      (request.amount == 0 && !RaisesByLeg(request)))
     return sources;
   for (const OrderTerms::Share& share : TermsOfOrder(order).shares) {
     for (const OrderTerms::Part& part : share.parts) {
-      if (share.has_sources()) sources.try_emplace(order.transfers[part.leg].debit_account);
+      if (share.has_sources() && part.reach != SourceReach::kUnlimited)
+        sources.try_emplace(order.transfers[part.leg].debit_account);
     }
   }
   const auto funds_source = [&](const Transfer& leg) {
@@ -60,7 +66,7 @@ FundsBySource SourceDraws::FundsWith(const std::vector<Amount>& shares) const {
   for (const auto& [account, balance] : state_.sources) {
     const SourceBalance now = balance.value_or(SourceBalance{});
     funds[account] = {true, WideAmount(now.available) + pending[account].UpTo(kTransferAmountMax),
-                      now.deficit};
+                      now.deficit, now.overdraft};
   }
   std::set<std::string_view> drawn_later;  // as when the order was created, a credit funds only later legs
   for (size_t n = shares.size(); n-- > 0;) {
@@ -93,10 +99,11 @@ SourceDraws::Result SourceDraws::Divide(const std::vector<Amount>& shares) const
     if (leg.extras->as_one) credited.insert(leg.credit_account);
   }
   enum class Balance : uint8_t { kLimits, kIgnored };
-  const auto raise = [&](size_t share, size_t leg, Amount up_to, Balance balance) {
+  const auto raise = [&](size_t share, const OrderTerms::Part& part, Amount up_to, Balance balance) {
+    const size_t leg = part.leg;
     SourceFunds* source = FundsOf(funds, "", legs_[leg].debit_account);
     Amount amount = std::min(owed[share], up_to - std::min(up_to, result.legs[leg]));
-    if (source != nullptr && balance == Balance::kLimits) amount = source->UpTo(amount);
+    if (source != nullptr && balance == Balance::kLimits) amount = source->UpTo(amount, part.reach);
     if (source != nullptr) source->debits.Add(amount);
     result.legs[leg] += amount;
     owed[share] -= amount;
@@ -106,15 +113,15 @@ SourceDraws::Result SourceDraws::Divide(const std::vector<Amount>& shares) const
     if (!share.has_sources()) result.legs[share.booked_leg] = std::exchange(owed[n], 0);
     // A source can have less than it holds, if another leg funds it and that leg shrinks too.
     for (const OrderTerms::Part& part : share.parts)
-      raise(n, part.leg, held_[part.leg],
+      raise(n, part, held_[part.leg],
             credited.contains(legs_[part.leg].debit_account) ? Balance::kLimits : Balance::kIgnored);
-    for (const OrderTerms::Part& part : share.parts) raise(n, part.leg, held_[part.leg], Balance::kIgnored);
+    for (const OrderTerms::Part& part : share.parts) raise(n, part, held_[part.leg], Balance::kIgnored);
   }
   for (size_t n = 0; n < shares.size(); ++n) {
     const std::vector<OrderTerms::Part>& parts = terms_.shares[n].parts;
-    for (const OrderTerms::Part& part : parts) raise(n, part.leg, RoomOf(part), Balance::kLimits);
+    for (const OrderTerms::Part& part : parts) raise(n, part, RoomOf(part), Balance::kLimits);
     for (auto part = parts.rbegin(); request_.force && part != parts.rend(); ++part)
-      raise(n, part->leg, RoomOf(*part), Balance::kIgnored);
+      raise(n, *part, RoomOf(*part), Balance::kIgnored);
     result.legs[parts.back().leg] += owed[n];
     if (owed[n] != 0 && !result.short_leg.has_value()) result.short_leg = terms_.shares[n].booked_leg;
   }
@@ -122,7 +129,7 @@ SourceDraws::Result SourceDraws::Divide(const std::vector<Amount>& shares) const
 }
 
 SourceDraws::Result SourceDraws::Check(std::vector<Amount> legs) const {
-  if (!request_.over_capture) return {std::move(legs)};
+  if (!RaisesByLeg(request_)) return {std::move(legs)};
   const auto after = [&](size_t leg) {
     return request_.keeps_rest ? std::max(legs[leg], held_[leg]) : legs[leg];
   };
@@ -143,8 +150,8 @@ SourceDraws::Result SourceDraws::Check(std::vector<Amount> legs) const {
   }
   for (const OrderTerms::Part& part : raised) {
     const SourceFunds& source = funds[legs_[part.leg].debit_account];
-    if (legs[part.leg] > RoomOf(part) || (source.debits > source.credits && !request_.force))
-      return {std::move(legs), part.leg};
+    const bool is_short = part.reach != SourceReach::kUnlimited && source.debits > source.Limit(part.reach);
+    if (legs[part.leg] > RoomOf(part) || (is_short && !request_.force)) return {std::move(legs), part.leg};
   }
   return {std::move(legs)};
 }
@@ -154,11 +161,19 @@ void SourceDraws::AddGuards(const Result& result, ShardId shard, std::vector<Gua
   for (size_t i = 0; i < legs_.size(); ++i) {
     if (state_.sources.contains(legs_[i].debit_account)) wanted.Add(std::max(result.legs[i], held_[i]));
   }
+  std::set<std::string_view> overdrawn;
+  for (const OrderTerms::Share& share : terms_.shares) {
+    for (const OrderTerms::Part& part : share.parts) {
+      if (part.reach == SourceReach::kOverdraft) overdrawn.insert(legs_[part.leg].debit_account);
+    }
+  }
   for (const auto& source : state_.sources) {
     guards->push_back(GuardOfSource(source, shard, CappedAmount(wanted)));
     const std::optional<SourceBalance>& balance = source.second;
     if (balance.has_value() && balance->available == 0 && IsActive(Feature::kOrderChecks, request_.level))
       guards->push_back({Guard::Of::kDeficit, shard, source.first, 1, balance->deficit, 0});
+    if (balance.has_value() && overdrawn.contains(source.first))
+      guards->push_back(GuardOfOverdraft(source.first, *balance, shard));
   }
 }
 

@@ -1,10 +1,12 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/requests/parse.h"
+#include "api/v1/requests/share_fields.h"
 #include "api/v1/requests/transfer_fields.h"
 #include "ledger/limits.h"
 
@@ -18,23 +20,29 @@ void ReadLegs(BodyFields& fields, JsonValue value, const Transfer& shared, Parse
     return fields.Wrong("transfers", absl::StrCat("must be an array of 1 to ", kMax, " transfers"));
   const BodyPath array{fields.path(), "transfers", std::nullopt};
   std::vector<Transfer>& legs = out->transaction.transfers;
+  std::vector<std::optional<JsonValue>> shares;
   for (JsonValue item : value) {
     if (legs.size() == kMax)
       return fields.Wrong("transfers", absl::StrCat("must have at most ", kMax,
                                                     " transfers: split the transaction, or use a batch"));
     const BodyPath path{&array, {}, legs.size()};
-    ReadLeg(item, path, out->transaction.ledger, shared, {&legs.emplace_back(), &out->sources.emplace_back()},
-            fields.errors());
+    ReadLeg(item, path, out->transaction.ledger, shared,
+            {&legs.emplace_back(), &out->sources.emplace_back(), &shares.emplace_back()}, fields.errors());
   }
+  const auto has_name = [](const Transfer& leg) { return !leg.extras->name.empty(); };
+  const auto has_share = [](const std::optional<JsonValue>& share) { return share.has_value(); };
+  if (out->errors.empty() && (std::ranges::any_of(legs, has_name) || std::ranges::any_of(shares, has_share)))
+    ReadShares(shares, shared, out);
 }
 
 void CheckLegs(BodyFields& fields, const Transfer& shared, ParsedTransaction* out) {
   std::vector<Transfer>& legs = out->transaction.transfers;
-  if (std::ranges::all_of(out->sources, &std::vector<FundingSource>::empty)) out->sources.clear();
+  const bool has_sources = !std::ranges::all_of(out->sources, &std::vector<FundingSource>::empty);
+  if (!has_sources && out->rules.empty()) out->sources.clear();
   if (shared.timeout_us != 0 && std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) == 0)
     fields.Wrong("timeout_seconds", "is for holds: set pending to true, or leave it out");
   const auto has_text = [](const Transfer& leg) { return !leg.extras->personal.clear.empty(); };
-  if (!out->sources.empty() && std::ranges::any_of(legs, has_text))
+  if (has_sources && std::ranges::any_of(legs, has_text))
     fields.Wrong("transfers", "cannot have personal data together with sources: keep it on the account");
   if (shared.kind != TransferKind::kHold || (legs.size() == 1 && out->sources.empty())) return;
   const auto is_forced = [](const Transfer& leg) { return leg.extras->force; };

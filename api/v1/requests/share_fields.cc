@@ -1,0 +1,217 @@
+#include "api/v1/requests/share_fields.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "absl/strings/str_cat.h"
+#include "base/json/json_member.h"
+#include "base/text/fields.h"
+#include "ledger/limits.h"
+#include "ledger/share_rules.h"
+
+namespace paxledger {
+namespace {
+
+/// The positions of the earlier legs, by name.
+using EarlierLegs = std::map<std::string_view, size_t>;
+
+std::optional<size_t> ReadLegName(BodyFields& fields, std::string_view name, JsonValue value,
+                                  const EarlierLegs& earlier) {
+  if (!value.is_string() || !IsId(value.text())) {
+    fields.Wrong(name, "must have the name of an earlier leg");
+    return std::nullopt;
+  }
+  const auto leg = earlier.find(value.text());
+  if (leg != earlier.end()) return leg->second;
+  fields.Wrong(name, absl::StrCat("names ", ToAbsl(value.text()), ", but no earlier leg has that name"));
+  return std::nullopt;
+}
+
+void ReadLess(BodyFields& fields, JsonValue value, const EarlierLegs& earlier, std::vector<size_t>* out) {
+  const std::string rule =
+      absl::StrCat("must be an array of at most ", limits::kShareDeductionsMax, " names of earlier legs");
+  if (!value.is_array()) return fields.Wrong("less", rule);
+  for (const JsonValue name : value) {
+    if (out->size() == limits::kShareDeductionsMax) return fields.Wrong("less", rule);
+    const std::optional<size_t> leg = ReadLegName(fields, "less", name, earlier);
+    if (!leg.has_value()) return;
+    if (std::ranges::count(*out, *leg) != 0)
+      return fields.Wrong("less", absl::StrCat("names ", ToAbsl(name.text()), " twice"));
+    out->push_back(*leg);
+  }
+  std::ranges::sort(*out);
+}
+
+void ReadRate(BodyFields& fields, JsonValue value, Rate* out) {
+  const std::optional<Rate> rate = value.is_string() ? ParseRate(value.text()) : std::nullopt;
+  if (!rate.has_value())
+    return fields.Wrong("rate",
+                        R"(must be a fraction of whole numbers from 0 to 1, such as "29/1000" for 2.9%)");
+  *out = *rate;
+}
+
+void ReadRounding(BodyFields& fields, JsonValue value, Rounding* out) {
+  const std::optional<Rounding> rounding = value.is_string() ? ParseRounding(value.text()) : std::nullopt;
+  if (!rounding.has_value()) return fields.Wrong("round", "must be half_up, half_even, down or up");
+  *out = *rounding;
+}
+
+void ReadRuleField(BodyFields& fields, std::string_view name, JsonValue value, const EarlierLegs& earlier,
+                   ShareRule* out) {
+  if (name == "of") {
+    out->of = ReadLegName(fields, name, value, earlier).value_or(0);
+    return;
+  }
+  if (name == "less") return ReadLess(fields, value, earlier, &out->less);
+  if (name == "rate") return ReadRate(fields, value, &out->rate);
+  if (name == "fixed") return fields.AmountOrZero(name, value, &out->fixed);
+  if (name == "min") return fields.AmountOrZero(name, value, &out->min);
+  if (name == "max") return fields.AmountOrZero(name, value, &out->max);
+  if (name == "round") return ReadRounding(fields, value, &out->rounding);
+  if (name == "rest") return fields.Flag(name, value, &out->is_rest);
+  fields.Unknown(name);
+}
+
+void CheckRule(BodyFields& fields, JsonValue share, const ShareRule& rule) {
+  const auto has = [share](std::string_view name) { return JsonMember(share, name).has_value(); };
+  if (!has("of")) return fields.Wrong("of", "is missing: name the earlier leg that this is a share of");
+  if (rule.is_rest) {
+    for (const std::string_view name : {"less", "rate", "fixed", "min", "max", "round"}) {
+      if (has(name)) fields.Wrong(name, "cannot be combined with rest, which takes all that is left");
+    }
+    return;
+  }
+  if (!has("rate") && !has("fixed"))
+    return fields.Wrong("rate", "is missing: a share needs rate, fixed or rest");
+  for (const std::string_view name : {"less", "round"}) {
+    if (has(name) && !has("rate")) fields.Wrong(name, "applies only to a rate: add rate, or leave it out");
+  }
+  if (rule.min > rule.max) fields.Wrong("min", "must not be above max");
+  if (std::ranges::count(rule.less, rule.of) != 0)
+    fields.Wrong("less", "cannot name the leg that this is a share of");
+}
+
+/// Reads the rules in the order of the legs, and stops at the first leg that is invalid.
+class ShareReader {
+ public:
+  ShareReader(const Transfer& shared, ParsedTransaction* out)
+      : is_held_as_one_(shared.kind == TransferKind::kHold), out_(*out), legs_(out->transaction.transfers) {}
+
+  void Read(const std::vector<std::optional<JsonValue>>& shares) {
+    out_.rules.resize(legs_.size());
+    ForEachLeg([&](BodyFields& fields, size_t i) {
+      if (const std::optional<JsonValue>& share = shares[i]) ReadRule(fields, i, *share);
+      const std::string& name = legs_[i].extras->name;
+      if (!name.empty() && !earlier_.emplace(name, i).second)
+        fields.Wrong("name", absl::StrCat("is ", name, ", but an earlier leg has that name too"));
+      if (shares[i].has_value() || legs_[i].amount == 0) CheckComputed(fields, i);
+    });
+    if (!out_.errors.empty()) return;
+    std::vector<Amount> amounts(legs_.size());
+    std::ranges::transform(legs_, amounts.begin(), &Transfer::amount);
+    amounts = ApplyShares(amounts, out_.rules).amounts;
+    for (size_t i = 0; i < legs_.size(); ++i) legs_[i].amount = amounts[i];
+    if (is_held_as_one_) CheckStandbyLegs();
+  }
+
+ private:
+  void ForEachLeg(const auto& check) {
+    const BodyPath top;
+    const BodyPath array{&top, "transfers", std::nullopt};
+    for (size_t i = 0; i < legs_.size() && out_.errors.empty(); ++i) {
+      const BodyPath path{&array, {}, i};
+      BodyFields fields(&path, &out_.errors);
+      check(fields, i);
+    }
+  }
+
+  void ReadRule(BodyFields& of_leg, size_t i, JsonValue share) {
+    if (!share.is_object())
+      return of_leg.Wrong("share", R"(must be an object such as {"of":"charge","rate":"25/100"})");
+    const BodyPath path{of_leg.path(), "share", std::nullopt};
+    BodyFields fields(&path, &out_.errors);
+    ShareRule& rule = out_.rules[i].emplace();
+    for (auto at = share.begin(); at != share.end(); ++at) {
+      const std::string_view name = (*at).text();
+      ReadRuleField(fields, name, *++at, earlier_, &rule);
+    }
+    if (out_.errors.empty()) CheckRule(fields, share, rule);
+    if (!out_.errors.empty()) return;
+    const Transfer& base = legs_[rule.of];
+    rule.is_deducted =
+        legs_[i].debit_account == base.credit_account && legs_[i].debit_ledger == base.credit_ledger;
+    if (rule.is_rest && !rule.is_deducted) {
+      fields.Wrong("rest", absl::StrCat("needs the debit_account ", base.credit_account, ", because the leg ",
+                                        base.extras->name, " pays into that account"));
+    } else if (rule.is_deducted && has_rest_.contains(rule.of)) {
+      fields.Wrong("of",
+                   absl::StrCat("names ", base.extras->name,
+                                ", whose rest an earlier leg takes: put the rest after the other shares"));
+    }
+    if (rule.is_rest) has_rest_.insert(rule.of);
+  }
+
+  /// A leg that may not be booked must have nothing that would get lost with it.
+  void CheckComputed(BodyFields& fields, size_t i) {
+    const Transfer& leg = legs_[i];
+    const char* field = out_.rules[i].has_value() ? "share" : "amount";
+    if (i == 0) fields.Wrong(field, "cannot be 0 in the first leg, whose asset is that of the total");
+    if (!leg.conditions.empty())
+      fields.Wrong("conditions", "cannot be used on a share or a leg of 0: put them on another leg");
+    if (!leg.extras->personal.clear.empty())
+      fields.Wrong("personal", "cannot be used on a share or a leg of 0: put it on another leg");
+    if (!is_held_as_one_ && has_hold_)
+      fields.Wrong(field, absl::StrCat(out_.rules[i].has_value() ? "cannot be used" : "cannot be 0",
+                                       " if a leg has pending of its own: set pending on the transaction"));
+  }
+
+  /// A leg of 0 is rebuilt from the stored request whenever it is needed.
+  void CheckStandbyLegs() {
+    std::set<std::string_view> ledgers = {""};
+    size_t parts = 0;
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      if (legs_[i].amount != 0) ledgers.insert({legs_[i].debit_ledger, legs_[i].credit_ledger});
+      parts += std::max<size_t>(1, out_.sources[i].size());
+    }
+    if (parts > limits::kTransfersPerTransactionMax) {
+      return BodyFields(&out_.errors)
+          .Wrong("transfers", absl::StrCat("must have at most ", limits::kTransfersPerTransactionMax,
+                                           " legs, where each source counts as one, but has ", parts));
+    }
+    ForEachLeg([&](BodyFields& fields, size_t i) {
+      const Transfer& leg = legs_[i];
+      for (const auto& [field, ledger] :
+           {std::pair("debit_ledger", &leg.debit_ledger), std::pair("credit_ledger", &leg.credit_ledger)}) {
+        // Permissions and approval rules are checked for the ledgers of the booked legs.
+        if (!ledgers.contains(*ledger))
+          fields.Wrong(field, absl::StrCat("names ", *ledger,
+                                           ", but the leg is 0 and no other leg uses that ledger: give the "
+                                           "leg an amount, or its share a min of 1"));
+      }
+      const std::vector<FundingSource>& sources = out_.sources[i];
+      if (leg.amount == 0 && !sources.empty() &&
+          std::ranges::count(sources, 0U, &FundingSource::most) == std::ssize(sources))
+        fields.Wrong("sources", "needs a source whose max is above 0");
+    });
+  }
+
+  const bool is_held_as_one_;
+  ParsedTransaction& out_;
+  std::vector<Transfer>& legs_;
+  const bool has_hold_ = std::ranges::count(legs_, TransferKind::kHold, &Transfer::kind) != 0;
+  EarlierLegs earlier_;
+  std::set<size_t> has_rest_;
+};
+
+}  // namespace
+
+void ReadShares(const std::vector<std::optional<JsonValue>>& shares, const Transfer& shared,
+                ParsedTransaction* out) {
+  ShareReader(shared, out).Read(shares);
+}
+
+}  // namespace paxledger

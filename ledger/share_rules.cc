@@ -1,0 +1,226 @@
+#include "ledger/share_rules.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/text/fields.h"
+#include "base/wide_amount.h"
+
+namespace paxledger {
+namespace {
+
+constexpr std::array<std::string_view, 4> kRoundingNames = {"half_up", "half_even", "down", "up"};
+
+/// `sum - less`, or 0 if that is negative.
+Amount Remainder(Amount sum, const WideAmount& less) { return WideAmount(sum) > less ? sum - less.low : 0; }
+
+/// The quotient and the remainder of `amount * numerator / denominator`.
+std::pair<Amount, Amount> Divide(Amount amount, const Rate& rate) {
+  if ((amount | rate.numerator) >> 64 == 0)
+    return {amount * rate.numerator / rate.denominator, amount * rate.numerator % rate.denominator};
+  // Long multiplication. The remainder stays below the denominator, which has at most 127 bits.
+  Amount quotient = 0;
+  Amount remainder = 0;
+  const auto add = [&](Amount more) {
+    remainder += more;
+    if (remainder < rate.denominator) return;
+    remainder -= rate.denominator;
+    ++quotient;
+  };
+  for (int bit = 127; bit >= 0; --bit) {
+    quotient *= 2;
+    add(remainder);
+    if ((amount >> bit & 1) != 0) add(rate.numerator);
+  }
+  return {quotient, remainder};
+}
+
+/// The shares that are deducted from one leg.
+struct Deductions {
+  WideAmount captured;
+  WideAmount given;           // what the request states for some of them
+  WideAmount given_captured;  // what those have captured
+  WideAmount held_later;      // by those that follow their rule and are not yet computed
+  WideAmount needed;          // by those that follow their rule, except the rest
+  bool has_given = false;
+  bool has_rest = false;
+  Amount unassigned = 0;       // of the leg's total, after the rounded targets so far
+  Amount unassigned_down = 0;  // the same if they were rounded down
+  Amount left = 0;             // of this request
+};
+
+class ShareCalculator {
+ public:
+  ShareCalculator(const std::vector<ShareInput>& legs, ShareOptions options)
+      : legs_(legs),
+        options_(options),
+        deductions_(legs.size()),
+        targets_(legs.size()),
+        result_{std::vector<Amount>(legs.size()), std::vector<bool>(legs.size())} {}
+
+  ShareAmounts Run() && {
+    for (const ShareInput& leg : legs_) Count(leg);
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      if (const std::optional<Amount>& given = legs_[i].amount) {
+        result_.amounts[i] = *given;
+        targets_[i] = TotalOf(i);
+      } else {
+        FollowRule(i);
+      }
+      BeginDeductions(i);
+    }
+    if (const std::optional<size_t> leg = result_.exceeded) {
+      const Deductions& from = deductions_[*leg];
+      result_.needed = std::min(from.needed + from.given + from.given_captured, WideAmount(~Amount{0})).low;
+    }
+    return std::move(result_);
+  }
+
+ private:
+  Amount TotalOf(size_t i) const { return legs_[i].captured + result_.amounts[i]; }
+
+  void Count(const ShareInput& leg) {
+    if (leg.rule == nullptr || !leg.rule->is_deducted) return;
+    Deductions& from = deductions_[leg.rule->of];
+    from.captured.Add(leg.captured);
+    from.has_rest = from.has_rest || leg.rule->is_rest;
+    if (!leg.amount.has_value()) return from.held_later.Add(leg.held);
+    from.has_given = true;
+    from.given.Add(*leg.amount);
+    from.given_captured.Add(leg.captured);
+  }
+
+  void BeginDeductions(size_t i) {
+    Deductions& from = deductions_[i];
+    from.unassigned = from.unassigned_down = Remainder(TotalOf(i), from.given + from.given_captured);
+    from.left = Remainder(TotalOf(i), from.captured + from.given);
+    // Without a rest, the account has kept what earlier captures left, and may have spent it.
+    if (!from.has_rest) from.left = std::min(from.left, Remainder(result_.amounts[i], from.given));
+  }
+
+  void NoteExceeded(size_t leg) { result_.exceeded = std::min(leg, result_.exceeded.value_or(leg)); }
+
+  WideAmount Evaluate(const ShareRule& rule, Rounding rounding) const {
+    WideAmount less;
+    for (const size_t leg : rule.less) less.Add(targets_[leg]);
+    const WideAmount sum =
+        WideAmount(ApplyRate(Remainder(TotalOf(rule.of), less), rule.rate, rounding)) + rule.fixed;
+    return std::clamp(sum, WideAmount(rule.min), WideAmount(rule.max));
+  }
+
+  /// What the share should have after this request.
+  Amount TargetOf(const ShareRule& rule) {
+    if (!rule.is_deducted) return Evaluate(rule, rule.rounding).low;
+    Deductions& from = deductions_[rule.of];
+    if (from.given + from.given_captured > WideAmount(TotalOf(rule.of))) NoteExceeded(rule.of);
+    if (rule.is_rest) return std::exchange(from.unassigned, 0);
+    // Rounding alone causes no decline, unless it would cut a fixed fee.
+    const Amount rounded_down = Evaluate(rule, Rounding::kDown).low;
+    if (rounded_down > from.unassigned_down || FixedPartOf(rule) > from.unassigned) NoteExceeded(rule.of);
+    from.unassigned_down = Remainder(from.unassigned_down, rounded_down);
+    const Amount rounded = Evaluate(rule, rule.rounding).low;
+    from.needed.Add(rounded);
+    const Amount target = std::min(rounded, from.unassigned);
+    from.unassigned -= target;
+    return target;
+  }
+
+  void FollowRule(size_t i) {
+    const ShareInput& leg = legs_[i];
+    const ShareRule& rule = *leg.rule;
+    const Amount base = result_.amounts[rule.of];
+    const bool replaces_hold =
+        !options_.keeps_rest || result_.replaces_hold[rule.of] || (base != 0 && base >= legs_[rule.of].held);
+    result_.replaces_hold[i] = replaces_hold;
+    Amount& amount = result_.amounts[i];
+    if (base == 0) {
+      amount = options_.takes_leftovers && legs_[rule.of].held == 0 ? leg.held : 0;
+      targets_[i] = TotalOf(i);
+      return;
+    }
+    targets_[i] = TargetOf(rule);
+    amount = Remainder(targets_[i], leg.captured);
+    if (!replaces_hold) amount = std::min(amount, leg.held);
+    if (!rule.is_deducted) {
+      amount = std::min(amount, leg.ceiling);
+      return;
+    }
+    Deductions& from = deductions_[rule.of];
+    from.held_later = from.held_later - leg.held;
+    // What stays on hold must still add up, so this share takes what the later ones do not hold.
+    if (!replaces_hold && from.has_rest && !from.has_given)
+      amount = std::max(amount, std::min(leg.held, Remainder(from.left, from.held_later)));
+    amount = std::min(rule.is_rest ? kTransferAmountMax : amount, from.left);
+    from.left -= amount;
+  }
+
+  const std::vector<ShareInput>& legs_;
+  ShareOptions options_;
+  std::vector<Deductions> deductions_;
+  std::vector<Amount> targets_;
+  ShareAmounts result_;
+};
+
+}  // namespace
+
+std::optional<Rate> ParseRate(std::string_view text) {
+  const size_t slash = text.find('/');
+  if (slash == std::string_view::npos) return std::nullopt;
+  const std::optional<Amount> numerator = ParseAmount(text.substr(0, slash));
+  const std::optional<Amount> denominator = ParseAmount(text.substr(slash + 1));
+  if (!numerator.has_value() || denominator.value_or(0) == 0 || *numerator > *denominator ||
+      *denominator > kTransferAmountMax)
+    return std::nullopt;
+  Amount divisor = *denominator;
+  for (Amount other = *numerator; other != 0;) divisor = std::exchange(other, divisor % other);
+  return Rate{*numerator / divisor, *denominator / divisor};
+}
+
+std::string RateText(const Rate& rate) {
+  return WideAmount(rate.numerator).Text() + "/" + WideAmount(rate.denominator).Text();
+}
+
+std::optional<Rounding> ParseRounding(std::string_view name) {
+  const auto* found = std::ranges::find(kRoundingNames, name);
+  if (found == kRoundingNames.end()) return std::nullopt;
+  return static_cast<Rounding>(found - kRoundingNames.begin());
+}
+
+std::string_view RoundingName(Rounding rounding) { return kRoundingNames[static_cast<size_t>(rounding)]; }
+
+Amount ApplyRate(Amount amount, const Rate& rate, Rounding rounding) {
+  const auto [quotient, remainder] = Divide(amount, rate);
+  const Amount lacking = rate.denominator - remainder;
+  switch (rounding) {
+    case Rounding::kHalfUp:
+      return quotient + (remainder >= lacking ? 1 : 0);
+    case Rounding::kHalfEven:
+      return quotient + (remainder > lacking || (remainder == lacking && quotient % 2 == 1) ? 1 : 0);
+    case Rounding::kDown:
+      return quotient;
+    case Rounding::kUp:
+      return quotient + (remainder != 0 ? 1 : 0);
+  }
+  return quotient;
+}
+
+Amount FixedPartOf(const ShareRule& rule) { return std::clamp(rule.fixed, rule.min, rule.max); }
+
+ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, ShareOptions options) {
+  return ShareCalculator(legs, options).Run();
+}
+
+ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& rules) {
+  std::vector<ShareInput> legs(amounts.size());
+  for (size_t i = 0; i < legs.size(); ++i) {
+    if (i < rules.size() && rules[i].has_value()) {
+      legs[i].rule = &*rules[i];
+    } else {
+      legs[i].amount = amounts[i];
+    }
+  }
+  return ApplyShares(legs, {});
+}
+
+}  // namespace paxledger
