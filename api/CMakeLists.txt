@@ -13,14 +13,16 @@ paxledger_library(api_core
     v1/requests/access_requests.cc v1/requests/approval_rules.cc middleware/authentication/admission.cc middleware/authentication/cors.cc
     v1/common/kept_query.cc v1/common/query.cc http/routing/router.cc http/routing/tokens.cc
     v1/responses/render.cc v1/responses/render_cluster.cc v1/responses/render_extras.cc v1/responses/render_feeds.cc
+    v1/reports/exchange_rate.cc v1/reports/translation.cc
     v1/responses/render_proofs.cc v1/responses/render_reports.cc v1/responses/render_results.cc
   GROUP
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
     v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
-    v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc
-    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc http/server/client_address.cc http/wire/problem.cc
+    v1/requests/annotation_patch.cc v1/responses/render_annotations.cc
+    v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc v1/requests/share_fields.cc
+    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc v1/requests/settlement_fields.cc http/server/client_address.cc http/wire/problem.cc
   GROUP # the only unit of the server that compiles Beast's HTTP templates
     http/server/request_parser.cc http/server/response_writer.cc
   GROUP PLANTED
@@ -59,7 +61,7 @@ target_link_libraries(api_embedded PRIVATE base_core)
 paxledger_library(api_handlers
   GROUP # what every payment runs through
     v1/common/batches.cc v1/common/large_pages.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/common/sealing.cc v1/transfers/transfers.cc
-    v1/transfers/outcomes.cc v1/transfers/hold_batches.cc
+    v1/transfers/outcomes.cc v1/transfers/settlements.cc v1/transfers/hold_batches.cc
     middleware/overload/gate.cc middleware/pipeline.cc
   GROUP COLD
     v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/access/access_journal.cc
@@ -75,10 +77,11 @@ paxledger_library(api_handlers
   GROUP COLD
     middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/collections.cc
     middleware/approvals/supervision.cc v1/transfers/transfer_reads.cc v1/accounts/trial_balance_accounts.cc middleware/approvals/waiting.cc
-    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc
+    v1/webhooks/webhooks.cc v1/site/site.cc v1/workers.cc v1/transfers/transfer_lists.cc v1/transfers/annotations.cc
   GROUP COLD
     v1/accounts/group_balances.cc v1/charts/charts.cc v1/exports/day_journal.cc v1/reports/financial_report.cc
-    v1/exports/transfer_rows.cc v1/reports/report_documents.cc v1/reports/reports.cc)
+    v1/exports/transfer_rows.cc v1/reports/report_documents.cc v1/reports/reports.cc
+    v1/accounts/account_totals.cc v1/accounts/code_totals.cc v1/reports/closing_entries.cc v1/reports/report_sums.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
   PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell

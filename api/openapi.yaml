@@ -77,8 +77,12 @@ x-limits:
   id_bytes_max: {value: 64, description: Length of other ids such as that of a ledger (400)}
   long_id_bytes_max: {value: 128, description: Length of the id of an account or a transaction (400)}
   sources_max: {value: 16, description: Sources of one leg (400)}
+  share_deductions_max: {value: 16, description: Names in the `less` of one share (400)}
+  reserve_days_max: {value: 3660, description: Days of a settlement's reserve (400)}
+  failed_settlements_max: {value: 20, description: Entries in a settlement's `failed`}
   related_max: {value: 10000, description: Captures and refunds that one request can read with an order (400)}
   metadata_bytes_max: {value: 4096, description: Size of `metadata` (400)}
+  annotations_bytes_max: {value: 3000, description: Size of a transaction's annotations (400)}
   personal_bytes_max: {value: 2048, description: Size of `personal` before encryption (400)}
   code_characters_max: {value: 64, description: Characters in a transfer's `code` (400)}
   reference_characters_max: {value: 256, description: Characters in a transfer's `reference` (400)}
@@ -91,6 +95,9 @@ x-limits:
   batch_items_max: {value: 8192, description: Items in one batch (400)}
   chart_classes_max: {value: 1000, description: Classes in a chart of accounts (400)}
   chart_bytes_max: {value: 262144, description: Size of a chart's patterns and names (400)}
+  totals_lines_max: {value: 50000, description: Statement lines that one request for an account's totals reads. The next page continues}
+  totals_codes_max: {value: 100, description: Codes on one page of an account's totals}
+  report_rates_max: {value: 100, description: Assets with a rate in one report (400)}
   searched_members_max: {value: 8, description: Searchable metadata fields per ledger (400)}
   search_filters_max: {value: 32, description: Filters in one search. Each word of a reference counts as one (400)}
   page_items_max: {value: 1000, description: Largest value of `limit` (400)}
@@ -515,6 +522,10 @@ paths:
         oldest first, and cannot use `from` or `until`.
       tags: [accounts]
       parameters:
+        - name: settlement
+          in: query
+          description: Lists only the lines that this settlement of the account covers. Cannot be combined with times or dates
+          schema: {$ref: "#/components/schemas/LongId"}
         - name: from
           in: query
           schema: {type: string, format: date-time}
@@ -542,6 +553,43 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/StatementPage"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/accounts/{id}/totals:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/account"
+    get:
+      operationId: listAccountTotals
+      x-route: {handler: GetAccountTotals, scope: "accounts:read", priority: bulk, level: 13}
+      summary: Get an account's totals by code
+      description: |
+        Requires the scope `accounts:read`. Sums the lines of the account's statement on a range of business days, with a row for each `code`. The default
+        range is all days. Rows are sorted by code, and a page has at most 100. All pages are of one moment.
+
+        Every row is complete, and appears once. One request reads at most 50,000 lines, and stops after half of its timeout. If lines remain, `data` is
+        empty and the cursor carries the sums so far. Follow `next_cursor` until `has_more` is false.
+      tags: [accounts]
+      parameters:
+        - $ref: "#/components/parameters/from_date"
+        - $ref: "#/components/parameters/until_date"
+        - name: group_by
+          in: query
+          description: |
+            Which code counts if a capture or refund and its original payment both have one: its own (`code`), or the payment's (`original_code`). If only
+            one of them has a code, that one counts. With `code`, a transfer without a code takes that of the capture or refund that it follows
+          schema: {type: string, enum: [code, original_code], default: code}
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200":
+          description: A page of totals
+          headers:
+            <<: *common-headers
+            Consistency-Token: {$ref: "#/components/headers/Consistency-Token"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AccountTotals"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/holds:
@@ -857,6 +905,14 @@ paths:
       tags: [charts]
       parameters:
         - {name: "on", in: query, description: A business day, schema: {$ref: "#/components/schemas/Date"}}
+        - $ref: "#/components/parameters/reportIn"
+        - $ref: "#/components/parameters/reportRate"
+        - $ref: "#/components/parameters/reportAverageRate"
+        - name: historical_rate
+          in: query
+          description: With `in`, the rate of an asset for equity classes and `earlier_years`. The default is its `rate`
+          explode: true
+          schema: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/AssetRate"}}
         - $ref: "#/components/parameters/reportFormat"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
@@ -882,10 +938,14 @@ paths:
       description: |
         Requires the scope `accounts:read`. Shows the revenue and the expenses that were posted on a range of business days, by the classes of the current
         chart. The default range is from the beginning through today. Returns 404 `chart_not_found` if the ledger has no classes.
+        Transfers with the chart's `closing_code` are left out, and so are their captures and refunds.
       tags: [charts]
       parameters:
         - $ref: "#/components/parameters/from_date"
         - $ref: "#/components/parameters/until_date"
+        - $ref: "#/components/parameters/reportIn"
+        - $ref: "#/components/parameters/reportRate"
+        - $ref: "#/components/parameters/reportAverageRate"
         - $ref: "#/components/parameters/reportFormat"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
@@ -1157,12 +1217,12 @@ paths:
         account of this one. `status=refused` selects declined transfers instead, and `scheduled=true` selects scheduled transfers. Within each collection,
         adding a filter never adds a result.
 
-        **Searches.** The request is a search if it filters by metadata, `reference_prefix`, amount, date, `follows` or `subject`, or by the status
+        **Searches.** The request is a search if it filters by metadata, annotations, `reference_prefix`, amount, date, `follows` or `subject`, or by the status
         `refused`, `planned`, `executed` or `lapsed`. A search needs no other filter and returns the newest transfers first. A cross-shard transaction is
         indexed when its shards have finished it, shortly after its response, so it can appear ahead of newer transfers. Each page has a time limit, so it
         can be empty even if `has_more` is true. `searched_to` shows how far the search got.
 
-        You can always search by `follows` and `subject`, and for scheduled transfers. Other filters must be enabled in the ledger's `search`. If they are
+        You can always search by annotations, `follows` and `subject`, and for scheduled transfers. Other filters must be enabled in the ledger's `search`. If they are
         not, a 400 says what to set. You get 503 `index_building` while an index is being built, and 410 `cursor_expired` if the ledger's rules have changed
         since the first page.
       tags: [transfers]
@@ -1190,6 +1250,13 @@ paths:
           in: query
           schema: {type: string, maxLength: 256}
         - $ref: "#/components/parameters/metadata"
+        - name: annotations.*
+          in: query
+          description: |
+            Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies `with_annotations`. The
+            transaction that was annotated last comes first. `limit` counts transactions, so a page can have more transfers
+          schema: {type: string}
+        - $ref: "#/components/parameters/with_annotations"
         - name: reference_prefix
           in: query
           description: |
@@ -1239,6 +1306,10 @@ paths:
         `amount_mode: up_to` moves as much as the limits of both accounts allow. The `amount` in the response says how much. If nothing can be moved, the
         transfer is declined with `insufficient_funds` or `spending_limit_exceeded`. With `pending`, it is a partial authorisation.
 
+        `amount_mode: settle` creates a settlement. It pays what the debit account earned up to `until`, less its earlier settlements and the `reserve`. It
+        never pays more than `amount`, or than the account has available. The `settlement` object in the response shows the calculation. If nothing is due,
+        it succeeds with an amount of 0. An `until` that is not later than that of the account's last settlement returns 422 `already_settled`.
+
         `execute_on` creates a scheduled transfer. It neither reserves money nor checks the balance. The cluster makes the payment when that day begins. If
         the payment is declined, the cluster retries every hour until the end of that day, or of `retry_until`. A day that has ended returns 422
         `day_is_over`.
@@ -1272,6 +1343,10 @@ paths:
               sweep:
                 summary: Move the available balance, up to 500.00
                 value: {debit_account: till-3, credit_account: safe, amount: "50000", amount_mode: up_to}
+              settlement:
+                summary: Hold a payout of what was earned until Monday, less 10% of the last 30 days' credits
+                value: {id: po-7-w13, debit_account: driver-7, credit_account: bank, amount: "1000000", amount_mode: settle, until: "2026-03-30T05:00:00Z",
+                        reserve: {rate: 10/100, days: 30}, pending: true}
               plan:
                 summary: Pay on 1 April, and retry until 3 April
                 value: {id: rent-4, debit_account: alice, credit_account: bob, amount: "90000", execute_on: "2026-04-01", retry_until: "2026-04-03"}
@@ -1365,6 +1440,7 @@ paths:
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/recovery"
+        - $ref: "#/components/parameters/with_annotations"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Transfer"}
@@ -1703,9 +1779,63 @@ paths:
       tags: [transfers]
       parameters:
         - $ref: "#/components/parameters/recovery"
+        - $ref: "#/components/parameters/with_annotations"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:
         "200": {$ref: "#/components/responses/Transaction"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/transactions/{id}/annotations:
+    parameters:
+      - $ref: "#/components/parameters/ledger"
+      - name: id
+        in: path
+        required: true
+        description: The id of a booked transaction, or of a transfer that is not a leg of one
+        schema: {$ref: "#/components/schemas/LongId"}
+    get:
+      operationId: readAnnotations
+      x-route: {handler: GetAnnotations, scope: "transfers:read", priority: read, level: 13}
+      summary: Get a transaction's annotations
+      description: |
+        Requires the scope `transfers:read`. Annotations are your own fields that, unlike `metadata`, can change after the booking. A transaction that was
+        never annotated has an empty object and version 0. An id that is unknown, declined or cancelled returns 404.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/Annotations"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: changeAnnotations
+      x-route: {handler: PatchAnnotations, scope: "transfers:annotate", priority: bulk, level: 13}
+      summary: Change a transaction's annotations
+      description: |
+        Requires the scope `transfers:annotate`. The body is a merge patch (RFC 7396): omitted fields keep their values, and null removes a field. Each change
+        is recorded in the journal with its author, and emits an `annotated` event. It is allowed in a closed period. It changes no balance, report,
+        `metadata` or proof. Earlier values stay in the journal unencrypted, so do not put personal data here.
+
+        To make the change conditional, send the `ETag` in `If-Match`. You get 412 `precondition_failed` if another request changed the annotations first.
+        If they already have the requested values, you get 200 whatever their version, and nothing is recorded. A 202 means that the outcome is unknown:
+        repeat the request.
+      tags: [transfers]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/AnnotationsChange"}
+            example: {annotations: {invoice: INV-2027-114, dispute: null}}
+          application/merge-patch+json:
+            schema: {$ref: "#/components/schemas/AnnotationsChange"}
+      responses:
+        "200": {$ref: "#/components/responses/Annotations"}
+        "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/cancel:
@@ -1803,15 +1933,15 @@ paths:
       x-route: {handler: PostFollowUp, scope: "transfers:post", priority: payment, level: 8, posts: true}
       summary: Change the amount or timeout of a held transaction
       description: |
-        Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. `amount` is the new held total, and scales every leg. A leg that is
-        scaled to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction stays as it was.
+        Requires the scope `transfers:post`. You must send an `id` or `Idempotency-Key`. `amount` is the new held total. It scales every leg, or applies its
+        `share` again. A leg that comes to 0 is released. An increase is checked like a new hold of the difference. If it is declined, the transaction stays as it was.
       tags: [transfers]
       parameters: *write-parameters
       requestBody:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/HoldAdjustment"}
+            schema: {$ref: "#/components/schemas/TransactionAdjustment"}
             example: {id: order-77-more, amount: "1200", expected_amount: "1050"}
       responses:
         "201": {$ref: "#/components/responses/Transaction"}
@@ -3961,9 +4091,10 @@ components:
         See `docs/guides/tokens.md`.
 
         The scopes are `ledgers:read`, `ledgers:write`, `accounts:read`, `accounts:open`, `accounts:correct`, `transfers:read`, `transfers:post`,
-        `transfers:correct`, `transfers:force`, `events:read`, `audit:read`, `audit:run`, `cluster:read`, `cluster:write`, `metrics:read`, `periods:close`,
-        `personal:read`, `personal:forget`, `approvals:write`, `access:write` and `webhooks:write`. `accounts:write` includes `accounts:open` and
-        `accounts:correct`. `transfers:write` includes `transfers:post` and `transfers:correct`. Every caller has `doors:read`.
+        `transfers:correct`, `transfers:annotate`, `transfers:force`, `events:read`, `audit:read`, `audit:run`, `cluster:read`, `cluster:write`,
+        `metrics:read`, `periods:close`, `personal:read`, `personal:forget`, `approvals:write`, `access:write` and `webhooks:write`.
+        `accounts:write` includes `accounts:open` and `accounts:correct`. `transfers:write` includes `transfers:post`, `transfers:correct` and
+        `transfers:annotate`. Every caller has `doors:read`.
 
         A role is a set of scopes. The roles are `reader`, `payer`, `opener`, `corrector`, `auditor`, `operator` and `admin`. See `docs/guides/access.md`.
 
@@ -4034,6 +4165,24 @@ components:
       in: query
       description: The last business day to include
       schema: {$ref: "#/components/schemas/Date"}
+    reportIn:
+      name: in
+      in: query
+      description: |
+        Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for each asset, half away from zero
+      schema: {$ref: "#/components/schemas/Asset"}
+    reportRate:
+      name: rate
+      in: query
+      description: With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger does not store rates
+      explode: true
+      schema: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/AssetRate"}}
+    reportAverageRate:
+      name: average_rate
+      in: query
+      description: With `in`, the rate of an asset for revenue and expenses. The default is its `rate`
+      explode: true
+      schema: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/AssetRate"}}
     reportFormat:
       name: format
       in: query
@@ -4069,6 +4218,11 @@ components:
         transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local` reads the replica in this data
         centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority
       schema: {type: string, enum: [strong, snapshot, local], default: strong}
+    with_annotations:
+      name: with_annotations
+      in: query
+      description: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those of its transaction
+      schema: {type: boolean, default: false}
     recovery:
       name: recovery
       in: query
@@ -4091,7 +4245,7 @@ components:
     If-Match:
       name: If-Match
       in: header
-      description: The `ETag` that the account or the chart must still have
+      description: The `ETag` that the account, the chart or the annotations must still have
       schema: {type: string}
       example: '"7"'
     Request-Timeout-Ms:
@@ -4182,7 +4336,7 @@ components:
       schema: {type: string}
       example: /v1/ledgers/main/transfers/pay-1
     ETag:
-      description: The version of the account or the chart. An account's version changes with its settings, but not with its balance
+      description: The version of the account, the chart or the annotations. An account's version changes with its settings, but not with its balance
       schema: {type: string}
       example: '"7"'
     Staleness-Ms:
@@ -4455,6 +4609,11 @@ components:
               value: {type: "urn:paxledger:problem:account_without_class", title: The account has no class in the ledger's strict chart, status: 422,
                       detail: The account has no class in the ledger's strict chart, instance: /v1/ledgers/main/accounts, code: account_without_class,
                       retryable: false, errors: []}
+            class_requirement_not_met:
+              description: Send the asset, limit and normal side that the account's class requires. `detail` lists them
+              value: {type: "urn:paxledger:problem:class_requirement_not_met", title: The account does not meet the requirements of its class, status: 422,
+                      detail: The account does not meet the requirements of its class, instance: /v1/ledgers/main/accounts,
+                      code: class_requirement_not_met, retryable: false, errors: []}
             period_not_found:
               description: List the ledger's periods to find their last days
               value: {type: "urn:paxledger:problem:period_not_found", title: No period ends on that day, status: 404,
@@ -4598,10 +4757,18 @@ components:
               description: Send the request to the transaction instead
               value: {type: "urn:paxledger:problem:held_as_one", title: The hold is one leg of a transaction that is held as one, status: 409,
                       detail: The hold is one leg of a transaction that is held as one, instance: /v1/ledgers/main/transfers/order-77~1/capture, code: held_as_one, retryable: false, errors: []}
+            already_settled:
+              description: Read the account's last settlement, or use a later `until` and a new id
+              value: {type: "urn:paxledger:problem:already_settled", title: The account is already settled up to that time, status: 422,
+                      detail: The account is already settled up to that time, instance: /v1/ledgers/main/transfers/po-7-w13, code: already_settled, retryable: false, errors: []}
             unexpected_amount:
               description: Another request changed the hold first
               value: {type: "urn:paxledger:problem:unexpected_amount", title: The amount on hold is not the expected amount, status: 422,
                       detail: The amount on hold is not the expected amount, instance: /v1/ledgers/main/transfers/hotel-7/adjust, code: unexpected_amount, retryable: false, errors: []}
+            shares_exceed_amount:
+              description: The fare is smaller than its fixed fees
+              value: {type: "urn:paxledger:problem:shares_exceed_amount", title: The shares exceed the amount that they are taken from, status: 422,
+                      detail: The shares exceed the amount that they are taken from, instance: /v1/ledgers/main/transactions/ride-7, code: shares_exceed_amount, retryable: false, errors: []}
     Health:
       description: The check passed
       headers: *common-headers
@@ -4637,6 +4804,14 @@ components:
             anyOf:
               - {$ref: "#/components/schemas/Account"}
               - {$ref: "#/components/schemas/AccountReceipt"}
+    Annotations:
+      description: The annotations. Without the scope `transfers:read`, the response has only `transaction_id` and `version`
+      headers:
+        <<: *common-headers
+        ETag: {$ref: "#/components/headers/ETag"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/TransactionAnnotations"}
     InDoubt:
       description: The outcome is unknown. Repeat the request, or read the `Location`
       headers:
@@ -4648,7 +4823,7 @@ components:
             type: object
             required: [id, status]
             properties:
-              id: {$ref: "#/components/schemas/Id"}
+              id: {$ref: "#/components/schemas/LongId"}
               status: {type: string, const: in_doubt}
     Transfer:
       description: The transfer and its outcome
@@ -5473,6 +5648,17 @@ components:
           format: int64
           minimum: 0
           maximum: 87840
+        require:
+          description: |
+            A new account with other settings gets 422 `class_requirement_not_met`. Existing accounts and later changes are not checked.
+            `open_on_first_credit` must agree, and takes its default limit and normal side from here
+          type: [object, "null"]
+          additionalProperties: false
+          properties:
+            asset: {$ref: "#/components/schemas/Asset"}
+            normal_side: {type: string, enum: [debit, credit]}
+            limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
+        pays_refunds: {description: Whether a refund may name these accounts in `paid_by`. The default is false, type: boolean}
     NewChart:
       description: You can send back a chart that you have read. Its `version` and `created_at` are ignored
       type: object
@@ -5480,6 +5666,12 @@ components:
       required: [classes]
       properties:
         strict: {description: Whether to reject new accounts that have no class. The default is false, type: boolean}
+        year_starts:
+          description: The month and day on which the fiscal year starts. The balance sheet then splits retained earnings there
+          type: [string, "null"]
+          pattern: "^[0-9]{2}-[0-9]{2}$"
+          examples: ["01-01"]
+        closing_code: {description: "The `code` of closing entries, which the income statement leaves out", type: [string, "null"], minLength: 1, maxLength: 64}
         classes: {description: No two classes may match the same id, type: array, maxItems: 1000, items: {$ref: "#/components/schemas/AccountClass"}}
         ledger: {$ref: "#/components/schemas/Id"}
         version: {description: Ignored}
@@ -5494,6 +5686,8 @@ components:
         version: {description: Counts from 1, type: integer, format: int64}
         created_at: {type: [string, "null"], format: date-time}
         strict: {type: boolean}
+        year_starts: {description: The month and day on which the fiscal year starts, type: string}
+        closing_code: {description: The `code` of closing entries, type: string}
         classes: {type: array, items: {$ref: "#/components/schemas/AccountClass"}}
         accounts_without_class: {description: "In a dry run, up to 1,000 accounts that would have no class", type: array, items: {type: string}}
         more_accounts_without_class: {description: "In a dry run, whether that list is incomplete", type: boolean}
@@ -5575,10 +5769,53 @@ components:
           match: {$ref: "#/components/schemas/AccountPattern"}
           name: {type: string}
           amount: {description: On the normal side of the type, $ref: "#/components/schemas/SignedSum"}
+    AccountTotals:
+      type: object
+      required: [account, asset, normal_side, from_date, until_date, at, final, debits, credits, net, data, has_more, next_cursor]
+      properties:
+        account: {$ref: "#/components/schemas/LongId"}
+        asset: {$ref: "#/components/schemas/Asset"}
+        normal_side: {type: string, enum: [debit, credit]}
+        from_date: {$ref: "#/components/schemas/DateOrNull"}
+        until_date: {$ref: "#/components/schemas/DateOrNull"}
+        at: {description: The totals include what was committed by this time, type: [string, "null"], format: date-time}
+        final: {$ref: "#/components/schemas/Final"}
+        debits: {description: "Of all codes, on every page", $ref: "#/components/schemas/Total"}
+        credits: {description: "Of all codes, on every page", $ref: "#/components/schemas/Total"}
+        net: {description: The change of the balance on these days, $ref: "#/components/schemas/SignedTotal"}
+        data: {type: array, items: {$ref: "#/components/schemas/CodeTotal"}}
+        has_more: {type: boolean}
+        next_cursor: {type: [string, "null"]}
+    CodeTotal:
+      type: object
+      required: [code, lines, debits, credits, net]
+      properties:
+        code: {description: Null stands for the lines without a code, type: [string, "null"]}
+        lines: {description: The number of statement lines, type: integer, format: int64}
+        debits: {$ref: "#/components/schemas/Total"}
+        credits: {$ref: "#/components/schemas/Total"}
+        net: {description: On the account's normal side, $ref: "#/components/schemas/SignedTotal"}
+    AssetRate:
+      description: An asset, a colon, and the value of one major unit of it in major units of `in`
+      type: string
+      pattern: "^[A-Za-z0-9._]{1,16}/[0-9]{1,2}:[0-9]{1,18}([.][0-9]{1,18})?$"
+      examples: ["EUR/2:1.0850"]
+    ReportRate:
+      description: The rates at which one asset was translated
+      type: object
+      required: [asset, rate, average_rate]
+      properties:
+        asset: {$ref: "#/components/schemas/Asset"}
+        rate: {type: string}
+        average_rate: {type: string}
+        historical_rate: {description: Only in a balance sheet, type: string}
     BalanceSheet:
       type: object
       required: [ledger, "on", at, final, chart_version, data]
       properties:
+        year_from: {description: "If the chart has `year_starts`, the first day of the fiscal year", $ref: "#/components/schemas/Date"}
+        in: {description: The asset into which the report was translated, $ref: "#/components/schemas/Asset"}
+        rates: {description: Only with `in`, type: array, items: {$ref: "#/components/schemas/ReportRate"}}
         ledger: {$ref: "#/components/schemas/Id"}
         "on": {$ref: "#/components/schemas/Date"}
         at: {description: The report includes what was committed by this time, type: [string, "null"], format: date-time}
@@ -5595,6 +5832,11 @@ components:
               liabilities: {$ref: "#/components/schemas/SignedSum"}
               equity: {description: Includes `retained_earnings`, $ref: "#/components/schemas/SignedSum"}
               retained_earnings: {description: All revenue minus all expenses, $ref: "#/components/schemas/SignedSum"}
+              earlier_years: {description: The part of `retained_earnings` from before `year_from`, $ref: "#/components/schemas/SignedSum"}
+              this_year: {description: The part of `retained_earnings` since `year_from`, $ref: "#/components/schemas/SignedSum"}
+              translation_difference:
+                description: With `in`, what different rates and rounding leave over. It is part of `equity`
+                $ref: "#/components/schemas/SignedSum"
               unclassified: {description: Credits minus debits of the accounts without a class, $ref: "#/components/schemas/SignedSum"}
               other_ledgers: {description: "What this ledger's accounts paid to other ledgers, net", $ref: "#/components/schemas/SignedSum"}
               classes: {$ref: "#/components/schemas/ReportClasses"}
@@ -5602,6 +5844,9 @@ components:
       type: object
       required: [ledger, from_date, until_date, at, final, chart_version, data]
       properties:
+        closing_code: {description: The `code` of the closing entries that are left out, type: string}
+        in: {description: The asset into which the report was translated, $ref: "#/components/schemas/Asset"}
+        rates: {description: Only with `in`, type: array, items: {$ref: "#/components/schemas/ReportRate"}}
         ledger: {$ref: "#/components/schemas/Id"}
         from_date: {$ref: "#/components/schemas/DateOrNull"}
         until_date: {$ref: "#/components/schemas/Date"}
@@ -5618,6 +5863,9 @@ components:
               revenue: {$ref: "#/components/schemas/SignedSum"}
               expenses: {$ref: "#/components/schemas/SignedSum"}
               net_income: {$ref: "#/components/schemas/SignedSum"}
+              translation_difference:
+                description: With `in`, the net income at `rate` minus `net_income`. It is not part of `net_income`
+                $ref: "#/components/schemas/SignedSum"
               unclassified: {description: Credits minus debits of the accounts without a class. Not part of `net_income`, $ref: "#/components/schemas/SignedSum"}
               classes: {$ref: "#/components/schemas/ReportClasses"}
     TransferPage:
@@ -5659,6 +5907,8 @@ components:
         amount: {$ref: "#/components/schemas/Total"}
         counterpart: {description: The transfer's other account, $ref: "#/components/schemas/LongId"}
         counterpart_ledger: {description: Present if that account is in another ledger, $ref: "#/components/schemas/Id"}
+        settlement: {description: The settlement that covers this line. Absent until there is one, type: string}
+        of_settlement: {description: "The settlement of this account that the line pays or returns. No settlement covers such a line", type: string}
         committed_at: {type: string, format: date-time}
         effective_at: {type: [string, "null"], format: date-time}
         effective_date: {$ref: "#/components/schemas/Date"}
@@ -5666,6 +5916,7 @@ components:
         concerns: {description: "For a correction, the day that it corrects", $ref: "#/components/schemas/Date"}
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
+        name: {description: The name of the order's leg, $ref: "#/components/schemas/LegName"}
         type: {$ref: "#/components/schemas/TransferType"}
         original: {$ref: "#/components/schemas/Original"}
         debits_posted: {$ref: "#/components/schemas/Total"}
@@ -5699,7 +5950,7 @@ components:
         transfers. `refused` is a decline, and is emitted only if its details are stored (see `RefusalFigures`).
       type: string
       enum: [payment, hold, hold_released, refund, plan, plan_voided, refused, balance_low, hold_expiring, plan_lapsed, period_closed, hold_adjusted,
-             refund_reversed, approval_requested, approval_finished]
+             refund_reversed, approval_requested, approval_finished, annotated]
     TypedEvent:
       description: |
         The fields depend on `type`.
@@ -5709,6 +5960,8 @@ components:
         * `plan_lapsed` identifies the scheduled transfer that expired, and has its last decline in `refusal`.
         * `period_closed` has `period`.
         * `approval_requested` and `approval_finished` have `approval`.
+        * `annotated` has `transaction_id`, `annotations` (all of them, after the change), `annotations_version` and `author`. You get it only if you name
+          it, and do not filter by `account`.
         * All other types have `transaction`.
       type: object
       required: [id, type, shard, at]
@@ -5734,6 +5987,9 @@ components:
         refusal: {$ref: "#/components/schemas/RefusalOrNull"}
         period: {$ref: "#/components/schemas/Period"}
         approval: {$ref: "#/components/schemas/ApprovalSummary"}
+        annotations: {$ref: "#/components/schemas/Annotations"}
+        annotations_version: {$ref: "#/components/schemas/AnnotationsVersion"}
+        author: {$ref: "#/components/schemas/Author"}
         ledger: {description: The ledger of the event. Only a webhook with `ledgers` includes it, $ref: "#/components/schemas/Id"}
     EventPage:
       type: object
@@ -5751,26 +6007,65 @@ components:
       allOf:
         - {$ref: "#/components/schemas/TransferFields"}
         - type: object
-          required: [debit_account]
+          required: [debit_account, amount]
           properties:
+            amount: {$ref: "#/components/schemas/Amount"}
             id:
               description: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one
               $ref: "#/components/schemas/LongId"
             debit_account: {$ref: "#/components/schemas/LongId"}
             amount_mode:
-              description: "`up_to` moves or holds as much of `amount` as both accounts allow. Defaults to `exact`"
+              description: "`up_to` moves or holds as much of `amount` as both accounts allow. `settle` pays what the debit account earned. Defaults to `exact`"
               type: string
-              enum: [exact, up_to]
+              enum: [exact, up_to, settle]
+            until: {description: "The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the past", type: string, format: date-time}
+            reserve: {$ref: "#/components/schemas/Reserve"}
+            recorded_amount:
+              description: Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward. Not compared in a retry
+              $ref: "#/components/schemas/AmountOrZero"
             min_balance: {description: "With `up_to`, the debit account keeps at least this much available, whatever its limit", $ref: "#/components/schemas/AmountOrZero"}
             execute_on: {description: "Schedules the transfer for this business day. Cannot be combined with `pending`, `up_to`, conditions or an effective date", $ref: "#/components/schemas/DateOrNull"}
             retry_until: {description: "The last day on which a scheduled transfer is tried, up to 366 days after `execute_on`", $ref: "#/components/schemas/DateOrNull"}
       unevaluatedProperties: false
+    Reserve:
+      description: A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts do not count
+      type: object
+      required: [rate, days]
+      properties:
+        rate: {description: "A fraction from 0 to 1, such as `10/100`", type: string, pattern: "^(0|[1-9][0-9]{0,18})/[1-9][0-9]{0,18}$"}
+        days: {description: Days of 24 hours, type: integer, format: int64, minimum: 1, maximum: 3660}
+      additionalProperties: false
+    Settlement:
+      description: |
+        How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `carried_forward`.
+        You see it only in the ledger of the settled account, and with the scope `accounts:read` or `transfers:read`.
+      type: object
+      required: [previous, after, until, brought_forward, credits, debits, reserved, carried_forward, failed]
+      properties:
+        previous: {description: The id of the account's previous settlement, type: [string, "null"]}
+        after: {description: The cut-off of the previous settlement, type: [string, "null"], format: date-time}
+        until: {type: string, format: date-time}
+        brought_forward: {description: "What was earned up to `after`, less all settlements that were pending or paid", $ref: "#/components/schemas/SignedTotal"}
+        credits: {description: "The credits after `after` and up to `until`, without those that returned a settlement", $ref: "#/components/schemas/Total"}
+        debits: {description: "The debits in that range, without those that paid a settlement", $ref: "#/components/schemas/Total"}
+        reserved: {description: What the reserve withheld. Never more than was due, $ref: "#/components/schemas/Total"}
+        carried_forward: {description: What was due but not available or above `amount`. Negative if the account is in debt, $ref: "#/components/schemas/SignedTotal"}
+        failed:
+          description: The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`
+          type: array
+          items: {$ref: "#/components/schemas/FailedSettlement"}
+    FailedSettlement:
+      type: object
+      required: [id, amount]
+      properties:
+        id: {type: string}
+        amount: {description: The amount that came back, $ref: "#/components/schemas/Total"}
     TransferFields:
       type: object
-      required: [credit_account, amount]
+      required: [credit_account]
       properties:
         credit_account: {$ref: "#/components/schemas/LongId"}
-        amount: {$ref: "#/components/schemas/Amount"}
+        amount: {$ref: "#/components/schemas/AmountOrZero"}
         force: {$ref: "#/components/schemas/Force"}
         asset:
           description: Must match the asset of both accounts. Defaults to their asset
@@ -5811,6 +6106,32 @@ components:
       properties:
         account: {$ref: "#/components/schemas/LongId"}
         max: {description: "The most that this entry of `sources` pays, also over later adjustments and captures", $ref: "#/components/schemas/AmountOrZero"}
+        overdraft: {description: "If true, the source also pays from the account's `overdraft`", type: boolean}
+        unlimited: {description: "If true, the source pays whatever is still owed, and only the account's own limit applies. Cannot be combined with `overdraft`", type: boolean}
+    LegName:
+      type: string
+      pattern: "^[A-Za-z0-9._:@-]{1,64}$"
+    Share:
+      description: |
+        Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`, within `min` and `max`.
+        A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to everything that is captured so far.
+
+        A share that debits the account that `of` credits is deducted from that leg. If the deducted shares exceed it, the request is declined with
+        `shares_exceed_amount`. Any other share is paid on top.
+      type: object
+      required: [of]
+      additionalProperties: false
+      properties:
+        of: {description: The name of an earlier leg, $ref: "#/components/schemas/LegName"}
+        less: {description: Earlier legs that are subtracted before `rate` applies, type: array, maxItems: 16, items: {$ref: "#/components/schemas/LegName"}}
+        rate: {description: "A fraction from 0 to 1, such as `29/1000` for 2.9%", type: string, pattern: "^(0|[1-9][0-9]{0,38})/[1-9][0-9]{0,38}$"}
+        fixed: {description: "Charged once, however many captures there are", $ref: "#/components/schemas/AmountOrZero"}
+        min: {$ref: "#/components/schemas/AmountOrZero"}
+        max: {$ref: "#/components/schemas/AmountOrZero"}
+        round: {description: How the result of `rate` is rounded. Defaults to `half_up`, type: string, enum: [half_up, half_even, down, up]}
+        rest: {description: "If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`", type: boolean}
+      examples:
+        - {of: charge, less: [tax], rate: 25/100, min: "100"}
     Original:
       description: The payment or hold that began a chain of captures, voids, adjustments and refunds
       type: object
@@ -5862,6 +6183,11 @@ components:
               - {$ref: "#/components/schemas/TransferFields"}
               - type: object
                 properties:
+                  name: {description: "Unique in the transaction. Shares, captures, adjustments and refunds refer to the leg by it", $ref: "#/components/schemas/LegName"}
+                  amount:
+                    description: Required unless the leg has `share`. A named leg other than the first can be 0. It is then not booked, but a held order can raise it later
+                    $ref: "#/components/schemas/AmountOrZero"
+                  share: {$ref: "#/components/schemas/Share"}
                   debit_account: {description: Required unless the leg has `sources`, $ref: "#/components/schemas/LongId"}
                   sources:
                     description: |
@@ -5871,7 +6197,7 @@ components:
                     minItems: 1
                     maxItems: 16
                     items: {$ref: "#/components/schemas/Source"}
-                  amount_mode: {description: Only single transfers support `up_to`, type: string, const: exact}
+                  amount_mode: {description: Only single transfers support `up_to` and `settle`, type: string, const: exact}
             unevaluatedProperties: false
     FollowUpFields:
       type: object
@@ -5913,10 +6239,32 @@ components:
       type: object
       properties:
         transfers:
-          description: The amount for each transfer id. 0 skips that leg. Cannot be combined with `amount`
+          description: |
+            The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule. Cannot be combined
+            with `amount`
           type: object
           additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
         others: {description: "What the legs that `transfers` does not list get. Defaults to `all`", type: string, enum: [all, none]}
+    RefundOptions:
+      type: object
+      properties:
+        keep:
+          description: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items: {type: string}
+        paid_by:
+          description: |
+            By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of accounts must have
+            `pays_refunds`
+          type: object
+          minProperties: 1
+          maxProperties: 1000
+          additionalProperties: {$ref: "#/components/schemas/LongId"}
+        over_refund:
+          description: Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`
+          type: boolean
     Reversal:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
@@ -5929,6 +6277,7 @@ components:
         - {$ref: "#/components/schemas/FollowUpDates"}
         - {$ref: "#/components/schemas/RefundFields"}
         - {$ref: "#/components/schemas/LegAmounts"}
+        - {$ref: "#/components/schemas/RefundOptions"}
       unevaluatedProperties: false
     HoldPosting:
       allOf:
@@ -5952,6 +6301,21 @@ components:
             timeout_seconds: {description: "Seconds from now until the hold expires, or 0 for never", type: integer, format: int64, minimum: 0, maximum: 316224000}
             expected_amount: {description: Declines the request with `unexpected_amount` unless this much is held, $ref: "#/components/schemas/AmountOrZero"}
       unevaluatedProperties: false
+    TransactionAdjustment:
+      allOf:
+        - {$ref: "#/components/schemas/FollowUpFields"}
+        - type: object
+          properties:
+            amount: {description: The total to hold from now on. It does not include what was already captured, $ref: "#/components/schemas/Amount"}
+            timeout_seconds: {description: "Seconds from now until the holds expire, or 0 for never", type: integer, format: int64, minimum: 0, maximum: 316224000}
+            expected_amount: {description: Declines the request with `unexpected_amount` unless this total is held, $ref: "#/components/schemas/AmountOrZero"}
+            transfers:
+              description: |
+                What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays as it is.
+                A listed share, except a rest, keeps that amount in later captures and adjustments. Cannot be combined with `amount`
+              type: object
+              additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
+      unevaluatedProperties: false
     HoldItem:
       allOf:
         - {$ref: "#/components/schemas/FollowUpFields"}
@@ -5971,8 +6335,31 @@ components:
         capture is a `refund`. A `refund_reversal` undoes a refund. A transaction has the first type in this list that any of its legs has.
       type: string
       enum: [refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void]
+    Annotations:
+      description: Your own JSON object of up to 3,000 bytes, which can change after the booking
+      type: object
+      additionalProperties: true
+    AnnotationsVersion: {description: The number of changes of the annotations so far. It is also their `ETag`, type: integer, format: int64, minimum: 0}
+    AnnotationsChange:
+      type: object
+      required: [annotations]
+      additionalProperties: false
+      properties:
+        annotations:
+          description: Merged into the existing annotations (RFC 7396). The result can have up to 3,000 bytes. Null removes all annotations
+          type: [object, "null"]
+          additionalProperties: true
+    TransactionAnnotations:
+      type: object
+      required: [transaction_id, version]
+      properties:
+        transaction_id: {$ref: "#/components/schemas/LongId"}
+        version: {$ref: "#/components/schemas/AnnotationsVersion"}
+        annotations: {$ref: "#/components/schemas/Annotations"}
+        author: {description: Who made the last change. Absent at version 0, $ref: "#/components/schemas/Author"}
+        dry_run: {$ref: "#/components/schemas/DryRun"}
     Author:
-      description: Who sent a capture, void, adjustment or refund. For an approved request, this is the maker. Other ledgers do not see it
+      description: Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not see it
       type: object
       required: [caller]
       properties:
@@ -5995,7 +6382,7 @@ components:
         debit_account: {$ref: "#/components/schemas/LongId"}
         credit_account: {$ref: "#/components/schemas/LongId"}
         amount:
-          description: The amount. If the request did not fix it (`up_to`, or a full capture), this is the amount moved. 0 for a transfer that moves nothing
+          description: The amount. If the request did not fix it (`up_to`, `settle`, or a full capture), this is the amount moved. 0 for a transfer that moves nothing
           $ref: "#/components/schemas/Total"
         asset: {description: "The asset in the request, or else that of the accounts. Null if the node could not read them in time", type: [string, "null"]}
         pending: {type: boolean}
@@ -6004,7 +6391,12 @@ components:
         code: {type: [string, "null"]}
         reference: {type: [string, "null"]}
         metadata: {$ref: "#/components/schemas/Metadata"}
-        amount_mode: {type: string, enum: [exact, up_to]}
+        amount_mode: {type: string, enum: [exact, up_to, settle]}
+        until: {description: The cut-off of a settlement, type: string, format: date-time}
+        reserve: {$ref: "#/components/schemas/Reserve"}
+        recorded_amount: {$ref: "#/components/schemas/Total"}
+        settlement: {$ref: "#/components/schemas/Settlement"}
+        of_settlement: {description: "The settlement that this capture, void or refund belongs to", type: string}
         conditions: {description: One entry for each bound, type: array, items: {$ref: "#/components/schemas/Condition"}}
         debit_ledger: {type: [string, "null"]}
         credit_ledger: {type: [string, "null"]}
@@ -6027,10 +6419,14 @@ components:
         type: {$ref: "#/components/schemas/TransferType"}
         author: {$ref: "#/components/schemas/Author"}
         captured: {description: What this leg has moved. Present if its transaction is shown with `totals`, $ref: "#/components/schemas/Total"}
-        refunded: {description: "How much of `captured` was refunded, including pending refunds", $ref: "#/components/schemas/Total"}
+        refunded: {description: "How much of `captured` was refunded, including pending refunds and what other accounts paid. With `over_refund` it can be more", $ref: "#/components/schemas/Total"}
+        name: {description: "The name of the order's leg. Its captures, voids, adjustments and refunds have it too", $ref: "#/components/schemas/LegName"}
         held_as_one: {description: "True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg", type: boolean}
         force: {type: boolean}
         over_capture: {type: boolean}
+        over_refund: {type: boolean}
+        paid_for: {description: "The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund", type: string}
+        paid_for_ledger: {description: "The ledger of `paid_for`, if it is another one", type: string}
         min_balance: {$ref: "#/components/schemas/Total"}
         expected_amount: {$ref: "#/components/schemas/Total"}
         expires_at: {description: When the hold expires. Present when you read a hold, type: [string, "null"], format: date-time}
@@ -6053,6 +6449,8 @@ components:
         plan: {description: The id of the scheduled transfer that created this payment, type: string}
         subject: {$ref: "#/components/schemas/Subject"}
         personal_sealed: {$ref: "#/components/schemas/PersonalSealed"}
+        annotations: {description: Those of its transaction. Present if you ask with `with_annotations`, $ref: "#/components/schemas/Annotations"}
+        annotations_version: {$ref: "#/components/schemas/AnnotationsVersion"}
         refusal_figures: {$ref: "#/components/schemas/RefusalFigures"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
         approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
@@ -6077,6 +6475,8 @@ components:
         reference: {description: Present if all legs have the same, type: string}
         code: {description: Present if all legs have the same, type: string}
         metadata: {description: Present if all legs have the same, $ref: "#/components/schemas/Metadata"}
+        annotations: {description: Present if you ask with `with_annotations`, $ref: "#/components/schemas/Annotations"}
+        annotations_version: {$ref: "#/components/schemas/AnnotationsVersion"}
         follows: {description: "The transaction that this one captures, voids, adjusts or refunds", type: string}
         totals:
           description: One entry for each asset. Present when you read or list a transaction that moves or holds money
@@ -6151,6 +6551,8 @@ components:
         - dated_before_payment
         - held_as_one
         - unexpected_amount
+        - shares_exceed_amount
+        - already_settled
     RefusalOrNull:
       oneOf:
         - {$ref: "#/components/schemas/Refusal"}
@@ -6186,6 +6588,7 @@ components:
       properties:
         id: {type: [string, "null"]}
         status: {type: string, enum: [opened, exists, refused, invalid, in_doubt, aborted]}
+        detail: {description: "With the code `class_requirement_not_met`, the settings that the class requires", type: string}
         code: {$ref: "#/components/schemas/Code"}
         retryable: {type: boolean}
         errors: {type: array, items: {$ref: "#/components/schemas/FieldError"}}
@@ -6244,6 +6647,7 @@ components:
         - archive_unavailable
         - chart_not_found
         - account_without_class
+        - class_requirement_not_met
         - period_not_found
         - period_not_over
         - subject_not_found
@@ -6286,6 +6690,8 @@ components:
         - dated_before_payment
         - held_as_one
         - unexpected_amount
+        - shares_exceed_amount
+        - already_settled
     FieldError:
       description: An error in one field. `pointer`, `parameter` or `header` identifies the field
       type: object

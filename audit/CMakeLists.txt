@@ -5,9 +5,10 @@ target_link_libraries(audit_report PUBLIC base_core)
 # The independent auditor, with its own reader of the formats. It links nothing of ledger/, txn/ or replication/.
 paxledger_library(audit_core
   fold/auditor.cc fold/books.cc fold/calendar.cc fold/classes.cc fold/clearing.cc fold/decisions.cc fold/facts.cc fold/findings.cc fold/fold.cc
-  fold/holds.cc fold/in_flight.cc fold/journal_format.cc fold/orders.cc fold/periods.cc fold/plans.cc fold/post.cc fold/reversals.cc fold/rules.cc
-  fold/saved.cc fold/spending.cc fold/state/row_store.cc
-  fold/indexes/auditor_indexes.cc fold/indexes/index_check.cc fold/indexes/index_pages.cc fold/indexes/index_sums.cc fold/indexes/search_words.cc)
+  fold/payments/holds.cc fold/in_flight.cc fold/journal_format.cc fold/payments/orders.cc fold/payments/share_rules.cc fold/periods.cc fold/payments/plans.cc fold/post.cc fold/payments/reversals.cc fold/rules.cc
+  fold/saved.cc fold/spending.cc fold/state/row_store.cc fold/annotations.cc
+  fold/indexes/auditor_indexes.cc fold/indexes/index_check.cc fold/indexes/index_pages.cc fold/indexes/index_sums.cc fold/indexes/search_words.cc
+  GROUP fold/payments/line_history.cc fold/payments/settlements.cc)
 target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time PRIVATE absl::str_format base_json icuuc)
 
 # Where the auditor keeps the ids that it has seen, and its position.

@@ -42,6 +42,20 @@ enum class Feature : uint8_t {
   kPipeline = 13,
   /// A transaction in doubt reserves only its largest shortfall against a balance limit (transactions.md rule 6).
   kShortfall = 13,
+  /// The directory places shards evenly, and queues the moves of a rebalance (ADR 0063).
+  kAutomaticPlacement = 13,
+  /// Convoys reach shards on other nodes (ADR 0065).
+  kRemoteConvoys = 13,
+  /// The legs of an order can have names and shares, and a source can use its overdraft (ADR 0068).
+  kShares = 13,
+  /// A refund can keep legs or be paid by another account, and a forced refund can exceed the payment (ADR 0069).
+  kRefundOptions = 13,
+  /// A transfer can settle an account up to a cut-off (ADR 0070).
+  kSettlements = 13,
+  /// Transactions have annotations (ADR 0071).
+  kAnnotations = 13,
+  /// A chart can have a fiscal year and a closing code, and a class can have requirements (ADR 0072).
+  kChartRules = 13,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

@@ -57,7 +57,7 @@ bool ShareMachine(const NodeEntry& a, const NodeEntry& b);
 bool IsMachineLabel(std::string_view label);
 
 /// Whether the directory can hold automatic pins, queued moves and machine labels at this format level (ADR 0063).
-constexpr bool HasAutomaticPlacement(uint32_t level) { return IsActive(Feature::kTenants, level); }
+constexpr bool HasAutomaticPlacement(uint32_t level) { return IsActive(Feature::kAutomaticPlacement, level); }
 
 /// For each shard, the sorted numbers of its nodes: at most one in each data centre.
 using Placement = std::vector<std::vector<ReplicaId>>;

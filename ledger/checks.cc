@@ -163,6 +163,10 @@ Amount AvailableToDebit(const Account& account) {
          std::min(totals.credits_posted, totals.debits_posted + totals.debits_pending);
 }
 
+Amount DebitOverdraftOf(const Account& account) {
+  return Limits(account.spec.limit, Side::kDebit) ? account.spec.overdraft : 0;
+}
+
 Amount DeficitOf(const Account& account) {
   const Amount debits = account.totals.debits_posted + account.totals.debits_pending;
   return debits - std::min(debits, account.totals.credits_posted);

@@ -46,6 +46,8 @@ Amount RoomFor(const Account& account, Side side, Amount wanted);
 Amount AvailableToDebit(const Account& account);
 /// How much must be credited before anything is available to debit.
 Amount DeficitOf(const Account& account);
+/// How far its limit lets the account be debited below zero. It is 0 if no limit applies to debits.
+Amount DebitOverdraftOf(const Account& account);
 /// `own`: of the transaction's earlier transfers.
 bool HoldsOf(const Account& account, const OwnLegs& own, BalanceKind figure, Comparison comparison,
              Amount amount);

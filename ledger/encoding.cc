@@ -5,8 +5,10 @@
 
 #include "base/check.h"
 #include "base/limits.h"
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
+#include "ledger/formats/settlement_encoding.h"
 #include "ledger/limits.h"
+#include "ledger/settlement.h"
 
 namespace paxledger {
 namespace {
@@ -185,16 +187,30 @@ bool AreOrderExtrasSound(const TransferView& t) {
   if ((extras.expected.has_value() || extras.new_timeout_us.has_value()) && t.kind != kAdjust) return false;
   const bool may_raise = t.amount != 0 && (t.kind == kAdjust || extras.over_capture);
   if ((extras.reopens.has_value() || extras.source_max.has_value()) && !may_raise) return false;
+  if (extras.source_reach != SourceReach::kBalance && !extras.source_max.has_value()) return false;
   if (extras.payment.empty()) return true;
   if (t.kind == kAdjust) return t.amount == 0;
   return !up_to && !extras.over_capture && (t.kind == kHold || ResolvesHold(t.kind) || IsPart(t));
 }
 
+bool AreRefundOptionsSound(const TransferView& t) {
+  const TransferExtras& extras = *t.extras;
+  if (extras.over_refund && (!extras.force || !IsPart(t) || !extras.payment.empty() || t.amount == 0))
+    return false;
+  if (!extras.paid_for.has_value()) return true;
+  const Amount held = extras.paid_for->held;
+  if (IsPart(t)) return held == 0 && t.amount != 0;
+  return !extras.payment.empty() && held != 0 && !t.keeps_rest &&
+         (t.kind != TransferKind::kHold || held == t.amount);
+}
+
 bool AreExtrasSound(const TransferView& t, bool alone) {
+  if (!AreRefundOptionsSound(t)) return false;
   if (!AreOrderExtrasSound(t)) return false;
   const TransferExtras& extras = *t.extras;
   const bool plans = t.kind == TransferKind::kPlan;
   if (extras.paid != 0 && t.kind != TransferKind::kReverse) return false;
+  if (extras.of_settlement.any() && FollowedId(t).empty()) return false;
   if (extras.effective_on.has_value() && t.effective_at_us != 0) return false;
   if (extras.notice_us != 0 && !extras.new_timeout_us.has_value() && !extras.reopens.has_value() &&
       (t.kind != TransferKind::kHold || extras.notice_us >= t.timeout_us))
@@ -310,7 +326,7 @@ Derivation ReadDerivation(ByteReader& in) {
   for (uint64_t count = in.Varint(); count > 0 && in.ok(); --count) {
     Guard& guard = derived.guards.emplace_back();
     const uint8_t of = in.U8();
-    if (of > static_cast<uint8_t>(Guard::Of::kExpiry)) in.Fail();
+    if (of > static_cast<uint8_t>(Guard::Of::kSetShare)) in.Fail();
     if (in.ok()) guard.of = static_cast<Guard::Of>(of);
     guard.shard = ReadShard(in);
     guard.id = ReadPrintable(in, limits::kTransferIdBytesMax);
@@ -532,7 +548,10 @@ void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
   out.U8(kTransactionVersion);
   out.Bytes(transaction.ledger);
   out.Bytes(transaction.id);
-  WriteTransfers(out, transaction);
+  if (!IsSettlement(transaction)) return WriteTransfers(out, transaction);
+  Transaction request{{}, transaction.id, {}};
+  request.transfers.push_back(AsRequested(transaction.transfers.front()));
+  WriteTransfers(out, request);
 }
 
 void WriteSubmission(ByteWriter& out, const Submission& submission) {
@@ -570,6 +589,7 @@ void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
 
 void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction) {
   WriteDigestInput(out, transaction);
+  if (IsSettlement(transaction)) WriteSettlementResult(out, transaction.transfers.front());
   if (!transaction.derived.any()) return;
   WriteGuards(out, *transaction.derived);
   WriteTransfers(out, transaction);
@@ -599,6 +619,9 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
     if (count > 1) derived = DerivedTransferId(view->id, i, count);
     ReadTransfer(in, count > 1 ? std::string_view(derived) : view->id, view->transfers.emplace_back());
     if (!IsSound(view->transfers.back(), count == 1)) in.Fail();
+    if (!view->transfers.back().extras->settlement.any()) continue;
+    if (count > 1 || view->derived.any()) in.Fail();
+    ReadSettlementResult(in, &view->transfers.back());
   }
   if (before - in.remaining() >
           (view->derived.any() ? limits::kDerivedBytesMax : limits::kTransactionBytesMax) ||

@@ -90,7 +90,7 @@ void WriteTransaction(ByteWriter& out, const Transaction& transaction);
 void WriteSubmission(ByteWriter& out, const Submission& submission);
 Submission ReadSubmission(ByteReader& in);
 void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction);
-/// The part of that encoding that the digest covers: no submission, and only the request of a derived transaction.
+/// The part of that encoding that the digest covers: no submission, and only the request of a derived transaction or a settlement.
 void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
 /// Reuses the room of `view`.
 void ReadTransaction(ByteReader& in, TransactionView* view);

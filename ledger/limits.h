@@ -12,6 +12,7 @@ inline constexpr size_t kTransactionBytesMax = 256 << 10;
 inline constexpr size_t kDerivedTransfersMax = 4000;
 inline constexpr size_t kDerivedBytesMax = 832 << 10;
 inline constexpr size_t kConditionsPerTransferMax = 16;
+inline constexpr size_t kShareDeductionsMax = 16;  // names in the `less` of one share
 inline constexpr int64_t kHoldTimeoutMaxUs = int64_t{10} * 366 * 86'400 * 1'000'000;
 inline constexpr size_t kLedgerBytesMax =
     64 + 5;  // of the name that the books have of a ledger: see TogetherName
@@ -22,6 +23,11 @@ inline constexpr int32_t kPlanDaysMax = 366;           // from `execute_on` to `
 inline constexpr uint32_t kPlanTriesMax = 1 << 24;     // one an hour
 inline constexpr size_t kSealedBytesMax = 4 << 10;     // encrypted personal data in the journal
 inline constexpr size_t kAuthorBytesMax = 384;         // of a caller, and of a person
+/// With the longest names and author, their record still fits the metadata of an account.
+inline constexpr size_t kAnnotationsBytesMax = 3000;
+inline constexpr uint64_t kReserveDaysMax = 3660;
+inline constexpr uint64_t kReserveDenominatorMax = 1'000'000'000'000'000'000;
+inline constexpr size_t kFailedSettlementsMax = 20;  // that the next settlement names
 inline constexpr size_t kChartClassesMax = 1000;
 inline constexpr size_t kChartBytesMax = 256 << 10;  // in the journal
 inline constexpr size_t kClassNameCharactersMax = 100;

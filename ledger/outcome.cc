@@ -56,13 +56,17 @@ std::string_view OutcomeCode(Outcome outcome) {
       return "held_as_one";
     case Outcome::kUnexpectedAmount:
       return "unexpected_amount";
+    case Outcome::kSharesExceedAmount:
+      return "shares_exceed_amount";
+    case Outcome::kAlreadySettled:
+      return "already_settled";
   }
   Check(false, "an outcome is one of the enumerated");
   return {};
 }
 
 std::optional<Outcome> OutcomeFromNumber(uint8_t number) {
-  if (number > static_cast<uint8_t>(Outcome::kUnexpectedAmount)) return std::nullopt;
+  if (number > static_cast<uint8_t>(Outcome::kAlreadySettled)) return std::nullopt;
   return static_cast<Outcome>(number);
 }
 

@@ -35,6 +35,8 @@ enum class Outcome : uint8_t {
   kDatedBeforePayment = 22,
   kHeldAsOne = 23,
   kUnexpectedAmount = 24,
+  kSharesExceedAmount = 25,
+  kAlreadySettled = 26,
 };
 
 /// The stable name for clients: "insufficient_funds".

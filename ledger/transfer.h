@@ -10,6 +10,8 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/calendar.h"
+#include "ledger/paid_for.h"
+#include "ledger/settlement_terms.h"
 
 namespace paxledger {
 
@@ -43,7 +45,8 @@ inline constexpr bool ChangesHold(TransferKind kind) {
 
 enum class AmountMode : uint8_t {
   kExact = 0,
-  kUpTo = 1,  // what the accounts can bear, at most the amount (rule 15)
+  kUpTo = 1,    // what the accounts can bear, at most the amount (rule 15)
+  kSettle = 2,  // what the debit account earned up to a cut-off (settlements.md)
 };
 
 /// Which figure of an account a condition is about.
@@ -64,6 +67,13 @@ struct Reopening {
   LogTime expires_at;     // of the order's open legs; 0: never
   std::string drawn_for;  // of a standby leg: a booked leg of the same share
   friend bool operator==(const Reopening&, const Reopening&) = default;
+};
+
+/// How much a source may pay, besides its `max`. Recorded in the log.
+enum class SourceReach : uint8_t {
+  kBalance = 0,    // what it has available
+  kOverdraft = 1,  // that, and the account's overdraft
+  kUnlimited = 2,  // whatever the account's own limit allows
 };
 
 /// What few transfers have.
@@ -93,6 +103,15 @@ struct TransferExtras {
   /// Of a request that may raise one hold that was drawn from a source: the most that the source pays in all. An increase also needs
   /// its available balance.
   std::optional<Amount> source_max;
+  SourceReach source_reach = SourceReach::kBalance;  // goes with `source_max`
+  /// Of a leg that was 0 when its order was created, and of all that follows it. No stored leg has its code and reference, so each of
+  /// these transfers repeats them.
+  bool unbooked = false;
+  bool over_refund = false;           // of a forced, derived refund: it may exceed what is refundable
+  std::string name;                   // of a leg of an order, and of all that follows it
+  std::optional<PaidFor> paid_for;    // of a refund that another account pays, and of what follows it
+  Boxed<SettlementTerms> settlement;  // of kSettle
+  Boxed<SettlementLink> of_settlement;
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
@@ -121,7 +140,7 @@ struct Transfer {
   std::string metadata;  // a JSON object as the client wrote it, or empty
   TransferKind kind = TransferKind::kMove;
   AmountMode amount_mode =
-      AmountMode::kExact;   // kUpTo: only of a kMove or kHold that is alone in its transaction
+      AmountMode::kExact;   // any other: only of a kMove or kHold that is alone in its transaction
   bool keeps_rest = false;  // of a kPost: what it does not post stays held
   int64_t timeout_us = 0;   // of a kHold: until it expires; 0: never
   std::string of{};         // the id of the transfer that this one follows up
@@ -137,9 +156,12 @@ struct Guard {
   enum class Of : uint8_t {
     kTransfer =
         0,  // `left` and `used` are `remaining` and `posted` of its follow-up row; `status` is 0 if it has none
-    kAccount = 1,  // `left` is what the account has available, or `used` if that is less
-    kDeficit = 2,  // `left` is how far the account's available balance is below zero
-    kExpiry = 3,   // `left` is the time at which the hold expires
+    kAccount = 1,     // `left` is what the account has available, or `used` if that is less
+    kDeficit = 2,     // `left` is how far the account's available balance is below zero
+    kExpiry = 3,      // `left` is the time at which the hold expires
+    kOverdraft = 4,   // `left` is how far the account may be debited below zero
+    kLastChange = 5,  // `left` is FingerprintOfChange of what last changed the hold
+    kSetShare = 6,    // `left` is the amount that an adjustment set for this share; a kLastChange guards it
   };
   Of of = Of::kTransfer;
   ShardId shard;
@@ -204,6 +226,22 @@ inline bool IsPendingRefund(const auto& transfer) {
 inline std::string_view FollowedId(const auto& transfer) {
   if (IsPendingRefund(transfer)) return transfer.extras->payment;
   return transfer.of;
+}
+
+/// Of a `Transaction` or a view of one.
+inline bool IsSettlement(const auto& transaction) {
+  return transaction.transfers.size() == 1 &&
+         transaction.transfers.front().amount_mode == AmountMode::kSettle;
+}
+
+/// Of a `Transfer` or a view of one: it only moves the account's cut-off.
+inline bool SettlesNothing(const auto& transfer) {
+  return transfer.amount_mode == AmountMode::kSettle && transfer.amount == 0;
+}
+
+/// Its digest covers only its request, and each attempt computes its transfers from the current state (orders.md rule 4).
+inline bool IsExpanded(const auto& transaction) {
+  return transaction.derived.any() || IsSettlement(transaction);
 }
 
 /// The transaction's part of a transfer's id or ledger key.

@@ -20,7 +20,10 @@ paxledger_library(txn_core
     shard/archive/archive_catalog.cc shard/archive/archive_command.cc shard/archive/line_sums.cc
     shard/journal/command_lookup.cc shard/journal/decoded_entry.cc shard/journal/pages.cc shard/tables/first_entries.cc
     shard/archive/line_links.cc shard/changes/change_log.cc shard/changes/event_entries.cc shard/overdue_judge.cc
-    shard/pending/due_queue.cc shard/pending/held_totals.cc shard/pending/hold_index.cc shard/pending/key_set.cc)
+    shard/pending/due_queue.cc shard/pending/held_totals.cc shard/pending/hold_index.cc shard/pending/key_set.cc
+    shard/annotation_record.cc
+  GROUP PLANTED
+    shard/settlement_judge.cc shard/tables/settlement_table.cc)
 target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
@@ -30,7 +33,7 @@ paxledger_library(txn_segments
 target_link_libraries(txn_segments PUBLIC object_store_core txn_core replication_driver absl::cord PRIVATE zstd)
 
 # Messages between nodes about transactions.
-paxledger_protobuf(txn_proto txn/context/node.proto)
+paxledger_protobuf(txn_proto txn/context/codec_options.proto txn/context/node.proto)
 target_link_libraries(txn_proto PUBLIC service_proto)
 
 set(node_calls ${PROJECT_BINARY_DIR}/gen/txn/context/node.rpc.h ${PROJECT_BINARY_DIR}/gen/txn/context/node.codec.inc)
@@ -60,16 +63,18 @@ paxledger_library(txn_shell
   GROUP
     index/day_index.cc index/day_rows.cc index/day_run.cc index/day_tail.cc index/search/hit_order.cc index/index_head.cc index/row_overlay.cc
     index/search/text_words.cc index/search/word_index.cc index/search/word_rows.cc index/search/word_writer.cc index/search/words.cc
+    index/search/leg_filter.cc
   GROUP PLANTED
     index/pass/document_feed.cc index/pass/index_builder.cc index/pass/index_changes.cc index/pass/index_set.cc index/pass/index_step.cc
     index/pass/journal_slice.cc index/indexer.cc
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
     read/last_change.cc read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
-    write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
+    write/class_check.cc write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP PLANTED
-    orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
-    orders/moved_amounts.cc orders/amount_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
+    orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_expander.cc orders/refund_bodies.cc
+    orders/kept_legs.cc orders/refund_options.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
+    orders/moved_amounts.cc orders/amount_split.cc orders/set_shares.cc orders/share_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP
     context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
   GROUP PLANTED
@@ -77,5 +82,7 @@ paxledger_library(txn_shell
     index/index_audit.cc index/index_probes.cc index/posted_lines.cc
   GROUP PLANTED
     archive/archiver.cc archive/collected_history.cc archive/pruner.cc archive/segment_check.cc archive/segment_writer.cc
-    archive/archive_scrubber.cc context/history_reader.cc)
+    archive/archive_scrubber.cc context/history_reader.cc
+  GROUP PLANTED
+    orders/settlement_writer.cc read/settlement_reader.cc)
 target_link_libraries(txn_shell PUBLIC txn_core txn_segments txn_messages replication_driver cluster_shell PRIVATE icuuc)

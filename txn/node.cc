@@ -83,6 +83,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       order_reader_(node_, follow_ups_, searcher_),
       order_writer_(node_,
                     {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
+      settlement_writer_(node_, coordinator_, dry_run_, transaction_reader_),
       hold_batch_(node_, bulk_reader_, coordinator_, order_writer_),
       expirer_(node_, settler_, coordinator_, order_writer_),
       days_(node_, {reader_, statement_reader_, rules_, indexer_, cluster_.registrar()}),
@@ -295,6 +296,10 @@ void Node::ExecuteNow(std::vector<Transaction> transactions, LogTime after, Dead
     for (TransactionResult& result : refused) result.state = TransactionState::kUnavailable;
     return done(std::move(refused));
   }
+  if (std::ranges::any_of(transactions, IsSettlement<Transaction>)) {
+    return node_.tasks().Spawn(
+        Deliver(settlement_writer_.Execute(std::move(transactions), after, deadline), std::move(done)));
+  }
   coordinator_.Execute(std::move(transactions), after, deadline, std::move(done));
 }
 
@@ -333,6 +338,8 @@ void Node::ExecuteFollowUp(FollowUpRequest request, LogTime after, Deadline dead
 }
 
 void Node::TryOut(Transaction transaction, Deadline deadline, DoneOr<TransactionResult> done) {
+  if (IsSettlement(transaction))
+    return Run(settlement_writer_.TryOut(std::move(transaction), deadline), std::move(done));
   Run(dry_run_.Run(std::move(transaction), deadline), std::move(done));
 }
 

@@ -33,6 +33,7 @@
 #include "txn/orders/order_reader.h"
 #include "txn/orders/order_writer.h"
 #include "txn/orders/originals.h"
+#include "txn/orders/settlement_writer.h"
 #include "txn/read/event_reader.h"
 #include "txn/read/journal_reader.h"
 #include "txn/read/last_change.h"
@@ -228,6 +229,7 @@ class Node : public LedgerService {
   Originals originals_;
   OrderReader order_reader_;
   OrderWriter order_writer_;
+  SettlementWriter settlement_writer_;
   HoldBatch hold_batch_;
   HoldExpirer expirer_;
   DayBooks days_;

@@ -8,6 +8,7 @@
 #include "base/mark.h"
 #include "txn/archive/segment_check.h"
 #include "txn/read/change_reader.h"
+#include "txn/read/settlement_reader.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -265,6 +266,9 @@ auto Handle(NodeParts& to, ChangeAccountRequest q, Deadline until) {
 }
 auto Handle(NodeParts& to, FollowUpsQuestion q, Deadline until) {
   return to.follow_ups.ReadHere(std::move(q), until);
+}
+auto Handle(NodeParts& to, SettlementsQuestion q, Deadline until) {
+  return ReadSettlementBases(&to.node, &to.reader, std::move(q), until);
 }
 auto Handle(NodeParts& to, TryOutQuestion q, Deadline until) {
   return to.dry_run.VoteHere(std::move(q), until);

@@ -82,6 +82,7 @@ void JournalWriter::AddTransfer(const ExportedTransfer& transfer, std::string* o
                     JournalText(format_, transfer.code), "\n");
   }
   if (!transfer.reference.empty()) AppendTag("reference", transfer.reference, out);
+  if (!transfer.name.empty()) AppendTag("name", transfer.name, out);
   if (!transfer.original_id.empty()) AppendTag("original", transfer.original_id, out);
   if (!transfer.original_reference.empty()) AppendTag("original_reference", transfer.original_reference, out);
   AppendTag("committed", TimeText(transfer.committed_at_us), out);

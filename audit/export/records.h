@@ -53,6 +53,7 @@ struct ExportedTransfer {
   std::string_view original_reference{};
   std::optional<int32_t> business_day{};  // in the ledger's calendar; nullopt: in UTC
   std::optional<int32_t> concerns{};
+  std::string_view name{};  // of the order's leg
 };
 
 /// What was posted to an account up to some time.

@@ -46,6 +46,11 @@ class Decisions {
 
   /// The transaction has its outcome in `shard` already: whatever comes now changes nothing there.
   bool IsFinishedAt(ShardId shard, std::string_view key, const Digest& digest);
+  /// Some shard has executed the transaction, or has finished it as committed.
+  bool IsCommitted(std::string_view key) {
+    const std::optional<IdFate> fate = ids_.Find(key);
+    return fate.has_value() && fate->kind == IdFate::Kind::kCommitted;
+  }
   /// Some participant gave the attempt up, or a later one: a vote that comes now is on nothing.
   bool IsAborted(const Digest& digest, uint64_t attempt);
   /// An effect of a transaction that concerns one shard alone.

@@ -89,6 +89,7 @@ void Fold::End(Shard& shard) {
 
 void Fold::Add(ShardId id, const JournalEntry& entry, const JournalValue& value) {
   Shard& shard = *shards_[id.value];
+  shard.settlements.BeginEntry(Next(shard.at), shard.clock_us, value);
   Begin(shard, entry, TimeOf(id, value));
   level_ = value.level;
   const bool is_cheap =
@@ -190,6 +191,7 @@ void Fold::OpenAccount(Shard& shard, const Command& command) {
   if (shard.books.Find(key)->opened_at_us == place_.at_us) shard.sums.AddAccount(command, 1);
   if (opened == nullptr) return;
   shard.spending.Settle(place_, key, *opened, shard.rules.DaysOf(command.ledger), std::nullopt);
+  if (HoldsAnnotations(command.ledger)) Annotate(shard, command);
   if (command.ledger != kPeriodsLedger) return;
   if (std::optional<PeriodRecord> period = ReadPeriodRecord(command.metadata))
     periods_.Record(place_, *std::move(period));
@@ -201,6 +203,21 @@ void Fold::ChangeAccount(Shard& shard, const Command& command) {
   shard.sums.AddAccount(command, command.version + 1);
   if (const FoldedAccount* changed = shard.books.Change(place_, key, command.version, command.settings))
     shard.spending.Settle(place_, key, *changed, shard.rules.DaysOf(command.ledger), command.posted_before);
+  if (HoldsAnnotations(command.ledger)) Annotate(shard, command);
+}
+
+void Fold::Annotate(Shard& shard, const Command& command) {
+  const std::optional<Annotation> annotation =
+      CheckAnnotation(command, static_cast<uint32_t>(shards_.size()), place_, findings_);
+  if (!annotation.has_value()) return;
+  shard.sums.AddAnnotation(*annotation);
+  const std::string key = KeyOf(annotation->ledger, annotation->transaction);
+  // A transaction is committed, and can be annotated, before its Finish.
+  const auto is_its_vote = [&key](const auto& open) { return open.second.key == key; };
+  if (annotation->version > 1 || decisions_.IsCommitted(key) || std::ranges::any_of(shard.tries, is_its_vote))
+    return;
+  findings_.Add(Check::kOutcomesAgree, place_, key,
+                absl::StrCat("transaction ", NameOfKey(key), " was annotated, but it is not booked"));
 }
 
 void Fold::SetRules(Shard& shard, const Command& command) {

@@ -14,14 +14,15 @@
 #include "audit/fold/decisions.h"
 #include "audit/fold/facts.h"
 #include "audit/fold/findings.h"
-#include "audit/fold/holds.h"
 #include "audit/fold/ids.h"
 #include "audit/fold/indexes/index_check.h"
 #include "audit/fold/journal_format.h"
-#include "audit/fold/orders.h"
+#include "audit/fold/payments/holds.h"
+#include "audit/fold/payments/orders.h"
+#include "audit/fold/payments/plans.h"
+#include "audit/fold/payments/reversals.h"
+#include "audit/fold/payments/settlements.h"
 #include "audit/fold/periods.h"
-#include "audit/fold/plans.h"
-#include "audit/fold/reversals.h"
 #include "audit/fold/rules.h"
 #include "audit/fold/spending.h"
 #include "audit/report/report.h"
@@ -98,6 +99,7 @@ class Fold {
           orders(findings),
           rules(shards),
           spending(id, findings, cache),
+          settlements(id, findings, cache),
           sums(id, shards, cache) {}
     /// No vote that is in doubt, or yet to come, is earlier.
     int64_t OldestVote() const;
@@ -112,6 +114,7 @@ class Fold {
     OpenOrders orders;
     ShardRules rules;
     Spending spending;
+    Settlements settlements;
     IndexSums sums;
     std::map<Digest, OpenTry> tries;
     std::map<LogIndex, PageHead> expected;  // the nearest, and the newest
@@ -143,6 +146,8 @@ class Fold {
   ByRules JudgeByRules(Shard& shard, const Body& body);
   void OpenAccount(Shard& shard, const Command& command);
   void ChangeAccount(Shard& shard, const Command& command);
+  /// For an OpenAccount or ChangeAccount that took effect on a ledger of annotations.
+  void Annotate(Shard& shard, const Command& command);
   void SetRules(Shard& shard, const Command& command);
   std::vector<Periods::Standing> Standings() const;
   OpenTry Take(Shard& shard, std::map<Digest, OpenTry>::iterator open);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 #include <optional>
+#include <utility>
 
 namespace paxledger::audit {
 namespace {
@@ -86,9 +87,40 @@ void ReadSpecial(ByteReader& in, BodyTransfer* t) {
   if (special & 128) ReadConditions(in, t);
 }
 
+void ReadSettlementRequest(ByteReader& in, BodySettlement* terms) {
+  terms->until_us = ReadTime(in);
+  terms->reserve_denominator = in.Varint();
+  if (terms->reserve_denominator != 0) {
+    terms->reserve_numerator = in.Varint();
+    terms->reserve_window_us = ReadTime(in);
+  }
+  if (terms->until_us == 0 || terms->reserve_numerator > terms->reserve_denominator) in.Fail();
+}
+
+/// What follows the requested transfer. A settlement of 0 is never a hold.
+void ReadSettled(ByteReader& in, BodyTransfer* t) {
+  BodySettlement& terms = t->settlement.Edit();
+  terms.max_amount = std::exchange(t->amount, ReadAmount(in));
+  if (t->amount == 0) t->kind = TransferKind::kMove;
+  if (in.U8() != 0) terms.recorded_amount = ReadAmount(in);
+  SettledFigures& figures = terms.figures;
+  if (in.U8() != 0) {
+    figures.previous = in.Bytes();
+    figures.after_us = ReadTime(in);
+  }
+  const bool is_negative = in.U8() != 0;
+  figures.brought_forward = ReadAmount(in);
+  if (is_negative) figures.brought_forward = WideAmount{} - figures.brought_forward;
+  for (Amount* amount : {&figures.credits, &figures.debits, &figures.reserved}) *amount = ReadAmount(in);
+  for (uint64_t failed = in.Varint(); failed > 0 && in.ok(); --failed) {
+    const std::string_view id = in.Bytes();
+    figures.failed.emplace_back(id, ReadAmount(in));
+  }
+}
+
 void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 1 << 17) in.Fail();
+  if (has == 0 || has >= 1 << 24) in.Fail();
   if (has & 1) t->paid = ReadAmount(in);
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
@@ -116,6 +148,19 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     in.Bytes();  // the leg that it is drawn for
   }
   if (has & 1 << 16) ReadAmount(in);  // the source's maximum, which the auditor takes from the order
+  if (has & 1 << 17) {
+    t->paid_for_account = in.Bytes();
+    if (in.U8() != 0) t->paid_for_ledger = in.Bytes();
+    ReadAmount(in);  // what the pending refund holds, which the auditor takes from the hold
+  }
+  t->over_refund = (has & 1 << 18) != 0;
+  if (has & 1 << 19) t->name = in.Bytes();
+  if (has & 1 << 21) in.U8();  // how far the source may be drawn, which the auditor takes from the order
+  if (has & 1 << 22) ReadSettlementRequest(in, &t->settlement.Edit());
+  if (has & 1 << 23) {
+    t->of_settlement = in.Bytes();
+    t->settled_side = in.U8() == 0 ? Side::kDebit : Side::kCredit;
+  }
 }
 
 /// What the digest of a derived transaction covers, after its ledger and id.
@@ -129,13 +174,14 @@ void ReadGuards(ByteReader& in, Body* body) {
   ReadAmount(in);
   ReadAmount(in);
   for (uint64_t guards = in.Varint(); guards > 0 && in.ok(); --guards) {
-    const bool is_of_row = in.U8() == 0;
+    const uint8_t kind = in.U8();
     in.Varint();
     RowGuard guard{in.Bytes()};
     in.U8();
     guard.held = ReadAmount(in);
     guard.captured = ReadAmount(in);
-    if (is_of_row) body->guards.push_back(guard);
+    if (kind == 0) body->guards.push_back(guard);
+    if (kind == 6) body->set_shares.push_back(guard);
   }
 }
 
@@ -277,6 +323,38 @@ FirstCredit ReadFirstCredit(ByteReader& in) {
   opens.settings.overdraft = ReadAmount(in);
   if (!in.Bytes().empty() || flags > 7) in.Fail();  // it has neither metadata nor extras
   return opens;
+}
+
+/// No shard enforces requirements, but an account that the class opens must meet them (accounting.md rule 11).
+void CheckRequirements(ByteReader& in, unsigned flags, const std::optional<FirstCredit>& opens) {
+  if ((flags & 8) != 0) {
+    const std::string_view asset = in.Bytes();
+    if (asset.empty() || (opens.has_value() && opens->asset != asset)) in.Fail();
+  }
+  if ((flags & 16) != 0) {
+    const LimitRule limit = ReadLimit(in, in.U8());
+    if (opens.has_value() && opens->settings.limit != limit) in.Fail();
+  }
+  if ((flags & 32) != 0) {
+    const unsigned side = in.U8();
+    if (side > 1 || (opens.has_value() && (opens->normal_side == Side::kCredit) != (side == 1))) in.Fail();
+  }
+}
+
+/// Whether the chart is strict, its fiscal year and its closing code. None of them changes a balance.
+void CheckChartHead(ByteReader& in) {
+  constexpr unsigned kDaysOfMonth[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+  const unsigned flags = in.U8();
+  if (flags > 7) in.Fail();
+  if ((flags & 2) != 0) {
+    const unsigned month = in.U8();
+    const unsigned day = in.U8();
+    if (month < 1 || month > 12 || day < 1 || day > kDaysOfMonth[month - 1]) in.Fail();
+  }
+  if ((flags & 4) != 0) {
+    const size_t code_bytes = in.Bytes().size();
+    if (code_bytes == 0 || code_bytes > 256) in.Fail();
+  }
 }
 
 WideAmount ReadSignedSum(ByteReader& in) {
@@ -514,7 +592,7 @@ absl::StatusOr<ClassSumsPage> ReadClassSumsPage(PagePart part, std::string_view 
 
 ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole) {
   ChartOfAccounts chart{{}, std::string(whole.substr(whole.size() - in.remaining()))};
-  if (in.U8() > 1) in.Fail();  // whether it is strict, which no shard enforces
+  CheckChartHead(in);
   const uint64_t count = in.Varint();
   if (count > 1000) in.Fail();
   while (chart.classes.size() < count && in.ok()) {
@@ -523,9 +601,11 @@ ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole) {
     read.type = in.U8();
     read.name = in.Bytes();
     const unsigned flags = in.U8();
-    if (read.match.empty() || read.type < 1 || read.type > 5 || flags > 3) in.Fail();
+    if (read.match.empty() || read.type < 1 || read.type > 5 || flags > 63) in.Fail();
     if ((flags & 1) != 0) read.opens = ReadFirstCredit(in);
     if ((flags & 2) != 0) read.clears_within_hours = in.Varint();
+    read.pays_refunds = (flags & 4) != 0;
+    CheckRequirements(in, flags, read.opens);
   }
   return chart;
 }
@@ -536,6 +616,7 @@ bool ReadBody(std::string_view bytes, Body* body) {
   body->transfers.clear();
   body->request = {};
   body->guards.clear();
+  body->set_shares.clear();
   body->digested = bytes;
   const uint8_t version = in.U8();
   if (version != kBodyVersion && version != kDerivedBodyVersion) in.Fail();
@@ -549,6 +630,10 @@ bool ReadBody(std::string_view bytes, Body* body) {
   const uint64_t count = in.Varint();
   if (count == 0 || count > kTransfersMax) in.Fail();
   for (uint64_t i = 0; i < count && in.ok(); ++i) ReadTransfer(in, body);
+  if (in.ok() && body->transfers.back().settlement.any()) {
+    body->digested.remove_suffix(in.remaining());
+    ReadSettled(in, &body->transfers.back());
+  }
   return in.AtEnd();
 }
 

@@ -154,16 +154,38 @@ enum class TransferKind : uint8_t {
   kAdjust = 8,
 };
 
+/// By id, how much of each came back.
+using FailedSettlements = std::vector<std::pair<std::string, Amount>>;
+
+struct SettledFigures {
+  std::string previous;
+  int64_t after_us = 0;
+  WideAmount brought_forward;  // may be negative
+  Amount credits = 0;
+  Amount debits = 0;
+  Amount reserved = 0;
+  FailedSettlements failed;
+  friend bool operator==(const SettledFigures&, const SettledFigures&) = default;
+};
+
+struct BodySettlement {
+  int64_t until_us = 0;
+  uint64_t reserve_numerator = 0;
+  uint64_t reserve_denominator = 0;  // 0: there is no reserve
+  int64_t reserve_window_us = 0;
+  Amount max_amount = 0;  // of the request. The transfer has the amount that is paid
+  std::optional<Amount> recorded_amount;
+  SettledFigures figures;
+  friend bool operator==(const BodySettlement&, const BodySettlement&) = default;
+};
+
 struct BodyTransfer {
-  TransferKind kind = TransferKind::kMove;
   std::string_view debit_ledger;  // never empty
   std::string_view debit_account;
   std::string_view credit_ledger;
   std::string_view credit_account;
   Amount amount = 0;
   std::string_view asset;  // empty: the accounts' own
-  bool up_to = false;
-  bool keeps_rest = false;
   int64_t timeout_us = 0;
   std::string_view of;                               // the transfer that is followed up
   std::vector<std::string_view> condition_accounts;  // in the transaction's ledger
@@ -178,15 +200,25 @@ struct BodyTransfer {
   std::string_view code{};
   std::string_view metadata{};
   std::string_view subject{};
+  std::string_view name{};  // of a leg of an order, and of what follows it
   bool force = false;
   bool over_capture = false;
-  bool as_one = false;                      // it is held as one with other legs, or changes such a hold
+  bool as_one = false;  // it is held as one with other legs, or changes such a hold
+  TransferKind kind = TransferKind::kMove;
+  bool up_to = false;
+  bool keeps_rest = false;
+  bool over_refund = false;
+  Side settled_side = Side::kDebit;         // where it has the account of `of_settlement`
   std::optional<Amount> expected{};         // kAdjust
   std::optional<int64_t> new_timeout_us{};  // kAdjust
   std::string_view payment{};  // of a pending refund, of what resolves one, and of what undoes a refund
   Amount payment_amount = 0;
   std::optional<int64_t>
-      reopens_until_us{};  // it raises a leg that holds nothing, which then expires at this time
+      reopens_until_us{};               // it raises a leg that holds nothing, which then expires at this time
+  std::string_view paid_for_account{};  // that would have paid the refund which this is or follows
+  std::string_view paid_for_ledger{};   // empty: that of the transaction
+  Boxed<BodySettlement> settlement{};
+  std::string_view of_settlement{};  // that it follows
 
   /// It gives back what is left of a payment, and does not say how much that is.
   bool TakesRest() const { return kind == TransferKind::kReverse && amount == 0; }
@@ -211,6 +243,7 @@ struct Body {
   bool ignores_expiry = false;  // expiries were paused
   std::string_view request{};   // of a derived transaction, as JSON
   std::vector<RowGuard> guards{};
+  std::vector<RowGuard> set_shares{};  // `held` is the amount that an adjustment set for the share
 };
 
 enum class DecisionKind : uint8_t { kCommitted = 1, kRefused = 2, kConflict = 3, kAborted = 4 };
@@ -252,6 +285,7 @@ struct ChartClass {
   std::string name;
   std::optional<FirstCredit> opens;
   std::optional<uint64_t> clears_within_hours;
+  bool pays_refunds = false;
 };
 
 struct ChartOfAccounts {

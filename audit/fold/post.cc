@@ -153,6 +153,8 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
     CheckClaim(effect, number, side, moved, *account, claimed);
     const Leg leg{transfer, key, *account, side, moved, held_at_us};
     CountSpending(shard, effect, leg);
+    shard.settlements.Add(place_,
+                          {effect.body, transfer, key, *account, side, moved, effect.committed_at_us});
     CountByDay(shard, effect, leg, number, *account);
     if (other == shard.shard) return;
     shard.books.PostClearing(place_, other, account->asset, Other(side), moved);
@@ -193,12 +195,19 @@ void Fold::CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook:
 void Fold::FollowRefunds(const Effect& effect, const BodyTransfer& transfer, Side here,
                          const Movement& accounts, const Moved& moved) {
   const bool reverses = transfer.kind == TransferKind::kReverse;
+  const bool undoes = reverses && !transfer.payment.empty();
+  // The payment credited this account, also if another one pays its refund.
+  std::string_view payee = undoes ? accounts.credit : accounts.debit;
+  std::string paid_for;
+  if (!transfer.paid_for_account.empty()) {
+    const std::string_view ledger = transfer.paid_for_ledger;
+    payee = paid_for = KeyOf(ledger.empty() ? effect.body.ledger : ledger, transfer.paid_for_account);
+  }
   if (reverses && here == Side::kCredit)
-    FollowPayment(effect, transfer, {accounts.debit, accounts.credit, moved.posted});
+    FollowPayment(effect, transfer, {undoes ? accounts.debit : payee, accounts.credit, moved.posted});
   if (transfer.payment.empty() || (here == Side::kDebit) != reverses) return;
   const std::string key = KeyOf(effect.body.ledger, transfer.payment);
-  const Movement payment{reverses ? accounts.debit : accounts.credit,
-                         reverses ? accounts.credit : accounts.debit, transfer.payment_amount};
+  const Movement payment{reverses ? accounts.debit : accounts.credit, payee, transfer.payment_amount};
   if (transfer.kind == TransferKind::kHold)
     return reversals_.Refunded(place_, effect.key, key, {payment, moved.held});
   const Amount restored = reverses ? moved.posted : moved.released - std::min(moved.released, moved.posted);
@@ -213,7 +222,8 @@ void Fold::FollowPayment(const Effect& effect, const BodyTransfer& transfer, con
                       {{moved.credit, moved.debit, transfer.paid},
                        moved.amount,
                        transfer.TakesRest(),
-                       !transfer.payment.empty()});
+                       !transfer.payment.empty(),
+                       transfer.over_refund && transfer.force});
 }
 
 void Fold::FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished) {

@@ -73,6 +73,7 @@ absl::Status ForEachPosted(const LedgerPart& part,
   return ForEachTransfer(part.replayed, [&](const Booked& booked) {
     audit::ExportedTransfer transfer = Exported(booked);
     if (transfer.amount == 0 || !Concerns(part, transfer)) return;
+    transfer.name = booked.transfer.extras->name;
     const Link* original = nullptr;
     for (std::string_view id = FollowedId(booked.transfer); !id.empty(); id = original->follows) {
       original = &followed[{booked.transaction.ledger, std::string(id)}];
@@ -94,7 +95,9 @@ absl::Status WriteChangeRows(const LedgerPart& part, int64_t after_us, WritePiec
   const absl::StatusOr<std::vector<RecordedChange>> changes = ChangesOf(part.replayed, part.ledger);
   if (!changes.ok()) return changes.status();
   for (const RecordedChange& change : *changes) {
-    if (change.at_us <= after_us || (!part.account.empty() && change.subject != part.account)) continue;
+    const bool is_of_account =
+        change.subject == part.account && change.kind != RecordedChange::Kind::kAnnotations;
+    if (change.at_us <= after_us || (!part.account.empty() && !is_of_account)) continue;
     std::string row;
     AppendCsvField(&row, change.id());
     write(absl::StrCat(row, ",", audit::TimeText(change.at_us), ",", ToAbsl(change.kind_name()),

@@ -5,7 +5,8 @@
 
 #include "absl/strings/str_cat.h"
 #include "backup/replay/replayed_ledgers.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
+#include "txn/shard/annotation_record.h"
 #include "txn/shard/journal/decoded_entry.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/entry_row.h"
@@ -70,6 +71,12 @@ class ChangeCollector {
       entry->ForEachCommand([&](const CommandView& command) {
         if (!IsChange(command)) return;
         const bool is_listed = std::ranges::count(row->changes, command.position) > 0;
+        if (const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command)) {
+          // The first opening takes effect, and the row lists the changes that do.
+          if (record->version == 1 ? !annotations_.contains(record->transaction.id) : is_listed)
+            AddAnnotations(*record, at);
+          return;
+        }
         if (command.kind == CommandKind::kSetRules) AddRules(shard, command, at);
         if (command.kind == CommandKind::kOpenAccount && !is_listed) AddOpening(command, at);
         if (command.kind == CommandKind::kChangeAccount && is_listed) AddAccountChange(command, at);
@@ -87,8 +94,18 @@ class ChangeCollector {
 
  private:
   bool IsChange(const CommandView& command) {
-    return command.kind >= CommandKind::kOpenAccount && command.kind <= CommandKind::kSetRules &&
-           ClientsName(command.ledger) == ledger_ && !IsEmptied(replayed_, command.ledger);
+    if (command.kind < CommandKind::kOpenAccount || command.kind > CommandKind::kSetRules) return false;
+    const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command);
+    const std::string_view stored = record.has_value() ? record->transaction.ledger : command.ledger;
+    return ClientsName(stored) == ledger_ && !IsEmptied(replayed_, stored);
+  }
+
+  void AddAnnotations(const AnnotationRecord& record, LogTime at) {
+    std::string& latest =
+        annotations_.try_emplace(record.transaction.id, R"({"annotations":{}})").first->second;
+    const std::string after = absl::StrCat(R"({"annotations":)", record.annotations, "}");
+    changes_.push_back({Kind::kAnnotations, at.value, record.transaction.id, record.version, latest, after});
+    latest = after;
   }
 
   void AddOpening(const CommandView& command, LogTime at) {
@@ -128,9 +145,8 @@ class ChangeCollector {
                           LedgerSettingsJson(rules)});
     if (rules.chart_version != rules_.chart_version) {
       changes_.push_back({Kind::kChart, at.value, "", rules.chart_version});
-      JsonFields(&changes_.back().after)
-          .Flag("strict", rules.chart.strict())
-          .List("classes", rules.chart.classes(), AppendAccountClass);
+      JsonFields chart(&changes_.back().after);
+      AddChartFields(chart, rules.chart);
     }
     if (rules.closed_through.has_value() && rules.closed_through != rules_.closed_through) {
       changes_.push_back({Kind::kPeriod, at.value, DateText(*rules.closed_through)});
@@ -143,14 +159,15 @@ class ChangeCollector {
   const std::string& ledger_;
   LedgerRules rules_;
   std::map<std::string, AccountSettings> accounts_;
+  std::map<std::string, std::string> annotations_;  // by transaction: `after` of its last change
   std::vector<RecordedChange> changes_;
 };
 
 }  // namespace
 
 std::string_view RecordedChange::kind_name() const {
-  constexpr std::string_view kNames[] = {"create_ledger", "change_ledger",  "set_chart",
-                                         "open_account",  "change_account", "close_period"};
+  constexpr std::string_view kNames[] = {"create_ledger",  "change_ledger", "set_chart", "open_account",
+                                         "change_account", "close_period",  "annotate"};
   return kNames[static_cast<size_t>(kind)];
 }
 

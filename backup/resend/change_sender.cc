@@ -57,6 +57,9 @@ ClientRequest RequestFor(const std::string& ledger_path, const RecordedChange& c
   if (change.kind == ChangeKind::kLedger) return {HttpMethod::kPost, "/v1/ledgers", change.after};
   if (change.kind == ChangeKind::kPeriod) return {HttpMethod::kPost, ledger_path + "/periods", change.after};
   if (change.kind == ChangeKind::kChart) return {HttpMethod::kPut, ledger_path + "/chart", change.after};
+  if (change.kind == ChangeKind::kAnnotations)
+    return {HttpMethod::kPatch, ledger_path + "/transactions/" + UrlEncode(change.subject) + "/annotations",
+            ExactJsonText(BodyOf(change))};
   return {HttpMethod::kPatch,
           change.kind == ChangeKind::kAccount ? ledger_path + "/accounts/" + UrlEncode(change.subject)
                                               : ledger_path,
@@ -67,6 +70,11 @@ ClientRequest RequestFor(const std::string& ledger_path, const RecordedChange& c
 bool IsPast(const RecordedChange& change, const RecordedChange& last, const boost::json::object& current) {
   if (change.kind == ChangeKind::kLedger) return true;
   if (change.kind == ChangeKind::kPeriod) return JsonText(current, "closed_through") >= change.subject;
+  // Versions prove nothing here, because others may have annotated the transaction since the restore.
+  if (change.kind == ChangeKind::kAnnotations) {
+    const boost::json::object newest = FieldsOf(last.after);
+    return JsonObject(current, "annotations") == JsonObject(newest, "annotations") || BodyOf(change).empty();
+  }
   if (IsApplied(BodyOf(change), current)) return true;
   const bool has_version = change.kind == ChangeKind::kSettings ||
                            static_cast<uint64_t>(JsonInteger(current, "version")) >= change.version;

@@ -1,10 +1,13 @@
 #include "backup/resend/recorded_amounts.h"
 
 #include <map>
+#include <set>
 #include <utility>
 
+#include "backup/resend/fixed_sources.h"
 #include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
+#include "ledger/encoding.h"
 #include "ledger/transfer_type.h"
 
 namespace paxledger::backup {
@@ -14,8 +17,29 @@ namespace {
 bool HasAmount(TransferType type) { return type <= TransferType::kAdjustment; }
 
 bool LeavesAmountOpen(const Transfer& transfer) {
-  return transfer.amount_mode == AmountMode::kUpTo ||
+  return transfer.amount_mode != AmountMode::kExact ||
          (transfer.amount == 0 && MovesMoney(TypeOfTransfer(transfer)));
+}
+
+/// An adjustment that lists a share sets it for good, so it must list only those that the original request listed.
+void LeaveSharesToTheirRules(const RecordedTransaction& recorded, std::map<std::string, Amount>* by_leg) {
+  const Derivation& derived = *recorded.transaction.derived;
+  const OrderTerms& terms = recorded.terms;
+  const auto id_of = [&](size_t leg) {
+    return DerivedTransferId(derived.order, leg, leg == 0 ? terms.booked : leg + 1);
+  };
+  std::set<std::string_view> set_shares;
+  for (const Guard& guard : derived.guards) {
+    if (guard.of == Guard::Of::kSetShare) set_shares.insert(guard.id);
+  }
+  for (const OrderTerms::Share& share : terms.shares) {
+    if (!share.rule.has_value()) continue;
+    const bool is_set = set_shares.contains(id_of(share.booked_leg));
+    if (is_set) by_leg->try_emplace(id_of(share.booked_leg), 0);
+    for (const OrderTerms::Part& part : share.parts) {
+      if (!is_set) by_leg->erase(id_of(part.leg));
+    }
+  }
 }
 
 std::string RequestByLeg(const RecordedTransaction& recorded) {
@@ -23,12 +47,20 @@ std::string RequestByLeg(const RecordedTransaction& recorded) {
   std::map<std::string, Amount> by_leg;
   for (size_t i = 0; i < recorded.legs.size(); ++i)
     by_leg[recorded.legs[i]] += HasAmount(TypeOfTransfer(transaction.transfers[i])) ? recorded.amounts[i] : 0;
+  // A share that is not listed would follow its rule, and an adjustment would leave such a leg as it is. The guards name every leg.
+  const auto has_name = [](const Transfer& transfer) { return !transfer.extras->name.empty(); };
+  if (ChangesHold(transaction.derived->action) && std::ranges::any_of(transaction.transfers, has_name)) {
+    for (const Guard& guard : transaction.derived->guards) {
+      if (guard.of == Guard::Of::kTransfer && guard.left != 0) by_leg.try_emplace(guard.id, 0);
+    }
+  }
+  LeaveSharesToTheirRules(recorded, &by_leg);
   std::string text;
   {
     JsonFields to(&text);
     for (const auto& member : ParseJsonObject(transaction.derived->request).value_or(boost::json::object())) {
       const std::string_view name = member.key();
-      if (name != "amount" && name != "rest" && name != "others" && name != "transfers")
+      if (name != "amount" && name != "rest" && name != "others" && name != "keep" && name != "transfers")
         to.Json(name, ExactJsonText(member.value()));
     }
     if (transaction.derived->action != TransferKind::kAdjust) to.Text("others", "none");
@@ -60,8 +92,17 @@ bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::jso
 Transaction WithRecordedAmounts(const RecordedTransaction& recorded) {
   Transaction exact = recorded.transaction;
   if (!HasAmount(TypeOfTransaction(exact.transfers))) return exact;
+  // It stays a settlement, so that it moves the cut-off and no later one pays the same lines.
+  if (IsSettlement(exact)) {
+    exact.transfers.front().extras.Edit().settlement.Edit().recorded_amount = exact.transfers.front().amount;
+    return exact;
+  }
   if (!exact.derived->order.empty()) {
     exact.derived.Edit().request = RequestByLeg(recorded);
+    return exact;
+  }
+  if (std::optional<std::string> request = RequestWithFixedSources(exact)) {
+    exact.derived.Edit().request = *std::move(request);
     return exact;
   }
   exact.derived = {};

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/json/json_objects.h"
+#include "ledger/order_terms.h"
 #include "ledger/transfer.h"
 
 namespace paxledger::backup {
@@ -15,10 +16,11 @@ struct RecordedTransaction {
   std::vector<Amount> amounts{};        // that each transfer moved or held
   std::vector<std::string> original{};  // see RequestOf
   std::vector<std::string>
-      legs{};  // of a request on an order: the leg of the order that each transfer acts on
+      legs{};          // of a request on an order: the leg of the order that each transfer acts on
+  OrderTerms terms{};  // of the order that it adjusts
 };
 
-/// Whether the request's amounts depend on the state, as with `up_to`, `rest` or sources, and its dry run shows other amounts than the recorded ones.
+/// Whether the request's amounts depend on the state, as with `up_to`, `settle`, `rest` or sources, and the response shows other amounts than the recorded ones.
 bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::json::object& dry_run);
 
 /// The same transaction with a request that states the recorded amounts.

@@ -9,7 +9,7 @@
 #include "base/json/json_document.h"
 #include "base/json/json_fields.h"
 #include "base/text/url_encode.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
 
 namespace paxledger::backup {
 namespace {

@@ -55,6 +55,26 @@ absl::Status AddOriginals(Replayer& replayed, const std::string& ledger,
   return read;
 }
 
+/// Fills in `terms`.
+absl::Status AddTerms(Replayer& replayed, const std::string& ledger,
+                      std::vector<RecordedTransaction>* transactions) {
+  std::map<std::string, std::vector<RecordedTransaction*>> adjustments;  // by order
+  for (RecordedTransaction& recorded : *transactions) {
+    const Derivation& derived = *recorded.transaction.derived;
+    if (std::ranges::count(derived.guards, Guard::Of::kLastChange, &Guard::of) != 0 &&
+        derived.action == TransferKind::kAdjust)
+      adjustments[derived.order].push_back(&recorded);
+  }
+  if (adjustments.empty()) return absl::OkStatus();
+  return ForEachTransfer(replayed, [&](const Booked& booked) {
+    if (booked.transaction.ledger != ledger) return;
+    const auto of_order = adjustments.extract(booked.transaction.id);
+    if (of_order.empty()) return;
+    const OrderTerms terms = TermsOfOrder(booked.transaction);
+    for (RecordedTransaction* adjustment : of_order.mapped()) adjustment->terms = terms;
+  });
+}
+
 absl::StatusOr<Selection> SelectListed(Replayer& replayed, const std::string& ledger,
                                        std::map<std::string, size_t> ids) {
   Selection selection;
@@ -72,6 +92,7 @@ absl::StatusOr<Selection> SelectListed(Replayer& replayed, const std::string& le
           .amounts[static_cast<size_t>(&booked.transfer - transaction.transfers.data())] = booked.amount();
   });
   if (read.ok()) read = AddOriginals(replayed, ledger, &selection.transactions);
+  if (read.ok()) read = AddTerms(replayed, ledger, &selection.transactions);
   if (!read.ok()) return read;
   if (ids.empty()) return selection;
 
@@ -88,7 +109,7 @@ absl::StatusOr<Selection> SelectListed(Replayer& replayed, const std::string& le
                                                  "\" in ledger ", ledger, "; nothing was sent"));
 }
 
-/// A source must exist even if it paid nothing, and then only the stored request names it.
+/// Only the stored request names a source that paid nothing, and the accounts of a leg of 0.
 void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* accounts) {
   JsonDocument request;
   // The transaction's metadata is stored in each leg, two levels deeper than it was sent.
@@ -96,6 +117,9 @@ void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* ac
   const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
   if (!legs.has_value()) return;
   for (const JsonValue leg : *legs) {
+    if (!JsonMember(leg, "debit_ledger").has_value()) accounts->emplace(JsonMemberText(leg, "debit_account"));
+    if (!JsonMember(leg, "credit_ledger").has_value())
+      accounts->emplace(JsonMemberText(leg, "credit_account"));
     if (const std::optional<JsonValue> sources = JsonMember(leg, "sources")) {
       for (const JsonValue source : *sources) accounts->emplace(JsonMemberText(source, "account"));
     }

@@ -133,8 +133,9 @@ absl::Status TransactionSender::Book(const RecordedTransaction& recorded) {
     const absl::StatusOr<boost::json::object> body = ReadObject(answer);
     return body.ok() && !answer.replayed && WouldMoveOtherAmounts(recorded, *body);
   };
-  // The original request comes first, so that the client's own retry is a replay.
-  Transaction transaction = recorded.transaction;
+  // The original request comes first, so that the client's own retry is a replay. A settlement can state its amount and still be one.
+  Transaction transaction =
+      IsSettlement(recorded.transaction) ? WithRecordedAmounts(recorded) : recorded.transaction;
   ClientAnswer answer = DryRun(recorded.original, &transaction);
   const bool states_amounts = differs(answer);
   if (states_amounts || ProblemCode(answer.body) == "idempotency_conflict") {
@@ -150,6 +151,11 @@ absl::Status TransactionSender::Book(const RecordedTransaction& recorded) {
   // A retry or a hedged attempt can find what the first attempt has just booked.
   if (answer.attempts > 1) answer.replayed = was_booked;
   if (AnswerStatus(answer).ok()) {
+    // A payment may have come after the dry run, or the client may have sent the same request again since the restore.
+    if (WouldMoveOtherAmounts(recorded, ReadObject(answer).value_or(boost::json::object())))
+      tally_.notes.push_back(
+          transaction.id +
+          ": it is booked with other amounts than it had before. Compare both, and book the difference");
     if (sealed != transfers.end()) tally_.notes.push_back(SealedNote(transaction.id));
     if (states_amounts)
       tally_.notes.push_back(

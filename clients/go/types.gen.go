@@ -1623,7 +1623,8 @@ type HoldAdjustment struct {
 	ExpectedAmount *Amount `json:"expected_amount,omitempty"`
 
 	// What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
-	// as it is. Cannot be combined with `amount`.
+	// as it is. A listed share, except a rest, keeps that amount in later captures and adjustments. Cannot be combined with
+	// `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 }
 
@@ -5198,7 +5199,8 @@ type ListAccountTotalsParams struct {
 	UntilDate string `query:"until_date"`
 
 	// Which code counts if a capture or refund and its original payment both have one: its own (`code`), or the payment's
-	// (`original_code`). If only one of them has a code, that one counts. One of: code, original_code.
+	// (`original_code`). If only one of them has a code, that one counts. With `code`, a transfer without a code takes that of the
+	// capture or refund that it follows. One of: code, original_code.
 	GroupBy string `query:"group_by"`
 
 	// For pagination, the `next_cursor` of the previous page.

@@ -45,6 +45,7 @@ SET VARIABLE transfer_files = files_of('transfers');
 SET VARIABLE line_files = files_of('statement_lines');
 SET VARIABLE account_files = files_of('account_changes');
 SET VARIABLE calendar_files = files_of('calendars');
+SET VARIABLE annotation_files = files_of('annotation_changes');
 
 CREATE OR REPLACE TEMP VIEW transfers AS
 FROM read_json(getvariable('transfer_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
@@ -52,7 +53,7 @@ FROM read_json(getvariable('transfer_files'), format = 'newline_delimited', hive
   posted: 'BOOLEAN', committed_at: 'TIMESTAMPTZ', debit_ledger: 'VARCHAR', debit_account: 'VARCHAR', credit_ledger: 'VARCHAR',
   credit_account: 'VARCHAR', asset: 'VARCHAR', amount: 'VARCHAR', code: 'VARCHAR', reference: 'VARCHAR', metadata: 'JSON',
   effective_at: 'TIMESTAMPTZ', effective_date: 'DATE', concerns: 'DATE', follows: 'VARCHAR', final: 'BOOLEAN', held_as_one: 'BOOLEAN',
-  subject: 'VARCHAR', options: 'JSON', shard: 'BIGINT', leaf_index: 'BIGINT', transaction_digest: 'VARCHAR'})
+  subject: 'VARCHAR', options: 'JSON', shard: 'BIGINT', leaf_index: 'BIGINT', transaction_digest: 'VARCHAR', name: 'VARCHAR'})
 WHERE id IS NOT NULL;
 
 CREATE OR REPLACE TEMP VIEW statement_lines AS
@@ -74,6 +75,15 @@ FROM read_json(getvariable('calendar_files'), format = 'newline_delimited', hive
   window_number: 'BIGINT', time_zone: 'VARCHAR', begins_at: 'TIMESTAMPTZ', offset_seconds: 'BIGINT', last_date: 'DATE'})
 WHERE begins_at IS NOT NULL;
 
+CREATE OR REPLACE TEMP VIEW annotation_changes AS
+FROM read_json(getvariable('annotation_files'), format = 'newline_delimited', hive_partitioning = false, columns = {
+  window_number: 'BIGINT', transaction_id: 'VARCHAR', version: 'BIGINT', changed_at: 'TIMESTAMPTZ', caller: 'VARCHAR', person: 'VARCHAR',
+  annotations: 'JSON'})
+WHERE transaction_id IS NOT NULL;
+
+CREATE OR REPLACE TEMP VIEW transaction_annotations AS
+SELECT * EXCLUDE (window_number) FROM annotation_changes QUALIFY version = max(version) OVER (PARTITION BY transaction_id);
+
 CREATE OR REPLACE TEMP VIEW originals AS
 WITH RECURSIVE chain AS (
   SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
@@ -88,7 +98,12 @@ SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code 
 FROM chain c
 LEFT JOIN standby s ON s.ledger = c.ledger AND s.id = c.original_id
 JOIN transfers o ON o.ledger = c.ledger AND o.id = coalesce(s.drawn_for, c.original_id)
-WHERE o.follows IS NULL;
+WHERE o.follows IS NULL
+UNION ALL
+-- A leg that was 0 has no row either. The transfers that follow it have its code and reference, unless they have their own.
+SELECT c.ledger, c.id, c.original_id, NULL, NULL, NULL
+FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.id
+WHERE (t.options->>'leg_was_zero') IS NOT NULL AND NOT EXISTS (SELECT 1 FROM transfers o WHERE o.ledger = c.ledger AND o.id = c.original_id);
 
 -- Before format level 13, the exporter wrote a confirmed refund as `capture`, and an undone one as `refund`.
 CREATE OR REPLACE TEMP VIEW typed_transfers AS
@@ -139,6 +154,12 @@ WITH changes AS MATERIALIZED (
     a.credit_account, booked.held_as_one, a.asset, '0'
   FROM changes a JOIN changes booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
   WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
+  UNION ALL
+  -- Nor has a leg that was 0. The first leg of its order is always booked.
+  SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
+    a.credit_account, booked.held_as_one, a.asset, '0'
+  FROM changes a JOIN changes booked ON booked.ledger = a.ledger AND booked.transaction_id = split_part(a.follows, '~', 1)
+  WHERE a.follows IS NOT NULL AND a.type = 'adjustment' AND (a.options->>'leg_was_zero') IS NOT NULL
 ), adjusted AS (
   SELECT ledger, follows, arg_max(amount, sequence) AS amount, max(sequence) AS sequence
   FROM changes WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL

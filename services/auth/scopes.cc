@@ -38,11 +38,12 @@ constexpr NamedScope kScopes[] = {
     {kPeriodsClose, "periods:close"},
     {kPersonalForget, "personal:forget"},
     {kPersonalRead, "personal:read"},
+    {kTransfersAnnotate, "transfers:annotate"},
     {kTransfersCorrect, "transfers:correct"},
     {kTransfersForce, "transfers:force"},
     {kTransfersPost, "transfers:post"},
     {kTransfersRead, "transfers:read"},
-    {kTransfersWrite, "transfers:write", {kTransfersPost, kTransfersCorrect}},
+    {kTransfersWrite, "transfers:write", {kTransfersPost, kTransfersCorrect, kTransfersAnnotate}},
     {kWebhooksWrite, "webhooks:write"},
 };
 
@@ -55,7 +56,7 @@ constexpr Role kRoles[] = {
     {"reader", {kLedgersRead, kAccountsRead, kTransfersRead, kEventsRead}},
     {"payer", {kTransfersPost}},
     {"opener", {kAccountsOpen}},
-    {"corrector", {kTransfersCorrect, kAccountsCorrect, kApprovalsWrite}},
+    {"corrector", {kTransfersCorrect, kTransfersAnnotate, kAccountsCorrect, kApprovalsWrite}},
     {"auditor", {kAuditRead, kAuditRun, kLedgersRead, kAccountsRead, kTransfersRead, kEventsRead}},
     {"operator", {kClusterRead, kClusterWrite, kMetricsRead, kLedgersRead, kLedgersWrite}},
     {"admin", {kAccessWrite, kWebhooksWrite}},

@@ -19,7 +19,7 @@ enum class Scope : uint8_t {
   kAccountsRead = 3,
   kAccountsWrite = 4,  // brings kAccountsOpen and kAccountsCorrect
   kTransfersRead = 5,
-  kTransfersWrite = 6,  // brings kTransfersPost and kTransfersCorrect
+  kTransfersWrite = 6,  // brings kTransfersPost, kTransfersCorrect and kTransfersAnnotate
   kEventsRead = 7,
   kAuditRead = 8,
   kAuditRun = 9,
@@ -38,6 +38,7 @@ enum class Scope : uint8_t {
   kAccessWrite = 22,
   kWebhooksWrite = 23,
   kTransfersForce = 24,
+  kTransfersAnnotate = 25,
   kAllLedgers = 31,  // has no name and is not given: see Permit::scopes
 };
 

@@ -50,6 +50,7 @@ OutboundRequest SignedRequest(const DoorKey& door_key, const Subscription& subsc
 /// For an event without accounts, what it is ordered by instead; otherwise empty. The name has a space, so no account has it.
 std::string OrderedRecord(const Notice& notice) {
   if (notice.type == EventType::kPeriodClosed) return "closed periods";
+  if (notice.type == EventType::kAnnotated) return "annotations " + notice.id;
   JsonDocument approval;
   if (!IsAboutApproval(notice.type) || !approval.ParseRecord(notice.record).ok()) return "";
   return absl::StrCat("approval ", ToAbsl(JsonMemberText(approval.root(), "id")));

@@ -19,7 +19,10 @@
 #include "base/check.h"
 #include "base/json/json_document.h"
 #include "base/limits.h"
+#include "ledger/order_terms.h"
+#include "txn/orders/source_bodies.h"
 #include "txn/shard/command.h"
+#include "txn/write/follow_ups.h"
 
 namespace paxledger {
 namespace {
@@ -55,14 +58,34 @@ void CheckChartBody(JsonValue root) {
   Check(ReadChart(in) == chart && in.AtEnd(), "a shard reads the chart that the API accepted");
 }
 
+/// Every source has 1,000. The stored request must give the same legs again.
+Transaction ExpandedOrder(const ParsedTransaction& parsed) {
+  SourceBalances balances;
+  for (const std::vector<FundingSource>& sources : parsed.sources) {
+    for (const FundingSource& source : sources) balances[source.account] = SourceBalance{1000, 0, 500};
+  }
+  Expansion order = ExpandSources({parsed.transaction, parsed.sources, false, parsed.rules}, balances,
+                                  ShardId{0}, kLevelMax);
+  const OrderTerms terms = TermsOfOrder(order.transaction);
+  if (!order.decline.any() && parsed.transaction.transfers.front().extras->as_one) {
+    for (size_t i = 0; i < parsed.rules.size(); ++i)
+      Check(terms.shares.at(i).rule == parsed.rules[i], "an order keeps the rules that it was sent with");
+  }
+  // Its size is checked by the coordinator.
+  if (!CheckSize(order.transaction, kLevelMax).ok()) order.transaction.derived = {};
+  if (!order.transaction.derived.any()) {
+    order.transaction.transfers.resize(1);
+    order.transaction.transfers.front().extras = {};
+  }
+  return std::move(order.transaction);
+}
+
 void Bodies(JsonValue root) {
   for (ParsedTransaction parsed : {ParseTransfer(root, "main"), ParseTransaction(root, "main")}) {
     if (parsed.errors.empty()) {
       Transaction& body = parsed.transaction;
-      for (Transfer& leg : body.transfers) {
-        if (leg.debit_account.empty()) leg.debit_account = "source";
-      }
       if (body.id.empty()) body.id = "id";
+      if (!parsed.sources.empty()) body = ExpandedOrder(parsed);
       ExpectCommand(ExecuteCommand{{{body.ledger, body.id}, {}, 1}, body, {}});
       std::string out;
       AppendTransaction(&out, "id", {std::move(parsed.transaction), {}, {}});

@@ -10,8 +10,8 @@
 #include "api/v1/requests/parse.h"
 #include "base/check.h"
 #include "base/json/json_document.h"
+#include "ledger/formats/settlement_encoding.h"
 #include "ledger/settlement.h"
-#include "ledger/settlement_encoding.h"
 #include "txn/shard/command.h"
 #include "txn/shard/tables/settlement_table.h"
 

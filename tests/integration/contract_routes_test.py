@@ -78,6 +78,7 @@ class ContractRoutes(unittest.TestCase):
             "emptySandbox": ({"ledger": "sandbox-try"}, {}),
             "openAccount": ({}, {"id": "another", "asset": "USD/2"}),
             "changeAccount": ({"id": "till"}, {"frozen": "both"}),
+            "changeAnnotations": ({"id": "paid"}, {"annotations": {"invoice": "77"}}),
             "postTransfer": ({}, MOVE),
             "postTransaction": ({}, {"transfers": [MOVE, MOVE]}),
             "captureHold": ({"id": "held"}, {}),
@@ -107,7 +108,7 @@ class ContractRoutes(unittest.TestCase):
 
     def state(self):
         paths = ["", "/chart", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals",
-                 "/webhooks"]
+                 "/webhooks", "/transactions/paid/annotations"]
         state = {path: self.must("GET", LEDGER + path) for path in paths}
         for webhook in state["/webhooks"]["data"]:
             del webhook["delivery"]  # its sender starts in the background

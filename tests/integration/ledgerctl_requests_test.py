@@ -22,7 +22,14 @@ EFFECTS = {
     "transfer list --account a": [*OF_LIST, "--status posted", "--code c", "--reference r", "--reference-prefix r", "--metadata k=v", "--amount 1",
                                   "--amount-min 1", "--amount-max 1", f"--on {DAY}", f"--from-date {DAY}", f"--until-date {DAY}", "--follows p",
                                   "--subject s"],
-    "transaction reverse x --id t": OF_WRITE,
+    "transaction reverse x --id t": [*OF_WRITE, "--keep fee", "--paid-by sale=goodwill"],
+    "transaction refund x --id t --force": ["--over-refund"],
+    "transaction annotate x k=v": ["--dry-run"],
+    "transaction get x": ["--with-annotations"],
+    "transaction list --account a": ["--annotations k=v", "--with-annotations"],
+    f"transfer settle --debit a --credit b --amount 1 --id t --until {TIME}": [*OF_PAYMENT, "--pending", "--reserve-rate 1/10 --reserve-days 3"],
+    "account totals a": [f"--from-date {DAY}", f"--until-date {DAY}", "--group-by original_code"],
+    "report balance-sheet --in USD/2": ["--rates EUR/2=1", "--average-rates EUR/2=1", "--historical-rates EUR/2=1"],
     "account open a --asset USD/2": ["--limit debits_must_not_exceed_credits", "--normal-side debit", "--payment 1", "--day 1", "--month 1",
                                      "--low-balance 1", "--subject s", "--dry-run"],
     "account open a --asset USD/2 --limit debits_must_not_exceed_credits": ["--overdraft 5"],
@@ -82,6 +89,23 @@ class Requests(unittest.TestCase):
                 done = self.api.run(words)
                 self.assertEqual((done.returncode, self.api.requests), (2, []))
                 self.assertIn(named, done.stderr)
+
+    def test_a_wrong_leg_is_named_and_sends_nothing(self):
+        for leg, reason in (("a,b,10,50", "is not of the form"), ("a,b,1,rate=1/2", "rate belongs to a share"), ("a,b,rest", "of=NAME is missing"),
+                            ("a,b,1,nmae=x", "'nmae' is not a field"), ("a,b,1,name=", "name has no value"), ("a,b,1,name=x,name=y", "given twice"),
+                            ("a=1=2+c,b,1", "the source 'a=1=2'"), ("a+,b,1", "the source ''")):
+            with self.subTest(leg):
+                done = self.api.run(f"transaction create {leg} --asset USD/2 --id t")
+                self.assertEqual((done.returncode, self.api.requests), (2, []))
+                self.assertIn(leg, done.stderr)
+                self.assertIn(reason, done.stderr)
+
+    def test_totals_are_read_from_all_pages(self):
+        def page(path):
+            rows, cursor = {"": ([], "c1"), "c1": (["fare"], "c2"), "c2": (["tip"], None)}[path.partition("cursor=")[2]]
+            return 200, {"account": "a", "data": [{"code": code} for code in rows], "has_more": bool(cursor), "next_cursor": cursor}
+        totals = json.loads(self.api.run("account totals a --json", read=page).stdout)
+        self.assertEqual((totals["data"], totals["has_more"]), ([{"code": "fare"}, {"code": "tip"}], False))
 
     def test_an_asset_that_contradicts_the_ledger_is_rejected(self):
         for words in ("transfer reverse p --amount 1 --asset JPY/0", "account limit a --overdraft 1 --asset JPY/0"):

@@ -134,6 +134,87 @@ class Orders(unittest.TestCase):
         self.shows("transaction create promo=5.00+ann,shop,7.00 --asset USD/2 --id blind", "transfer status\nblind~0 posted\nblind~1 posted\n$",
                    key="till")
 
+    def set_chart(self, text, ledger="main"):
+        path = pathlib.Path(self.cluster.folder, "chart.yaml")
+        path.write_text(text)
+        self.ctl(f"chart set {path} --ledger {ledger}")
+
+    def test_named_legs_shares_and_refund_options(self):
+        self.start()
+        self.set_chart("classes: [{match: goodwill, type: expense, pays_refunds: yes}]")
+        self.ctl("account create goodwill --asset USD/2 --limit debits_must_not_exceed_credits")
+        self.ctl("account create wallet --asset USD/2 --limit debits_must_not_exceed_credits --overdraft 3.00")
+        self.cluster.open_account("via")
+        self.ctl("transaction hold wallet=overdraft+bank=50.00=unlimited,via,10.00,name=fare via,fees,share,name=booking,of=fare,fixed=2.50 "
+                 "via,fees,share,name=fee,of=fare,less=booking,rate=1/3,round=down,min=0.10,max=9.00 via,shop,rest,name=driver,of=fare,code=ride "
+                 "ann,shop,0,name=tip --id ride --timeout 1h --notice 1m")
+        self.ctl("transaction adjust ride fare=20.00")
+        self.shows("transaction get ride", " booking via fees 2.50 USD/2 pending 2.50 ", " fee via fees 2.50 USD/2 pending 5.83 ")
+        self.shows("transaction capture ride tpi=1.00", "tpi", code=1)
+        self.shows("transaction capture ride fare=17.50 tip=1.00 --over-capture --id done", " fare wallet via 3.00 ", " fare bank via 14.50 ",
+                   " booking via fees 2.50 ", " fee via fees 5.00 ", " driver via shop 10.00 ", " tip ann shop 1.00 ")
+        refund = "transaction refund ride --amount 3.00 --keep booking,tip --paid-by driver=goodwill"
+        self.shows(refund, "insufficient_funds", "goodwill", code=1)
+        self.ctl("transfer create --debit bank --credit goodwill --amount 2.00")
+        self.shows(refund, " paid for", " driver goodwill via 2.00 USD/2 posted shop\n")
+        self.shows("transaction get ride", " booking .* 2.50 0.00\n", " driver via shop 5.00 USD/2 posted 0.00 10.00 2.00\n")
+        self.shows("transaction refund ride tip=1.50 --only-named --force", "refund_exceeds_payment", code=1)
+        self.ctl("transaction refund ride tip=1.50 --only-named --force --over-refund")
+        self.shows("transaction get ride", " tip .* 1.00 1.50\n")
+        self.shows("account statement shop", " 10.00 10.00 ride driver\n")
+
+    def test_a_settlement_its_lines_and_totals(self):
+        self.start()
+
+        def sell(name, amount):
+            return json.loads(self.ctl(f"transfer create --id {name} --debit ann --credit shop --amount {amount} --code sale --json"))["committed_at"]
+        first, second = sell("early", "40.00"), sell("late", "20.00")
+        settle = "transfer settle --debit shop --credit bank --amount 900.00 --reserve-rate 10/100 --reserve-days 30 --code payout"
+        self.shows(f"{settle} --until {first} --pending --id week-1", "amount 36.00\n", "status pending\n", "credits 40.00\n", "reserved 4.00\n")
+        self.shows(f"{settle} --until {first} --id again", "already_settled", code=1)
+        self.shows("transfer void week-1", "of_settlement week-1\n")
+        self.ctl(f"{settle} --until {second} --id week-2")
+        self.shows("transfer get week-2", "amount 54.00\n", "previous week-1\n", "brought_forward 40.00\n", r"failed week-1 \(36.00\)")
+        self.assertNotIn("late", self.shows("account statement shop --settlement week-1", " early .* sale week-1\n"))
+        self.ctl("transfer refund late --amount 5.00 --code return")
+        self.shows("account totals shop", "payout 1 54.00 0.00 -54.00\n", "sale 2 0.00 60.00 60.00\n", r"\(all codes\) 4 59.00 60.00 1.00\n")
+        self.shows("account totals shop --group-by original_code --from-date 2020-01-01", "from 2020-01-01", "sale 3 5.00 60.00 55.00\n")
+        self.shows(settle, "--until is needed", code=2)
+
+    def test_annotations_are_changed_found_and_announced(self):
+        self.start()
+        self.ctl("transfer create --debit ann --credit shop --amount 1.00 --id pay")
+        self.shows("transaction annotate pay invoice=7 --dry-run", "dry run")
+        self.shows("transaction annotate pay invoice=7 old=x --if-version 0", "version 1\n")
+        self.shows("transaction annotate pay invoice=8 --if-version 0", "precondition_failed", code=1)
+        self.ctl("transaction annotate pay invoice=77 old=", key="sue")
+        self.shows("transaction annotations pay", "version 2\n", "author sue\n", 'annotations {"invoice":"77"}\n')
+        for line in ("transfer get pay", "transaction get pay", "transfer list --account shop", "transaction list --annotations invoice=77"):
+            self.shows(f"{line} --with-annotations", '{"invoice":"77"}')
+        self.assertNotIn("pay", self.ctl("transaction list --annotations invoice=7"))
+        until(lambda: 'annotated pay version 2 {"invoice":"77"}' in self.ctl("events --types annotated"), 20, "the change has its event")
+
+    def test_starter_charts_and_translated_reports(self):
+        self.start()
+        self.ctl("ledger create firm")
+        for kind in ("marketplace", "cards", "wallet"):
+            self.set_chart(self.cluster.ledgerctl("chart", "init", kind, "--asset", "EUR/2").stdout, "firm")
+            chart = json.loads(self.ctl("chart get --ledger firm --json"))
+            self.assertEqual({one["require"]["asset"] for one in chart["classes"]}, {"EUR/2"})
+            self.set_chart(self.cluster.ledgerctl("chart", "get", "--ledger", "firm").stdout, "firm")
+            again = json.loads(self.ctl("chart get --ledger firm --json"))
+            self.assertEqual((again["classes"], again["year_starts"], again["closing_code"]), (chart["classes"], "01-01", "closing"))
+        self.shows("account create bank:main --asset EUR/2 --ledger firm", "class_requirement_not_met", "debit", code=1)
+        rows = pathlib.Path(self.cluster.folder, "fees.csv")
+        rows.write_text("day,amount\n2024-05-01,10.00\n2025-05-01,30.00\n")
+        self.ctl(f"import {rows} --id fee-{{day}} --debit bank:main --credit fees --amount {{amount}} --date {{day}} --asset EUR/2 --ledger firm "
+                 "--open-accounts none")
+        sheet = "report balance-sheet --ledger firm --on 2025-12-31"
+        until(lambda: self.cluster.ledgerctl(*sheet.split(), check=False).returncode == 0, 60, "the index of reports")
+        self.shows(f"{sheet} --in USD/2 --rates EUR/2=2 --average-rates EUR/2=1.5 --historical-rates EUR/2=1", "Assets 80.00\n",
+                   "Earlier years 10.00\n", "This year 45.00\n", "Translation difference 25.00\n", "EUR/2 2 1.5 1\n")
+        self.shows("report income-statement --ledger firm --in JPY/0 --rates EUR/2=160", "Net income 6400\n")
+
     def test_an_approval_shows_its_amounts_and_what_replaced_it(self):
         self.start()
         self.ctl("account open wallet --asset USD/2 --limit debits_must_not_exceed_credits")

@@ -22,12 +22,13 @@ ROLES = {
     "reader": READER,
     "payer": {"transfers:post"},
     "opener": {"accounts:open"},
-    "corrector": {"transfers:correct", "accounts:correct", "approvals:write"},
+    "corrector": {"transfers:correct", "transfers:annotate", "accounts:correct", "approvals:write"},
     "auditor": READER | {"audit:read", "audit:run"},
     "operator": {"cluster:read", "cluster:write", "metrics:read", "ledgers:read", "ledgers:write"},
     "admin": {"access:write", "webhooks:write"},
 }
-BUNDLES = {"transfers:write": {"transfers:write", "transfers:post", "transfers:correct"}, "accounts:write": {"accounts:open", "accounts:correct"}}
+BUNDLES = {"transfers:write": {"transfers:write", "transfers:post", "transfers:correct", "transfers:annotate"},
+           "accounts:write": {"accounts:open", "accounts:correct"}}
 LEDGERS = {"all": ["*"], "own": ["main", "sandbox-1"], "other": ["shop-*"], "expired": ["*"], "revoked": ["*"]}  # by standing
 MAIN = "/v1/ledgers/main"
 TOO_MUCH = "999999999999"
@@ -213,6 +214,7 @@ class RouteSamples(unittest.TestCase):
                 self.payment(ledger, debit_account="bank", credit_account=account, amount=str(amount), reference="funds")
         self.payment(id="paid", **personal)
         self.payment(id="held", pending=True)
+        self.do("PATCH", MAIN + "/transactions/held/annotations", {"annotations": {"note": "mark-transfer"}})
         self.payment(id="too-much", amount=TOO_MUCH, status=(422,))
         self.payment(id="too-much-abroad", amount=TOO_MUCH, debit_account="till", debit_ledger="shop-1", status=(422,))
         self.do("POST", MAIN + "/transactions", {"id": "mixed", "transfers": [
@@ -248,6 +250,7 @@ class RouteSamples(unittest.TestCase):
                 ("readPeriodReport", "accounts:read", "/periods/2020-01-31/report"), ("readChart", "ledgers:read", "/chart"),
                 *(("readBalances", "accounts:read", "/balances?" + query) for query in ("group_by=1", "account=alice")),
                 ("listUnclearedAccounts", "accounts:read", "/uncleared-accounts"),
+                ("listAccountTotals", "accounts:read", "/accounts/alice/totals?until_date=2020-01-31"),
                 ("readBalanceSheet", "accounts:read", "/reports/balance-sheet"),
                 ("readIncomeStatement", "accounts:read", "/reports/income-statement"),
                 ("listLedgerAuditReports", "audit:read", "/audit/reports"),
@@ -258,6 +261,9 @@ class RouteSamples(unittest.TestCase):
                   for query in ("account=alice", "reference=mark-transfer", "status=refused", "account=alice&status=refused")),
                 *(("readTransfer", "transfers:read", "/transfers/" + one) for one in ("paid", "too-much", "too-much-abroad")),
                 *(("readTransaction", "transfers:read", "/transactions/" + one) for one in ("mixed", "too-much", "too-much-abroad")),
+                ("readAnnotations", "transfers:read", "/transactions/held/annotations"),
+                ("readTransfer", "transfers:read", "/transfers/held?with_annotations=true"),
+                ("listTransfers", "transfers:read", "/transfers?annotations.note=mark-transfer"),
                 ("listImports", "transfers:read", "/imports"), ("listImportMarks", "transfers:read", "/import-marks/alice"),
                 ("exportBooks", "audit:read", "/export?format=hledger"),
                 ("readAccountPersonal", "personal:read", "/accounts/alice/personal"), ("readSubjectKey", "personal:read", "/subjects/ada/key"),
@@ -298,6 +304,7 @@ class RouteSamples(unittest.TestCase):
             self.payment(debit_account=payee)
             return f"/transfers/{payment}/reverse", {}
         days, post, correct, hooks = itertools.count(), "transfers:post", "transfers:correct", "webhooks:write events:read"
+        notes = "/transactions/paid/annotations"
         marks = {"digest": "d", "first_day": "2026-01-01", "last_day": "2026-01-01", "marks": ""}
         for operation, needs, request, status in (
                 ("postTransfer", post, lambda: ("/transfers", pay(id=self.new())), 201),
@@ -332,6 +339,8 @@ class RouteSamples(unittest.TestCase):
                 ("openAccounts", "accounts:open", lambda: ("/accounts/batch", {"accounts": [opening(), {"id": "alice", "asset": "USD/2"}]}), 200),
                 ("changeAccount", "accounts:correct", lambda: ("/accounts/alice", {"overdraft": str(next(self.numbers))}), 200),
                 ("changeAccount", "accounts:correct", lambda: ("/accounts/alice", {"status": "closed"}), 422),
+                ("changeAnnotations", "transfers:annotate", lambda: (notes, {"annotations": {"n": self.new(), "m": "mark-transfer"}}), 200),
+                ("changeAnnotations", "transfers:annotate transfers:read", lambda: (notes + "?dry_run=true", {"annotations": None}), 200),
                 ("changeLedger", "ledgers:write", lambda: ("", {"search": {"reference": True, "refused": True}}), 200),
                 ("setChart", "ledgers:write", lambda: ("/chart", CHART), 200),
                 ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", CHART), 200),

@@ -15,6 +15,7 @@ import unittest
 
 from client_programs import CLIENTS, FOLDER, GO_SETTINGS, JAVA, PYTHON, TSC, copy_sdk, drivers, install, new_venv, run
 from cluster import KEY, ROOT, Cluster, until
+from marketplace_tutorial import create_accounts
 
 HUGE = 2**126 + 1
 SECRET = "whsec_" + base64.b64encode(bytes(range(32))).decode()
@@ -75,6 +76,20 @@ class Features(unittest.TestCase):
                 self.cluster.open_account(f"{language}-source")
                 self.assertEqual([line.lower() for line in self.drive(language, "values", language, str(HUGE))],
                                  ["true", "true", f"{HUGE + 1} false 7 true", f"{HUGE + 1} true 7 true", str(HUGE - 1), "5", "5", "true"])
+
+    def test_shares_late_chargebacks_annotations_and_rates(self):
+        """The marketplace tutorial covers settlements, `keep`, `paid_by` and totals by code in each language."""
+        self.drivers = drivers()
+        for account in ("bank", "shop", "fees"):
+            self.cluster.open_account(account)
+        self.post("/chart", {"classes": [{"match": "fees", "type": "revenue"}]}, "PUT")
+        until(lambda: self.cluster.call("dc1", "GET", "/v1/ledgers/main/reports/balance-sheet")[0] == 200, 60, "the index of reports")
+        for number, language in enumerate(self.drivers):
+            with self.subTest(language):
+                order = f"order-{number}"
+                self.cluster.open_account(order, limit="debits_must_not_exceed_credits", overdraft="100")
+                self.assertEqual(self.drive(language, "order", order), ["precondition_failed", "sale 100 120", "sale 1400 1680", "fee 400 480",
+                                                                        "2 case", order, "EUR/2 0.5"])
 
     def test_python_is_strict_about_values_and_takes_back_what_it_read(self):
         self.cluster.open_account("a", limit="debits_must_not_exceed_credits", overdraft="50", spending={"day": "9"})
@@ -155,12 +170,14 @@ def blocks(page, language):
 
 class Guides(unittest.TestCase):
     def output_of(self, *words):
-        """On a new cluster with the accounts of `ops/up`."""
+        """On a new cluster with the accounts of `ops/up`, and with those of the marketplace tutorial's first step."""
         with Cluster(names=("dc1",), shards=2) as cluster:
             cluster.start()
             cluster.wait_ready()
             for account in ("hello-bank", "hello-alice", "shop"):
                 cluster.open_account(account)
+            if any("market" in str(word).lower() for word in words):
+                create_accounts(cluster.folder, settings(cluster))
             return run(cluster.folder, *words, **settings(cluster)).splitlines()
 
     def test_the_python_and_typescript_of_the_manual_run(self):
@@ -182,7 +199,7 @@ class Guides(unittest.TestCase):
     def test_go_and_java_run_the_marketplace_tutorial(self):
         install()
         expected = blocks(GUIDES / "marketplace.md", "python")[1]
-        self.assertEqual(expected[-1], "seller:7 credit 2700")
+        self.assertEqual(expected[-1], "156")
         self.assertEqual(self.output_of(f"{FOLDER}/go/marketplace"), expected)
         self.assertEqual(self.output_of(*JAVA, "Marketplace"), expected)
 

@@ -225,6 +225,23 @@ class OrderViews(Case):
         for rows in (self.postgres.rows(for_postgres), export_files.duckdb(self.folder, for_duckdb)):
             self.assertEqual({row["code"]: int(row["total"]) for row in rows if row["code"]}, expected)
 
+    def test_legs_of_zero(self):
+        self.start(names=("dc1",), shards=1)
+        self.open_accounts()
+        legs = [{"name": name, "debit_account": "alice", "credit_account": "shop", "amount": amount, "code": name}
+                for name, amount in (("fare", "400"), ("tip", "0"))]
+        self.post("/transactions", {"id": "ride", "pending": True, "transfers": legs})
+        self.act("ride", "adjust", "tipped", transfers={"tip": "90"})
+        self.act("ride", "capture", "part", transfers={"fare": "100", "tip": "60"}, final=False)
+        self.act("ride", "refund", "back", transfers={"tip": "10"}, others="none")
+        self.export(self.postgres.url)
+        self.export(self.folder)
+        self.assert_balances(self.postgres.rows("SELECT * FROM balances"))
+        self.assert_balances(export_files.duckdb(self.folder, "FROM balances"))
+        self.assert_rows("SELECT id, remaining_amount FROM open_holds WHERE transaction_id = 'ride'", [("ride", 300), ("ride~1", 30)])
+        self.assert_rows("SELECT id FROM posted_transfers WHERE original_id = 'ride~1'", [("part~1",), ("back",)])
+        self.assert_sums_of_the_guide({"fare": 100, "tip": 50})
+
     def test_standby_and_reopened_legs(self):
         self.start(names=("dc1",), shards=1)
         self.open_accounts()

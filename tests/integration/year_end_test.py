@@ -60,6 +60,14 @@ class YearEnd(Business):
         for wrong in ("group_by=name", "from_date=2021-02-01&until_date=2021-01-01", "cursor=x"):
             self.ask(400, "GET", "/accounts/shop/totals?" + wrong)
 
+    def test_an_undone_chargeback_cancels_the_chargeback(self):
+        self.begin()
+        self.pay("sale", 900, code="fare")
+        self.refund("sale", id="dispute", amount="600", code="chargeback")
+        self.refund("dispute", id="won")
+        self.assertEqual(self.totals("shop")[1], [("chargeback", 2, 0), ("fare", 1, 900)])
+        self.assertEqual(self.totals("shop", "group_by=original_code")[1], [("fare", 3, 900)])
+
     def test_pages_of_codes_are_of_one_moment(self):
         self.begin()
         codes = [f"{number:03}" + "é" * 61 for number in range(230)]

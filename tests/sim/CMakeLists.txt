@@ -39,7 +39,8 @@ target_link_libraries(sim_world PUBLIC audit_core backup_core txn_shell api_hand
 paxledger_library(sim_scenes
   batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc
   GROUP
-    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc charts/chart_scene.cc charts/sum_check.cc index_run_scene.cc)
+    orders/order_clients.cc orders/order_history.cc orders/order_scene.cc orders/ride_scene.cc charts/chart_scene.cc charts/sum_check.cc annotation_scene.cc index_run_scene.cc
+    settlements/settlement_history.cc settlements/settlement_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -100,7 +101,10 @@ foreach(scene overload releases two-clusters clocks overtaken-read abandoned-clo
 endforeach()
 paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
 paxledger_simulation(Simulator.Scene.orders.equal_commit_times --scene orders --seeds 703460..703460)
+paxledger_simulation(Simulator.Scene.rides --scene rides --seeds 1..60)
 paxledger_simulation(Simulator.Scene.charts --scene charts --seeds 1..100)
+paxledger_simulation(Simulator.Scene.annotations --scene annotations --seeds 1..60)
+paxledger_simulation(Simulator.Scene.settlements --scene settlements --seeds 1..100)
 paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
 paxledger_add_test(Simulator.FreshSeedsOfSharedHosts simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 30 --nodes-per-dc 2)
 set(scale_test ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scale_test.py)

@@ -21,8 +21,14 @@ void PlayOvertakenRead(uint64_t seed);
 void PlayAbandonedClosing(uint64_t seed);
 /// Captures, voids, adjustments, expiries and refunds of one order race from different data centres, while nodes die and are cut off.
 void PlayOrders(uint64_t seed);
+/// Likewise for orders with shares, whose refunds keep a fee, are paid by another account or exceed the payment.
+void PlayRides(uint64_t seed);
 /// First credits open accounts and the chart changes, while sums and reports are read, and nodes die and are cut off.
 void PlayCharts(uint64_t seed);
+/// Settlements of one account race with earnings and failed payouts, while a data centre dies or is cut off.
+void PlaySettlements(uint64_t seed);
+/// Patches of a transaction's annotations race from different data centres, while nodes die and are cut off.
+void PlayAnnotations(uint64_t seed);
 /// A node crashes at each step of writing an index run.
 void PlayIndexRuns(uint64_t seed);
 
@@ -33,7 +39,10 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"two-clusters", PlayTwoClusters},
                                                                  {"clocks", PlayClocks},
                                                                  {"orders", PlayOrders},
+                                                                 {"rides", PlayRides},
                                                                  {"charts", PlayCharts},
+                                                                 {"annotations", PlayAnnotations},
+                                                                 {"settlements", PlaySettlements},
                                                                  {"index-runs", PlayIndexRuns},
                                                                  {"overtaken-read", PlayOvertakenRead},
                                                                  {"abandoned-closing", PlayAbandonedClosing}};

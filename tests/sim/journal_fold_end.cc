@@ -158,6 +158,8 @@ bool JournalFold::RefusalHolds(TryNo number, const Decision& decision) const {
     case Outcome::kAccountNotEmpty:
     case Outcome::kHeldAsOne:
     case Outcome::kUnexpectedAmount:
+    case Outcome::kSharesExceedAmount:
+    case Outcome::kAlreadySettled:
       break;  // the clients give no reason for these, or they stand in no log
   }
   return false;

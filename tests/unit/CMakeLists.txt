@@ -32,12 +32,13 @@ paxledger_test(cluster_test unit SOURCES
   LIBS client_core cluster_core cluster_proto replication_net_proto txn_shell_cluster)
 
 paxledger_test(txn_core_test unit SOURCES
-  ledger/calendar_test.cc ledger/chart_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
+  ledger/calendar_test.cc ledger/chart_test.cc ledger/chart_rules_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
   txn/shard/recent_lookups_test.cc txn/shard/id_store_test.cc txn/shard/history_conversion_test.cc txn/shard/read_ahead_test.cc
   txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/shortfall_test.cc
-  ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
+  ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/share_rules_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
-  txn/shard/packed_changes_test.cc txn/source_bodies_test.cc txn/shard/journal_test.cc
+  txn/shard/packed_changes_test.cc txn/orders/source_bodies_test.cc txn/orders/kept_legs_test.cc txn/shard/journal_test.cc
+  GROUP ledger/settlement_test.cc
   LIBS audit_core txn_core txn_shell)
 
 paxledger_test(txn_shell_test unit SOURCES
@@ -54,12 +55,15 @@ paxledger_test(txn_shell_test unit SOURCES
     txn/tenants/large_tenant_test.cc txn/tenants/overdue_holds_test.cc txn/segment_cache_test.cc txn/segment_format_test.cc txn/pipeline_test.cc
     txn/tenants/many_shards_test.cc
     txn/write/remote_convoys_test.cc
+  GROUP
+    txn/orders/settlement_shell_test.cc
   LIBS audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit SOURCES
   backup/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc
   audit/audit_jobs_test.cc audit/audit_signing_test.cc audit/auditor_test.cc base/merkle_test.cc audit/reconcile_test.cc
-  audit/audit_orders_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
+  audit/audit_annotations_test.cc audit/audit_orders_test.cc audit/audit_shares_test.cc audit/audit_refund_options_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
+  GROUP audit/audit_settlements_test.cc
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
 paxledger_test(backup_test unit SOURCES backup/backup_format_test.cc backup/backup_aws_test.cc backup/backup_copier_test.cc backup/backup_cut_test.cc
@@ -71,7 +75,7 @@ paxledger_test(exporter_test unit SOURCES warehouse/exporter_test.cc LIBS wareho
 paxledger_test(api_test unit SOURCES
   GROUP
     services/address_guard_test.cc services/identity_test.cc api/overload_test.cc api/request_parser_test.cc services/tracer_test.cc
-    services/vault_test.cc services/webhook_core_test.cc api/response_writer_test.cc
+    services/vault_test.cc services/webhook_core_test.cc api/response_writer_test.cc api/report_arithmetic_test.cc
   GROUP
     api/api_nodes.cc
   GROUP
@@ -79,7 +83,7 @@ paxledger_test(api_test unit SOURCES
   GROUP
     api/access_test.cc api/api_contract_test.cc api/api_core_test.cc api/api_exports_test.cc api/api_fields_test.cc api/api_intake_test.cc
     api/api_jobs_test.cc api/approvals_test.cc api/disclosure_test.cc api/reconciliation_csv_test.cc api/same_request_test.cc
-    api/unknown_outcome_test.cc api/approved_amounts_test.cc api/changed_account_test.cc services/webhook_sender_test.cc
+    api/unknown_outcome_test.cc api/approved_amounts_test.cc api/changed_account_test.cc api/annotations_test.cc api/chart_level_test.cc services/webhook_sender_test.cc
   LIBS services_guard api_handlers base_io txn_shell_cluster OpenSSL::SSL)
 
 paxledger_test(tools_test unit SOURCES ops/client_tools_test.cc ops/written_text_test.cc

@@ -29,7 +29,7 @@ struct EventFilter {
   /// sandboxes if the ledger is one, and otherwise the other ledgers.
   std::vector<std::string> ledgers{};
 
-  /// What `all` means, and what a webhook gets by default. Approvals have events only for those who name them.
+  /// What `all` means, and what a webhook gets by default. Approvals and annotations have events only for those who name them.
   static constexpr uint32_t kAllTypes = (1U << static_cast<int>(EventType::kRefundReversed)) - 1;
 
   /// Whoever follows refunds also learns that one was undone.

@@ -137,6 +137,7 @@ struct SearchFilters {
   std::string follows;  // a transfer's id: its parts, refunds, and the payment of a plan
   std::string subject;
   std::string follows_legs_of{};  // as `follows`, for all transfers of a transaction that has several
+  std::vector<std::pair<std::string, std::string>> annotations{};  // the current ones of its transaction
 };
 
 /// Where a search goes on.

@@ -9,6 +9,7 @@
 #include "txn/context/event_requests.h"
 #include "txn/context/ledger_questions.h"
 #include "txn/context/read_requests.h"
+#include "txn/context/settlement_questions.h"
 #include "txn/context/write_requests.h"
 #include "txn/shard/command.h"
 #include "txn/shard/tables/transfer_index.h"

@@ -108,7 +108,7 @@ def codecs(calls: list[tuple[str, str, str]], messages: dict[str, Message]) -> s
 def main(source: str, header: str, include: str) -> None:
     with open(source, encoding="utf-8") as file:
         proto = re.sub(r"//.*", "", file.read())
-    messages = {name: parse_message(name, body) for name, body in MESSAGE.findall(proto) if name != "CppMapping"}
+    messages = {name: parse_message(name, body) for name, body in MESSAGE.findall(proto)}
     calls = calls_of(proto, messages)
     for path, text in ((header, calls_header(calls)), (include, codecs(calls, messages))):
         with open(path, "w", encoding="utf-8") as file:

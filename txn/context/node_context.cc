@@ -234,7 +234,7 @@ absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const Tr
     RecordedBody body{view.body.Own(), view.kind == CommandKind::kPrepare
                                            ? view.deadline_us
                                            : stamp_us + limits::kRequestTimeoutMaxUs};
-    if (!view.body.derived.any() || view.attempt == record.of.attempt) return body;
+    if (!IsExpanded(view.body) || view.attempt == record.of.attempt) return body;
     earlier = std::move(body);
   }
   if (earlier.has_value()) return *std::move(earlier);

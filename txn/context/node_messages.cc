@@ -10,7 +10,8 @@
 #include "base/wire_message.h"
 #include "ledger/account_pattern.h"
 #include "ledger/encoding.h"
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
+#include "ledger/formats/settlement_encoding.h"
 #include "ledger/limits.h"
 #include "replication/core/limits.h"
 #include "txn/context/node.pb.h"
@@ -134,6 +135,8 @@ constexpr Form<SpendingOrigin> kForm<SpendingOrigin> = {WriteSpendingOrigin, Rea
 template <>
 constexpr Form<Notice> kForm<Notice> = {WriteNotice, ReadNotice};
 template <>
+constexpr Form<SettlementFigures> kForm<SettlementFigures> = {WriteSettlementFigures, ReadSettlementFigures};
+template <>
 constexpr Form<Chart> kForm<Chart> = {WriteChart, ReadChart};
 template <>
 constexpr Form<GroupTotals> kForm<GroupTotals> = {WriteGroupTotals, ReadGroupTotals};
@@ -147,7 +150,7 @@ constexpr Freshness Last(const Freshness*) { return Freshness::kBarrier; }
 constexpr ReadMode Last(const ReadMode*) { return ReadMode::kSnapshot; }
 constexpr LineOrder Last(const LineOrder*) { return LineOrder::kNewestFirst; }
 constexpr LookupKind Last(const LookupKind*) { return LookupKind::kOpenHoldsOfAccount; }
-constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kWithoutClass; }
+constexpr OpenStatus Last(const OpenStatus*) { return OpenStatus::kRequirementNotMet; }
 constexpr ChangeStatus Last(const ChangeStatus*) { return ChangeStatus::kInDoubt; }
 constexpr TransactionState Last(const TransactionState*) { return TransactionState::kCancelled; }
 constexpr ToldVote::Why Last(const ToldVote::Why*) { return ToldVote::Why::kRefused; }
@@ -266,7 +269,8 @@ struct Messages {
     } else if (w.failure() != 0) {
       m.failure = ReadFailure(w);
     }
-    return !m.failure.ok() || (FIELD(status, m.status) && FIELD(account, m.account));
+    return !m.failure.ok() || (FIELD(status, m.status) && FIELD(account, m.account) &&
+                               FIELD(unmet_requirements, m.unmet_requirements));
   }
 
   static bool Both(Wire<wire::TransactionAnswer>& w, Of<TransferRead>& m) {
@@ -299,7 +303,8 @@ struct Messages {
     return FIELD(spec, m.spec) && LIST(lines, m.lines, limits::kPageItemsMax) &&
            FIELD(has_more, m.has_more) && FIELD(closed_until, m.closed_until) &&
            FIELD(staleness_us, m.staleness_us) && (!m.has_more || !m.lines.empty()) && Ledgers(w, m.lines) &&
-           Follows(w, m.lines) && Metadata(w, m.lines) && Concerns(w, m.lines);
+           Follows(w, m.lines) && Metadata(w, m.lines) && Names(w, m.lines) && Concerns(w, m.lines) &&
+           SettlementIds(w, m.lines);
   }
 
   /// Beside the lines, since releases before level 7 take no more bytes in one.
@@ -322,6 +327,39 @@ struct Messages {
     } else {
       if (static_cast<size_t>(w.metadata_size()) > lines.size()) return false;
       for (int i = 0; i < w.metadata_size(); ++i) lines[static_cast<size_t>(i)].metadata = w.metadata(i);
+    }
+    return true;
+  }
+
+  static bool Names(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      if (std::ranges::all_of(lines, &std::string::empty, &StatementLine::name)) return true;
+      for (const StatementLine& line : lines) w.add_names(line.name);
+    } else {
+      if (static_cast<size_t>(w.names_size()) > lines.size()) return false;
+      for (int i = 0; i < w.names_size(); ++i) lines[static_cast<size_t>(i)].name = w.names(i);
+    }
+    return true;
+  }
+
+  static bool SettlementIds(Wire<wire::StatementAnswer>& w, Of<std::vector<StatementLine>>& lines) {
+    if constexpr (kWrites) {
+      const auto has_none = [](const StatementLine& line) {
+        return line.settlement.empty() && line.of_settlement.empty();
+      };
+      if (std::ranges::all_of(lines, has_none)) return true;
+      for (const StatementLine& line : lines) {
+        w.add_settlements(line.settlement);
+        w.add_of_settlements(line.of_settlement);
+      }
+    } else {
+      if (static_cast<size_t>(w.settlements_size()) > lines.size() ||
+          w.of_settlements_size() != w.settlements_size())
+        return false;
+      for (int i = 0; i < w.settlements_size(); ++i) {
+        lines[static_cast<size_t>(i)].settlement = w.settlements(i);
+        lines[static_cast<size_t>(i)].of_settlement = w.of_settlements(i);
+      }
     }
     return true;
   }

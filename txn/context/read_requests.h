@@ -62,7 +62,10 @@ struct StatementLine {
   Boxed<Original> original{};
   TransferType type = TransferType::kPayment;  // set together with `original`
   std::optional<Date> concerns{};
-  std::string metadata{};  // only if it was asked for
+  std::string metadata{};       // only if it was asked for
+  std::string settlement{};     // that covers it
+  std::string of_settlement{};  // of this account, which it pays or returns
+  std::string name{};           // of the order's leg
 };
 
 /// Nothing will ever be inserted before a line that was served.

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,6 +18,8 @@
 #include "ledger/account.h"
 #include "ledger/outcome.h"
 #include "ledger/refusal.h"
+#include "ledger/settlement.h"
+#include "ledger/share_rules.h"
 #include "ledger/transfer.h"
 #include "txn/context/try_times.h"
 #include "txn/shard/state/shard_values.h"
@@ -49,7 +52,8 @@ struct OpenAccountResult {
   /// kUnavailable, kResourceExhausted: nothing happened. kDeadlineExceeded: unknown; ask again with the same fields.
   absl::Status failure;
   OpenStatus status = OpenStatus::kOpened;
-  Account account;  // as it is here now
+  Account account;                   // as it is here now
+  std::string unmet_requirements{};  // kRequirementNotMet: which ones, for people
 };
 
 enum class TransactionState : uint8_t {
@@ -82,6 +86,7 @@ struct TransactionResult {
   Boxed<TryTimes> times{};
   bool unrecorded = false;     // of a refusal: it is not stored under the id, as that of a dry run is not
   Cause cause = Cause::kNone;  // of `reason`, for programs
+  Boxed<SettlementTerms> settlement{};  // with its figures; of a committed one that was alone in its call
 
   void Explain(const absl::Status& failure) {
     reason = std::string(failure.message());
@@ -89,12 +94,20 @@ struct TransactionResult {
   }
 };
 
+/// Turns the request for a settlement into what `result` says was booked. Leaves other transactions alone.
+inline void ShowSettled(const TransactionResult& result, Transaction* transaction) {
+  if (!result.settlement.any() || !IsSettlement(*transaction)) return;
+  transaction->transfers.front().extras.Edit().settlement = result.settlement;
+  SetSettledAmount(result.moved, &transaction->transfers.front());
+}
+
 /// The payment or hold that began a chain of captures, voids and refunds.
 struct Original {
   std::string id;  // empty: there is none
   std::string reference;
   std::string code;
   std::string metadata;
+  std::string latest_code{};  // of the nearest capture or refund on the way to it that has a code
   friend bool operator==(const Original&, const Original&) = default;
 };
 
@@ -111,7 +124,8 @@ struct OrderTotals {
 /// What one leg of a transaction has moved, and how much of that was refunded or is pending as a refund.
 struct LegTotals {
   Amount captured = 0;
-  Amount refunded = 0;
+  Amount refunded = 0;  // more than `captured` only after `over_refund`
+  Amount refundable() const { return refunded < captured ? captured - refunded : 0; }
 };
 
 /// How much some transfers move in one ledger and asset (orders.md rule 12).
@@ -150,13 +164,13 @@ struct FollowUpRequest {
   TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse, kAdjust
   std::string
       id;  // of the new transaction; empty: one is made of `stem`, and doing the same again is a replay
-  std::string stem;         // unique, where `id` is empty
-  Amount amount = 0;        // kPost, where 0 is all that is held; kReverse: a part
-  bool keeps_rest = false;  // kPost, with an amount
+  std::string stem;   // unique, where `id` is empty
+  Amount amount = 0;  // kPost, where 0 is all that is held; kReverse: a part
   std::string code;
   std::string reference;
   std::string metadata;
-  bool rest = false;  // kReverse: what the parts before have left
+  bool keeps_rest = false;  // kPost, with an amount
+  bool rest = false;        // kReverse: what the parts before have left
   /// `of` is a transaction, and all its transfers are followed up as one. Those that `amounts` names by so much; by 0: not at all.
   /// `amount` is then a part of its total.
   bool of_transaction = false;
@@ -176,6 +190,12 @@ struct FollowUpRequest {
   std::optional<MovedAmounts> ceiling{};  // it has no effect while it would move more than this
   uint32_t level = kLevelMax;             // the cluster's format level; the node sets it
   bool timers_paused = false;             // likewise
+  // Of the refund of a transaction. Legs are given by name or id.
+  bool over_refund = false;  // it may exceed what is refundable
+  std::set<std::string> keep{};
+  std::map<std::string, std::string> paid_by{};  // the account that pays in place of the leg's credit account
+
+  bool has_refund_options() const { return !keep.empty() || !paid_by.empty() || over_refund; }
 
   /// It needs an id of its own: done again it would be another one.
   bool refunds_in_part() const {
@@ -185,6 +205,7 @@ struct FollowUpRequest {
   bool needs_id() const { return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust; }
   /// Only a derived transaction can carry it out.
   bool needs_derivation() const {
+    if (has_refund_options()) return true;
     return of_transaction && (kind != TransferKind::kReverse || amount != 0 || rest || only_named || pending);
   }
 };
@@ -221,14 +242,16 @@ struct HoldBatchResult {
 struct FundingSource {
   std::string account;  // in the transaction's ledger
   Amount most = kTransferAmountMax;
+  SourceReach reach = SourceReach::kBalance;
 };
 
-/// A transaction in which some transfers have sources in place of a debit account.
+/// A transaction in which some legs have a name, a share rule in place of an amount, or sources in place of a debit account.
 struct SourcedRequest {
   Transaction transaction;
   std::vector<std::vector<FundingSource>>
       sources;  // one list for each transfer; empty: it names its debit account
   bool dry_run = false;
+  ShareRules rules{};  // empty, or one for each transfer; the amount of a transfer with a rule is not used
 };
 
 }  // namespace paxledger

@@ -33,6 +33,7 @@ Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, uint32_t 
   if (!follow_up.payment.empty()) {
     expiry.extras.Edit().payment = follow_up.payment;
     expiry.extras.Edit().payment_amount = follow_up.payment_amount;
+    if (follow_up.paid_for.any()) expiry.extras.Edit().paid_for = *follow_up.paid_for;
   }
   return transaction;
 }

@@ -15,8 +15,9 @@ namespace paxledger {
 /// A transaction and what became of it. The reads have their follow-up rows, and the order has all of its standby legs.
 struct OrderState {
   TransferRead order;
-  std::vector<TransferRead> captures;  // transactions that captured holds of the order, oldest first
-  SourceBalances sources{};            // only for a request that depends on them
+  std::vector<TransferRead> captures;       // transactions that captured holds of the order, oldest first
+  SourceBalances sources{};                 // only for a request that depends on them
+  std::vector<Guard> last_change_guards{};  // likewise; see set_shares.h
 };
 
 /// A transfer that moved money for a leg of an order: the leg itself, or a capture of it. Points into an OrderState.

@@ -79,9 +79,12 @@ Task<absl::Status> Originals::Find(std::vector<Wanted> wanted, Deadline deadline
       const Transfer* transfer = FindTransfer(read->transaction, wanted[i].followed.id);
       if (transfer == nullptr) return;
       if (wanted[i].type != nullptr) *wanted[i].type = TypeOfPostingAfter(*transfer);
+      Original& original = *wanted[i].original;
       if (FollowedId(*transfer).empty()) {
-        *wanted[i].original = {transfer->id, transfer->reference, transfer->code, transfer->metadata};
+        original = {transfer->id, transfer->reference, transfer->code, transfer->metadata,
+                    original.latest_code};
       } else {
+        if (original.latest_code.empty()) original.latest_code = transfer->code;
         further.push_back({{keys[i].ledger, std::string(FollowedId(*transfer))}, wanted[i].original});
       }
     };

@@ -537,6 +537,7 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
         claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
     ApplyClaim(claim, transfer.empty() ? id : transfer, decision);
   }
+  if (t.settlement.any()) state_.settlements.Apply(*t.settlement, decision.committed_at);
   if (!t.claims.empty() && IsActive(Feature::kIndexRuns, state_.level))
     state_.lookups.Add(t.key, CapturesOf(t), decision.committed_at, index_);
   if (!t.lookups.empty())

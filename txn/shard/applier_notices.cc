@@ -6,6 +6,7 @@
 #include "base/mark.h"
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
+#include "txn/shard/annotation_record.h"
 #include "txn/shard/applier.h"
 #include "txn/shard/tables/closed_period.h"
 
@@ -27,6 +28,12 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
     if (const std::optional<ClosedPeriod> period = PeriodIn(metadata))
       state_.outbox.AddNotice(period->ledger, at_,
                               {.type = EventType::kPeriodClosed, .id = {}, .record = metadata});
+  } else if (IsAnnotationLedger(ledger)) {
+    if (const std::optional<AnnotationRecord> record = DecodeAnnotationRecord(metadata)) {
+      const LedgerKey& annotated = record->transaction;
+      state_.outbox.AddNotice(annotated.ledger, at_,
+                              {.type = EventType::kAnnotated, .id = annotated.id, .record = metadata});
+    }
   } else if (ledger == kBookOfAccess) {
     state_.changes.NoteRow(std::string_view(key_).substr(ledger.size() + 1), index_);
     if (const std::optional<RowEvent> event = RowEventIn(metadata)) {

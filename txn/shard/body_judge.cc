@@ -105,6 +105,8 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
       verdict.figures = Boxed(RefusalFigures{at, std::nullopt, Bound::kNone, 0, 0, {}, {}});
   } else if (ChangesHold(first.kind)) {
     JudgeHoldChanges(command, &verdict);
+  } else if (first.amount_mode == AmountMode::kSettle) {
+    JudgeSettlement(command, &verdict);
   } else if (first.kind == TransferKind::kPlan) {
     JudgePlan(command, &verdict);
   } else if (first.kind == TransferKind::kCancel) {
@@ -156,7 +158,7 @@ LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
   local.same_account = transfer.debit_account == transfer.credit_account &&
                        DebitLedger(transfer, command.ledger) == CreditLedger(transfer, command.ledger);
   local.asset = transfer.asset;
-  local.skips_limits = transfer.extras->force || transfer.extras->as_one;
+  local.skips_limits = transfer.extras->force || transfer.extras->as_one || SettlesNothing(transfer);
   // Where both accounts are here they are compared; else what the gateway read stands for the account
   // elsewhere.
   bool both_here = Here(at.debit) && Here(at.credit);
@@ -320,6 +322,8 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     const TransferView& transfer = command.body.transfers[i];
     const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
     Leg leg = LegOf(command, i, verdict);
+    if (transfer.amount_mode == AmountMode::kSettle || transfer.extras->of_settlement.any())
+      ReserveSettlement(command, i, leg, opened);
     const LogTime credit_counts_at = Count(transfer, located.credit, Side::kCredit, leg, at);
     const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, leg, at);
     reserve(located.debit, located.credit.shard, i, leg, up_to);
@@ -381,6 +385,7 @@ Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) c
   const TransferExtras& extras = *transfer.extras;
   if (extras.as_one || !extras.payment.empty())
     claim.terms = Boxed(Claim::Terms{extras.as_one, extras.payment, extras.payment_amount, {}, 0, false});
+  if (extras.paid_for.has_value()) claim.terms.Edit().paid_for = Boxed(*extras.paid_for);
   // Rule 23: the other shard counts from the commit, which is not before the arbiter's vote.
   if (!arbiter && transfer.timeout_us != 0 && state_.follow_ups.stores_indexes() && !Here(located_[i].debit))
     claim.terms.Edit().timeout_us = transfer.timeout_us;

@@ -118,6 +118,8 @@ class BodyJudge {
   void JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict);
   /// The hold that transfer `i` may change; nullopt: `verdict` says why not, or no account of it is here.
   std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
+  /// Whether this shard has the row of the payment that transfer `i` refunds, or makes refundable again.
+  bool KeepsPaymentRow(const CommandView& command, size_t i) const;
   /// Claims the payment that transfer `i` makes `amount` refundable again of.
   /// `backdated`: see JudgeRefundDate.
   void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict,
@@ -151,6 +153,13 @@ class BodyJudge {
   void JudgeNet(const CommandView& command, const AccountFlow& flow, Side side, Verdict* verdict);
   /// Gives `opened`, which has its netted legs, the changes of the pending totals.
   void ReserveNets(const Verdict& verdict, OpenTry* opened) const;
+
+  // settlement_judge.cc
+  void JudgeSettlement(const CommandView& command, Verdict* verdict);
+  /// Blocks a settlement that was not calculated from the account as it is. False: its cut-off is not later than the account's last.
+  bool JudgeSettledAccount(const TransferView& settlement, CachedAccount* account, Verdict* verdict);
+  /// Transfer `i` is a settlement or follows one, and does `leg` to each of its accounts.
+  void ReserveSettlement(const CommandView& command, size_t i, const Leg& leg, OpenTry* opened) const;
 
   // overdue_judge.cc
   /// Blocks a verdict that a hold may have caused which has timed out, and is still open (rule 23).

@@ -6,7 +6,7 @@
 #include "base/check.h"
 #include "base/planted.h"
 #include "ledger/encoding.h"
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
 #include "replication/core/envelope.h"
 #include "txn/shard/command_view.h"
 

@@ -6,7 +6,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "base/planted.h"
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
 #include "ledger/limits.h"
 #include "replication/core/envelope.h"
 #include "replication/core/limits.h"
@@ -80,7 +80,7 @@ void ReadBody(ByteReader& in, const AttachedCommand& parts, CommandView* view) {
     view->body.submission = Boxed(ReadSubmission(attached));
     if (!attached.AtEnd()) in.Fail();
   }
-  view->expansion = view->body.derived.any() ? ExpansionHash(body, view->decline) : 0;
+  view->expansion = IsExpanded(view->body) ? ExpansionHash(body, view->decline) : 0;
   view->ledger = view->body.ledger;
   view->id = view->body.id;
   if (view->decline.any() && view->decline.transfer >= view->body.transfers.size()) in.Fail();

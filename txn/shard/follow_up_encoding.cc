@@ -15,9 +15,10 @@ constexpr unsigned kTermPayment = 2;
 constexpr unsigned kTermTimeout = 4;
 constexpr unsigned kTermRestores = 8;
 constexpr unsigned kTermNumbered = 16;
-constexpr unsigned kTermReopens = 32;  // from level 13 on
-constexpr unsigned kTermUndone = 64;   // likewise
-constexpr unsigned kDaysFollow = 128;  // of the outcome of the last try; from level 7 on
+constexpr unsigned kTermReopens = 32;   // from level 13 on
+constexpr unsigned kTermUndone = 64;    // likewise
+constexpr unsigned kTermPaidFor = 128;  // likewise
+constexpr unsigned kDaysFollow = 128;   // of the outcome of the last try; from level 7 on
 
 bool HasTimes(const auto& of) {
   return of.counted_at != LogTime{} || of.notice_at != LogTime{} || of.plan != PlanTries{};
@@ -53,7 +54,7 @@ void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
   out.U8(static_cast<uint8_t>((terms.as_one ? kTermAsOne : 0) | (terms.payment.empty() ? 0 : kTermPayment) |
                               (terms.timeout_us.has_value() ? kTermTimeout : 0) |
                               (terms.restores ? kTermRestores : 0) | (terms.numbered ? kTermNumbered : 0) |
-                              (terms.reopens ? kTermReopens : 0) |
+                              (terms.reopens ? kTermReopens : 0) | (terms.paid_for.any() ? kTermPaidFor : 0) |
                               (terms.undone == UndoneRefund{} ? 0 : kTermUndone)));
   if (terms.undone != UndoneRefund{}) {
     out.I64(terms.undone.at.value);
@@ -63,6 +64,7 @@ void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
     out.Bytes(terms.payment);
     WriteAmount(out, terms.payment_amount);
   }
+  if (terms.paid_for.any()) WritePaidFor(out, *terms.paid_for);
   if (!terms.timeout_us.has_value()) return;
   out.Varint(static_cast<uint64_t>(*terms.timeout_us));
   out.Varint(static_cast<uint64_t>(terms.notice_us));
@@ -84,6 +86,10 @@ Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
   if ((flags & kTermPayment) != 0) {
     terms.payment = ReadTransactionId(in);
     terms.payment_amount = ReadAmount(in);
+  }
+  if ((flags & kTermPaidFor) != 0) {
+    terms.paid_for = Boxed(ReadPaidFor(in));
+    if (terms.payment.empty()) in.Fail();
   }
   if ((flags & kTermTimeout) == 0) return terms;
   terms.timeout_us = ReadTime(in);
@@ -112,7 +118,8 @@ void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
                      false,
                      false,
                      false,
-                     *follow_up.undone});
+                     *follow_up.undone,
+                     follow_up.paid_for});
   if (HasTimes(follow_up)) WriteTimes(out, follow_up);
 }
 
@@ -134,7 +141,8 @@ FollowUp ReadFollowUp(ByteReader& in) {
   follow_up.credit_account = in.Bytes();
   follow_up.last = in.Bytes();
   if (head & kHasTerms) {
-    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone);
+    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone | kTermPaidFor);
+    follow_up.paid_for = std::move(terms.paid_for);
     if (terms.undone != UndoneRefund{}) follow_up.undone = Boxed(terms.undone);
     follow_up.as_one = terms.as_one;
     follow_up.payment = std::move(terms.payment);
@@ -171,7 +179,7 @@ Claim ReadClaim(ByteReader& in) {
   claim.expires_at = LogTime{ReadTime(in)};
   claim.debit_account = in.Bytes();
   claim.credit_account = in.Bytes();
-  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermUndone - 1));
+  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermPaidFor - 1));
   if (head & kClaimHasTimes) ReadTimes(in, &claim);
   return claim;
 }

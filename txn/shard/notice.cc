@@ -68,7 +68,8 @@ void WriteNotice(ByteWriter& out, const Notice& notice) {
 
 Notice ReadNotice(ByteReader& in) {
   const auto type = static_cast<EventType>(in.U8());
-  if ((type < EventType::kRefused || type > EventType::kPeriodClosed) && !IsAboutApproval(type)) {
+  if ((type < EventType::kRefused || type > EventType::kPeriodClosed) && !IsAboutApproval(type) &&
+      type != EventType::kAnnotated) {
     in.Fail();
     return {};
   }

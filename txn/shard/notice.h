@@ -31,8 +31,9 @@ enum class EventType : uint8_t {
   kRefundReversed = 12,  // likewise
   kApprovalRequested = 13,
   kApprovalFinished = 14,
+  kAnnotated = 15,
 };
-inline constexpr EventType kLastEventType = EventType::kApprovalFinished;
+inline constexpr EventType kLastEventType = EventType::kAnnotated;
 
 inline bool IsAboutApproval(EventType type) {
   return type == EventType::kApprovalRequested || type == EventType::kApprovalFinished;
@@ -57,7 +58,7 @@ std::optional<RowEvent> RowEventIn(std::string_view row);
 /// Format:  docs/internals/formats.md#outbox
 struct Notice {  // NOLINT(clang-analyzer-optin.performance.Padding): few are in memory at a time
   EventType type = EventType::kPayment;
-  std::string id;               // the hold or the plan; kBalanceLow: the transaction that lowered it
+  std::string id;               // the hold or the plan; kBalanceLow, kAnnotated: the transaction
   std::string debit_account{};  // ledger keys; of kBalanceLow the one account
   std::string credit_account{};
   std::string asset{};
@@ -65,8 +66,9 @@ struct Notice {  // NOLINT(clang-analyzer-optin.performance.Padding): few are in
   LogTime expires_at{};  // kHoldExpiring
   Totals totals{};       // kBalanceLow: the posted ones, with the side that they are read on
   Side normal_side = Side::kCredit;
-  Decision decision{};   // kRefused, kPlanLapsed
-  std::string record{};  // kPeriodClosed: see `PeriodIn`; of a RowEvent: the row
+  Decision decision{};  // kRefused, kPlanLapsed
+  std::string
+      record{};  // kPeriodClosed: see `PeriodIn`; of a RowEvent: the row; kAnnotated: an AnnotationRecord
   friend bool operator==(const Notice&, const Notice&) = default;
 };
 

@@ -10,6 +10,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
+#include "ledger/order_terms.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
 
@@ -25,6 +26,7 @@ WideAmount Excess(const WideAmount& of, const WideAmount& over) {
 bool IsAsGuarded(const FollowUp* row, const Guard& guard) {
   if (row == nullptr) return guard.status == 0;
   if (guard.of == Guard::Of::kExpiry) return guard.left == static_cast<Amount>(row->expires_at.value);
+  if (guard.of == Guard::Of::kLastChange) return guard.left == FingerprintOfChange(row->last);
   return guard.status == static_cast<uint8_t>(row->status) && guard.left == row->remaining &&
          guard.used == row->posted;
 }
@@ -62,9 +64,10 @@ struct BodyJudge::AccountFlow {
 bool BodyJudge::JudgeGuards(const CommandView& command, Verdict* verdict) {
   if (Bug("order.guards_ignored")) return true;
   for (const Guard& guard : command.body.derived->guards) {
-    if (guard.shard != state_.shard) continue;
+    if (guard.shard != state_.shard || guard.of == Guard::Of::kSetShare) continue;
     const std::string key = KeyOf(command.ledger, guard.id);
-    if (guard.of == Guard::Of::kTransfer || guard.of == Guard::Of::kExpiry) {
+    if (guard.of == Guard::Of::kTransfer || guard.of == Guard::Of::kExpiry ||
+        guard.of == Guard::Of::kLastChange) {
       if (!BlockByClaimantOrOwn(key, verdict) && !IsAsGuarded(state_.follow_ups.Find(key), guard))
         verdict->Block(nullptr);
       continue;

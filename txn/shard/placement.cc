@@ -170,6 +170,8 @@ std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shard
     };
     participants.push_back(ShardOfAccount(ledger(transfer.debit_ledger), transfer.debit_account, shards));
     participants.push_back(ShardOfAccount(ledger(transfer.credit_ledger), transfer.credit_account, shards));
+    if (const std::optional<PaidFor>& payee = transfer.extras->paid_for)
+      participants.push_back(ShardOfAccount(ledger(payee->ledger), payee->account, shards));
     for (const Condition& condition : transfer.conditions) {
       participants.push_back(ShardOfAccount(transaction.ledger, condition.account, shards));
     }

@@ -317,10 +317,17 @@ absl::StatusOr<SpendingWindows> ShardMachine::WindowsOf(const LedgerKey& account
 }
 
 const Account* ShardMachine::FindAccount(const LedgerKey& key) {
-  state_->shard.accounts.Shrink();
-  const CachedAccount* found = state_->shard.accounts.Find(Key(key));
+  const CachedAccount* found = FindCachedAccount(key);
   return found == nullptr ? nullptr : &found->account;
 }
+
+const CachedAccount* ShardMachine::FindCachedAccount(const LedgerKey& key) {
+  state_->shard.accounts.Shrink();
+  return state_->shard.accounts.Find(Key(key));
+}
+
+SettlementTable& ShardMachine::settlements() { return state_->shard.settlements; }
+StatementTable& ShardMachine::statements() { return state_->shard.statements; }
 
 std::vector<InDoubt> ShardMachine::InDoubtOn(const LedgerKey& account) const {
   std::vector<InDoubt> in_doubt;

@@ -33,12 +33,14 @@
 #include "txn/shard/tables/outbox.h"
 #include "txn/shard/tables/recent_changes.h"
 #include "txn/shard/tables/rules_table.h"
+#include "txn/shard/tables/settlement_table.h"
 #include "txn/shard/tables/statement_scan.h"
 #include "txn/shard/tables/transfer_index.h"
 #include "txn/shard/tables/transfer_tree.h"
 
 namespace paxledger {
 
+struct CachedAccount;
 struct CommandView;
 
 struct ChangeResult {
@@ -151,6 +153,11 @@ class ShardMachine : public StateMachine {
   absl::StatusOr<SpendingWindows> WindowsOf(const LedgerKey& account, LogTime at);
   /// nullptr: no such account. The pointer is good until the next call.
   const Account* FindAccount(const LedgerKey& key);
+  /// The same with its ledger key and the chain of its lines.
+  const CachedAccount* FindCachedAccount(const LedgerKey& key);
+  /// Both are replaced when `generation` changes.
+  SettlementTable& settlements();
+  StatementTable& statements();
   /// Reservations in doubt on the account, oldest first.
   std::vector<InDoubt> InDoubtOn(const LedgerKey& account) const;
   /// Tries in doubt that would open accounts of the ledger whose ids begin with `prefix`.

@@ -12,6 +12,7 @@
 #include "replication/core/limits.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/write/class_check.h"
 
 namespace paxledger {
 
@@ -19,16 +20,17 @@ namespace {
 constexpr int64_t kSubmitAgainUs = 10'000;
 
 // Checked before anything is proposed, so that no copy of a command opens an account after its rejection (accounting.md rule 1).
-bool LacksRequiredClass(NodeContext& node, const LedgerKey& key) {
+bool RejectByShardChart(NodeContext& node, const OpenAccountRequest& request, OpenAccountResult* result) {
+  const LedgerKey& key = request.key;
   const ShardId shard = ShardOfAccount(key.ledger, key.id, node.shards());
   if (!node.Hosts(shard)) return false;
-  const Chart& chart = node.machine(shard).rules().Of(key.ledger).rules.chart;
-  return chart.strict() && chart.ClassOf(key.id) == nullptr;
+  return RejectByChart(node.machine(shard).rules().Of(key.ledger).rules.chart, request, result);
 }
 
 /// It does not rule out that an earlier attempt opens the account.
 bool LeavesOpen(const OpenAccountResult& result) {
-  return !result.failure.ok() || result.status == OpenStatus::kWithoutClass;
+  return !result.failure.ok() || result.status == OpenStatus::kWithoutClass ||
+         result.status == OpenStatus::kRequirementNotMet;
 }
 }  // namespace
 
@@ -227,10 +229,7 @@ Task<void> AccountOpener::Drive(std::unique_ptr<Batch> owned) {
   for (size_t i = 0; i < batch.requests.size(); ++i) {
     if (batch.items[i].known) continue;
     const OpenAccountRequest& request = batch.requests[i];
-    if (LacksRequiredClass(node_, request.key)) {
-      batch.results[i].status = OpenStatus::kWithoutClass;
-      continue;
-    }
+    if (RejectByShardChart(node_, request, &batch.results[i])) continue;
     batch.items[i].watch = std::make_unique<VoteBoard::OpenWatch>(node_.board(), request.key, request.spec,
                                                                   batch.open, batch.answered);
   }

@@ -91,7 +91,7 @@ bool Convoys::Take(TransactionOrder& order) {
   const bool is_remote =
       !std::ranges::all_of(order.participants, [this](ShardId shard) { return node_.Hosts(shard); });
   // Every node of a cluster at that level knows WatchTries.
-  if (is_remote && !IsActive(Feature::kPipeline, node_.level())) return false;
+  if (is_remote && !IsActive(Feature::kRemoteConvoys, node_.level())) return false;
   if (!is_remote && !Send(order)) return false;
 
   std::unique_ptr<Convoy>& gathering = is_remote ? gathering_remote_ : gathering_;

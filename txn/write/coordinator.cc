@@ -589,7 +589,7 @@ Task<bool> Coordinator::GiveWay(Run& run) {
     // An attempt that the shards here would block again, as they stand now, is not worth its entries.
     blockers = BlockersHere(run);
   } while (!blockers.empty());
-  if (run.expand != nullptr) {
+  if (run.expand != nullptr || IsSettlement(run.body)) {
     const bool may_run = co_await ExpandAgain(run);
     if (!may_run) co_return false;
   }
@@ -604,7 +604,9 @@ Task<bool> Coordinator::GiveWay(Run& run) {
 }
 
 Task<bool> Coordinator::ExpandAgain(Run& run) {
-  absl::StatusOr<Expansion> next = co_await (*run.expand)();
+  Task<absl::StatusOr<Expansion>> expanding =
+      run.expand != nullptr ? (*run.expand)() : expand_settlement_(run.body, Deadline{run.deadline_us});
+  absl::StatusOr<Expansion> next = co_await std::move(expanding);
   // The old body is safe to send again, since its guards block it if the state has changed.
   if (!next.ok()) co_return !absl::IsAborted(next.status());
   if (next->transaction != run.body) Mark("order.expanded_again");

@@ -41,6 +41,10 @@ class Coordinator : private Convoys::Owner {
   /// The same for a derived transaction. Each attempt after one that was aborted gets its body from `expand`.
   Task<TransactionResult> ExecuteDerived(Expansion first, Expander expand, Deadline deadline);
 
+  /// Calculates a settlement for each attempt after the first. `Execute` gets the body of the first.
+  using SettlementExpander = std::function<Task<absl::StatusOr<Expansion>>(Transaction, Deadline)>;
+  void set_settlement_expander(SettlementExpander expand) { expand_settlement_ = std::move(expand); }
+
   /// Transactions that were not begun, not answered, or not seen finished everywhere.
   size_t in_flight() const { return in_flight_ + waiting_transactions_; }
 
@@ -113,6 +117,7 @@ class Coordinator : private Convoys::Owner {
   NodeContext& node_;
   Settler& settler_;
   Convoys convoys_;
+  SettlementExpander expand_settlement_;
   absl::flat_hash_map<Digest, Run*> running_;
   size_t in_flight_ = 0;
   BatchPace pace_;

@@ -91,7 +91,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
     std::vector<Blocker> blockers;
     for (ShardVote& vote : *votes)
       std::move(vote.vote.blockers.begin(), vote.vote.blockers.end(), std::back_inserter(blockers));
-    if (blockers.empty() && prepare.body.derived.any()) co_return result;  // its guards may never hold again
+    if (blockers.empty() && IsExpanded(prepare.body)) co_return result;  // its guards may never hold again
     if (blockers.empty()) {  // a fence or a gate, which ends by itself
       co_await SleepFor(*node_.ports().executor, kFencePause);
       continue;

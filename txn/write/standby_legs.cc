@@ -1,5 +1,6 @@
 #include "txn/write/standby_legs.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -10,6 +11,28 @@
 #include "ledger/order_terms.h"
 
 namespace paxledger {
+namespace {
+
+/// A leg of 0 that states no asset has that of an earlier leg with a common account, or else that of the first leg.
+void SetAssetsOfZeroLegs(TransferRead* read) {
+  Transaction& order = read->transaction;
+  const std::vector<std::string>& assets = read->result.assets;
+  std::map<LedgerKey, std::string> of_account;
+  for (size_t i = 0; i < order.transfers.size(); ++i) {
+    Transfer& leg = order.transfers[i];
+    std::string& debit = of_account[DebitKey(order, leg)];
+    std::string& credit = of_account[CreditKey(order, leg)];
+    if (leg.extras->unbooked && leg.asset.empty()) {
+      const std::string& first = of_account[DebitKey(order, order.transfers.front())];
+      leg.asset = !debit.empty() ? debit : (!credit.empty() ? credit : first);
+    }
+    const std::string& asset = leg.asset.empty() && i < assets.size() ? assets[i] : leg.asset;
+    if (debit.empty()) debit = asset;
+    if (credit.empty()) credit = asset;
+  }
+}
+
+}  // namespace
 
 void AddStandbyLegs(TransferRead* read) {
   if (!HasSources(read->transaction) || read->result.state != TransactionState::kCommitted) return;
@@ -27,10 +50,13 @@ void AddStandbyLegs(TransferRead* read) {
   const std::vector<std::string>& assets = read->result.assets;
   for (const OrderTerms::Share& share : terms.shares) {
     for (const OrderTerms::Part& part : share.parts) {
-      if (part.leg >= terms.booked && legs[part.leg].asset.empty() && share.booked_leg < assets.size())
+      if (part.leg >= terms.booked && legs[part.leg].asset.empty() &&
+          share.booked_leg < std::min(terms.booked, assets.size()))
         legs[part.leg].asset = assets[share.booked_leg];
     }
   }
+  if (std::ranges::any_of(terms.standby, [](const Transfer& leg) { return leg.extras->unbooked; }))
+    SetAssetsOfZeroLegs(read);
 }
 
 void DropUnusedStandbyLegs(TransferRead* read) {

@@ -2,7 +2,8 @@
 
 #include "txn/context/write_requests.h"
 
-/// A source that paid nothing when its order was held has a standby leg, which is not in the stored transaction (orders.md rule 10).
+/// A leg or a source that paid nothing when its order was held has a standby leg, which is not in the stored transaction (orders.md rules
+/// 10 and 13).
 namespace paxledger {
 
 /// Makes all standby legs follow the booked ones, in their order. Those that `read` had keep their rows.

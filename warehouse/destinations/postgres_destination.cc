@@ -125,7 +125,8 @@ class PostgresDestination : public Destination {
     return absl::FailedPreconditionError(
         absl::StrCat("cannot update the tables and views of the schema ", schema_,
                      "; nothing was changed. Run the exporter once as their owner, and rename any object of "
-                     "your own that is named posted_transfers, calendars or rejected_rows. ",
+                     "your own that is named posted_transfers, calendars, rejected_rows, "
+                     "annotation_changes or transaction_annotations. ",
                      done.message()));
   }
 

@@ -13,9 +13,9 @@
 namespace paxledger::warehouse {
 namespace {
 
-constexpr std::array<std::string_view, 3> kFreeText = {"metadata", "reference", "code"};
+constexpr std::array<std::string_view, 4> kFreeText = {"metadata", "reference", "code", "annotations"};
 // Bits by kFreeText, with the fewest columns first.
-constexpr std::array<unsigned, 7> kChoicesToLeaveOut = {1, 2, 4, 3, 5, 6, 7};
+constexpr std::array<unsigned, 8> kChoicesToLeaveOut = {1, 2, 4, 8, 3, 5, 6, 7};
 constexpr char kNull[] = "\\N";
 
 /// After a kOutOfRange, the transaction goes on without the rows.

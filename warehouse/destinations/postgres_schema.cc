@@ -36,6 +36,13 @@ constexpr char kRejectedRows[] =
     "CREATE TABLE rejected_rows (window_number bigint, table_name text, row_key text, column_name text, "
     "value text, reason text);";
 
+constexpr char kCurrentAnnotations[] = R"sql(
+CREATE VIEW transaction_annotations AS
+SELECT DISTINCT ON (transaction_id) transaction_id, version, changed_at, caller, person, annotations
+FROM annotation_changes
+ORDER BY transaction_id, version DESC;
+)sql";
+
 // Whoever may use `transfers` may use a new table in the same way. Otherwise an exporter that does not own the schema would stop.
 constexpr char kCopyGrants[] = R"sql(
 DO $$ DECLARE given record; BEGIN
@@ -86,7 +93,12 @@ SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code 
 FROM chain c
 LEFT JOIN standby s ON s.ledger = c.ledger AND s.id = c.original_id
 JOIN transfers o ON o.ledger = c.ledger AND o.id = coalesce(s.drawn_for, c.original_id)
-WHERE o.follows IS NULL;
+WHERE o.follows IS NULL
+UNION ALL
+-- A leg that was 0 has no row either. The transfers that follow it have its code and reference, unless they have their own.
+SELECT c.ledger, c.id, c.original_id, NULL, NULL, NULL
+FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.id
+WHERE (t.options->>'leg_was_zero') IS NOT NULL AND NOT EXISTS (SELECT FROM transfers o WHERE o.ledger = c.ledger AND o.id = c.original_id);
 
 CREATE VIEW posted_transfers AS
 SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS type, t.committed_at, t.effective_at, t.effective_date,
@@ -111,6 +123,13 @@ WITH legs AS (
     a.credit_account, booked.held_as_one, a.asset, 0::numeric(39)
   FROM transfers a JOIN transfers booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
   WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
+  UNION ALL
+  -- Nor has a leg that was 0. The first leg of its order is always booked.
+  SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
+    a.credit_account, booked.held_as_one, a.asset, 0::numeric(39)
+  FROM transfers a JOIN transfers booked
+    ON booked.ledger = a.ledger AND booked.id IN (split_part(a.follows, '~', 1), split_part(a.follows, '~', 1) || '~0')
+  WHERE a.follows IS NOT NULL AND a.type = 'adjustment' AND (a.options->>'leg_was_zero') IS NOT NULL
 )
 SELECT * FROM (
   SELECT h.*,
@@ -193,7 +212,7 @@ std::string PostgresMigrationSql(ExistingColumns existing) {
   std::string sql;
   if (!existing.contains("export_windows")) {
     for (const TableNumber table : kDataTables) sql += CreateTableSql(Tables()[table]);
-    return absl::StrCat(sql, kOtherTables, kRejectedRows,
+    return absl::StrCat(sql, kOtherTables, kRejectedRows, kCurrentAnnotations,
                         absl::StrReplaceAll(ViewsSql(), {{" OR REPLACE", ""}}));
   }
   // Each of our tables has this column. Creating one whose name a user has taken fails.
@@ -207,9 +226,10 @@ std::string PostgresMigrationSql(ExistingColumns existing) {
     const TableSchema& table = Tables()[number];
     const std::string name(table.name);
     // The other tables cannot start empty.
-    sql += number == kCalendars && lacks(name) ? CreateTableSql(table) + grants(name)
-                                               : AddColumnsSql(name, table, existing[name]);
+    const bool is_new = (number == kCalendars || number == kAnnotationChanges) && lacks(name);
+    sql += is_new ? CreateTableSql(table) + grants(name) : AddColumnsSql(name, table, existing[name]);
   }
+  if (lacks("annotation_changes")) sql += kCurrentAnnotations + grants("transaction_annotations");
   if (!lacks("undone_transfers"))
     sql += AddColumnsSql("undone_transfers", Tables()[kTransfers], existing["undone_transfers"]);
   if (lacks("rejected_rows")) sql += kRejectedRows + grants("rejected_rows");

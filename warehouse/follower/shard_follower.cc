@@ -8,6 +8,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/level.h"
 #include "ledger/encoding.h"
+#include "ledger/settlement.h"
 #include "txn/shard/journal/pages.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/tables/line_key.h"
@@ -56,8 +57,8 @@ absl::Status ShardFollower::Start() {
     const size_t zero = key.find('\0');
     const std::string_view ledger = key.substr(0, zero);
     // An account that was opened later still needs its row, which the journal gives it.
-    if (zero == std::string_view::npos || (ledger == origin_.stored_ledger && account.opened_at > until_))
-      return;
+    const bool has_row = ledger == origin_.stored_ledger || IsAnnotationLedger(ledger);
+    if (zero == std::string_view::npos || (has_row && account.opened_at > until_)) return;
     AddAccount(ledger, key.substr(zero + 1), account.spec.asset, account.spec.normal_side);
   };
   std::string after;
@@ -150,6 +151,9 @@ absl::Status ShardFollower::ApplyCommand(const CommandView& command, const Entry
     if (is_listed || account != nullptr || !IsHere(command.ledger, command.id)) return absl::OkStatus();
     AddAccount(command.ledger, command.id, command.spec.asset, command.spec.normal_side);
     if (is_own) AddOpening(command.id, command.spec, clock_, read_);
+    KeepAnnotations(command);
+  } else if (is_listed && !is_own) {
+    KeepAnnotations(command);
   } else if (is_own && is_listed && !IsExported(read_, clock_)) {
     if (account == nullptr)
       return Contradiction(position_.shard, read_, "changed an account that was never opened");
@@ -158,6 +162,14 @@ absl::Status ShardFollower::ApplyCommand(const CommandView& command, const Entry
     added_ += kTransferBytes + command.settings.metadata.size();
   }
   return absl::OkStatus();
+}
+
+void ShardFollower::KeepAnnotations(const CommandView& command) {
+  std::optional<AnnotationRecord> record = AnnotationWrittenBy(command);
+  if (!record.has_value() || record->transaction.ledger != origin_.stored_ledger || IsExported(read_, clock_))
+    return;
+  added_ += kTransferBytes + record->annotations.size();
+  annotations_.push_back({read_, clock_, *std::move(record)});
 }
 
 void ShardFollower::SetRules(const CommandView& command) {
@@ -267,6 +279,7 @@ void ShardFollower::Keep(Booking booking) {
     // The API shows conditions and personal data only in the ledger that owns the transfer.
     if (booking.transaction.ledger != origin_.stored_ledger) {
       transfer.conditions.clear();
+      HideSettlementFigures(&transfer);
       if (transfer.extras.any()) transfer.extras.Edit().personal = {};
     }
     added_ += kTransferBytes + transfer.metadata.size();

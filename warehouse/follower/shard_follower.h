@@ -66,6 +66,8 @@ class ShardFollower {
   absl::Status Apply(std::string_view value, std::string_view row_bytes);
   absl::Status ApplyCommand(const CommandView& command, const EntryRow& row);
   void SetRules(const CommandView& command);
+  /// For an OpenAccount or ChangeAccount that took effect.
+  void KeepAnnotations(const CommandView& command);
   absl::Status ApplyTransaction(const EntryRow& row, uint32_t number, size_t* posting, uint64_t* leaf);
   absl::Status Locate(const CommandView& command, uint32_t number, VotePosition vote, Booking* booking);
   void Keep(Booking booking);
@@ -104,6 +106,7 @@ class ShardFollower {
   OpenVotes open_votes_;
   std::vector<Booking> bookings_;
   std::vector<AccountChange> changes_;
+  std::vector<AnnotationChange> annotations_;
   std::vector<OtherLeaf> other_leaves_;
 };
 

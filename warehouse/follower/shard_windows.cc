@@ -36,6 +36,8 @@ std::optional<LogTime> ShardFollower::FirstRowTime() const {
   std::optional<LogTime> first;
   for (const Booking& booking : bookings_) first = std::min(first.value_or(booking.at), booking.at);
   for (const AccountChange& change : changes_) first = std::min(first.value_or(change.at), change.at);
+  if (!annotations_.empty())
+    first = std::min(first.value_or(annotations_.front().at), annotations_.front().at);
   return first;
 }
 
@@ -60,6 +62,10 @@ ShardPosition ShardFollower::TakeRows(Window* window) {
   for (const AccountChange& change : changes_) {
     if (is_due(change)) WriteAccountChange(change, window);
   }
+  for (const AnnotationChange& change : annotations_) {
+    if (is_due(change)) WriteAnnotationChange(change, window);
+  }
+  std::erase_if(annotations_, is_due);
   std::erase_if(bookings_, is_due);
   std::erase_if(changes_, is_due);
   TakeLeaves(window);
@@ -100,6 +106,7 @@ void ShardFollower::MoveResume() {
   LogIndex resume = open_votes_.FirstEntry(Next(read_));
   for (const Booking& booking : bookings_) resume = std::min(resume, booking.body_at);
   for (const AccountChange& change : changes_) resume = std::min(resume, change.body_at);
+  if (!annotations_.empty()) resume = std::min(resume, annotations_.front().entry);
   for (const OtherLeaf& other : other_leaves_) resume = std::min(resume, other.entry);
   for (; position_.resume < resume; position_.resume = Next(position_.resume)) {
     position_.clock = clocks_.front();

@@ -48,7 +48,7 @@ absl::Status RowChecker::Add(TableNumber table, std::string_view row) {
     const JsonValue value = *++member;
     if (value.kind() != JsonKind::kNull) values_.emplace_back(name, value.text());
   }
-  if (table == kCalendars) return absl::OkStatus();
+  if (table == kCalendars || table == kAnnotationChanges) return absl::OkStatus();
   if (table == kTransfers) return AddTransfer();
   if (table == kStatementLines) return AddLine();
   return table == kAccountChanges ? AddAccountChange() : AddHash();

@@ -84,7 +84,8 @@ class Verifier {
     if (!head.ok() || Sha256(*text) != link.sha256)
       return absl::DataLossError(absl::StrCat(name, " changed during the check"));
     const boost::json::object manifest = ParseManifest(*text).value_or(boost::json::object{});
-    for (const TableNumber table : {kAccountChanges, kTransfers, kStatementLines, kTreeHashes, kCalendars}) {
+    for (const TableNumber table :
+         {kAccountChanges, kTransfers, kStatementLines, kTreeHashes, kCalendars, kAnnotationChanges}) {
       const uint64_t before = result_.rows[table];
       absl::Status read = ReadRows(store_, manifest, Tables()[table].name, [&](std::string_view row) {
         ++result_.rows[table];
@@ -94,7 +95,7 @@ class Verifier {
       if (!read.ok()) return read;
       const auto stated =
           static_cast<uint64_t>(JsonInteger(JsonObject(manifest, "counts"), Tables()[table].name));
-      if (table < kTreeHashes && result_.rows[table] - before != stated) {
+      if (table != kTreeHashes && table != kCalendars && result_.rows[table] - before != stated) {
         return absl::DataLossError(absl::StrCat(name, " counts ", stated, " rows in ",
                                                 ToAbsl(Tables()[table].name), ", but its files have ",
                                                 result_.rows[table] - before));

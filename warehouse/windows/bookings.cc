@@ -7,7 +7,8 @@
 #include "base/merkle.h"
 #include "base/text/fields.h"
 #include "ledger/encoding.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
+#include "ledger/formats/settlement_json.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 
@@ -38,10 +39,19 @@ std::string OptionsOf(const Transfer& transfer) {
     if (up_to) to.Text("amount_mode", "up_to").Amount("amount", transfer.amount);
     if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
     if (extras.over_capture) to.Flag("over_capture", true);
+    if (extras.over_refund) to.Flag("over_refund", true);
+    if (const std::optional<PaidFor>& payee = extras.paid_for)
+      to.Text("paid_for", payee->account).TextIfAny("paid_for_ledger", ClientsName(payee->ledger));
     if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
-    to.TextIfAny("plan", extras.plan);
+    if (transfer.amount_mode == AmountMode::kSettle) {
+      to.Text("amount_mode", "settle").Amount("amount", extras.settlement->max_amount);
+      AddSettlementTerms(to, *extras.settlement);
+      AddSettlementFigures(to, transfer);
+    }
+    to.TextIfAny("of_settlement", extras.of_settlement->id).TextIfAny("plan", extras.plan);
     if (!extras.payment.empty() && transfer.kind != TransferKind::kReverse) to.Flag("pending_refund", true);
     if (extras.reopens.has_value()) to.TextIfAny("drawn_for", extras.reopens->drawn_for);
+    if (extras.unbooked) to.Flag("leg_was_zero", true);
   }
   return json == "{}" ? "" : json;
 }
@@ -78,7 +88,7 @@ void WriteTransfer(const Booking& booking, uint32_t number, const TransferNames&
   row.Flag(transfer.extras->as_one).Text(transfer.extras->personal.subject).Json(OptionsOf(transfer));
   row.Integer(shard.value);
   booked.leaf.has_value() ? row.Integer(*booked.leaf) : row.Null();
-  row.Plain(booking.digest.hex());
+  row.Plain(booking.digest.hex()).Text(transfer.extras->name);
 }
 
 void WriteLine(const Transfer& transfer, const BookedTransfer& booked, Side side, const TransferNames& names,
@@ -145,6 +155,14 @@ void WriteAccountChange(const AccountChange& change, Window* window) {
        {extras.spending.payment, extras.spending.day, extras.spending.month, extras.low_balance})
     amount.has_value() ? row.Money(*amount) : row.Null();
   row.Text(extras.personal.subject).Json(settings.metadata);
+}
+
+void WriteAnnotationChange(const AnnotationChange& change, Window* window) {
+  const AnnotationRecord& record = change.record;
+  RowWriter& row = window->rows[kAnnotationChanges];
+  row.Integer(window->head.number).Text(record.transaction.id).Integer(record.version);
+  row.Plain(TimeText(change.at)).Text(record.author.caller).Text(record.author.person);
+  row.Json(record.annotations);
 }
 
 Digest LeafHashOf(const Transaction& transaction, uint32_t number, const BookedTransfer& booked, LogTime at,

@@ -11,6 +11,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/transfer.h"
+#include "txn/shard/annotation_record.h"
 #include "txn/shard/state/shard_values.h"
 #include "warehouse/windows/window.h"
 
@@ -61,9 +62,16 @@ struct AccountChange {
   AccountSettings settings;
 };
 
+struct AnnotationChange {
+  LogIndex entry;
+  LogTime at;
+  AnnotationRecord record;
+};
+
 /// Adds its transfers and statement lines to `window`, and advances the running totals of its accounts.
 void WriteBooking(const Booking& booking, ShardId shard, Window* window);
 void WriteAccountChange(const AccountChange& change, Window* window);
+void WriteAnnotationChange(const AnnotationChange& change, Window* window);
 
 /// The hash of the Merkle leaf of transfer `number`.
 Digest LeafHashOf(const Transaction& transaction, uint32_t number, const BookedTransfer& booked, LogTime at,

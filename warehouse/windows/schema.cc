@@ -42,6 +42,7 @@ constexpr Column kTransferColumns[] = {
     {"shard", kInteger},
     {"leaf_index", kInteger},
     {"transaction_digest"},
+    {"name"},
 };
 
 constexpr Column kLineColumns[] = {
@@ -89,6 +90,12 @@ constexpr Column kCalendarColumns[] = {{"window_number", kInteger},
                                        {"offset_seconds", kInteger},
                                        {"last_date", kDate}};
 
+constexpr Column kAnnotationColumns[] = {
+    {"window_number", kInteger}, {"transaction_id"}, {"version", kInteger},
+    {"changed_at", kTime},       {"caller"},         {"person"},
+    {"annotations", kJson},
+};
+
 void AppendCopyText(std::string* out, std::string_view text) {
   for (const char c : text) {
     if (c == '\\') {
@@ -131,6 +138,7 @@ const std::array<TableSchema, kTableCount>& Tables() {
       {"account_changes", kAccountColumns, "account, version"},
       {"tree_hashes", kTreeColumns, ""},
       {"calendars", kCalendarColumns, "window_number, begins_at"},
+      {"annotation_changes", kAnnotationColumns, "transaction_id, version"},
   }};
   return kTables;
 }

@@ -31,11 +31,12 @@ enum TableNumber : uint8_t {
   kAccountChanges,
   kTreeHashes,
   kCalendars,
+  kAnnotationChanges,
   kTableCount
 };
 /// Those that analysts query.
-inline constexpr std::array<TableNumber, 4> kDataTables = {kTransfers, kStatementLines, kAccountChanges,
-                                                           kCalendars};
+inline constexpr std::array<TableNumber, 5> kDataTables = {kTransfers, kStatementLines, kAccountChanges,
+                                                           kCalendars, kAnnotationChanges};
 const std::array<TableSchema, kTableCount>& Tables();
 
 enum class RowFormat : uint8_t {

@@ -63,9 +63,9 @@ Position ReadPosition(const boost::json::object& from) {
 }  // namespace
 
 Window::Window(RowFormat format)
-    : rows{RowWriter(kTransfers, format), RowWriter(kStatementLines, format),
+    : rows{RowWriter(kTransfers, format),      RowWriter(kStatementLines, format),
            RowWriter(kAccountChanges, format), RowWriter(kTreeHashes, format),
-           RowWriter(kCalendars, format)} {}
+           RowWriter(kCalendars, format),      RowWriter(kAnnotationChanges, format)} {}
 
 void Window::Clear() {
   for (RowWriter& table : rows) table.Clear();
@@ -94,6 +94,8 @@ boost::json::object ManifestOf(const Window& window) {
   boost::json::object counts;
   for (const TableNumber table : {kTransfers, kStatementLines, kAccountChanges})
     counts[Tables()[table].name] = window.rows[table].rows();
+  if (const uint64_t rows = window.rows[kAnnotationChanges].rows(); rows > 0)
+    counts[Tables()[kAnnotationChanges].name] = rows;
   boost::json::object manifest{{"format", kManifestFormat},
                                {"window_number", window.head.number},
                                {"ledger", ClientsName(position.stored_ledger)},

@@ -15,6 +15,11 @@ inline constexpr size_t kParsedBytesPerTurn =
 // Questions that one node's API server asks another's (docs/internals/formats.md#neighbour-messages)
 inline constexpr size_t kNeighbourPieceBytes = 512 << 10;  // of a long answer, in one message
 
+// Reports (docs/internals/accounting.md)
+inline constexpr size_t kTotalsLinesMax = 50'000;  // that one request for totals by code reads
+inline constexpr size_t kTotalsCodesMax = 100;     // on one page; their sums must fit in a cursor
+inline constexpr size_t kReportRatesMax = 100;     // of each kind
+
 // HTTPS
 inline constexpr size_t kPageItemsDefault = 100;
 inline constexpr size_t kBodyBytesMax = 8 << 20;

@@ -90,6 +90,9 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"archive_unavailable", 503, "Archived history is temporarily unavailable", true};
     case ApiCode::kChartNotFound:
       return {"chart_not_found", 404, "The ledger has no such chart of accounts", false};
+    case ApiCode::kClassRequirementNotMet:
+      return {"class_requirement_not_met", 422, "The account does not meet the requirements of its class",
+              false};
     case ApiCode::kAccountWithoutClass:
       return {"account_without_class", 422, "The account has no class in the ledger's strict chart", false};
     case ApiCode::kPeriodNotFound:
@@ -185,8 +188,12 @@ ProblemKind KindOf(Outcome refusal) {
       return refused("The refund is dated before its payment");
     case Outcome::kHeldAsOne:
       return {OutcomeCode(refusal), 409, "The hold is one leg of a transaction that is held as one", false};
+    case Outcome::kAlreadySettled:
+      return refused("The account is already settled up to that time");
     case Outcome::kUnexpectedAmount:
       return refused("The amount on hold is not the expected amount");
+    case Outcome::kSharesExceedAmount:
+      return refused("The shares exceed the amount that they are taken from");
   }
   Check(false, "a problem is never made of a committed outcome");
   return {};

@@ -59,6 +59,7 @@ enum class ApiCode : uint8_t {
   kSourcesSpread,
   kChartNotFound,
   kAccountWithoutClass,
+  kClassRequirementNotMet,
   kArchiveUnavailable,
   kReconciliationExpired,
 };

@@ -46,8 +46,9 @@ std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::strin
   using enum Scope;
   if (route.id == RouteId::kReadLedger) {
     // Whoever works with a ledger needs to know how it is placed.
-    for (const Scope scope : {kTransfersPost, kTransfersCorrect, kAccountsOpen, kAccountsCorrect,
-                              kLedgersWrite, kApprovalsWrite, kWebhooksWrite, kAccessWrite}) {
+    for (const Scope scope :
+         {kTransfersPost, kTransfersCorrect, kAccountsOpen, kAccountsCorrect, kLedgersWrite, kApprovalsWrite,
+          kWebhooksWrite, kAccessWrite, kTransfersAnnotate}) {
       if (has.Has(scope)) return scope;
     }
   } else if (route.id == RouteId::kReadTransfer || route.id == RouteId::kReadTransaction) {
@@ -95,13 +96,17 @@ std::optional<HttpResponse> Authorize(Identity identity, const RouteMatch& match
   return std::nullopt;
 }
 
+bool TakesMergePatch(RouteId route) {
+  return route == RouteId::kChangeAccount || route == RouteId::kChangeAnnotations;
+}
+
 /// "application/json", perhaps with charset=utf-8; a change may also call itself what it is.
 bool IsJsonMediaType(RouteId route, std::string_view content_type) {
   if (content_type == "application/json") return true;
   const std::string lower = absl::AsciiStrToLower(ToAbsl(content_type));
   const std::vector<std::string> parts = absl::StrSplit(lower, ';');
   const absl::string_view type = absl::StripAsciiWhitespace(parts.front());
-  const bool patches = route == RouteId::kChangeAccount && type == "application/merge-patch+json";
+  const bool patches = TakesMergePatch(route) && type == "application/merge-patch+json";
   if (type != "application/json" && !patches) return false;
   for (size_t i = 1; i < parts.size(); ++i) {
     const absl::string_view parameter = absl::StripAsciiWhitespace(parts[i]);
@@ -112,10 +117,12 @@ bool IsJsonMediaType(RouteId route, std::string_view content_type) {
 
 std::string WhyNotAllowed(std::string_view method, std::string_view path, const std::string& allow) {
   const bool edits = method == "PATCH" || method == "PUT" || method == "DELETE";
-  const bool is_booked = path.find("/transfers/") != std::string_view::npos ||
-                         path.find("/transactions/") != std::string_view::npos;
+  const bool is_booked = (path.find("/transfers/") != std::string_view::npos ||
+                          path.find("/transactions/") != std::string_view::npos) &&
+                         !path.ends_with("/annotations");
   return absl::StrCat(edits && is_booked ? "a transfer never changes. To correct one, refund it and book "
-                                           "another; to change a hold, use /adjust or /void. Methods "
+                                           "another; to change a hold, use /adjust or /void; to add a note, "
+                                           "PATCH /transactions/{id}/annotations. Methods "
                                          : "",
                       "allowed: ", allow);
 }
@@ -145,6 +152,8 @@ void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* erro
       continue;
     }
     if (route.id == RouteId::kReadBalances && name == "account") continue;  // a list
+    if (name == "rate" || name == "average_rate" || name == "historical_rate")
+      continue;  // one for each asset
     for (size_t j = 0; j < i; ++j) {
       if (call->query[j].name == name) errors->push_back(Wrong(FieldPlace::kQuery, name, "is given twice"));
     }
@@ -312,7 +321,7 @@ std::optional<HttpResponse> UnreadableBody(const RouteSpec& route, const HttpReq
   const bool untyped = head.content_type.empty() && route.Is(kMayLackBody);
   if (untyped || route.Is(kTakesFile) || IsJsonMediaType(route.id, head.content_type)) return std::nullopt;
   HttpResponse response = ProblemAt(ApiCode::kUnsupportedMediaType, path);
-  if (route.id == RouteId::kChangeAccount) {
+  if (TakesMergePatch(route.id)) {
     response.AddHeader("Accept-Patch", "application/merge-patch+json, application/json");
   } else {
     response.AddHeader("Accept", "application/json");
@@ -402,8 +411,7 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   call.last_event_id = head.last_event_id;
   const bool has_body = route.method != "GET" && route.method != "DELETE";
   if (has_body) ReadIdempotencyKey(head, &call, &errors);
-  if (route.id == RouteId::kChangeAccount || route.id == RouteId::kSetChart)
-    ReadIfMatch(head, &call, &errors);
+  if (TakesMergePatch(route.id) || route.id == RouteId::kSetChart) ReadIfMatch(head, &call, &errors);
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), path);
   if (has_body) {
     if (std::optional<HttpResponse> unreadable = UnreadableBody(route, head, path))

@@ -32,6 +32,8 @@ Scopes ToldByDryRun(RouteId route, Scopes has) {
     case RouteId::kVoidTransaction:
     case RouteId::kAdjustTransaction:
       return {Scope::kAccountsRead, Scope::kTransfersRead};
+    case RouteId::kChangeAnnotations:
+      return {Scope::kTransfersRead};
     default:
       return {};
   }

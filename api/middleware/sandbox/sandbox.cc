@@ -32,7 +32,7 @@ bool HasCursorOfBooks(RouteId route) {
          route == RouteId::kListTransfers || route == RouteId::kListTransactions ||
          route == RouteId::kTrialBalanceAccounts || route == RouteId::kListEvents ||
          route == RouteId::kListPeriods || route == RouteId::kListHolds || route == RouteId::kReadBalances ||
-         route == RouteId::kListUnclearedAccounts;
+         route == RouteId::kListAccountTotals || route == RouteId::kListUnclearedAccounts;
 }
 
 /// Stands before each such cursor.
@@ -204,8 +204,8 @@ std::optional<HttpResponse> RefuseStagedOutcome(const Call& call) {
   const SandboxOutcome request = ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{});
   if (!request.refusal.has_value() && request.kind != Kind::kInDoubtAborted) return std::nullopt;
   return WrongOutcome(call,
-                      "is not supported for a transaction with sources, which supports unavailable, "
-                      "overloaded, late and in_doubt");
+                      "is not supported for a transaction with sources, names or shares, which supports "
+                      "unavailable, overloaded, late and in_doubt");
 }
 
 bool MayBeOfSandbox(const Call& call) {

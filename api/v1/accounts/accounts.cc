@@ -21,6 +21,7 @@
 #include "base/status/cause.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
+#include "txn/write/class_check.h"
 
 namespace paxledger {
 
@@ -116,14 +117,14 @@ Task<std::optional<OpenAccountResult>> TryToOpen(ApiContext& context, OpenAccoun
     result.status = OpenStatus::kExistsWithOtherFields;
     SettleOpening(request.spec, &result);
   } else {
-    result.account.spec = std::move(request.spec);
+    result.account.spec = request.spec;
     if (request.key.ledger.starts_with('!') || !context.node.IsActive(Feature::kCharts)) co_return result;
     const absl::StatusOr<LedgerRules> rules = co_await context.node.Ask(
         &AccountingService::ChangeRules, RulesRequest{request.key.ledger}, deadline);
     if (!rules.ok()) {
       result.failure = AsUnavailable(WithContext("the ledger's chart could not be read", rules.status()));
-    } else if (rules->chart.strict() && rules->chart.ClassOf(request.key.id) == nullptr) {
-      result.status = OpenStatus::kWithoutClass;
+    } else {
+      RejectByChart(rules->chart, request, &result);
     }
   }
   co_return result;

@@ -30,8 +30,10 @@ void CodeTotals::Add(const StatementLine& line, PreferredCode preferred) {
   last_line = {
       line.date.value_or(kDateMin), line.line.key, {line.line.debits_after, line.line.credits_after}};
   const std::string& original = line.original->code;
-  const bool takes_original = preferred == PreferredCode::kOriginal ? !original.empty() : line.code.empty();
-  const std::string& code = takes_original ? original : line.code;
+  // An undone chargeback must cancel the chargeback, and not count as another sale.
+  const std::string& own = line.code.empty() ? line.original->latest_code : line.code;
+  const bool takes_original = preferred == PreferredCode::kOriginal ? !original.empty() : own.empty();
+  const std::string& code = takes_original ? original : own;
   if (after_code.has_value() && code <= *after_code) return;
   CodeTotal& total = rows[code];
   ++total.lines;

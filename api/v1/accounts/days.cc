@@ -130,7 +130,9 @@ std::string CursorBehind(const ApiContext& context, const Call& call, const DayL
   return CursorOf(context, call, std::move(place), lines.edition);
 }
 
-/// A cut that lies ahead is none that a page gave.
+}  // namespace
+
+// A cut that lies ahead is none that a page gave.
 HttpResponse DaysProblem(const absl::Status& status, const Call& call) {
   if (absl::IsAlreadyExists(status))
     return ProblemAt(ApiCode::kCursorExpired, call.path,
@@ -142,8 +144,6 @@ HttpResponse DaysProblem(const absl::Status& status, const Call& call) {
                          : status,
                      ApiCode::kAccountNotFound, call.path);
 }
-
-}  // namespace
 
 Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))

@@ -8,6 +8,8 @@ namespace paxledger {
 /// Of one account, summed by asset, or account by account, as the route is.
 Task<HttpResponse> GetBalancesOn(ApiContext& context, Call call);
 Task<HttpResponse> GetPostingsByDay(ApiContext& context, Call call);
+/// The response to a failed read of one account by business day.
+HttpResponse DaysProblem(const absl::Status& status, const Call& call);
 /// Of accounts.
 Task<HttpResponse> Search(ApiContext& context, Call call);
 HttpResponse SearchProblem(const absl::Status& status, const Call& call);

@@ -58,7 +58,7 @@ std::optional<audit::ProvenTransfer> Proven(const LedgerService& service, Transf
     const Transfer& transfer = read.transaction.transfers[i];
     const bool moves = transfer.kind != TransferKind::kHold && transfer.kind != TransferKind::kVoid &&
                        transfer.kind != TransferKind::kAdjust && !IsAboutPlan(transfer.kind);
-    if (transfer.id != id || !moves) continue;
+    if (transfer.id != id || !moves || SettlesNothing(transfer)) continue;
     const LedgerKey debit = DebitKey(read.transaction, transfer);
     const LedgerKey credit = CreditKey(read.transaction, transfer);
     return audit::ProvenTransfer{read.transaction.ledger,

@@ -14,7 +14,7 @@
 #include "base/text/clipped.h"
 #include "base/text/fields.h"
 #include "cluster/settings.h"
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
 #include "ledger/limits.h"
 
 namespace paxledger {
@@ -118,6 +118,7 @@ uint32_t LevelOf(const Transaction& transaction) {
   const auto is_long = [](const Condition& condition) {
     return condition.account.size() > limits::kIdBytesMax;
   };
+  if (IsSettlement(transaction)) return LevelOf(Feature::kSettlements);
   for (const Transfer& transfer : transaction.transfers) {
     if (std::max(transfer.debit_account.size(), transfer.credit_account.size()) > limits::kIdBytesMax ||
         (transfer.kind == TransferKind::kHold && transfer.amount_mode == AmountMode::kUpTo) ||
@@ -131,6 +132,8 @@ uint32_t LevelOf(const Transaction& transaction) {
 }
 
 uint32_t LevelOf(const FollowUpRequest& request) {
+  if (request.kind == TransferKind::kAdjust && !request.amounts.empty()) return LevelOf(Feature::kShares);
+  if (request.has_refund_options()) return LevelOf(Feature::kRefundOptions);
   if (request.needs_derivation() || request.force || request.over_capture || request.pending ||
       request.kind == TransferKind::kAdjust || request.id.size() > limits::kIdBytesMax)
     return LevelOf(Feature::kOrders);

@@ -17,6 +17,7 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kMember = "metadata.";
+constexpr std::string_view kAnnotationFilter = "annotations.";
 
 bool IsKept(const QueryParameter& parameter) {
   return parameter.name != "cursor" && parameter.name != "limit" && parameter.name != "consistency";
@@ -85,6 +86,8 @@ SearchFilters ReadFilters(const Call& call, std::vector<FieldError>* errors) {
   for (const QueryParameter& parameter : call.query) {
     if (parameter.name.starts_with(kMember))
       filters.metadata.emplace_back(parameter.name.substr(kMember.size()), parameter.value);
+    if (parameter.name.starts_with(kAnnotationFilter))
+      filters.annotations.emplace_back(parameter.name.substr(kAnnotationFilter.size()), parameter.value);
   }
   filters.amount_min = ReadAmountParameter(call, "amount_min", errors);
   filters.amount_max = ReadAmountParameter(call, "amount_max", errors);
@@ -192,7 +195,8 @@ bool IsSearch(const Call& call) {
   const auto is_new = [](const QueryParameter& parameter) {
     const std::string& name = parameter.name;
     return name.starts_with(kMember) || name.starts_with("amount") || name == "reference_prefix" ||
-           name == "follows" || name == "subject" || (name == "scheduled" && parameter.value != "false");
+           name == "follows" || name == "subject" || (name == "scheduled" && parameter.value != "false") ||
+           name.starts_with(kAnnotationFilter);
   };
   const Status* status = StatusOf(call);
   return std::ranges::any_of(call.query, is_new) || NamesDates(call) || HasKeptCursor(call) ||

@@ -31,6 +31,17 @@ void KeepFilter(std::string_view name, const std::optional<T>& given, const T& k
         name, "differs from the value used for the first page: omit it, or start again without a cursor"));
 }
 
+std::optional<std::string> ReadSettlementParameter(const Call& call, std::vector<FieldError>* errors) {
+  const std::string* id = call.Parameter("settlement");
+  if (id == nullptr) return std::nullopt;
+  if (!IsLongId(*id)) errors->push_back(WrongParameter("settlement", "must be the id of a settlement"));
+  for (const std::string_view name : {"from", "until", "on", "from_date", "until_date"}) {
+    if (call.Parameter(name) != nullptr)
+      errors->push_back(WrongParameter(name, "cannot be combined with settlement, which has its own range"));
+  }
+  return *id;
+}
+
 std::optional<FollowUpStatus> StatusNamed(std::string_view name) {
   if (name == "pending") return FollowUpStatus::kHeld;
   if (name == "posted") return FollowUpStatus::kPosted;
@@ -80,6 +91,8 @@ StatementQuery ReadStatementQuery(const Call& call) {
   const std::optional<LogTime> from = ReadTimeParameter(call, "from", &query.errors);
   const std::optional<LogTime> until = ReadTimeParameter(call, "until", &query.errors);
   const std::optional<LineOrder> order = ReadOrder(call, &query.errors);
+  const std::optional<std::string> settlement = ReadSettlementParameter(call, &query.errors);
+  query.settlement = settlement.value_or("");
   const std::string* text = call.Parameter("cursor");
   if (text == nullptr) {
     request.from = from.value_or(request.from);
@@ -95,6 +108,8 @@ StatementQuery ReadStatementQuery(const Call& call) {
   KeepFilter("from", from, cursor->from, &query.errors);
   KeepFilter("until", until, cursor->until, &query.errors);
   KeepFilter("order", order, cursor->order, &query.errors);
+  KeepFilter("settlement", settlement, cursor->settlement, &query.errors);
+  query.settlement = cursor->settlement;
   request.from = cursor->from;
   request.until = cursor->until;
   request.order = cursor->order;

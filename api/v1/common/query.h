@@ -30,6 +30,7 @@ size_t ReadLimit(const Call& call, std::vector<FieldError>* errors);
 struct StatementQuery {
   StatementRequest request;
   std::vector<FieldError> errors;
+  std::string settlement{};  // only the lines that it covers
 };
 StatementQuery ReadStatementQuery(const Call& call);
 

@@ -14,6 +14,7 @@
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
+#include "api/v1/transfers/settlements.h"
 #include "base/level.h"
 #include "base/text/fields.h"
 
@@ -157,12 +158,16 @@ class EventStream : public BodyStream {
 
 Task<HttpResponse> GetPostings(ApiContext& context, Call call) {
   if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
-  if (NamesDates(call) || HasKeptCursor(call)) {
+  if ((NamesDates(call) || HasKeptCursor(call)) && call.Parameter("settlement") == nullptr) {
     HttpResponse by_day = co_await GetPostingsByDay(context, std::move(call));
     co_return by_day;
   }
   StatementQuery query = ReadStatementQuery(call);
   if (!query.errors.empty()) co_return RenderFieldErrors(std::move(query.errors), call.path);
+  if (!query.settlement.empty()) {
+    HttpResponse covered = co_await GetSettlementLines(context, std::move(call), std::move(query));
+    co_return covered;
+  }
   absl::StatusOr<StatementPage> page = co_await context.node.Ask(
       &HistoryService::ReadStatement, query.request, call.mode, call.after, call.deadline);
   if (!page.ok()) co_return ReadProblem(page.status(), ApiCode::kAccountNotFound, call.path);

@@ -60,6 +60,7 @@ audit::ExportedTransfer ExportedLine(const BooksReader& books, const StatementLi
   if (line.concerns.has_value()) transfer.concerns = line.concerns->value;
   transfer.code = line.code.empty() ? line.original->code : line.code;
   transfer.reference = line.reference;
+  transfer.name = line.name;
   transfer.original_id = line.original->id;
   transfer.original_reference = line.original->reference;
   return transfer;

@@ -54,7 +54,16 @@ constexpr auto kCsvColumns = std::to_array<std::string_view>({"id",
                                                               "type",
                                                               "author",
                                                               "original_code",
-                                                              "original_reference"});
+                                                              "original_reference",
+                                                              "name",
+                                                              "over_refund",
+                                                              "paid_for",
+                                                              "paid_for_ledger",
+                                                              "until",
+                                                              "reserve",
+                                                              "recorded_amount",
+                                                              "settlement",
+                                                              "of_settlement"});
 
 constexpr int64_t kSilenceMaxUs = 2'000'000;
 

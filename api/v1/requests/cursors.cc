@@ -21,6 +21,7 @@ constexpr uint8_t kEventsOfRestoredVersion = 5;
 constexpr uint8_t kKeptVersion = 6;
 constexpr uint8_t kCrossLedgerEventsVersion = 7;
 constexpr uint8_t kSparseEventsVersion = 8;
+constexpr uint8_t kSettlementLinesVersion = 20;
 constexpr size_t kSumBytes = 4;
 
 std::string Seal(std::string bytes) {
@@ -117,7 +118,8 @@ std::optional<EventsCursor> DecodeSparseEventsCursor(std::string_view bytes) {
 std::string EncodeStatementCursor(const StatementCursor& cursor) {
   std::string bytes;
   ByteWriter out(&bytes);
-  out.U8(kStatementVersion);
+  out.U8(cursor.settlement.empty() ? kStatementVersion : kSettlementLinesVersion);
+  if (!cursor.settlement.empty()) out.Bytes(cursor.settlement);
   out.Bytes(cursor.account.ledger);
   out.Bytes(cursor.account.id);
   out.I64(cursor.from.value);
@@ -131,10 +133,13 @@ std::string EncodeStatementCursor(const StatementCursor& cursor) {
 }
 
 std::optional<StatementCursor> DecodeStatementCursor(std::string_view text) {
-  const std::optional<std::string> bytes = Unseal(text, kStatementVersion);
+  std::optional<std::string> bytes = Unseal(text, kSettlementLinesVersion);
+  const bool has_settlement = bytes.has_value();
+  if (!has_settlement) bytes = Unseal(text, kStatementVersion);
   if (!bytes.has_value()) return std::nullopt;
   ByteReader in(*bytes);
   StatementCursor cursor;
+  if (has_settlement) cursor.settlement = ReadId(in);
   cursor.account.ledger = in.Bytes();
   cursor.account.id = in.Bytes();
   cursor.from = ReadLogTime(in);

@@ -21,6 +21,7 @@ struct StatementCursor {
   LogTime until;
   LineOrder order = LineOrder::kOldestFirst;
   LineKey after;
+  std::string settlement{};  // whose lines are listed; empty: all lines
 };
 std::string EncodeStatementCursor(const StatementCursor& cursor);
 std::optional<StatementCursor> DecodeStatementCursor(std::string_view text);

@@ -22,7 +22,9 @@ struct ParsedAccount {
 struct ParsedTransaction {
   Transaction transaction;
   std::vector<FieldError> errors;
-  std::vector<std::vector<FundingSource>> sources{};  // as in SourcedRequest; empty if no leg has any
+  std::vector<std::vector<FundingSource>>
+      sources{};       // as in SourcedRequest; empty if no leg has sources, a name or a share
+  ShareRules rules{};  // likewise; empty if no leg has a name or a share
 };
 enum class FollowUpOf : uint8_t { kTransfer, kTransaction };
 struct ParsedFollowUp {

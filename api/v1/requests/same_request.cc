@@ -14,6 +14,7 @@
 #include "base/json/json_document.h"
 #include "base/json/json_member.h"
 #include "ledger/settings.h"
+#include "ledger/settlement.h"
 
 namespace paxledger {
 
@@ -99,6 +100,8 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
   differences.Check("timeout_seconds", before.new_timeout_us, now.new_timeout_us);
   ForEachRequestField(
       [&](const char* name, auto member) { differences.Check(name, before.*member, now.*member); });
+  differences.Check("until", before.settlement->until, now.settlement->until);
+  differences.Note("reserve", IsSameReserve(before.settlement->reserve, now.settlement->reserve));
   differences.Check("id", before.plan, now.plan);
   differences.Check("subject", before.personal.subject, now.personal.subject);
   differences.Check("personal", before.personal.sealed, now.personal.sealed);
@@ -171,6 +174,12 @@ bool IsOpenedInSomeOrder(const Account& account, AccountSpec asked) {
 std::vector<std::string> DifferencesOf(const TransferRead& recorded, const Transaction& asked) {
   if (recorded.transaction.derived.any() || asked.derived.any())
     return DifferencesOf(*recorded.transaction.derived, *asked.derived);
+  if (IsSettlement(recorded.transaction) &&
+      recorded.transaction.transfers.front().extras->settlement->figures.has_value()) {
+    TransferRead request = recorded;
+    request.transaction.transfers.front() = AsRequested(recorded.transaction.transfers.front());
+    return DifferencesOf(request, asked);
+  }
   const std::vector<Transfer>& before = recorded.transaction.transfers;
   const std::vector<Transfer>& now = asked.transfers;
   if (before.size() != now.size()) return {now.size() > 1 || before.size() > 1 ? "/transfers" : ""};

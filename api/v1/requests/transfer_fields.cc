@@ -6,9 +6,13 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/extras_fields.h"
+#include "api/v1/requests/settlement_fields.h"
+#include "base/json/json_member.h"
 #include "base/limits.h"
 #include "base/text/fields.h"
+#include "ledger/formats/request_fields.h"
 #include "ledger/limits.h"
+#include "ledger/settlement.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -26,13 +30,12 @@ constexpr auto kReadOnly =
                                      "original",        "held_as_one"});
 
 void ReadAmountMode(BodyFields& fields, JsonValue value, AmountMode* out) {
-  if (value.is_string() && value.text() == "exact") {
-    *out = AmountMode::kExact;
-  } else if (value.is_string() && value.text() == "up_to") {
-    *out = AmountMode::kUpTo;
-  } else {
-    fields.Wrong("amount_mode", "must be \"exact\" or \"up_to\"");
+  for (const AmountMode mode : {AmountMode::kExact, AmountMode::kUpTo, AmountMode::kSettle}) {
+    if (!value.is_string() || value.text() != NameOfAmountMode(mode)) continue;
+    *out = mode;
+    return;
   }
+  fields.Wrong("amount_mode", R"(must be "exact", "up_to" or "settle")");
 }
 
 void AccountLedger(BodyFields& fields, std::string_view name, JsonValue value, std::string_view ledger,
@@ -122,7 +125,17 @@ struct Seen {
   bool timeout = false;
   bool sources = false;
   std::optional<bool> pending;
+  std::optional<JsonValue> share;
 };
+
+void ReadReach(BodyFields& fields, std::string_view name, JsonValue value, SourceReach* out) {
+  bool is_set = false;
+  fields.Flag(name, value, &is_set);
+  if (!is_set) return;
+  if (*out != SourceReach::kBalance)
+    return fields.Wrong("unlimited", "cannot be combined with overdraft: leave one of them out");
+  *out = name == "overdraft" ? SourceReach::kOverdraft : SourceReach::kUnlimited;
+}
 
 void ReadSource(JsonValue value, const BodyPath& path, std::vector<FieldError>* errors, FundingSource* out) {
   if (!value.is_object()) return NotAnObject(path, errors);
@@ -134,6 +147,8 @@ void ReadSource(JsonValue value, const BodyPath& path, std::vector<FieldError>* 
       fields.LongId(name, *at, &out->account);
     } else if (name == "max") {
       fields.AmountOrZero(name, *at, &out->most);
+    } else if (name == "overdraft" || name == "unlimited") {
+      ReadReach(fields, name, *at, &out->reach);
     } else {
       fields.Unknown(name);
     }
@@ -189,7 +204,8 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, std::
   if (name == "credit_ledger") return AccountLedger(fields, name, value, ledger, &out->credit_ledger);
   if (std::find(kReadOnly.begin(), kReadOnly.end(), name) != kReadOnly.end())
     return fields.Wrong(name, kReadOnlyField);
-  if (!ReadTransferExtra(fields, name, value, out)) fields.Unknown(name);
+  if (!ReadSettlementField(fields, name, value, out) && !ReadTransferExtra(fields, name, value, out))
+    fields.Unknown(name);
 }
 
 void CheckPlan(BodyFields& fields, const Transfer& plan, TransferPlace place) {
@@ -235,10 +251,15 @@ void CheckTogether(BodyFields& fields, const Transfer& transfer, TransferPlace p
   const bool holds = transfer.kind == TransferKind::kHold;
   if (transfer.timeout_us > 0 && !holds)
     fields.Wrong("timeout_seconds", "is for holds: set pending to true, or leave it out");
-  if (transfer.amount_mode == AmountMode::kUpTo && place == TransferPlace::kInTransaction)
+  if (transfer.amount_mode != AmountMode::kExact && place == TransferPlace::kInTransaction) {
     fields.Wrong(
         "amount_mode",
-        "up_to is only for single transfers: send the transfer on its own, or specify the exact amount");
+        absl::StrCat(
+            ToAbsl(NameOfAmountMode(transfer.amount_mode)),
+            " is only for single transfers: send the transfer on its own, or specify the exact amount"));
+  } else if (transfer.amount_mode == AmountMode::kSettle || transfer.extras->settlement.any()) {
+    CheckSettlementFields(fields, transfer);
+  }
 }
 
 /// `sources` is null for a transfer that is alone.
@@ -255,13 +276,23 @@ Seen ReadFields(BodyFields& fields, JsonValue value, std::string_view ledger, Tr
     } else if (name == "sources") {
       seen.sources = true;
       ReadSources(fields, *at, sources);
+    } else if (sources == nullptr && (name == "name" || name == "share")) {
+      fields.Wrong(name, "is only for the legs of a transaction: send the transfer to /transactions");
+    } else if (name == "name") {
+      fields.Id(name, *at, &out->extras.Edit().name);
+    } else if (name == "share") {
+      seen.share = *at;
+    } else if (sources != nullptr && name == "amount" && JsonMember(value, "name").has_value()) {
+      seen.amount = true;
+      fields.AmountOrZero(name, *at, &out->amount);
     } else {
       ReadField(fields, name, *at, ledger, out, &seen);
     }
   }
   if (!seen.debit_account && !seen.sources) fields.Wrong("debit_account", "is missing");
   if (!seen.credit_account) fields.Wrong("credit_account", "is missing");
-  if (!seen.amount) fields.Wrong("amount", "is missing");
+  if (seen.amount && seen.share.has_value()) fields.Wrong("share", "replaces amount: leave one of them out");
+  if (!seen.amount && !seen.share.has_value()) fields.Wrong("amount", "is missing");
   if (seen.pending.value_or(false)) out->kind = TransferKind::kHold;
   return seen;
 }
@@ -315,6 +346,7 @@ void ReadTransfer(JsonValue value, const BodyPath& path, std::string_view ledger
   ReadFields(fields, value, ledger, out, nullptr);
   CheckTogether(fields, *out, TransferPlace::kAlone);
   if (out->extras.any()) CheckExtras(fields, out, TransferPlace::kAlone);
+  if (out->amount_mode == AmountMode::kSettle) MakeSettlement(*out->extras->settlement, out);
 }
 
 void ReadLeg(JsonValue value, const BodyPath& path, std::string_view ledger, const Transfer& shared,
@@ -323,6 +355,7 @@ void ReadLeg(JsonValue value, const BodyPath& path, std::string_view ledger, con
   BodyFields fields(&path, errors);
   Transfer& leg = *out.transfer;
   const Seen seen = ReadFields(fields, value, ledger, &leg, out.sources);
+  *out.share = seen.share;
   Inherit(fields, shared, seen, &leg);
   if (seen.sources && (seen.debit_account || !leg.debit_ledger.empty() || leg.extras->force))
     fields.Wrong("sources", "cannot be combined with debit_account, debit_ledger or force");

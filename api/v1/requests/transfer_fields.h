@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -20,6 +21,7 @@ void ReadTransfer(JsonValue value, const BodyPath& path, std::string_view ledger
 struct LegOutput {
   Transfer* transfer = nullptr;
   std::vector<FundingSource>* sources = nullptr;
+  std::optional<JsonValue>* share = nullptr;  // it names other legs, so the caller reads it
 };
 /// Reads a leg of a transaction. It takes from `shared` what it does not set itself.
 void ReadLeg(JsonValue value, const BodyPath& path, std::string_view ledger, const Transfer& shared,

@@ -91,6 +91,7 @@ struct PostedItem {
   std::vector<std::string>
       differs_at{};       // in conflict with what was recorded: where, as far as the client may know
   std::string figures{};  // of a refusal: see FiguresOf
+  bool is_settlement = false;
 };
 
 /// `{"data":[…]}` in the order of the request. Where nothing happened to any item for want of capacity or of

@@ -6,8 +6,10 @@
 #include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "api/v1/responses/render.h"
+#include "api/v1/responses/render_annotations.h"
 #include "base/text/fields.h"
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
+#include "ledger/formats/settlement_json.h"
 #include "services/approvals/approval.h"
 #include "txn/shard/placement.h"
 
@@ -30,7 +32,8 @@ constexpr std::array<std::string_view, static_cast<size_t>(kLastEventType) + 1> 
     "hold_adjusted",
     "refund_reversed",
     "approval_requested",
-    "approval_finished"};
+    "approval_finished",
+    "annotated"};
 constexpr std::array<std::string_view, 5> kRules = {"", "overdraft", "payment", "day", "month"};
 
 void AddPersonal(JsonFields& to, const Personal& personal) {
@@ -54,10 +57,15 @@ void AddDate(JsonFields& to, std::string_view name, std::optional<Date> date) {
 
 void AddTransferExtras(JsonFields& to, const TransferExtras& extras) {
   AddRequestFields(to, extras);
+  to.TextIfAny("name", extras.name);
   if (extras.over_capture) to.Flag("over_capture", true);
+  if (extras.over_refund) to.Flag("over_refund", true);
+  if (const std::optional<PaidFor>& payee = extras.paid_for)
+    to.Text("paid_for", payee->account).TextIfAny("paid_for_ledger", ClientsName(payee->ledger));
   if (extras.as_one) to.Flag("held_as_one", true);
   if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
-  to.TextIfAny("plan", extras.plan);
+  if (extras.settlement.any()) AddSettlementTerms(to, *extras.settlement);
+  to.TextIfAny("of_settlement", extras.of_settlement->id).TextIfAny("plan", extras.plan);
   AddPersonal(to, extras.personal);
 }
 
@@ -160,6 +168,8 @@ std::optional<EventType> EventTypeNamed(std::string_view name) {
 void AddNotice(JsonFields& to, const Notice& notice, std::string_view ledger) {
   if (IsAboutApproval(notice.type))
     return Approval::Decode(notice.record).value_or(Approval{}).AppendEvent(to.Value("approval"));
+  if (notice.type == EventType::kAnnotated)
+    return AddAnnotatedEvent(to, DecodeAnnotationRecord(notice.record).value_or(AnnotationRecord{}));
   if (notice.type == EventType::kPeriodClosed) {
     JsonFields period(to.Value("period"));
     return AddPeriod(period, PeriodIn(notice.record).value_or(ClosedPeriod{}));

@@ -23,7 +23,8 @@ void AppendLine(std::string* out, const StatementLine& line, Side normal_side) {
   AddDate(to, "effective_date", line.effective_on);
   AddDate(to, "date", line.date);
   AddDate(to, "concerns", line.concerns);
-  to.TextOrNull("code", line.code).TextOrNull("reference", line.reference);
+  to.TextOrNull("code", line.code).TextOrNull("reference", line.reference).TextIfAny("name", line.name);
+  to.TextIfAny("settlement", line.settlement).TextIfAny("of_settlement", line.of_settlement);
   AddOriginal(to, *line.original);
   AddPostedTotals(to, normal_side, posting.debits_after, posting.credits_after);
   to.Text("type", TypeName(line.type));

@@ -68,6 +68,8 @@ std::string DetailOf(const OpenAccountResult& result) {
   if (result.failure.ok() && result.status == OpenStatus::kWithoutClass)
     return "no pattern of the ledger's chart matches the id, so no account was created. Check the id, or add "
            "a class for it";
+  if (result.failure.ok() && result.status == OpenStatus::kRequirementNotMet)
+    return result.unmet_requirements + ", so no account was created. Send these settings";
   if (result.failure.ok()) return "";
   return absl::StrCat(result.failure.message(), "; this attempt created no account. Retry the same request");
 }
@@ -83,6 +85,8 @@ OpenedAs Describe(const OpenAccountResult& result) {
         return {"refused", KindOf(ApiCode::kAccountExistsWithOtherFields)};
       case OpenStatus::kWithoutClass:
         return {"refused", KindOf(ApiCode::kAccountWithoutClass)};
+      case OpenStatus::kRequirementNotMet:
+        return {"refused", KindOf(ApiCode::kClassRequirementNotMet)};
     }
   }
   switch (result.failure.code()) {
@@ -286,10 +290,10 @@ HttpResponse RenderPostedBatch(const std::vector<PostedItem>& items,
   }
   return RenderBatch(results.size(), invalid, [&](std::string* out, size_t i) {
     std::string_view status = StatusName(results[i].state);
-    if (results[i].state == TransactionState::kCommitted && items[i].kind == TransferKind::kHold)
-      status = "pending";
-    if (results[i].state == TransactionState::kCommitted && items[i].kind == TransferKind::kPlan)
-      status = "planned";
+    const bool is_committed = results[i].state == TransactionState::kCommitted;
+    const bool settled_nothing = is_committed && items[i].is_settlement && results[i].moved == 0;
+    if (is_committed && items[i].kind == TransferKind::kHold && !settled_nothing) status = "pending";
+    if (is_committed && items[i].kind == TransferKind::kPlan) status = "planned";
     JsonFields to(out);
     AddItem(to, items[i].id, status, KindOf(results[i]));
     if (results[i].state == TransactionState::kUnavailable && results[i].cause == Cause::kArchiveUnavailable)
@@ -298,7 +302,7 @@ HttpResponse RenderPostedBatch(const std::vector<PostedItem>& items,
     if (!items[i].differs_at.empty())
       AppendFieldErrors(to.Value("errors"),
                         ConflictErrors(ApiCode::kIdempotencyConflict, items[i].differs_at));
-    if (results[i].moved != 0) to.Amount("amount", results[i].moved);
+    if (results[i].moved != 0 || settled_nothing) to.Amount("amount", results[i].moved);
     if (results[i].replayed) to.Flag("replayed", true);
     to.TextIfAny("recovery", results[i].recovery_token);
   });
@@ -317,6 +321,7 @@ HttpResponse RenderOpenedBatch(const std::vector<std::string>& ids,
     const OpenedAs opened = Describe(results[i]);
     JsonFields to(out);
     AddItem(to, ids[i], opened.status, opened.kind);
+    if (results[i].status == OpenStatus::kRequirementNotMet) to.Text("detail", DetailOf(results[i]));
   });
 }
 

@@ -1,9 +1,11 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/check.h"
+#include "ledger/formats/request_fields.h"
+#include "ledger/formats/settlement_json.h"
 #include "ledger/order_terms.h"
-#include "ledger/request_fields.h"
 #include "ledger/transfer_type.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger {
 
@@ -62,7 +64,7 @@ void AddAuthor(JsonFields& to, const Transaction& transaction, Scopes may) {
 bool RevealsUnreadable(const Transaction& transaction, const Transfer& transfer, Scopes may) {
   if (may.Has(Scope::kTransfersRead)) return false;
   return FollowsUp(transfer.kind) || IsPendingRefund(transfer) ||
-         (HasSources(transaction) && !may.Has(Scope::kAccountsRead));
+         (HasSources(transaction) && !transaction.derived->guards.empty() && !may.Has(Scope::kAccountsRead));
 }
 
 /// What a transfer has to do with others. A plain one that nothing followed up has nothing here.
@@ -150,7 +152,11 @@ std::string_view TransactionStatus(const TransferRead& record) {
 void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scopes may) {
   const std::vector<Transfer>& transfers = record.transaction.transfers;
   Check(n < transfers.size(), "a transfer that is shown is one of its transaction");
-  const Transfer& transfer = transfers[n];
+  // The amount that was calculated for a settlement means nothing unless it is booked.
+  std::optional<Transfer> requested;
+  if (IsSettlement(record.transaction) && record.result.state != TransactionState::kCommitted)
+    requested = AsRequested(transfers[n]);
+  const Transfer& transfer = requested.has_value() ? *requested : transfers[n];
   JsonFields to(out);
   to.Text("id", transfer.id);
   if (RevealsUnreadable(record.transaction, transfer, may)) {
@@ -167,13 +173,14 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   AddTime(to, "effective_at", transfer.effective_at_us);
   to.TextOrNull("code", transfer.code).TextOrNull("reference", transfer.reference);
   AddMetadata(to, transfer.metadata);
-  to.Text("amount_mode", transfer.amount_mode == AmountMode::kUpTo ? "up_to" : "exact");
+  to.Text("amount_mode", NameOfAmountMode(transfer.amount_mode));
   to.List("conditions", transfer.conditions, AppendCondition);
   to.TextOrNull("debit_ledger", transfer.debit_ledger).TextOrNull("credit_ledger", transfer.credit_ledger);
   AddOutcome(to, StatusOf(record, n), record.transaction.id, record.transaction.ledger, record.result);
   AddRelations(to, transfer, RowOf(record, n));
   if (n < record.originals.size()) AddOriginal(to, record.originals[n]);
   if (transfer.extras.any()) AddTransferExtras(to, *transfer.extras);
+  if (may.HasAny({Scope::kAccountsRead, Scope::kTransfersRead})) AddSettlementFigures(to, transfer);
   if (const std::string figures = n == record.result.transfer ? FiguresOf(record, may) : ""; !figures.empty())
     to.Json("refusal_figures", figures);
   to.Text("type", TypeName(TypeOfTransfer(transfer)));
@@ -208,7 +215,13 @@ void ShowIn(std::string_view ledger, Transaction* transaction) {
       if (side->empty()) *side = transaction->ledger;
       if (*side == ledger) side->clear();
     }
+    if (transfer.extras->paid_for.has_value()) {
+      std::string& its = transfer.extras.Edit().paid_for->ledger;
+      if (its.empty()) its = transaction->ledger;
+      if (ClientsName(its) == ledger) its.clear();
+    }
     transfer.conditions.clear();
+    HideSettlementFigures(&transfer);
     if (transfer.extras.any()) transfer.extras.Edit().personal = {};
   }
 }
@@ -229,8 +242,12 @@ void AppendTransaction(std::string* out, std::string_view id, const TransferRead
   size_t next = 0;
   to.List("transfers", transfers,
           [&](const Transfer&, std::string* one) { AppendTransfer(one, record, next++, may); });
-  if (!transfers.empty() && may.Has(Scope::kTransfersRead))
-    to.Text("type", TypeName(TypeOfTransaction(transfers)));
+  if (!transfers.empty() && may.Has(Scope::kTransfersRead)) {
+    const bool is_as_requested =
+        IsSettlement(record.transaction) && result.state != TransactionState::kCommitted;
+    to.Text("type", TypeName(is_as_requested ? TypeOfTransfer(AsRequested(transfers.front()))
+                                             : TypeOfTransaction(transfers)));
+  }
   AddAuthor(to, record.transaction, may);
 }
 

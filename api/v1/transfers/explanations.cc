@@ -50,7 +50,9 @@ std::optional<Amount> HeldAtDecline(const TransferRead& record) {
   const Derivation& derived = *record.transaction.derived;
   const auto guard =
       std::ranges::find(derived.guards, record.transaction.transfers[record.result.transfer].of, &Guard::id);
+  // A name can cover several legs, so the coordinator has recorded their sum.
   const bool by_leg = record.result.refusal == Outcome::kAmountExceedsPending &&
+                      record.transaction.transfers[record.result.transfer].extras->name.empty() &&
                       derived.request.find(R"("transfers":{)") != std::string::npos;
   if (by_leg && guard != derived.guards.end()) return guard->left;
   return derived.total == 0 && derived.left == ~Amount{0} ? std::nullopt : std::optional(derived.left);
@@ -102,6 +104,12 @@ Task<std::string> NameAssetsOf(ApiContext& context, const Call& call, const Tran
                          ")");
 }
 
+std::string ExplainShares(const Derivation& derived, const std::string& name) {
+  return absl::StrCat("the shares of ", name.empty() ? "the order" : name, " need ",
+                      WideAmount(derived.total).Text(), ", but the amount is only ",
+                      WideAmount(derived.left).Text());
+}
+
 std::string ExplainFunds(const Call& call, const Transaction& transaction, const Transfer& declined) {
   const Derivation& derived = *transaction.derived;
   if (HasSources(transaction) && derived.total != 0) {
@@ -144,6 +152,8 @@ Task<std::string> ExplainDecline(ApiContext& context, const Call& call, Transfer
                      ToAbsl(TransactionPart(declined.of)));
   } else if (result.refusal == Outcome::kInsufficientFunds) {
     result.reason = ExplainFunds(call, transaction, declined);
+  } else if (result.refusal == Outcome::kSharesExceedAmount && (may_read || declined.of.empty())) {
+    result.reason = ExplainShares(*transaction.derived, declined.extras->name);
   } else if (result.refusal == Outcome::kAssetMismatch) {
     result.reason = co_await NameAssetsOf(context, call, transaction, declined);
   } else if (result.refusal == Outcome::kDatedBeforePayment) {

@@ -16,6 +16,7 @@
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
+#include "api/v1/transfers/annotations.h"
 #include "base/text/fields.h"
 #include "ledger/order_terms.h"
 #include "ledger/transfer_type.h"
@@ -30,27 +31,34 @@ struct ListForm {
   bool related = false;
   std::string
       last;  // "{ledger} {id}" of the last transaction of the page before, whose other legs may follow
+  bool with_annotations = false;
 
   std::string Wrap(const std::string& cursor) const {
-    if (cursor.empty() || (!related && last.empty())) return cursor;
-    return absl::StrCat(absl::WebSafeBase64Escape((related ? "1" : "0") + last), ".", cursor);
+    if (cursor.empty() || (!related && !with_annotations && last.empty())) return cursor;
+    const std::string flags = absl::StrCat((related ? 1 : 0) + (with_annotations ? 2 : 0));
+    return absl::StrCat(absl::WebSafeBase64Escape(flags + last), ".", cursor);
   }
 };
 
 /// Takes those parts out of the call's query.
 ListForm TakeListForm(Call& call, std::vector<FieldError>* errors) {
   const std::optional<bool> related = ReadFlagParameter(call, "related", errors);
-  std::erase_if(call.query, [](const QueryParameter& one) { return one.name == "related"; });
+  const std::optional<bool> annotations = ReadFlagParameter(call, "with_annotations", errors);
+  std::erase_if(call.query, [](const QueryParameter& one) {
+    return one.name == "related" || one.name == "with_annotations";
+  });
   const auto cursor = std::ranges::find(call.query, "cursor", &QueryParameter::name);
   const size_t dot = cursor == call.query.end() ? std::string::npos : cursor->value.find('.');
-  if (dot == std::string::npos) return {related.value_or(false), ""};
+  if (dot == std::string::npos) return {related.value_or(false), "", annotations.value_or(false)};
   std::string kept;
   if (!absl::WebSafeBase64Unescape(cursor->value.substr(0, dot), &kept) || kept.empty()) {
     errors->push_back(WrongCursor());
     return {};
   }
   cursor->value.erase(0, dot + 1);
-  return {related.value_or(kept.front() == '1'), kept.substr(1)};
+  const char flags = kept.front();
+  return {related.value_or(flags == '1' || flags == '3'), kept.substr(1),
+          annotations.value_or(flags == '2' || flags == '3')};
 }
 
 struct FoundPage {
@@ -58,6 +66,7 @@ struct FoundPage {
   std::string next_cursor;             // empty: there is no more
   SearchRequest query;                 // with the filters
   std::optional<LogTime> searched_to;  // of a search
+  ShownAnnotations annotations{};
 };
 using FoundOrProblem = std::variant<FoundPage, HttpResponse>;
 
@@ -102,6 +111,10 @@ Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
   std::vector<FieldError> errors;
   SearchRequest request = ReadSearchQuery(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  if (std::optional<HttpResponse> refused = request.filters.annotations.empty()
+                                                ? std::nullopt
+                                                : RequireFeature(Feature::kAnnotations, context, call))
+    co_return *std::move(refused);
   absl::StatusOr<SearchPage> page;
   bool by_index = true;
   if (call.route == RouteId::kListTransactions && IsLongId(request.filters.follows)) {
@@ -175,6 +188,13 @@ void AppendStandbyLegs(std::string_view owner, std::vector<ListedTransfer>* page
 
 /// Appends what follows up the page's entries of the ledger `owner`.
 /// What the query finds itself is left to its own place, together with what follows it.
+/// The filter `follows` in a list of transactions, where it also takes the id of an order.
+bool PassesFollows(const SearchFilters& filters, const Transaction& transaction, const Transfer& leg) {
+  const std::string followed = filters.follows + filters.follows_legs_of;
+  return followed.empty() || FollowedTransaction(transaction) == followed || leg.extras->plan == followed ||
+         FollowedId(leg) == followed || FollowedId(leg).starts_with(followed + "~");
+}
+
 Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::string owner, FoundPage* page) {
   const bool whole = call.route == RouteId::kListTransactions;
   const bool lists_open_holds = !page->searched_to.has_value() && page->query.filters.reference.empty() &&
@@ -197,22 +217,21 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
   }
   if (ids.empty()) co_return absl::OkStatus();
   page->query.ledger = call.ledger;
-  const RelatedRequest request{owner, {ids.begin(), ids.end()}, page->query};
+  SearchRequest query = page->query;
+  if (whole) query.filters.follows = query.filters.follows_legs_of = "";
+  const RelatedRequest request{owner, {ids.begin(), ids.end()}, std::move(query)};
   absl::StatusOr<RelatedPage> related =
       co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   if (!related.ok()) co_return related.status();
-  const auto matches = [&](const Transfer& one) {
-    return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one);
-  };
   for (TransferRead& found : related->transactions) {
     const auto read = std::make_shared<TransferRead>(std::move(found));
     const std::vector<Transfer>& transfers = read->transaction.transfers;
-    const SearchFilters& filters = page->query.filters;
-    const bool follows_order = !filters.follows.empty() || !filters.follows_legs_of.empty();
-    if (whole && (std::ranges::any_of(transfers, matches) ||
-                  (follows_order &&
-                   FollowedTransaction(read->transaction) == filters.follows + filters.follows_legs_of)))
-      continue;
+    // What the query finds is listed at its own place.
+    const auto matches = [&](const Transfer& one) {
+      return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one) &&
+             (!whole || PassesFollows(page->query.filters, read->transaction, one));
+    };
+    if (whole && std::ranges::any_of(transfers, matches)) continue;
     for (size_t n = 0; n < transfers.size(); ++n) {
       const Transfer& one = transfers[n];
       const bool follows = reached.contains(FollowedId(one)) || reached.contains(one.extras->plan);
@@ -246,6 +265,15 @@ Task<absl::Status> ReadTotals(ApiContext& context, const Call& call, std::vector
   co_return absl::OkStatus();
 }
 
+Task<absl::Status> ReadPageAnnotations(ApiContext& context, const Call& call, FoundPage* page) {
+  std::vector<const TransferRead*> reads;
+  for (const ListedTransfer& listed : page->transfers) reads.push_back(listed.of.get());
+  absl::StatusOr<ShownAnnotations> shown = co_await ReadShownAnnotations(context, call, std::move(reads));
+  if (!shown.ok()) co_return shown.status();
+  page->annotations = *std::move(shown);
+  co_return absl::OkStatus();
+}
+
 void AppendEntry(const Call& call, const ListedTransfer& listed, std::string* out) {
   const TransferRead& read = *listed.of;
   if (call.route != RouteId::kListTransactions)
@@ -263,8 +291,10 @@ HttpResponse RenderFound(const Call& call, const ListForm& form, FoundPage page)
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    to.List("data", page.transfers,
-            [&](const ListedTransfer& listed, std::string* out) { AppendEntry(call, listed, out); });
+    to.List("data", page.transfers, [&](const ListedTransfer& listed, std::string* out) {
+      AppendEntry(call, listed, out);
+      page.annotations.AddTo(out, *listed.of);
+    });
     to.Flag("has_more", !page.next_cursor.empty()).TextOrNull("next_cursor", form.Wrap(page.next_cursor));
     if (page.searched_to.has_value()) AddTime(to, "searched_to", page.searched_to->value);
   }
@@ -280,6 +310,9 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
   if (std::optional<HttpResponse> refused =
           form.related ? RequireFeature(Feature::kCorrections, context, call) : std::nullopt)
     co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused =
+          form.with_annotations ? RequireFeature(Feature::kAnnotations, context, call) : std::nullopt)
+    co_return *std::move(refused);
   Task<FoundOrProblem> finding =
       IsSearch(call) ? SearchTransfers(context, call) : ListByFilters(context, call);
   FoundOrProblem found = co_await std::move(finding);
@@ -294,6 +327,8 @@ Task<HttpResponse> GetTransfers(ApiContext& context, Call call) {
     if (form.related && read.ok()) read = co_await AppendRelated(context, call, owner, &page);
   }
   if (whole && read.ok()) read = co_await ReadTotals(context, call, &page.transfers);
+  if (read.ok() && (form.with_annotations || !page.query.filters.annotations.empty()))
+    read = co_await ReadPageAnnotations(context, call, &page);
   if (!read.ok()) co_return SearchProblem(read, call);
   size_t legs = 0;
   for (const ListedTransfer& listed : page.transfers) legs += listed.of->transaction.transfers.size();

@@ -9,6 +9,7 @@
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
+#include "api/v1/transfers/annotations.h"
 #include "api/v1/transfers/explanations.h"
 #include "api/v1/transfers/outcomes.h"
 #include "base/level.h"
@@ -124,6 +125,8 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
   std::optional<size_t> n = FindTransfer(found.transaction, call.id);
   if (!n.has_value()) co_return NoSuchLeg(call, found.transaction);
   AppendTransfer(&response.body, found, *n, call.permit.scopes());
+  std::optional<HttpResponse> failed = co_await AddRequestedAnnotations(context, call, found, &response.body);
+  if (failed.has_value()) co_return *std::move(failed);
   KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);
   co_return response;
@@ -137,6 +140,8 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
   HttpResponse response;
   AppendTransaction(&response.body, call.id, found, call.permit.scopes());
   AddOrderFields(&response.body, found);
+  std::optional<HttpResponse> failed = co_await AddRequestedAnnotations(context, call, found, &response.body);
+  if (failed.has_value()) co_return *std::move(failed);
   if (!found.totals.empty() && context.node.IsActive(Feature::kCorrections)) {
     const absl::StatusOr<RelatedPage> related = co_await ReadRelatedOf(context, call, found);
     // The transaction stays readable while its ledger's index is built, and with more follow-ups than a response can list.

@@ -15,6 +15,7 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/transfers/explanations.h"
 #include "api/v1/transfers/outcomes.h"
+#include "api/v1/transfers/settlements.h"
 #include "base/bytes.h"
 #include "base/level.h"
 #include "ledger/encoding.h"
@@ -67,6 +68,7 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
   *out = whole.parse(context.json.root(), call.ledger);
   if (!out->errors.empty()) return RenderFieldErrors(std::move(out->errors), call.path);
   Transaction& transaction = out->transaction;
+  if (std::optional<HttpResponse> early = RejectFutureCutOff(context, call, transaction)) return early;
   std::string id = std::move(transaction.id);
   if (std::optional<HttpResponse> differs = SettleId(call, &id)) return differs;
   GiveId(id.empty() ? MakeId(context, transaction) : std::move(id), &transaction);
@@ -98,6 +100,7 @@ TransferRead OnlyRecordOf(Executed* executed) {
   Check(executed->results.size() == 1, "every transaction has one result");
   TransferRead record{std::move(executed->transactions.front()), std::move(executed->results.front()), {}};
   NameAssets(record.result, &record.transaction);
+  ShowSettled(record.result, &record.transaction);
   return record;
 }
 
@@ -114,13 +117,49 @@ HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, const Trans
   return response;
 }
 
+Feature FeatureOf(const ParsedTransaction& parsed) {
+  for (const std::vector<FundingSource>& sources : parsed.sources) {
+    if (std::ranges::count(sources, SourceReach::kBalance, &FundingSource::reach) != std::ssize(sources))
+      return Feature::kShares;
+  }
+  return parsed.rules.empty() ? Feature::kOrders : Feature::kShares;
+}
+
+/// Personal data is encrypted for the id of its leg, and a leg of 0 gets no id. `sealed` gets the result for each booked leg.
+Task<std::optional<HttpResponse>> SealBookedLegs(ApiContext& context, const Call& call, Transaction* order,
+                                                 std::vector<std::string>* sealed) {
+  const auto has_text = [](const Transfer& leg) { return !leg.extras->personal.clear.empty(); };
+  if (std::ranges::none_of(order->transfers, has_text)) co_return std::nullopt;
+  std::vector<Transaction> booked(1, *order);
+  std::erase_if(booked.front().transfers, [](const Transfer& leg) { return leg.amount == 0; });
+  std::optional<HttpResponse> refused = co_await SealTransactions(context, call, booked);
+  for (Transfer& leg : order->transfers) {
+    if (leg.amount == 0) continue;
+    leg.extras = booked.front().transfers[sealed->size()].extras;
+    sealed->push_back(leg.extras->personal.sealed);
+  }
+  co_return refused;
+}
+
+/// The digest of a derived transaction does not cover personal data, so a replay is compared with what was sent.
+bool HasOtherPersonalData(const FollowUpResult& done, const std::vector<std::string>& sealed) {
+  const std::vector<Transfer>& legs = done.transaction.transfers;
+  for (size_t i = 0; done.result.replayed && i < legs.size(); ++i) {
+    if (legs[i].extras->personal.sealed != (i < sealed.size() ? sealed[i] : "")) return true;
+  }
+  return false;
+}
+
 Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole whole,
                                    ParsedTransaction parsed) {
-  std::optional<HttpResponse> refused = RequireFeature(Feature::kOrders, context, call);
+  std::optional<HttpResponse> refused = RequireFeature(FeatureOf(parsed), context, call);
   if (!refused.has_value()) refused = RefuseStagedOutcome(call);
+  std::vector<std::string> sealed;
+  if (!refused.has_value()) refused = co_await SealBookedLegs(context, call, &parsed.transaction, &sealed);
   if (refused.has_value()) co_return *std::move(refused);
   NoteHandover(call.trace);
-  SourcedRequest request{std::move(parsed.transaction), std::move(parsed.sources), call.dry_run};
+  SourcedRequest request{std::move(parsed.transaction), std::move(parsed.sources), call.dry_run,
+                         std::move(parsed.rules)};
   absl::StatusOr<FollowUpResult> done = co_await context.node.Ask(
       &PaymentService::DrawFromSources, std::move(request), call.after, call.deadline);
   if (absl::IsFailedPrecondition(done.status())) {
@@ -130,6 +169,8 @@ Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole w
                         "placement is together, and no account of another ledger");
   }
   if (!done.ok()) co_return ExpansionProblem(done.status(), call);
+  if (HasOtherPersonalData(*done, sealed))
+    co_return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, {"/transfers"}), call.path);
   Executed executed{{std::move(done->transaction)}, {std::move(done->result)}, {}};
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
@@ -186,6 +227,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(read->malformed.message()));
   ParsedBatch<Transaction> batch = std::move(read->batch);
   if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
+  RejectFutureCutOffs(context, &batch);
   std::vector<PostedItem> items;
   items.reserve(batch.items.size());
   uint32_t level = 1;
@@ -194,7 +236,7 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
     if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call))
       co_return *std::move(refused);
     if (transaction.id.empty()) GiveId(MakeId(context, transaction), &transaction);
-    items.push_back({transaction.id, transaction.transfers.front().kind});
+    items.push_back({transaction.id, transaction.transfers.front().kind, {}, {}, IsSettlement(transaction)});
   }
   if (items.empty()) co_return RenderPostedBatch(items, {}, batch.invalid, call.path);
   if (level > 1) {

@@ -12,6 +12,11 @@ namespace paxledger::audit {
 enum class StateTable : char {
   kAccounts = 'a',
   kChangedSums = 'c',
+  kLineLog = 'g',
+  kAccountLines = 'h',
+  kLineChunks = 'k',
+  kSettlementMembers = 'm',
+  kSettledAccounts = 'p',
   kIndexSums = 'i',
   kLedgers = 'l',
   kPendingRefunds = 'r',

@@ -94,6 +94,13 @@ class StoredTable {
     const std::string bytes = cache_.rows_.GetRow(prefix_ + std::string(key));
     return bytes.empty() ? Value() : Decode(bytes);
   }
+  /// Writes a row under a key that was never used, and takes no room in the cache.
+  void Insert(std::string_view key, const Value& value) {
+    std::string bytes;
+    ByteWriter out(&bytes);
+    value.Write(out);
+    cache_.rows_.PutRow(prefix_ + std::string(key), bytes, RowAge::kNew);
+  }
   void Erase(std::string_view key) { Load(key).reset(); }
 
   /// The rows that start with `prefix`, from `prefix + first` on.

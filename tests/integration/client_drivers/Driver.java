@@ -9,14 +9,23 @@ import io.paxledger.ResponseInfo;
 import io.paxledger.WebhookException;
 import io.paxledger.Webhooks;
 import io.paxledger.model.AccountChange;
+import io.paxledger.model.AnnotationsChange;
+import io.paxledger.model.BalanceSheet;
 import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
+import io.paxledger.model.HoldAdjustment;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListEventsQuery;
+import io.paxledger.model.ListTransactionsQuery;
 import io.paxledger.model.NewLeg;
 import io.paxledger.model.NewTransaction;
 import io.paxledger.model.NewTransfer;
 import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.ReadBalanceSheetQuery;
+import io.paxledger.model.ReadTransactionQuery;
+import io.paxledger.model.Share;
+import io.paxledger.model.Source;
+import io.paxledger.model.Transaction;
 import io.paxledger.model.TransactionRefund;
 import io.paxledger.model.Transfer;
 import java.io.BufferedReader;
@@ -29,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +61,7 @@ public final class Driver {
       case "events" -> events(ledger, Integer.parseInt(words[1]), words.length > 2 ? words[2] : null);
       case "webhook" -> webhook(words);
       case "values" -> values(ledger, words[1], new BigInteger(words[2]));
+      case "order" -> order(ledger, words[1]);
       case "metadata" -> {
         for (Transfer transfer : Arrays.stream(words).skip(1).map(ledger::readTransfer).toList()) {
           System.out.println(transfer.id() + " " + new ObjectMapper().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII)
@@ -70,6 +81,31 @@ public final class Driver {
     }
     System.out.flush();
     Runtime.getRuntime().halt(0); // an ordinary exit waits 300 ms for the HTTP client's thread
+  }
+
+  private static void order(Ledger ledger, String id) {
+    List<Source> sources = List.of(new Source().account(id).overdraft(true), new Source().account("bank").unlimited(true));
+    ledger.postTransaction(new NewTransaction().id(id).pending(true).transfers(List.of(
+        new NewLeg().name("sale").sources(sources).creditAccount("shop").amount(900),
+        new NewLeg().name("fee").debitAccount("shop").creditAccount("fees").share(new Share().of("sale").rate("1/3").round("down").max(400)))));
+    ledger.adjustTransaction(id, new HoldAdjustment().transfers(Map.of("sale", BigInteger.valueOf(1500))));
+    ledger.captureTransaction(id);
+    ledger.refundTransaction(id, new TransactionRefund().rest(true));
+    ledger.refundTransaction(id, new TransactionRefund().amount(300).force(true).overRefund(true));
+    RequestOptions first = new RequestOptions().header("If-Match", "\"0\"");
+    ledger.changeAnnotations(id, new AnnotationsChange().annotations(Map.of("case", id, "old", "x")), first);
+    try {
+      ledger.changeAnnotations(id, new AnnotationsChange().annotations(Map.of("old", "y")), first);
+    } catch (ApiException e) {
+      System.out.println(e.code());
+    }
+    ledger.changeAnnotations(id, new AnnotationsChange().annotations(Collections.singletonMap("old", null)));
+    Transaction shown = ledger.readTransaction(id, new ReadTransactionQuery().withAnnotations(true));
+    shown.transfers().forEach(leg -> System.out.println(leg.name() + " " + leg.captured() + " " + leg.refunded()));
+    System.out.println(shown.annotationsVersion() + " " + String.join(" ", shown.annotations().keySet()));
+    ledger.streamTransactions(new ListTransactionsQuery().annotations(Map.of("case", id))).forEach(found -> System.out.println(found.id()));
+    BalanceSheet sheet = ledger.readBalanceSheet(new ReadBalanceSheetQuery().in("EUR/2").rate(List.of("USD/2:0.5")));
+    System.out.println(sheet.in() + " " + sheet.rates().get(0).rate());
   }
 
   private static void combine(String account, int count) {

@@ -11,6 +11,7 @@
 
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_replace.h"
 #include "absl/strings/str_split.h"
 #include "api/client.h"
 
@@ -36,6 +37,47 @@ int Audit(paxledger::Client& client) {
   const paxledger::ClientAnswer report = client.Call(
       {.target = reports + "/" + boost::json::parse(*job).at("result").at("report").as_string().c_str()});
   std::cout << boost::json::parse(report.body).at("verdict").as_string().c_str() << '\n';
+  return 0;
+}
+
+int Order(paxledger::Client& client, const std::string& id) {
+  using paxledger::HttpMethod;
+  const auto call = [&](HttpMethod method, const std::string& path, const char* body,
+                        const char* if_match = "") {
+    return boost::json::parse(
+        client
+            .Call({.method = method,
+                   .target = absl::StrReplaceAll("/v1/ledgers/main" + path, {{"$ID", id}}),
+                   .body = absl::StrReplaceAll(body, {{"$ID", id}}),
+                   .if_match = if_match})
+            .body);
+  };
+  const auto text = [](const boost::json::value& of, const char* name) {
+    return of.at(name).as_string().c_str();
+  };
+  call(HttpMethod::kPost, "/transactions", R"({"id":"$ID","pending":true,"transfers":[
+      {"name":"sale","sources":[{"account":"$ID","overdraft":true},{"account":"bank","unlimited":true}],"credit_account":"shop","amount":"900"},
+      {"name":"fee","debit_account":"shop","credit_account":"fees","share":{"of":"sale","rate":"1/3","round":"down","max":"400"}}]})");
+  call(HttpMethod::kPost, "/transactions/$ID/adjust", R"({"id":"$ID:more","transfers":{"sale":"1500"}})");
+  call(HttpMethod::kPost, "/transactions/$ID/capture", "{}");
+  call(HttpMethod::kPost, "/transactions/$ID/refund", R"({"id":"$ID:refund","rest":true})");
+  call(HttpMethod::kPost, "/transactions/$ID/refund",
+       R"({"id":"$ID:chargeback","amount":"300","force":true,"over_refund":true})");
+  const std::string annotations = "/transactions/$ID/annotations";
+  call(HttpMethod::kPatch, annotations, R"({"annotations":{"case":"$ID","old":"x"}})", R"("0")");
+  std::cout << text(call(HttpMethod::kPatch, annotations, R"({"annotations":{"old":"y"}})", R"("0")"), "code")
+            << '\n';
+  call(HttpMethod::kPatch, annotations, R"({"annotations":{"old":null}})");
+  const boost::json::value shown = call(HttpMethod::kGet, "/transactions/$ID?with_annotations=true", "");
+  for (const boost::json::value& leg : shown.at("transfers").as_array())
+    std::cout << text(leg, "name") << ' ' << text(leg, "captured") << ' ' << text(leg, "refunded") << '\n';
+  for (const auto& member : shown.at("annotations").as_object())
+    std::cout << shown.at("annotations_version").as_int64() << ' ' << member.key_c_str() << '\n';
+  const boost::json::value found = call(HttpMethod::kGet, "/transactions?annotations.case=$ID", "");
+  for (const boost::json::value& one : found.at("data").as_array()) std::cout << text(one, "id") << '\n';
+  const boost::json::value sheet =
+      call(HttpMethod::kGet, "/reports/balance-sheet?in=EUR/2&rate=USD/2:0.5", "");
+  std::cout << text(sheet, "in") << ' ' << text(sheet.at("rates").at(0), "rate") << '\n';
   return 0;
 }
 
@@ -100,6 +142,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape) the test
   if (!client.ok()) return 2;
   if (command == "combine") return PayTogether(**client, words[2], std::stoi(words[3]));
   if (command == "audit") return Audit(**client);
+  if (command == "order") return Order(**client, words.back());
   if (command == "fork") return PayInChildren(**client, words.back());
   int count = 0;
   int seconds = 0;

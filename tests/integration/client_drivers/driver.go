@@ -49,6 +49,41 @@ func values(ledger *paxledger.Ledger, account string, amount *paxledger.Amount) 
 	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{NullFields: []string{"low_balance"}})).LowBalance == nil)
 }
 
+func order(ledger *paxledger.Ledger, id string) {
+	yes, cents := paxledger.Ptr(true), paxledger.NewAmount
+	must(ledger.PostTransaction(ctx, paxledger.NewTransaction{ID: id, Pending: yes, Transfers: []paxledger.NewLeg{
+		{Name: "sale", Sources: []paxledger.Source{{Account: id, Overdraft: yes}, {Account: "bank", Unlimited: yes}}, CreditAccount: "shop",
+			Amount: cents(900)},
+		{Name: "fee", DebitAccount: "shop", CreditAccount: "fees", Share: &paxledger.Share{Of: "sale", Rate: "1/3", Round: "down", Max: cents(400)}},
+	}}))
+	must(ledger.AdjustTransaction(ctx, id, paxledger.HoldAdjustment{Transfers: map[string]*paxledger.Amount{"sale": cents(1500)}}))
+	must(ledger.CaptureTransaction(ctx, id, paxledger.TransactionCapture{}))
+	must(ledger.RefundTransaction(ctx, id, paxledger.TransactionRefund{Rest: yes}))
+	must(ledger.RefundTransaction(ctx, id, paxledger.TransactionRefund{Amount: cents(300), Force: yes, OverRefund: yes}))
+	annotate := func(patch map[string]any, options ...paxledger.Option) (*paxledger.TransactionAnnotations, error) {
+		return ledger.ChangeAnnotations(ctx, id, paxledger.AnnotationsChange{Annotations: patch}, options...)
+	}
+	first := paxledger.WithHeader("If-Match", `"0"`)
+	must(annotate(map[string]any{"case": id, "old": "x"}, first))
+	var rejected *paxledger.RejectedError
+	if _, err := annotate(map[string]any{"old": "y"}, first); errors.As(err, &rejected) {
+		fmt.Println(rejected.Code)
+	}
+	must(annotate(map[string]any{"old": nil}))
+	shown := must(ledger.ReadTransaction(ctx, id, &paxledger.ReadTransactionParams{WithAnnotations: yes}))
+	for _, leg := range shown.Transfers {
+		fmt.Println(leg.Name, leg.Captured, leg.Refunded)
+	}
+	for name := range shown.Annotations {
+		fmt.Println(shown.AnnotationsVersion, name)
+	}
+	for found := ledger.IterTransactions(ctx, &paxledger.ListTransactionsParams{Annotations: map[string]string{"case": id}}); found.Next(); {
+		fmt.Println(found.Value().ID)
+	}
+	sheet := must(ledger.ReadBalanceSheet(ctx, &paxledger.ReadBalanceSheetParams{In: "EUR/2", Rate: []string{"USD/2:0.5"}}))
+	fmt.Println(sheet.In, sheet.Rates[0].Rate)
+}
+
 func read(owner any, name string, path []string) {
 	method := reflect.ValueOf(owner).MethodByName(name)
 	arguments := []reflect.Value{reflect.ValueOf(ctx)}
@@ -143,6 +178,8 @@ func main() {
 		}
 	case "values":
 		values(ledger, arguments[0], must(paxledger.ParseAmount(arguments[1])))
+	case "order":
+		order(ledger, arguments[0])
 	case "metadata":
 		for _, id := range os.Args[2:] {
 			transfer := must(ledger.ReadTransfer(ctx, id, nil))

@@ -38,6 +38,31 @@ async def values(ledger, account, amount):
     print((await result(ledger.change_account(account, low_balance=None))).low_balance is None)
 
 
+async def order(ledger, name):
+    await result(ledger.post_transaction(id=name, pending=True, transfers=[
+        {"name": "sale", "sources": [{"account": name, "overdraft": True}, {"account": "bank", "unlimited": True}], "credit_account": "shop",
+         "amount": 900},
+        {"name": "fee", "debit_account": "shop", "credit_account": "fees", "share": {"of": "sale", "rate": "1/3", "round": "down", "max": 400}}]))
+    await result(ledger.adjust_transaction(name, transfers={"sale": 1500}))
+    await result(ledger.capture_transaction(name))
+    await result(ledger.refund_transaction(name, rest=True))
+    await result(ledger.refund_transaction(name, amount=300, force=True, over_refund=True))
+    first = paxledger.RequestOptions(headers={"If-Match": '"0"'})
+    await result(ledger.change_annotations(name, annotations={"case": name, "old": "x"}, options=first))
+    try:
+        await result(ledger.change_annotations(name, annotations={"old": "y"}, options=first))
+    except paxledger.RejectedError as error:
+        print(error.code)
+    await result(ledger.change_annotations(name, annotations={"old": None}))
+    read = await result(ledger.read_transaction(name, with_annotations=True))
+    for leg in read.transfers:
+        print(leg.name, leg.captured, leg.refunded)
+    print(read.annotations_version, *read.annotations)
+    print(*[found.id async for found in items(ledger.iter_transactions(annotations={"case": name}))])
+    sheet = await result(ledger.read_balance_sheet(in_="EUR/2", rate=["USD/2:0.5"]))
+    print(sheet.in_, sheet.rates[0].rate)
+
+
 def with_digits(value):
     if isinstance(value, dict):
         return {name: with_digits(one) for name, one in value.items()}
@@ -102,6 +127,8 @@ async def run(client, command, *arguments):
             print("invalid")
     elif command == "values":
         await values(ledger, *arguments)
+    elif command == "order":
+        await order(ledger, *arguments)
     elif command == "metadata":
         for transfer in [await result(ledger.read_transfer(one)) for one in arguments]:
             print(transfer.id, json.dumps(with_digits(transfer.metadata)))

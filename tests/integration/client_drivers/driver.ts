@@ -1,7 +1,7 @@
 // See README.md.
 import { createInterface } from "node:readline";
 
-import { Client, OutcomeUnknownError, ProblemError, verifyWebhook, WebhookError } from "paxledger";
+import { Client, type NewTransaction, OutcomeUnknownError, ProblemError, verifyWebhook, WebhookError } from "paxledger";
 
 const [command, first = "", second, third, ...rest] = process.argv.slice(2);
 const client = Client.fromEnv();
@@ -21,8 +21,10 @@ if (command === "batch") {
   combining.close();
 } else if (command === "ids") {
   for (const leg of process.argv.slice(3).map((account) => ({ debit_account: account, credit_account: "shop", amount: 1n }))) {
-    const [item] = await ledger.postTransfers([leg]);
-    console.log((await ledger.postTransfer(leg)).id, (await ledger.postTransaction({ transfers: [leg] })).id, item?.id);
+    // Programs from before shares read the amounts of a NewTransaction, so those must stay required.
+    const whole: NewTransaction = { transfers: [leg] };
+    const [item] = await ledger.postTransfers(whole.transfers.map(({ amount }) => ({ ...leg, amount: BigInt(amount) })));
+    console.log((await ledger.postTransfer(leg)).id, (await ledger.postTransaction(whole)).id, item?.id);
   }
 } else if (command === "accounts") {
   for await (const account of ledger.iterAccounts({ prefix: first, limit: 2 })) console.log(account.id);
@@ -56,6 +58,24 @@ if (command === "batch") {
   console.log((await ledger.changeAccount(first, { low_balance: 5n })).low_balance);
   console.log((await ledger.changeAccount(first, { frozen: "debits" })).low_balance);
   console.log((await ledger.changeAccount(first, { low_balance: null })).low_balance === undefined);
+} else if (command === "order") {
+  await ledger.postTransaction({ id: first, pending: true, transfers: [
+    { name: "sale", sources: [{ account: first, overdraft: true }, { account: "bank", unlimited: true }], credit_account: "shop", amount: 900n },
+    { name: "fee", debit_account: "shop", credit_account: "fees", share: { of: "sale", rate: "1/3", round: "down", max: 400n } }] });
+  await ledger.adjustTransaction(first, { transfers: { sale: 1500n } });
+  await ledger.captureTransaction(first);
+  await ledger.refundTransaction(first, { rest: true });
+  await ledger.refundTransaction(first, { amount: 300n, force: true, over_refund: true });
+  const headers = { "If-Match": '"0"' };
+  await ledger.changeAnnotations(first, { annotations: { case: first, old: "x" } }, { headers });
+  await ledger.changeAnnotations(first, { annotations: { old: "y" } }, { headers }).catch((error: ProblemError) => console.log(error.code));
+  await ledger.changeAnnotations(first, { annotations: { old: null } });
+  const read = await ledger.readTransaction(first, { withAnnotations: true });
+  for (const leg of read.transfers) console.log(leg.name, leg.captured, leg.refunded);
+  console.log(read.annotations_version, ...Object.keys(read.annotations ?? {}));
+  for await (const { id } of ledger.transactions({ "annotations.case": first })) console.log(id);
+  const sheet = await ledger.balanceSheet({ in: "EUR/2", rate: ["USD/2:0.5"] });
+  console.log(sheet.in, sheet.rates?.[0]?.rate);
 } else if (command === "metadata") {
   for (const id of process.argv.slice(3)) await ledger.readTransfer(id).then((one) => console.log(one.id, JSON.stringify(one.metadata)));
 } else if (command === "audit") {

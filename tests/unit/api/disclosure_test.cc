@@ -72,7 +72,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
   for (RouteId route : {kClusterNodes, kPlanRebalance}) rows.push_back({route, {}, ""});
   rows.push_back({kStartRebalance, {}, R"({"moves":[]})"});
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
-  for (RouteId route : {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement})
+  for (RouteId route :
+       {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement, kListAccountTotals})
     rows.push_back({route, {Scope::kAccountsRead}, ""});
   for (RouteId route : {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums,
                         kArchiveSegments, kReadAuditIndexes, kProbeAuditIndex, kListAccountReconciliations,
@@ -88,6 +89,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
                            {kClosePeriod, {}, R"({"through":"2026-03-31"})"},
                            {kReadPeriod, {}, "", "2026-03-31"},
                            {kTransferPersonal, {}, "", "back-1"},
+                           {kChangeAnnotations, {}, R"({"annotations":{}})", "hold-1"},
+                           {kReadAnnotations, {Scope::kTransfersRead}, "", "hold-1"},
                            {kPeriodReport, {Scope::kAccountsRead}, "", "2026-03-31"},
                            {kListHolds, {Scope::kAccountsRead}, ""}});
   for (RouteId route : {kListKeys,          kPostKey,       kReadKey,       kRotateKey,       kRevokeKey,
@@ -283,13 +286,13 @@ std::vector<Doorway> DoorwaysOfLedgers() {
   constexpr About kOne = About::kOneLedger;
   return {
       {kEveryRole, kOne, {kReadLedger}},
-      {"reader auditor", kOne, {kListAccounts,         kReadAccount,        kReadBalance,
-                                kListPostings,         kListTransfers,      kTrialBalance,
-                                kTrialBalanceAccounts, kReadTransfer,       kReadTransaction,
-                                kListEvents,           kListImports,        kListImportMarks,
-                                kPreviewImport,        kPeriodReport,       kListHolds,
-                                kListTransactions,     kReadBalances,       kListUnclearedAccounts,
-                                kReadBalanceSheet,     kReadIncomeStatement}},
+      {"reader auditor", kOne, {kListAccounts,         kReadAccount,         kReadBalance,
+                                kListPostings,         kListTransfers,       kTrialBalance,
+                                kTrialBalanceAccounts, kReadTransfer,        kReadTransaction,
+                                kListEvents,           kListImports,         kListImportMarks,
+                                kPreviewImport,        kPeriodReport,        kListHolds,
+                                kListTransactions,     kReadBalances,        kListUnclearedAccounts,
+                                kReadBalanceSheet,     kReadIncomeStatement, kListAccountTotals}},
       {"reader auditor operator", kOne, {kListPeriods, kReadPeriod, kReadFourEyes, kReadChart}},
       {"payer",
        kOne,
@@ -297,6 +300,8 @@ std::vector<Doorway> DoorwaysOfLedgers() {
         kPostImportMarks, kAdjustHold, kResolveHolds, kCaptureTransaction, kVoidTransaction,
         kAdjustTransaction}},
       {"payer corrector", kOne, {kCancelTransfer, kCancelTransaction}},
+      {"reader auditor", kOne, {kReadAnnotations}},
+      {"corrector", kOne, {kChangeAnnotations}},
       {"opener", kOne, {kOpenAccount, kOpenAccounts}},
       {"corrector",
        kOne,

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "audit/fold/line_history.h"
+#include "audit/fold/payments/line_history.h"
 #include "ledger/checks.h"
 #include "ledger/settlement.h"
 #include "tests/unit/audit/audit_world.h"

@@ -202,6 +202,20 @@ TEST(NodeMessages, SeveralStandInOneFrameInOrder) {
   for (uint64_t i = 0; i < 5; ++i) EXPECT_EQ(std::get<EndWatch>((*messages)[i]).watch, i);
 }
 
+TEST(NodeMessages, GiveBackTheBasisOfSettlements) {
+  const SettlementsQuestion question =
+      Asked(SettlementsQuestion{ShardId{2}, {{{"main", "alice"}, LogTime{9}, LogTime{4}}}});
+  ASSERT_EQ(question.cuts.size(), 1u);
+  EXPECT_EQ(question.cuts[0].account, (LedgerKey{"main", "alice"}));
+  EXPECT_EQ(question.cuts[0].until, LogTime{9});
+  EXPECT_EQ(question.cuts[0].reserve_after, LogTime{4});
+  const SettlementFigures figures{"week-1", LogTime{3}, WideAmount{} - Amount{7}, 5, 6, 0, {{"week-0", 8}}};
+  const SettlementsAnswer answer = Answered(SettlementsAnswer{{SettlementBasis{figures, 10, 11}}});
+  ASSERT_EQ(answer.bases.size(), 1u);
+  EXPECT_TRUE(answer.bases[0].figures == figures);
+  EXPECT_TRUE(answer.bases[0].recent_credits == 10 && answer.bases[0].available == 11);
+}
+
 TEST(NodeMessages, GiveBackStatementsAndOutboxes) {
   StatementQuestion whole =
       Asked(StatementQuestion{{{"main", "alice"}, {}, {}, {}, {}, 7}, ReadMode::kLocal, LogTime{3}});

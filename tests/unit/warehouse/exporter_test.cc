@@ -5,6 +5,7 @@
 
 #include "base/level.h"
 #include "base/status/cause.h"
+#include "tests/unit/txn/shard/annotation_commands.h"
 #include "tests/unit/txn/shard/test_shard.h"
 #include "tests/unit/warehouse/export_world.h"
 
@@ -61,6 +62,26 @@ TEST_F(ExporterTest, RetriesAndDeclinesGetNoRow) {
   ASSERT_EQ(CatchUp(), absl::OkStatus());
   EXPECT_THAT(Column(kTransfers, "amount"), ElementsAre("100", "30"));
   EXPECT_THAT(Column(kStatementLines, "balance"), ElementsAre("-100", "100", "70", "-70"));
+  EXPECT_THAT(Column(kAccountChanges, "account"), ElementsAre(a_, b_, far_));
+  EXPECT_EQ(destination_.Verify(source_), absl::OkStatus());
+}
+
+TEST_F(ExporterTest, EachVersionOfAnnotationsGetsOneRowDespiteRacesAndRestarts) {
+  const Transaction paid = Payment(a_, b_, 100);
+  Apply(0, {Execute(paid)});
+  AnnotationRecord record{{"main", paid.id}};
+  for (const char* winner : {"first", "second", "third"}) {
+    const AnnotationRecord loser = NextAnnotationRecord(record, R"({"a":1})", {"loser", ""});
+    record = NextAnnotationRecord(record, "{}", {winner, ""});
+    Apply(0, {WriteAnnotations(record, 2), WriteAnnotations(loser, 2), WriteAnnotations(record, 2)});
+    Apply(0, {WriteAnnotations(loser, 2)});
+  }
+  Apply(0, {WriteAnnotations(NextAnnotationRecord({{"other", paid.id}}, "{}", {"neighbour", ""}), 2)});
+  destination_.loses_responses = true;
+  ASSERT_EQ(CatchUp(1), absl::OkStatus());
+  ASSERT_EQ(CatchUp(1), absl::OkStatus());
+  EXPECT_THAT(Column(kAnnotationChanges, "caller"), ElementsAre("first", "second", "third"));
+  EXPECT_THAT(Column(kTransfers, "amount"), ElementsAre("100"));
   EXPECT_THAT(Column(kAccountChanges, "account"), ElementsAre(a_, b_, far_));
   EXPECT_EQ(destination_.Verify(source_), absl::OkStatus());
 }

@@ -64,7 +64,7 @@ void IndexStep::AskAbout(LogIndex index, JournalSlice::Entry& entry, uint32_t po
   entry.not_before_us = std::max(entry.not_before_us, command_.not_before_us);
   if (!documents_.NeedsOutcome(command_)) return;
   const std::optional<uint32_t> attempt =
-      command_.body.derived.any() ? std::optional(command_.attempt) : std::nullopt;
+      IsExpanded(command_.body) ? std::optional(command_.attempt) : std::nullopt;
   questions_.push_back(
       {command_.kind, command_.ledger, command_.id, command_.digest, attempt, index, &outcome});
 }

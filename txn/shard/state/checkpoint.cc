@@ -171,6 +171,7 @@ void Checkpoints::AfterEntry(uint32_t commands) {
     // Faster than entries change rows, or each checkpoint would be larger than the one before.
     constexpr size_t kRowsPerCommand = 8;
     state_.follow_ups.AddRows(kRowsPerCommand * commands, &batch_);
+    state_.settlements.AddRows(kRowsPerCommand * commands, &batch_);
   }
   BeginIfDue();
 }
@@ -230,6 +231,7 @@ void Checkpoints::Begin() {
   state_.accounts.BeginRows(&batch_);
   state_.tries.AppendRows(&batch_);
   state_.follow_ups.BeginRows(&batch_);
+  state_.settlements.BeginRows(&batch_);
   state_.rules.AppendRows(&batch_);
   state_.first_entries.AppendRows(&batch_);
   state_.archive.AppendRows(&batch_);
@@ -278,7 +280,8 @@ void Checkpoints::IngestRows() {
 bool Checkpoints::MakeRows() {
   constexpr size_t kRowsPerTurn = 1000;  // half a millisecond, about
   const size_t rows = Fault("txn.rows_made_slowly") ? 1 : kRowsPerTurn;
-  return state_.accounts.AddRows(rows) && state_.follow_ups.AddRows(rows, &batch_);
+  return state_.accounts.AddRows(rows) && state_.follow_ups.AddRows(rows, &batch_) &&
+         state_.settlements.AddRows(rows, &batch_);
 }
 
 absl::AnyInvocable<void()> Checkpoints::Then(void (Checkpoints::*step)()) {
@@ -317,6 +320,7 @@ void Checkpoints::OnWritten() {
   state_.outbox.RowsWritten();
   state_.accounts.RowsWritten();
   state_.follow_ups.RowsWritten();
+  state_.settlements.RowsWritten();
   if (history_ != nullptr) history_->End();
   written_ = true;
   durable_ = base_;

@@ -17,6 +17,7 @@
 #include "txn/shard/tables/outbox.h"
 #include "txn/shard/tables/recent_changes.h"
 #include "txn/shard/tables/rules_table.h"
+#include "txn/shard/tables/settlement_table.h"
 #include "txn/shard/tables/statement_table.h"
 #include "txn/shard/tables/transfer_index.h"
 #include "txn/shard/tables/transfer_tree.h"
@@ -25,7 +26,7 @@
 namespace paxledger {
 
 /// All that a shard's journal folds into, at the index `applied`. The state digest is over accounts, tries in
-/// doubt, follow-ups, rules, finished ids and archived segments; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
+/// doubt, follow-ups, settlements, rules, finished ids and archived segments; each of them keeps its own part up to date. Statements, lookups, tree and outbox follow
 /// from the journal alone, and are in no digest.
 /// Threads: the node's strand.
 struct ShardState {
@@ -37,6 +38,7 @@ struct ShardState {
         tries(options.shard, digest),
         rules(options.shard, options.shards, digest),
         follow_ups(options.shard, options.shards, engine, digest, rules),
+        settlements(options.shard, engine, digest),
         ids(options.shard, engine, digest, options.memory.get()),
         archive(options.shard, digest, options.segments),
         line_sums(options.shard, digest),
@@ -65,6 +67,7 @@ struct ShardState {
   TryTable tries;
   RulesTable rules;
   FollowUpTable follow_ups;
+  SettlementTable settlements;
   IdIndex ids;
   ArchiveCatalog archive;
   LineSums line_sums;

@@ -11,6 +11,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
+#include "ledger/paid_for.h"
 #include "ledger/rules.h"
 
 /// What the machine of a shard says, as plain values.
@@ -20,7 +21,8 @@ enum class OpenStatus : uint8_t {
   kOpened = 0,
   kExists = 1,
   kExistsWithOtherFields = 2,
-  kWithoutClass = 3,  // the ledger's chart is strict, and nothing was proposed
+  kWithoutClass = 3,       // the ledger's chart is strict, and nothing was proposed
+  kRequirementNotMet = 4,  // its class requires other settings, and nothing was proposed
 };
 
 enum class ChangeStatus : uint8_t {
@@ -105,6 +107,7 @@ struct FollowUp {
   bool as_one = false;
   std::string payment{};
   Amount payment_amount = 0;
+  Boxed<PaidFor> paid_for{};
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 

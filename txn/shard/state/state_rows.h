@@ -42,6 +42,8 @@ enum class StateRow : uint8_t {
   // Of no checkpoint.
   kLineLinks = 22,  // the last entry that the row covers, 64 bits big-endian
   kHeldTotal = 23,  // see HeldTotals
+  // Of the checkpoint.
+  kSettlement = 24,  // see SettlementTable
 };
 
 /// Kinds of row that a shard keeps in kTables or kHistory: shard, this byte, and what the kind says.

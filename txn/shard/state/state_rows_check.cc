@@ -8,6 +8,7 @@
 #include "txn/shard/tables/follow_up_table.h"
 #include "txn/shard/tables/id_index.h"
 #include "txn/shard/tables/rules_table.h"
+#include "txn/shard/tables/settlement_table.h"
 #include "txn/shard/tables/try_table.h"
 
 namespace paxledger {
@@ -55,6 +56,9 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
     case StateRow::kHold:
     case StateRow::kFollowUp:
       FollowUpTable::AddRow(rest, value, &digest_);
+      return absl::OkStatus();
+    case StateRow::kSettlement:
+      SettlementTable::AddRow(rest, value, &digest_);
       return absl::OkStatus();
     case StateRow::kRules:
       RulesTable::AddRow(rest, value, &digest_);

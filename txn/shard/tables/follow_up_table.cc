@@ -55,6 +55,7 @@ FollowUp Opened(const Claim& claim, LogTime at) {
   opened.as_one = claim.terms->as_one;
   opened.payment = claim.terms->payment;
   opened.payment_amount = claim.terms->payment_amount;
+  opened.paid_for = claim.terms->paid_for;
   return opened;
 }
 
@@ -170,7 +171,7 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
       if (claim.terms->restores) {
         Restore(claim, &now);
       } else {
-        if (found == nullptr) now.held = claim.held;
+        if (now.held == 0) now.held = claim.held;  // a full refund leaves a row without amounts
         now.posted += claim.posted;
       }
       if (now.undone.any()) now.undone.Edit().room -= std::min(now.undone->room, claim.terms->undone.room);
@@ -286,8 +287,12 @@ void FollowUpTable::ForEachHold(const std::string& prefix, std::string_view afte
                  });
 }
 
-std::vector<FollowUp> FollowUpTable::OpenLegs(std::string_view transaction) const {
+std::vector<FollowUp> FollowUpTable::OpenLegs(std::string_view transaction) {
   std::vector<FollowUp> legs;
+  // The only booked leg of an order has no number.
+  if (const FollowUp* only = FindStored(transaction);
+      only != nullptr && only->status == FollowUpStatus::kHeld)
+    legs.push_back(*only);
   ForEachHold(std::string(transaction) + '~', "", [&legs](std::string_view /*key*/, const FollowUp& leg) {
     legs.push_back(leg);
     return true;

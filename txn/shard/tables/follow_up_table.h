@@ -53,6 +53,7 @@ struct Claim {
     bool reopens = false;  // kPost, kAdjust: the claim first opens a hold of 0, as that of a kHold would
     /// kReverse. With `restores`, `at` is the date of the undoing. Otherwise `room` is what the refund takes of FollowUp::undone.
     UndoneRefund undone{};
+    Boxed<PaidFor> paid_for{};  // kHold
     friend bool operator==(const Terms&, const Terms&) = default;
   };
   Boxed<Terms> terms{};
@@ -105,7 +106,7 @@ class FollowUpTable {
   void ForEachHold(const std::string& prefix, std::string_view after,
                    absl::FunctionRef<bool(std::string_view, const FollowUp&)> visit) const;
   /// The open holds of the transaction that has this ledger key and several transfers.
-  std::vector<FollowUp> OpenLegs(std::string_view transaction) const;
+  std::vector<FollowUp> OpenLegs(std::string_view transaction);
   /// The rows of such a transaction's legs, by ledger key. With many legs, that is cheaper than `Find` for each.
   absl::flat_hash_map<std::string, FollowUp> AllLegs(std::string_view transaction) const;
   size_t open_holds() const { return open_holds_; }

@@ -6,8 +6,8 @@
 #include "base/check.h"
 #include "base/level.h"
 #include "ledger/encoding.h"
+#include "ledger/formats/settlement_encoding.h"
 #include "ledger/limits.h"
-#include "ledger/settlement_encoding.h"
 #include "txn/shard/command_view.h"
 
 namespace paxledger {

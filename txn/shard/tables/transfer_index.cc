@@ -70,7 +70,8 @@ void AddStrictLookups(const TransactionView& body, ShardId shard, uint32_t shard
     const TransferView& transfer = body.transfers[i];
     const TransferKind kind = transfer.kind;
     const bool posts_nothing = kind == TransferKind::kHold || kind == TransferKind::kVoid ||
-                               kind == TransferKind::kCancel || kind == TransferKind::kAdjust;
+                               kind == TransferKind::kCancel || kind == TransferKind::kAdjust ||
+                               SettlesNothing(transfer);
     if (!posts_nothing && transfer.debit_ledger.empty() && transfer.credit_ledger.empty()) continue;
     if (kind == TransferKind::kCancel && ShardOfTransaction(body.ledger, body.id, shards) == shard)
       AddWords(transfer, i, {}, lookups);

@@ -17,6 +17,7 @@ namespace {
 
 constexpr uint8_t kVersion = 3;
 constexpr uint8_t kVersionWithOpenings = 4;
+constexpr uint8_t kSettlementFirst = 5;  // a SettlementChange, and then a row of another version
 constexpr uint8_t kTryElement = 2;
 // Of a leg, above its side.
 constexpr uint8_t kLegHolds = 2;
@@ -80,9 +81,27 @@ void ReadOpenings(ByteReader& in, OpenTry* t) {
   }
 }
 
+void WriteSettlementOf(ByteWriter& out, const OpenTry& t) {
+  if (!t.settlement.any()) return;
+  out.U8(kSettlementFirst);
+  WriteSettlementChange(out, *t.settlement);
+}
+
+/// Reads all that comes before the key.
+void ReadTryHead(ByteReader& in, OpenTry* t) {
+  uint8_t version = in.U8();
+  if (version == kSettlementFirst) {
+    t->settlement = Boxed(ReadSettlementChange(in));
+    version = in.U8();
+  }
+  if (version != kVersion && version != kVersionWithOpenings) in.Fail();
+  if (version == kVersionWithOpenings) ReadOpenings(in, t);
+}
+
 std::string EncodeTry(const OpenTry& t) {
   std::string value;
   ByteWriter out(&value);
+  WriteSettlementOf(out, t);
   out.U8(t.openings.empty() ? kVersion : kVersionWithOpenings);
   WriteOpenings(out, t);
   out.Bytes(t.key);
@@ -172,9 +191,7 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
 absl::StatusOr<OpenTry> DecodeTry(std::string_view value, AccountCache* accounts) {
   ByteReader in(value);
   OpenTry t;
-  const uint8_t version = in.U8();
-  if (version != kVersion && version != kVersionWithOpenings) in.Fail();
-  if (version == kVersionWithOpenings) ReadOpenings(in, &t);
+  ReadTryHead(in, &t);
   t.key = ReadLedgerKey(in);
   t.digest = Digest::FromRaw(in.Raw(32));
   t.attempt = ReadAttempt(in);
@@ -223,6 +240,7 @@ void WriteElement(ByteWriter& out, const OpenTry& opened) {
   if (opened.figures.any()) WriteRefusalFigures(out, *opened.figures);
   if (opened.expansion != 0) WriteAmount(out, opened.expansion);
   WriteOpenings(out, opened);
+  WriteSettlementOf(out, opened);
 }
 
 /// Nothing that it writes changes while the try is open.

@@ -19,6 +19,7 @@
 #include "txn/shard/command.h"
 #include "txn/shard/tables/account_cache.h"
 #include "txn/shard/tables/follow_up_table.h"
+#include "txn/shard/tables/settlement_table.h"
 #include "txn/shard/tables/transfer_index.h"
 
 namespace paxledger {
@@ -64,6 +65,7 @@ struct OpenTry {
   std::vector<Opening> openings;             // where Prepared
   std::vector<Claim> claims;                 // where Prepared; of the try of a plan however the vote is
   std::vector<Lookup> lookups;               // where Prepared, at the home of the id
+  Boxed<SettlementChange> settlement;        // where Prepared, on the shard of the settled account
   bool id_row_possible = true;               // the index of ids may hold a record of the id
   bool persisted = false;                    // a checkpoint holds its row
   std::list<OpenTry>::iterator self;

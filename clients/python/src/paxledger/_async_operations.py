@@ -2255,7 +2255,8 @@ class AsyncLedgerOperations(AsyncCaller):
             from_date: The first business day to include.
             until_date: The last business day to include.
             group_by: Which code counts if a capture or refund and its original payment both have one: its own (`code`), or the
-            payment's (`original_code`). If only one of them has a code, that one counts.
+            payment's (`original_code`). If only one of them has a code, that one counts. With `code`, a transfer without a code
+            takes that of the capture or refund that it follows.
             cursor: For pagination, the `next_cursor` of the previous page.
         """
         result: models.AccountTotals = await self._call(
@@ -4016,7 +4017,8 @@ class AsyncLedgerOperations(AsyncCaller):
             timeout_seconds: Seconds from now until the holds expire, or 0 for never.
             expected_amount: Declines the request with `unexpected_amount` unless this total is held.
             transfers: What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and
-            any other leg stays as it is. Cannot be combined with `amount`.
+            any other leg stays as it is. A listed share, except a rest, keeps that amount in later captures and adjustments.
+            Cannot be combined with `amount`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = await self._call(

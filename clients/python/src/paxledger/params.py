@@ -192,7 +192,8 @@ class HoldAdjustment(TypedDict, total=False):
     """Declines the request with `unexpected_amount` unless this total is held."""
     transfers: Mapping[str, Amount]
     """What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
-    as it is. Cannot be combined with `amount`.
+    as it is. A listed share, except a rest, keeps that amount in later captures and adjustments. Cannot be combined with
+    `amount`.
     """
 
 

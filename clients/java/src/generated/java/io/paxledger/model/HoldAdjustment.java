@@ -60,7 +60,8 @@ public final class HoldAdjustment extends RequestObject {
 
   /**
    * What each leg holds from now on, by transfer id or name. A share that is not listed follows its rule, and any other leg stays
-   * as it is. Cannot be combined with <code>amount</code>.
+   * as it is. A listed share, except a rest, keeps that amount in later captures and adjustments. Cannot be combined with
+   * <code>amount</code>.
    */
   public HoldAdjustment transfers(Map<String, BigInteger> value) {
     set("transfers", value);

@@ -19,7 +19,8 @@ public final class ListAccountTotalsQuery extends RequestObject {
 
   /**
    * Which code counts if a capture or refund and its original payment both have one: its own (<code>code</code>), or the
-   * payment's (<code>original_code</code>). If only one of them has a code, that one counts. One of: code, original_code.
+   * payment's (<code>original_code</code>). If only one of them has a code, that one counts. With <code>code</code>, a transfer
+   * without a code takes that of the capture or refund that it follows. One of: code, original_code.
    */
   public ListAccountTotalsQuery groupBy(String value) {
     set("group_by", value);

@@ -8,7 +8,7 @@
 #include "audit/fold/books.h"
 #include "audit/fold/findings.h"
 #include "audit/fold/journal_format.h"
-#include "audit/fold/line_history.h"
+#include "audit/fold/payments/line_history.h"
 
 namespace paxledger::audit {
 

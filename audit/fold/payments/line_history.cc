@@ -1,4 +1,4 @@
-#include "audit/fold/line_history.h"
+#include "audit/fold/payments/line_history.h"
 
 #include <algorithm>
 #include <utility>

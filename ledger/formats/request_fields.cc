@@ -1,7 +1,9 @@
-#include "ledger/request_fields.h"
+#include "ledger/formats/request_fields.h"
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_time.h"
+#include "ledger/formats/settlement_json.h"
+#include "ledger/settlement.h"
 
 namespace paxledger {
 
@@ -13,13 +15,19 @@ void AddRequestNotes(JsonFields& to, const Transfer& transfer) {
   to.TextIfAny("subject", transfer.extras->personal.subject);
 }
 
-void AddTransferRequest(JsonFields& to, const Transfer& transfer) {
+void AddTransferRequest(JsonFields& to, const Transfer& transfer, std::string_view share) {
+  if (transfer.extras->settlement->figures.has_value())
+    return AddTransferRequest(to, AsRequested(transfer), share);
+  to.TextIfAny("name", transfer.extras->name);
   to.TextIfAny("debit_account", transfer.debit_account).Text("credit_account", transfer.credit_account);
   to.TextIfAny("debit_ledger", transfer.debit_ledger).TextIfAny("credit_ledger", transfer.credit_ledger);
-  to.Amount("amount", transfer.amount).TextIfAny("asset", transfer.asset);
+  share.empty() ? to.Amount("amount", transfer.amount) : to.Json("share", share);
+  to.TextIfAny("asset", transfer.asset);
   if (transfer.kind == TransferKind::kHold)
     to.Flag("pending", true).Number("timeout_seconds", transfer.timeout_us / 1'000'000);
-  if (transfer.amount_mode == AmountMode::kUpTo) to.Text("amount_mode", "up_to");
+  if (transfer.amount_mode != AmountMode::kExact)
+    to.Text("amount_mode", NameOfAmountMode(transfer.amount_mode));
+  if (transfer.amount_mode == AmountMode::kSettle) AddSettlementTerms(to, *transfer.extras->settlement);
   if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
   AddRequestNotes(to, transfer);
 }
@@ -31,11 +39,18 @@ void AppendCondition(const Condition& condition, std::string* out) {
       .Amount(condition.comparison == Comparison::kAtLeast ? "gte" : "lte", condition.amount);
 }
 
+std::string_view NameOfAmountMode(AmountMode mode) {
+  constexpr std::string_view kNames[] = {"exact", "up_to", "settle"};
+  return kNames[static_cast<size_t>(mode)];
+}
+
 std::string_view NameOfLimitRule(LimitRule limit) {
   constexpr std::string_view kNames[] = {"none", "debits_must_not_exceed_credits",
                                          "credits_must_not_exceed_debits"};
   return kNames[static_cast<size_t>(limit)];
 }
+
+std::string_view NameOfSide(Side side) { return side == Side::kDebit ? "debit" : "credit"; }
 
 void AddRequestedExtras(JsonFields& to, const AccountExtras& extras) {
   if (const SpendingLimits& limits = extras.spending; limits.any()) {
@@ -55,11 +70,25 @@ void AppendAccountClass(const AccountClass& one, std::string* out) {
   if (const std::optional<AccountSpec>& spec = one.open_on_first_credit) {
     JsonFields(to.Value("open_on_first_credit"))
         .Text("asset", spec->asset)
-        .Text("normal_side", spec->normal_side == Side::kDebit ? "debit" : "credit")
+        .Text("normal_side", NameOfSide(spec->normal_side))
         .Text("limit", NameOfLimitRule(spec->limit))
         .Amount("overdraft", spec->overdraft);
   }
   if (one.clears_within_hours.has_value()) to.Number("clears_within_hours", *one.clears_within_hours);
+  if (const ClassRequirements& require = one.require; require.any()) {
+    JsonFields required(to.Value("require"));
+    if (require.asset.has_value()) required.Text("asset", *require.asset);
+    if (require.normal_side.has_value()) required.Text("normal_side", NameOfSide(*require.normal_side));
+    if (require.limit.has_value()) required.Text("limit", NameOfLimitRule(*require.limit));
+  }
+  if (one.pays_refunds) to.Flag("pays_refunds", true);
+}
+
+void AddChartFields(JsonFields& to, const Chart& chart) {
+  const FiscalYear& year = chart.fiscal_year();
+  to.Flag("strict", chart.strict());
+  if (year.starts.has_value()) to.Text("year_starts", year.starts->Text());
+  to.TextIfAny("closing_code", year.closing_code).List("classes", chart.classes(), AppendAccountClass);
 }
 
 void AddLedgerSettings(JsonFields& to, const LedgerRules& rules) {

@@ -33,14 +33,19 @@ inline void AddRequestFields(JsonFields& to, const TransferExtras& extras) {
 /// Adds the texts, dates and extras of a transfer, as a request has them. Personal text is left out.
 void AddRequestNotes(JsonFields& to, const Transfer& transfer);
 /// Adds all fields of the request for a new transfer, except its id and its personal text. An empty debit account is left out.
-void AddTransferRequest(JsonFields& to, const Transfer& transfer);
+/// If `share` is not empty, that JSON replaces the amount.
+void AddTransferRequest(JsonFields& to, const Transfer& transfer, std::string_view share = {});
 /// `{"account":"alice","available":{"gte":"100"}}`.
 void AppendCondition(const Condition& condition, std::string* out);
 
+std::string_view NameOfAmountMode(AmountMode mode);
 std::string_view NameOfLimitRule(LimitRule limit);
+std::string_view NameOfSide(Side side);
 /// Adds those that are set, without personal text.
 void AddRequestedExtras(JsonFields& to, const AccountExtras& extras);
 void AppendAccountClass(const AccountClass& one, std::string* out);
+/// Adds all fields of the request that sets the chart.
+void AddChartFields(JsonFields& to, const Chart& chart);
 /// Adds `time_zone`, `day_ends` and `search`.
 void AddLedgerSettings(JsonFields& to, const LedgerRules& rules);
 

@@ -1,4 +1,4 @@
-#include "audit/fold/holds.h"
+#include "audit/fold/payments/holds.h"
 
 #include <algorithm>
 #include <array>
@@ -101,10 +101,13 @@ Amount OpenHolds::Flow::Net(Side side) const {
 OpenHolds::Flows OpenHolds::FlowsOf(std::string_view transaction) const {
   const std::string prefix = std::string(transaction) + '~';
   Flows flows;
-  for (auto at = open_.lower_bound(prefix); at != open_.end() && at->first.starts_with(prefix); ++at) {
-    flows[at->second.debit_account].debits.Add(at->second.remaining);
-    flows[at->second.credit_account].credits.Add(at->second.remaining);
-  }
+  const auto add = [&flows](const Hold& hold) {
+    flows[hold.debit_account].debits.Add(hold.remaining);
+    flows[hold.credit_account].credits.Add(hold.remaining);
+  };
+  if (const auto only = open_.find(transaction); only != open_.end()) add(only->second);  // it has no number
+  for (auto at = open_.lower_bound(prefix); at != open_.end() && at->first.starts_with(prefix); ++at)
+    add(at->second);
   return flows;
 }
 

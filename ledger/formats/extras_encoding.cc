@@ -1,9 +1,10 @@
-#include "ledger/extras_encoding.h"
+#include "ledger/formats/extras_encoding.h"
 
 #include <array>
 #include <optional>
 
 #include "ledger/encoding.h"
+#include "ledger/formats/settlement_encoding.h"
 #include "ledger/limits.h"
 #include "ledger/refusal.h"
 
@@ -27,6 +28,13 @@ constexpr uint64_t kHasPayment = 1 << 14;
 // From level 13 on.
 constexpr uint64_t kReopens = 1 << 15;
 constexpr uint64_t kHasSourceMax = 1 << 16;
+constexpr uint64_t kHasPaidFor = 1 << 17;
+constexpr uint64_t kMayExceedPayment = 1 << 18;
+constexpr uint64_t kHasName = 1 << 19;
+constexpr uint64_t kIsUnbooked = 1 << 20;
+constexpr uint64_t kHasSourceReach = 1 << 21;
+constexpr uint64_t kSettles = 1 << 22;
+constexpr uint64_t kFollowsSettlement = 1 << 23;
 constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
                                &TransferExtras::execute_on, &TransferExtras::retry_until};
 // Of an account four amounts come first.
@@ -62,13 +70,28 @@ Reopening ReadReopening(ByteReader& in) {
   return reopening;
 }
 
+uint64_t ShareFlags(const TransferExtras& extras) {
+  return (extras.name.empty() ? 0 : kHasName) | (extras.unbooked ? kIsUnbooked : 0) |
+         (extras.source_reach == SourceReach::kBalance ? 0 : kHasSourceReach);
+}
+
+void ReadShareFields(ByteReader& in, uint64_t has, TransferExtras* extras) {
+  if (has & kHasName) extras->name = ReadId(in);
+  extras->unbooked = (has & kIsUnbooked) != 0;
+  if ((has & kHasSourceReach) == 0) return;
+  const uint8_t reach = in.U8();
+  if (reach == 0 || reach > static_cast<uint8_t>(SourceReach::kUnlimited)) return in.Fail();
+  extras->source_reach = static_cast<SourceReach>(reach);
+}
+
 uint64_t OrderFlags(const TransferExtras& extras) {
-  return (extras.force ? kIsForced : 0) | (extras.over_capture ? kMayExceedHold : 0) |
+  return ShareFlags(extras) | (extras.force ? kIsForced : 0) | (extras.over_capture ? kMayExceedHold : 0) |
          (extras.as_one ? kIsHeldAsOne : 0) | (extras.min_balance.has_value() ? kHasMinBalance : 0) |
          (extras.expected.has_value() ? kHasExpected : 0) |
          (extras.new_timeout_us.has_value() ? kHasNewTimeout : 0) |
          (extras.payment.empty() ? 0 : kHasPayment) | (extras.reopens.has_value() ? kReopens : 0) |
-         (extras.source_max.has_value() ? kHasSourceMax : 0);
+         (extras.source_max.has_value() ? kHasSourceMax : 0) |
+         (extras.paid_for.has_value() ? kHasPaidFor : 0) | (extras.over_refund ? kMayExceedPayment : 0);
 }
 
 void WriteOrderFields(ByteWriter& out, const TransferExtras& extras) {
@@ -104,7 +127,9 @@ bool HasOrderFields(const TransferExtras& extras) { return OrderFlags(extras) !=
 void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   uint64_t has = (extras.paid != 0 ? kHasPaid : 0) | (extras.plan.empty() ? 0 : kHasPlan) |
                  (extras.notice_us != 0 ? kHasNotice : 0) |
-                 (extras.personal.subject.empty() ? 0 : kHasPersonal) | OrderFlags(extras);
+                 (extras.personal.subject.empty() ? 0 : kHasPersonal) | OrderFlags(extras) |
+                 (extras.settlement.any() ? kSettles : 0) |
+                 (extras.of_settlement.any() ? kFollowsSettlement : 0);
   for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
   out.Varint(has);
   if (has & kHasPaid) WriteAmount(out, extras.paid);
@@ -123,12 +148,17 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
     out.Bytes(extras.reopens->drawn_for);
   }
   if (extras.source_max.has_value()) WriteAmount(out, *extras.source_max);
+  if (extras.paid_for.has_value()) WritePaidFor(out, *extras.paid_for);
+  if (has & kHasName) out.Bytes(extras.name);
+  if (has & kHasSourceReach) out.U8(static_cast<uint8_t>(extras.source_reach));
+  if (has & kSettles) WriteSettlementTerms(out, *extras.settlement);
+  if (has & kFollowsSettlement) WriteSettlementLink(out, *extras.of_settlement);
 }
 
 TransferExtras ReadTransferExtras(ByteReader& in) {
   TransferExtras extras;
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 2 * kHasSourceMax) in.Fail();
+  if (has == 0 || has >= 2 * kFollowsSettlement) in.Fail();
   if (has & kHasPaid) {
     extras.paid = ReadBoundedAmount(in);
     if (extras.paid == 0) in.Fail();
@@ -151,6 +181,11 @@ TransferExtras ReadTransferExtras(ByteReader& in) {
   ReadOrderFields(in, has, &extras);
   if (has & kReopens) extras.reopens = ReadReopening(in);
   if (has & kHasSourceMax) extras.source_max = ReadBoundedAmount(in);
+  if (has & kHasPaidFor) extras.paid_for = ReadPaidFor(in);
+  extras.over_refund = (has & kMayExceedPayment) != 0;
+  ReadShareFields(in, has, &extras);
+  if (has & kSettles) extras.settlement = Boxed(ReadSettlementTerms(in));
+  if (has & kFollowsSettlement) extras.of_settlement = Boxed(ReadSettlementLink(in));
   return extras;
 }
 

@@ -1,4 +1,4 @@
-#include "ledger/settlement_encoding.h"
+#include "ledger/formats/settlement_encoding.h"
 
 #include "ledger/calendar.h"
 #include "ledger/limits.h"

@@ -1,4 +1,4 @@
-#include "ledger/settlement_json.h"
+#include "ledger/formats/settlement_json.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "audit/fold/reversals.h"
+#include "audit/fold/payments/reversals.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "audit/fold/settlements.h"
+#include "audit/fold/payments/settlements.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "audit/fold/plans.h"
+#include "audit/fold/payments/plans.h"
 
 #include <algorithm>
 #include <optional>
