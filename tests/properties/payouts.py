@@ -37,9 +37,13 @@ class Payouts:
         self.sales = []
         self.moments = [_now()]  # Candidates for a cut. Times in this format sort as text.
         self.failed_since_cut = 0
+        self.starts_in_debt = self.chance(0.3)
 
     def play(self):
         self.market.open([SELLER, BANK], limited=[SELLER] if self.chance(0.5) else ())
+        if self.starts_in_debt:  # The winners of races vary, so later requests need not reach this.
+            self.booked(self.market.pay(SELLER, "world", 700, force=True))
+            self.settle(self.request(self.moments[-1]))
         weights = {self.sell: 8, self.refund: 3, self.charge: 1, self.settle: 5, self.race: 2, self.resolve: 4, self.return_payout: 2}
         for action in self.random.choices(list(weights), weights.values(), k=30):
             action()
