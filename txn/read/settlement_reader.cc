@@ -140,7 +140,7 @@ absl::Status BasisReader::BeginItem(const SettlementCut& cut, Item* item) {
   item->reserve_after.at = cut.reserve_after;
   const LineTotals own = table.OwnLinesAt(found->key, settled, cut.until);
   item->until.totals = {-own.debits, -own.credits};
-  const absl::Status begun = BeginWalk(found->key, found->account, found->chain, &item->until);
+  absl::Status begun = BeginWalk(found->key, found->account, found->chain, &item->until);
   if (!begun.ok() || cut.reserve_after >= cut.until) return begun;
   if (own.credits != 0)
     item->reserve_after.totals.credits = -table.OwnLinesAt(found->key, settled, cut.reserve_after).credits;
