@@ -27,8 +27,9 @@ MAY_GROW = {
     "shards": """idle listEvents createWebhook replayWebhook listTransfers changeAccount listLedgers createLedger changeLedger setChart
                  listImports listImportMarks keepImport keepImportMark listMappings keepMapping decide decideInLedger readReconciliation
                  listReconciliations readLedgerReconciliation listAccountReconciliations readTransferReconciliation
-                 readAuditStatus readJournalEnds readTreeHeads readCluster listNodes readNodeStatus""",
+                 reconcile reconcileFile reconcileLedgerFile readAuditStatus readJournalEnds readTreeHeads readCluster listNodes readNodeStatus""",
 }
+AUDITS = "runAudit runFullAudit runLedgerAudit"  # An audit reads everything, so it may grow linearly with all of these.
 Cost = collections.namedtuple("Cost", "rows bytes largest_turn")
 SLACK = Cost(30, 48 << 10, 48 << 10)  # a few more files or blocks of the storage engine
 FLAT, LINEAR = 2, 15
@@ -80,16 +81,19 @@ class Growth(RouteSamples):
         allocated = struct.unpack("QQ", os.pread(self.allocations.fileno(), 16, 0))
         return Cost(self.rows_read() - rows, *allocated), result
 
+    def complete(self, row, path, body):
+        """A job counts whole. How much of it runs before the response arrives depends on the scheduler."""
+        status, headers, text = self.ask(self.caller, self.operations[row.operation][0], path, body)
+        self.assertEqual(status, row.status, f"{path}: {text}")
+        if status == 202:
+            self.finished(headers.lower().partition("location: ")[2].split()[0])
+
     def cost_of(self, row):
         path, body = row.request()
         path = path.replace("?limit=1000", "")
         if row.operation in ("listLedgers", "listEvents"):  # so that each shard can fill a page at both sizes
             path += ("&" if "?" in path else "?") + "limit=10"
-        cost, (status, headers, text) = self.measure(self.ask, self.caller, self.operations[row.operation][0], path, body)
-        self.assertEqual(status, row.status, f"{path}: {text}")
-        if status == 202:
-            self.finished(headers.lower().partition("location: ")[2].split()[0])
-        return cost
+        return self.measure(self.complete, row, path, body)[0]
 
     def costs(self, sizes, needs_sample):
         """Samples by the number and the operation of each request."""
@@ -129,7 +133,9 @@ class Growth(RouteSamples):
         baseline = self.costs(SIZES, lambda request, samples: len(samples) < (9 if request == IDLE else 3))
         self.small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in baseline.items()}
         faults, grown = [], set()
-        for thing, may_grow in MAY_GROW.items():
+        for thing, operations in MAY_GROW.items():
+            may_grow = f"{operations} {AUDITS}"
+
             def needs_sample(request, samples, may_grow=may_grow):
                 return not samples or self.excess(may_grow, request, samples)
             for request, samples in self.costs(SIZES | {thing: 10 * SIZES[thing]}, needs_sample).items():
