@@ -29,6 +29,7 @@ OTHER_LIMITS = {
     "Approval thresholds": ("services/approvals/four_eyes.h", "kAssetsMax"),
     "Webhooks per ledger": ("services/webhooks/options.h", "of_ledger_max"),
     "Webhooks per cluster": ("services/webhooks/options.h", "of_cluster_max"),
+    "Legs that a refund lists": ("ledger/limits.h", "kTransfersPerTransactionMax"),
     "Transfers of a refund": ("ledger/limits.h", "kDerivedTransfersMax"),
     "Webhook URL": ("api/v1/requests/field_readers.cc", "kUrlBytesMax"),
     "Retention time": ("api/v1/reconciliations/reconciliation_request.cc", "kRetentionSecondsMax"),

@@ -70,7 +70,8 @@ TEST(Rights, OfLedgersAreNamesOrBeginnings) {
 TEST(Rights, OfOldScopesAreTheFinerOnesAndNoOthers) {
   using testing::ElementsAre;
   EXPECT_THAT(ScopeNames(KnownRights({"transfers:write"})),
-              ElementsAre("doors:read", "transfers:correct", "transfers:post", "transfers:write"));
+              ElementsAre("doors:read", "transfers:annotate", "transfers:correct", "transfers:post",
+                          "transfers:write"));
   EXPECT_THAT(ScopeNames(KnownRights({"accounts:write"})),
               ElementsAre("accounts:correct", "accounts:open", "accounts:write", "doors:read"));
   for (const RouteSpec& route : Routes()) EXPECT_TRUE(KnownRights({"*"}).Has(route.scope));

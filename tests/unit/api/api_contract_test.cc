@@ -273,7 +273,7 @@ TEST(Problems, OfEveryRefusalHaveItsOwnCode) {
     EXPECT_EQ(KindOf(*outcome).code, OutcomeCode(*outcome));
     EXPECT_FALSE(KindOf(*outcome).retryable);
   }
-  EXPECT_EQ(refusals, 24);
+  EXPECT_EQ(refusals, 26);
 }
 
 struct PostedCase {

@@ -114,7 +114,7 @@ INSTANTIATE_TEST_SUITE_P(
                    "/timeout_seconds must be an integer from 0 (never expires) to 316224000"},
         WrongField{"TimeoutIsNegative", R"("pending":true,"timeout_seconds":-1)", "/timeout_seconds must be"},
         WrongField{"ModeIsUnknown", R"("amount_mode":"at_most")",
-                   R"(/amount_mode must be "exact" or "up_to")"},
+                   R"(/amount_mode must be "exact", "up_to" or "settle")"},
         WrongField{"UpToIsForced", R"("amount_mode":"up_to","force":true)", "/force cannot be combined"},
         WrongField{"MinBalanceWithoutUpTo", R"("min_balance":"0")", "/min_balance needs amount_mode"},
         WrongField{"LedgerIsNoId", R"("debit_ledger":"a b")", "/debit_ledger must be the name of a ledger"},

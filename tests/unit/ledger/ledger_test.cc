@@ -39,7 +39,9 @@ TEST(Outcome, NamesAndNumbersAreThoseOfTheContract) {
   EXPECT_EQ(OutcomeFromNumber(22), Outcome::kDatedBeforePayment);
   EXPECT_EQ(OutcomeFromNumber(23), Outcome::kHeldAsOne);
   EXPECT_EQ(OutcomeFromNumber(24), Outcome::kUnexpectedAmount);
-  EXPECT_EQ(OutcomeFromNumber(25), std::nullopt);
+  EXPECT_EQ(OutcomeFromNumber(25), Outcome::kSharesExceedAmount);
+  EXPECT_EQ(OutcomeFromNumber(26), Outcome::kAlreadySettled);
+  EXPECT_EQ(OutcomeFromNumber(27), std::nullopt);
 }
 
 TEST(AmountEncoding, IsShortAndHasOneFormPerValue) {
