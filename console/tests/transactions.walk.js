@@ -340,7 +340,7 @@ walk("an order shows what each leg holds, captured and refunded, also for a sour
   await sees(page, /not-sorry~\d Refund reversed promo fare trip-7.* sorry~\d Refund fees fee trip-7/);
   await check(page, "statement-codes");
   const lines = (await downloaded(page, "Download full statement")).text.trim().split("\r\n").slice(1).map((line) => line.replaceAll('"', "").split(","));
-  assert.deepEqual(new Set(lines.map((cells) => [cells[6], cells[7], cells.at(-1)].join())), new Set(["fare", "fee"].flatMap((code) => ["capture", "refund", "refund_reversal"].map((type) => `${code},trip-7,${type}`))));
+  assert.deepEqual(new Set(lines.map((cells) => [cells[6], cells[7], cells[12]].join())), new Set(["fare", "fee"].flatMap((code) => ["capture", "refund", "refund_reversal"].map((type) => `${code},trip-7,${type}`))));
   await visit(page, "#/main/events?type=refund_reversed");
   await sees(page, "Refund reversed not-sorry 2.00 USD");
 

@@ -91,7 +91,8 @@ class Tools(Business):
         self.assertIn("the first open day is 2020-04-01", self.ctl("transfer reverse march --amount 1 --date 2020-03-31", code=1))
         self.assertIn("concerns 2020-03-31", self.ctl("transfer reverse march --amount 1 --date 2020-04-01 --concerns 2020-03-31 --id mended"))
         self.assertRegex(self.ctl("account balance shop --on 2020-03-31"), "final, because the day is closed .* balance 12.50")
-        self.assertRegex(self.ctl("account statement shop --on 2020-04-01"), r"reference 2020-04-01 \S+ refund mended alice 1.00 11.50$")
+        self.assertRegex(self.ctl("account statement shop --on 2020-04-01"),
+                         r"reference name settlement 2020-04-01 \S+ refund mended alice 1.00 11.50$")
         self.assertIn("shop USD/2 0.00 12.50 credit 12.50", self.ctl("ledger balance --accounts --on 2020-03-31"))
         self.assertIn("final, because the day is closed", self.ctl("ledger balance --on 2020-03-31"))
         self.assertIn("2020-03-31 closed", self.ctl("period list"))

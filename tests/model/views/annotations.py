@@ -31,17 +31,17 @@ def _check_searches(session: Session, ledger: Ledger, annotated: dict[str, Trans
             for field, member in version.items() for value in search.searchable_values(member) if value}
     for field, value in session.sample(sorted(ever), 5):
         leg = session.random.choice(session.random.choice(list(annotated.values())).transfers)
-        others: list[Json] = [{}, {}, {"amount_min": str(leg.amount)}, {"status": leg.status}, {"scheduled": "true"}]
-        other = session.random.choice(others)
-        expected = {name: transaction for name, transaction in annotated.items() if annotations.has_value(transaction, field, value)
-                    and any(search.matches(session.world, ledger.id, one, other) for one in transaction.transfers)}
-        path, query = f"/{ledger.id}/transactions", {f"annotations.{field}": value} | other
-        found = session.items("search", path, query)
-        context = f"GET {with_query(path, query)}"
-        session.compare("search", context, sorted(expected), sorted(item["id"] for item in found))
-        for item in found:
-            if item["id"] in expected:
-                session.compare("search", context, _shown(expected[item["id"]]), item)
+        others: list[Json] = [{"amount_min": str(leg.amount)}, {"status": leg.status}, {"scheduled": "true"}]
+        for other in ({}, session.random.choice(others)):  # The other filter alone could hide every result.
+            expected = {name: transaction for name, transaction in annotated.items() if annotations.has_value(transaction, field, value)
+                        and any(search.matches(session.world, ledger.id, one, other) for one in transaction.transfers)}
+            path, query = f"/{ledger.id}/transactions", {f"annotations.{field}": value} | other
+            found = session.items("search", path, query)
+            context = f"GET {with_query(path, query)}"
+            session.compare("search", context, sorted(expected), sorted(item["id"] for item in found))
+            for item in found:
+                if item["id"] in expected:
+                    session.compare("search", context, _shown(expected[item["id"]]), item)
 
 
 def _check_events(session: Session, ledger: Ledger, annotated: dict[str, Transaction]) -> None:
