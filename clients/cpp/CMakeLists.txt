@@ -1,6 +1,6 @@
 # The example, against the installed library.
 cmake_minimum_required(VERSION 3.25)
 project(pay CXX)
-find_package(paxledger 0.9 REQUIRED)
+find_package(paxledger 0.10 REQUIRED)
 add_executable(pay pay.cc)
 target_link_libraries(pay PRIVATE paxledger::client)

@@ -306,7 +306,7 @@ spec:
       serviceAccountName: paxledger-rollout
       containers:
         - name: rollout
-          image: paxledger:0.9.0
+          image: paxledger:0.10.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           command: [python3, /opt/paxledger/rollout.py, --account, /var/run/secrets/kubernetes.io/serviceaccount]
@@ -349,7 +349,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-a"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.9.0
+          image: paxledger:0.10.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]
@@ -413,7 +413,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-b"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.9.0
+          image: paxledger:0.10.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]
@@ -477,7 +477,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-c"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.9.0
+          image: paxledger:0.10.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]
