@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "ledger/checks.h"
 #include "ledger/encoding.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/state/entry_lines.h"
 #include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
@@ -55,8 +57,9 @@ class BasisReader {
   absl::Status BeginWalk(const std::string& key, const Account& account, const PostingChain& chain,
                          LineWalk* walk);
   Task<absl::Status> FinishWalks();
-  Task<absl::StatusOr<const EntryRow*>> FetchRow(LogIndex index);
-  absl::Status StepWalk(LogIndex index, const EntryRow& row, LineWalk* walk);
+  Task<absl::StatusOr<std::string>> FetchRow(LogIndex index);
+  absl::Status StepWalks(LogIndex index, std::string_view row, std::span<LineWalk* const> walks);
+  absl::Status StepWalk(LogIndex index, LineWalk* walk);
 
   NodeContext& node_;
   Reader& reader_;
@@ -65,8 +68,9 @@ class BasisReader {
   Deadline deadline_;
   uint64_t generation_ = 0;
   std::vector<Item> items_;
-  /// By the entry that they read next, newest first. An entry has the lines of many accounts, and is decoded once for all of them.
+  /// By the entry that they read next, newest first. An entry has the lines of many accounts, and is read once for all of them.
   std::map<LogIndex, std::vector<LineWalk*>, std::greater<>> walks_;
+  EntryLines lines_;  // of the entry that is being read
 };
 
 absl::Status BasisReader::CheckState() {
@@ -172,34 +176,41 @@ Task<absl::Status> BasisReader::FinishWalks() {
     co_await YieldIfDue(*node_.ports().executor);
     if (const absl::Status state = CheckState(); !state.ok()) co_return state;
     const LogIndex index = walks_.begin()->first;
-    absl::StatusOr<const EntryRow*> row = machine().statements().Row(index);
+    absl::StatusOr<std::string> row = machine().ReadEntryRow(index);
     if (!row.ok()) row = co_await FetchRow(index);
     if (!row.ok()) co_return row.status();
     const auto here = walks_.extract(walks_.begin());
-    for (LineWalk* walk : here.mapped()) {
-      if (const absl::Status stepped = StepWalk(index, **row, walk); !stepped.ok()) co_return stepped;
-    }
+    if (const absl::Status stepped = StepWalks(index, *row, here.mapped()); !stepped.ok()) co_return stepped;
   }
   co_return absl::OkStatus();
 }
 
-Task<absl::StatusOr<const EntryRow*>> BasisReader::FetchRow(LogIndex index) {
+Task<absl::StatusOr<std::string>> BasisReader::FetchRow(LogIndex index) {
   constexpr size_t kRowsAhead = 64;
   std::vector<LogIndex> ahead;
   for (auto at = walks_.begin(); at != walks_.end() && ahead.size() < kRowsAhead; ++at)
     ahead.push_back(at->first);
   co_await node_.history().FetchAhead(shard_, Series::kEntryRows, std::move(ahead), deadline_);
   if (const absl::Status state = CheckState(); !state.ok()) co_return state;
-  const auto read = [this, index] { return machine().statements().Row(index); };
-  absl::StatusOr<const EntryRow*> row = co_await node_.history().Read(shard_, deadline_, read);
+  absl::StatusOr<std::string> row = co_await node_.history().ReadEntryRow(shard_, index, deadline_);
   co_return row;
 }
 
-absl::Status BasisReader::StepWalk(LogIndex index, const EntryRow& row, LineWalk* walk) {
+// The row of a batch has thousands of lines, and a question often needs only a few of them.
+absl::Status BasisReader::StepWalks(LogIndex index, std::string_view row, std::span<LineWalk* const> walks) {
+  uint32_t last_slot = 0;
+  for (const LineWalk* walk : walks) last_slot = std::max(last_slot, walk->next.slot);
+  absl::Status status = lines_.Open(index, row, last_slot);
+  for (size_t i = 0; i < walks.size() && status.ok(); ++i) status = StepWalk(index, walks[i]);
+  return status;
+}
+
+absl::Status BasisReader::StepWalk(LogIndex index, LineWalk* walk) {
   while (walk->next.index == index) {
-    if (walk->next.slot >= row.postings.size()) return absl::DataLossError("a chain of postings is broken");
-    const Posting& line = row.postings[walk->next.slot];
-    if (row.transactions[line.transaction].committed_at > walk->at)
+    const absl::StatusOr<EntryLines::Line> found = lines_.At(walk->next.slot);
+    if (!found.ok()) return found.status();
+    const Posting& line = found->posting;
+    if (found->committed_at > walk->at)
       (line.side == Side::kDebit ? walk->totals.debits : walk->totals.credits) -= line.amount;
     walk->next = line.older_until > walk->at ? line.previous : PostingPlace{};
   }

@@ -1,11 +1,14 @@
 #include "txn/shard/state/entry_row.h"
 
 #include <algorithm>
+#include <bit>
+#include <cstring>
 
 #include "base/check.h"
 #include "ledger/encoding.h"
 #include "ledger/limits.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/state/entry_lines.h"
 
 namespace paxledger {
 namespace {
@@ -64,7 +67,100 @@ Posting ReadPosting(ByteReader& in, LogIndex index, LogTime committed_at) {
   return posting;
 }
 
+/// Moves over the fields of a row without decoding them. Past the end it sees zeros, so check `ok()` after the last field.
+class FieldSkipper {
+ public:
+  explicit FieldSkipper(std::string_view bytes) : bytes_(bytes) {}
+
+  bool ok() const { return at_ <= bytes_.size(); }
+  uint32_t offset() const { return static_cast<uint32_t>(at_); }
+  uint8_t TakeByte() { return ByteAt(at_++); }
+  /// A varint that counts something in the row.
+  uint32_t TakeCount() {
+    uint32_t count = 0;
+    for (unsigned shift = 0; shift < 32; shift += 7) {
+      const uint8_t byte = TakeByte();
+      count |= uint32_t{byte & 0x7fu} << shift;
+      if (byte < 0x80) return count;
+    }
+    at_ = bytes_.size() + 1;
+    return 0;
+  }
+  void SkipBytes() {
+    const uint32_t length = TakeCount();
+    at_ += length;
+  }
+  void SkipVarint() {
+    uint64_t word = 0;
+    if (at_ + sizeof(word) <= bytes_.size()) {
+      std::memcpy(&word, bytes_.data() + at_, sizeof(word));
+      if (const uint64_t last_bytes = ~word & 0x8080'8080'8080'8080; last_bytes != 0) {
+        at_ += static_cast<size_t>(std::countr_zero(last_bytes)) / 8 + 1;
+        return;
+      }
+    }
+    while (TakeByte() >= 0x80) {
+    }
+  }
+  /// The fields of ReadPosting.
+  void SkipPosting() {
+    if ((SkipShortVarint() & kLateFlag) != 0) SkipVarint();
+    SkipAmount();
+    const bool has_previous = ByteAt(at_) != 0;
+    SkipVarint();
+    if (has_previous) SkipVarint();
+    SkipAmount();
+    SkipAmount();
+  }
+  /// For a varint that usually has one byte. Returns its first byte.
+  uint8_t SkipShortVarint() {
+    const uint8_t first = TakeByte();
+    if (first >= 0x80) SkipVarint();
+    return first;
+  }
+
+ private:
+  uint8_t ByteAt(size_t at) const { return at < bytes_.size() ? static_cast<uint8_t>(bytes_[at]) : 0; }
+  void SkipAmount() { at_ += size_t{1} + ByteAt(at_); }
+
+  std::string_view bytes_;
+  size_t at_ = 0;
+};
+
 }  // namespace
+
+absl::Status EntryLines::Open(LogIndex index, std::string_view bytes, uint32_t last_slot) {
+  index_ = index;
+  bytes_ = bytes;
+  lines_.clear();
+  FieldSkipper in(bytes);
+  const uint32_t transactions = in.TakeByte() == kVersion ? in.TakeCount() : 0;
+  for (uint32_t n = 0; n < transactions && in.ok(); ++n) {
+    in.SkipBytes();  // the id
+    const uint32_t committed_at = in.offset();
+    in.SkipVarint();
+    in.SkipShortVarint();  // the entry of the body
+    in.SkipVarint();       // the command there
+    for (uint32_t left = in.TakeCount(); left > 0 && in.ok(); --left) {
+      lines_.push_back({n, committed_at, in.offset()});
+      if (lines_.size() > last_slot) return absl::OkStatus();
+      in.SkipPosting();
+    }
+  }
+  return absl::DataLossError("the row of a journal entry is damaged, or lacks a line");
+}
+
+absl::StatusOr<EntryLines::Line> EntryLines::At(uint32_t slot) const {
+  if (slot >= lines_.size()) return absl::DataLossError("a chain of postings is broken");
+  const Offsets& offsets = lines_[slot];
+  ByteReader time(bytes_.substr(offsets.committed_at));
+  ByteReader posting(bytes_.substr(offsets.posting));
+  const LogTime committed_at{ReadTime(time)};
+  Line line{ReadPosting(posting, index_, committed_at), committed_at};
+  if (!time.ok() || !posting.ok()) return absl::DataLossError("a line of a journal entry's row is damaged");
+  line.posting.transaction = offsets.transaction;
+  return line;
+}
 
 uint64_t EntryRow::LeafOf(uint32_t slot) const {
   const auto debits = std::count_if(postings.begin() + slot, postings.end(),

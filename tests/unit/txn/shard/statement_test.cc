@@ -10,6 +10,7 @@
 #include "base/random.h"
 #include "tests/unit/txn/shard/test_shard.h"
 #include "txn/shard/command_view.h"
+#include "txn/shard/state/entry_lines.h"
 #include "txn/shard/state/entry_row.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -350,6 +351,66 @@ TEST(EntryRow, GoldenBytes) {
   EXPECT_EQ(decoded->LeafOf(0), 199u);
   for (size_t n = 0; n < bytes.size(); ++n) {
     EXPECT_FALSE(DecodeEntryRow(LogIndex{9}, std::string_view(bytes).substr(0, n)).ok());
+  }
+}
+
+/// Each field gets values of every encoded length.
+EntryRow RandomEntryRow(Random& random, LogIndex index) {
+  const auto number = [&](uint64_t bits) { return random.Below(uint64_t{2} << random.Below(bits)); };
+  const auto amount = [&] { return Amount{number(62)} << random.Below(66); };
+  EntryRow row;
+  for (uint32_t n = 0; n < 200; ++n) {
+    const LogTime at{static_cast<int64_t>(1 + number(56))};
+    row.transactions.push_back({std::string(1 + number(8), 't'), at, LogIndex{index.value - number(40)},
+                                static_cast<uint32_t>(number(20))});
+    for (uint64_t left = n == 100 ? 300 : random.Below(4); left > 0; --left) {
+      Posting& line = row.postings.emplace_back(Posting{n,
+                                                        static_cast<uint32_t>(number(8)),
+                                                        random.Chance(1, 2) ? Side::kDebit : Side::kCredit,
+                                                        amount(),
+                                                        LogTime{static_cast<int64_t>(number(56))},
+                                                        {},
+                                                        amount(),
+                                                        amount(),
+                                                        random.Chance(1, 5)});
+      if (random.Chance(4, 5))
+        line.previous = {LogIndex{index.value - number(40)}, static_cast<uint32_t>(number(20))};
+    }
+  }
+  return row;
+}
+
+TEST(EntryLines, ReadsEachLineAsTheWholeRowHasIt) {
+  constexpr LogIndex kIndex{uint64_t{1} << 41};
+  Random random(1);
+  const std::string bytes = EncodeEntryRow(kIndex, RandomEntryRow(random, kIndex));
+  const EntryRow row = DecodeEntryRow(kIndex, bytes).value();
+  const auto count = static_cast<uint32_t>(row.postings.size());
+  EntryLines lines;
+  for (uint32_t last = 0; last < count; ++last) {
+    ASSERT_TRUE(lines.Open(kIndex, bytes, last).ok());
+    for (const uint32_t slot : {last, last / 2}) {
+      const EntryLines::Line line = lines.At(slot).value();
+      ASSERT_EQ(line.posting, row.postings[slot]);
+      ASSERT_EQ(line.committed_at, row.transactions[line.posting.transaction].committed_at);
+    }
+    ASSERT_TRUE(absl::IsDataLoss(lines.At(last + 1).status()));
+  }
+  EXPECT_TRUE(absl::IsDataLoss(lines.Open(kIndex, bytes, count)));
+}
+
+TEST(EntryLines, RejectsALineThatIsCutOff) {
+  EntryRow row;
+  row.transactions = {{"p1", LogTime{100}, LogIndex{9}, 0}, {"p2", LogTime{500}, LogIndex{4}, 300}};
+  row.postings = {{0, 0, Side::kDebit, 5, LogTime{}, {}, 5, 0},
+                  {1, 2, Side::kCredit, 700, LogTime{900}, {LogIndex{8}, 200}, 5, 700}};
+  const std::string bytes = EncodeEntryRow(LogIndex{9}, row);
+  const size_t lines_end = bytes.size() - 2;  // no changes, and no transfers in the tree
+  for (size_t n = 0; n <= lines_end; ++n) {
+    EntryLines lines;
+    const bool read =
+        lines.Open(LogIndex{9}, std::string_view(bytes).substr(0, n), 1).ok() && lines.At(1).ok();
+    EXPECT_EQ(read, n == lines_end) << n;
   }
 }
 
