@@ -21,7 +21,6 @@ SCHEMA_LIMITS = {
 
 # Limits that users meet and that `x-limits` of the OpenAPI document does not list: label -> file, constant.
 OTHER_LIMITS = {
-    "Events retained": ("txn/shard/limits.h", "kEventsKeptMin"),
     "API keys": ("services/auth/access_list.h", "kKeysMax"),
     "JWT blocks": ("services/auth/access_list.h", "kTokenRefusalsMax"),
     "JWT size": ("services/auth/access_token.h", "kBytesMax"),
