@@ -1,21 +1,37 @@
 #!/usr/bin/env python3
-"""Runs the commands of the README, the concepts and the guides, and compares their output with the page. See manual_pages.py.
+"""Runs the commands of the README, the concepts, the guides and the operating pages, and compares their output with the page. See manual_pages.py.
+
+setup_test.py follows the operating pages that need servers, kubernetes_test.py the page for Kubernetes, and `ops/drill alerts` the runbook.
 
 usage: manual_test.py [Class.test...], as unittest
 """
 import re
 import unittest
 
+from client_programs import GO_SETTINGS, JACKSON
 from manual_pages import BIN, ROOT, run, steps_of
+from servers import section
 
 TUTORIALS = [ROOT / "docs/guides" / name for name in ("wallet.md", "marketplace.md", "card-payments.md")]
 
 
+def shell(commands):
+    return f"\n```sh\n{commands}\n```\n"
+
+
+def only_block(page, language):
+    (block,) = re.findall(rf"^```{language}\n(.*?)^```$", page, re.S | re.M)
+    return block
+
+
 class Manual(unittest.TestCase):
-    def check(self, page):
-        output, differences = run(page.read_text(encoding="utf-8"))
+    def follow(self, *texts):
+        output, differences = run("".join(texts))
         self.assertEqual(differences, [], output)
         return output
+
+    def check(self, page):
+        return self.follow(page.read_text(encoding="utf-8"))
 
     def check_all(self, pages):
         with_commands = [page for page in sorted(pages) if steps_of(page.read_text(encoding="utf-8"))]
@@ -61,8 +77,73 @@ ledgerctl account statement hello-alice | grep -c 'hello-bank  *1\\.00 '
 #> 1
 ```
 """
-        output, differences = run(before + page + after)
-        self.assertEqual(differences, [], output)
+        self.follow(before, page, after)
+
+    def test_the_go_and_java_of_the_clients_guide_pay(self):
+        page = (ROOT / "docs/guides/clients.md").read_text(encoding="utf-8")
+        install = re.search(r"`(go mod edit [^`]*)`", page)[1].replace("CHECKOUT", "$PWD/..")
+        classes = ":".join([".", *JACKSON])
+        self.follow(section("guides/clients.md", "Install"), shell(f"""mkdir go && cd go && go mod init project
+export {" ".join(f"{name}={value}" for name, value in GO_SETTINGS.items())}
+cat >main.go <<'END'
+package main
+import ("context"; "errors"; "fmt"; "paxledger")
+func main() {{
+ctx := context.Background()
+{only_block(page, "go")}}}
+END
+{install}
+go run .
+#> posted 1050
+cd .. && cat >Pay.java <<'END'
+import io.paxledger.*;
+import io.paxledger.model.*;
+class Pay {{ public static void main(String[] arguments) {{
+{only_block(page, "java")}}} }}
+END
+javac -cp {classes} -d . Pay.java $(find clients/java/src -name '*.java')
+java -cp {classes} Pay
+#> posted 1050"""))
+
+    def test_operating_tasks(self):
+        settings = section("operating/settings.md", "Change a cluster setting")
+        self.follow(shell("source ops/dev-shell.sh\nledgerctl ledger create shop"),
+                    shell("ledgerctl keys create payments --scopes payer --key-file payments.key"),
+                    (ROOT / "docs/operating/sizing.md").read_text(encoding="utf-8"),
+                    settings.replace("--why", "--at-once --why"),  # as the page advises for a cluster with little traffic
+                    section("operating/overload.md", "Quotas"),
+                    section("operating/monitoring.md", "Prometheus and Grafana"),
+                    section("operating/key-rotation.md", "Rotate an API key"),
+                    section("operating/key-rotation.md", "Rotate an API key in the configuration file"),
+                    section("operating/cluster-changes.md", "Cordon a node"),
+                    section("operating/cluster-changes.md", "Rebalance by load"),
+                    shell("ledgerctl cluster history | grep -oE 'request.timeout_ms|quota.per_second|node.rest' | sort -u | xargs\n"
+                          "#> node.rest quota.per_second request.timeout_ms"))
+
+    def test_backup_page(self):
+        """Also the commands of the restore page that read a backup. The running cluster takes the place of the restored one."""
+        backup = (ROOT / "docs/operating/backup.md").read_text(encoding="utf-8")
+        first_copy, service, later = re.split(r"(?=^5\. Run the writer as a service|^## Monitor the backup)", backup, flags=re.M)
+        self.assertIn("systemctl", service)  # the page says to skip this step on one machine
+        key, first_copy = first_copy.split("A new key can take 2 seconds to reach all nodes.")
+        text = "".join([
+            shell("source ops/dev-shell.sh\nmkdir /mnt/backup && ln -s var/dev paxledger-setup"), key,
+            shell("""point=$(date -u +%FT%T.%6NZ)
+ledgerctl transfer create --id later-1 --debit hello-alice --credit hello-bank --amount 1.00
+ledgerctl keys create later-key --scopes reader --key-file later.key
+for port in 7101 7102 7103; do
+  until key=$(cat backup-api.key) api https://127.0.0.1:$port/v1/access/self --fail &>/dev/null; do sleep 0.1; done
+done"""),
+            first_copy,
+            shell("""until [[ $(ledgerctl backup status --from $store --json | jq -r '.. | .restorable_until? | strings') > $point ]]; do
+  sleep 2; ledgerctl backup run --to $store --recipient backup.pub --once
+done"""),
+            later,
+            section("operating/restore.md", "Repeat what came after the restore point").replace("Z\n  ```", "Z\n  #> …later-key…\n  ```"),
+            section("operating/restore.md", "Remove a mistake and keep later transfers"),
+            shell("grep -c later-1 later.csv\n#> 1\nops/down"),
+            section("operating/restore.md", "Salvage entries from surviving disks").replace("/mnt/dc1 /mnt/dc2", "var/dc?/data")])
+        self.follow(text.replace("/mnt/backup", "$PWD/backup").replace("2026-12-19T11:59:00Z", "$point"))
 
     def test_a_wrong_page_is_noticed(self):
         _, differences = run("```sh\necho one\n#> o…\necho two\n#> one\ntrue  # exits with 1\nfalse  # exits with 1\n```\n")
