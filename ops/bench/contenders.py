@@ -4,6 +4,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import platform
 import pwd
 import re
 import shutil
@@ -44,7 +45,8 @@ class Load:
 
     def __str__(self) -> str:
         what = "single transfers" if self.batch == 1 else f"batches of {self.batch:,}"
-        traits = ((f"{self.hot} hot", self.hot), ("detailed", self.detailed), ("indexed", self.indexed), ("combined", self.combined))
+        hot = "hot account" if self.hot == 1 else f"{self.hot} hot accounts"
+        traits = ((hot, self.hot), ("detailed", self.detailed), ("indexed", self.indexed), ("combined", self.combined))
         return ", ".join([what, f"{self.in_flight} in flight", *(name for name, applies in traits if applies)])
 
 
@@ -68,6 +70,14 @@ class Figure:
 
 class Unavailable(Exception):
     """The contender cannot run here, and why."""
+
+
+def machine() -> str:
+    with open("/proc/cpuinfo", encoding="utf-8") as file:
+        models = [line.partition(":")[2].strip() for line in file if line.startswith("model name")]
+    memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
+    system = platform.freedesktop_os_release()["PRETTY_NAME"]
+    return f"{os.cpu_count()} cores ({models[0] if models else platform.machine()}), {memory:.0f} GiB, {system}"
 
 
 def cpu_seconds(roots: list[int]) -> float:
@@ -249,9 +259,9 @@ class PaxLedger(Contender):
             slowdown = 1 + (time.monotonic() - ended) / (WARM_UP_S + seconds)
             transfers = self.transactions() - before
             details.update({f"{cut}, ms": result["latency_us"][cut] / 1000 for cut in ("p50", "p99")})
-            details["busiest event loop, CPU us per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
-            details["bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
-            details["context switches of the nodes per transfer"] = (sum(map(context_switches, nodes)) - switches) / transfers
+            details["Busiest event loop, CPU µs per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
+            details["Bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
+            details["Context switches per transfer"] = (sum(map(context_switches, nodes)) - switches) / transfers
             return float(result["transfers_per_second"]) / slowdown, transfers
         figure = self.measure(nodes, work)
         return Figure(figure.per_second, figure.cpu_us, details)

@@ -80,7 +80,9 @@ def measure(lab: DistantLab, seconds: int) -> None:
         lab.do_start(owner)
         lab.wait_ready()
         print_row(lab, f"{owner} is back after {interim} took over", shard, seconds)
-    print(f"\nSlowest request when the owner is killed, ms: {', '.join(f'{ms:.0f}' for ms in slowest_ms)}")
+    print("\n| Kill of the owner | Slowest request of 16 clients, ms |\n| --- | --- |")
+    for number, ms in enumerate(slowest_ms, 1):
+        print(f"| {number} | {ms:.0f} |")
 
 
 def main() -> None:
