@@ -2,6 +2,7 @@
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 bin=$root/build/release/bin
+quick_server=$root/build/quick/bin/ledgerd # the first ops/up runs it until the optimised one is built
 profile=$root/build/training/paxledger.profdata # of the package preset
 var=$root/var
 data_centres=(dc1 dc2 dc3)
@@ -69,12 +70,15 @@ running_pid() {
   local node=$1 pid
   pid=$(cat "$var/$node/ledgerd.pid" 2>/dev/null) || return 1
   [[ $pid =~ ^[0-9]+$ ]] || return 1
-  [[ $(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline") == "$(ledgerd_command "$node")" ]] || return 1
+  is_node "$pid" "$node" "$bin/ledgerd" || is_node "$pid" "$node" "$quick_server" || return 1
   printf '%s\n' "$pid"
 }
 
-# The words that start a node's ledgerd, one a line.
-ledgerd_command() { printf '%s\n' "$bin/ledgerd" run --config "$var/$1/ledgerd.json"; }
+# is_node PID NODE PROGRAM: whether the process was started as that node, with that program.
+is_node() { [[ $(tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline") == "$(ledgerd_command "$2" "$3")" ]]; }
+
+# ledgerd_command NODE [PROGRAM]: the words that start a node's ledgerd, one a line.
+ledgerd_command() { printf '%s\n' "${2:-$bin/ledgerd}" run --config "$var/$1/ledgerd.json"; }
 
 # Asks a node's ledgerd to drain and waits until it is gone.
 stop_node() {
