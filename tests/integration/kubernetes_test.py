@@ -25,9 +25,9 @@ FIRST_MANIFEST = pathlib.Path(__file__).resolve().with_name("kubernetes_first_ma
 PATIENCE = 300  # seconds
 
 
-def blocks(heading):
+def blocks(heading, name="kubernetes.md"):
     """The shell commands under a heading of the manual."""
-    page = pathlib.Path(ROOT, "docs/operating/kubernetes.md").read_text(encoding="utf-8")
+    page = pathlib.Path(ROOT, "docs/operating", name).read_text(encoding="utf-8")
     section = page.split(f"\n## {heading}\n")[1].split("\n## ")[0]
     return [textwrap.dedent(block) for block in re.findall(r"```sh\n(.*?) *```", section, re.S)]
 
@@ -224,7 +224,7 @@ class Kubernetes(unittest.TestCase):
         self.start_first_manifest()
         listing = "kubectl get pvc,service,secret --selector owner!=helm --output custom-columns=:metadata.name,:metadata.uid"
         before = self.sh(listing)
-        check, apply, enforce, adopt = blocks("Move from the earlier manifest")
+        check, apply, enforce, adopt = blocks("Move from the earlier manifest", "upgrades.md")
         self.assertIn("Forbidden", self.sh(check.replace("values.yaml", "values.yaml --set storage.data.size=5Gi"), check=False))
         self.assertEqual(self.replaced(check), "")
         self.assertEqual(self.replaced(apply), "abc")

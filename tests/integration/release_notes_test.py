@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+"""Follows the upgrade steps of docs/releases.md from each earlier release. Today's tools continue the work of that release's tools."""
+import json
+import os
+import unittest
+
+from backups import Backup
+from books import MAIN, Books
+from business import when_indexed
+from cluster import Cluster, until
+from releases import needs_release, unpack
+
+
+class UpgradeSteps(Books, unittest.TestCase):
+    def begin(self, commit):
+        old = unpack(self, commit)
+        self.old_ledgerctl = os.path.join(old, "ledgerctl")
+        self.cluster = self.enterContext(Cluster(ledgerd=os.path.join(old, "ledgerd"), shards=2))
+        self.cluster.start()
+        self.cluster.wait_ready()
+        self.book()
+        self.settle()
+        self.backup = Backup(self, self.cluster)
+        self.audit = ["audit", "run", "--json", "--state", self.path("audit-state")]
+        self.verify = ["backup", "verify", "--from", self.backup.url, "--identity", self.backup.key, "--state", self.path("verify-state")]
+        self.export = ["export", "run", "--once", "--to", self.path("warehouse")]
+        self.run_old(*self.audit)
+
+    def path(self, name):
+        return os.path.join(self.cluster.folder, name)
+
+    def run_old(self, *words):
+        self.cluster.ledgerctl(*words, program=self.old_ledgerctl)
+
+    def run_tools(self):
+        self.settle()
+        self.backup.copy()
+        self.cluster.run("ledgerctl", *self.verify)
+        report = json.loads(self.cluster.ledgerctl(*self.audit).stdout)
+        self.assertEqual(report["verdict"], "pass")
+
+    def upgrade(self):
+        cluster = self.cluster
+        for name in cluster.names:
+            until(lambda name=name: cluster.ledgerctl("cluster", "can-stop", name, check=False).returncode == 0, 30, f"{name} can stop")
+            self.assertEqual(cluster.stop(name)[0], 0)
+            cluster.releases[name] = "ledgerd"
+            cluster.start(name)
+            cluster.wait_ready(name)
+            self.pay(name, f"through-{name}")
+        self.run_tools()
+        cluster.ledgerctl("cluster", "upgrade", "status")
+        cluster.ledgerctl("cluster", "upgrade", "finish")
+        for name in cluster.names:
+            until(lambda name=name: cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has the new level")
+        self.assertIn("Nothing is left to do", cluster.ledgerctl("cluster", "upgrade", "status").stdout)
+        self.assertEqual(when_indexed(cluster, "dc1", MAIN + "/transfers?account=shop")[0], 200)
+
+    def check_result(self):
+        """The settlement covers lines that only the old auditor has read."""
+        earned = self.cluster.balance("dc1", "shop")
+        payout = self.post("dc1", "/transfers", id="payout", debit_account="shop", credit_account="world", amount="1000000", amount_mode="settle",
+                           until=self.cluster.call("dc1", "GET", MAIN + "/transfers/through-dc3")[1]["committed_at"])
+        self.assertEqual(payout["amount"], str(earned))
+        self.run_tools()
+        self.cluster.ledgerctl(*self.export)
+        self.cluster.run("ledgerctl", "export", "verify", "--from", self.path("warehouse"))
+        self.assertIn("verdict: pass", self.cluster.ledgerctl("audit", "run").stdout)
+        self.assertIn("\npayout,", self.backup.read("--format", "csv"))
+
+    @needs_release("2db4a0e")
+    def test_from_2db4a0e(self):
+        self.begin("2db4a0e")
+        self.run_old("backup", "run", "--once", *self.backup.to)
+        self.cluster.run(self.old_ledgerctl, *self.verify)
+        self.run_old(*self.export)
+        self.upgrade()
+        self.check_result()
+
+    @needs_release("7d732cd")
+    def test_from_7d732cd(self):
+        self.begin("7d732cd")
+        self.run_old("backup", "run", "--once", *self.backup.to)
+        self.upgrade()
+        self.check_result()
+
+    @needs_release("8dac9ed")
+    def test_from_8dac9ed(self):
+        self.begin("8dac9ed")
+        self.upgrade()
+        self.check_result()
+
+
+if __name__ == "__main__":
+    unittest.main()
