@@ -41,9 +41,11 @@ class PackageTest(unittest.TestCase):
         return os.path.join(self.prefix, *path)
 
     def test_programs_run_and_hold_no_path_of_the_build(self):
+        with open(os.path.join(ROOT, "CMakeLists.txt"), encoding="utf-8") as file:
+            version = re.escape(re.search(r"project\(paxledger VERSION (\S+)", file.read())[1])
         for name in ("ledgerd", "ledgerctl"):
             said = subprocess.run([self.installed("bin", name), "--version"], capture_output=True, text=True, check=True).stdout
-            self.assertRegex(said, rf"^{name} \d+\.\d+\.\d+ \((commit [0-9a-f]+, )?format level \d+\)\n$")
+            self.assertRegex(said, rf"^{name} {version} \((commit [0-9a-f]+(\+changes)?, )?format level \d+\)\n$")
         # The root counts wherever it begins a path, but not inside other words: /work is in base/work_thread.cc, /repo in every /reports.
         below = [re.escape(path.encode()) for path in (BUILD, *(os.path.join(ROOT, entry) for entry in os.listdir(ROOT)))]
         root = rb"""(?<![^\0\s"'=:;])%s(?![^\0\s"':;/])""" % re.escape(ROOT.encode())
