@@ -31,7 +31,11 @@ class Market:
 
     def open(self, accounts, limited=()):
         items = [{"id": name, "asset": ASSET, **({"limit": "debits_must_not_exceed_credits"} if name in limited else {})} for name in accounts]
-        self.client.must("POST", f"{self.path}/accounts/batch", {"accounts": items})
+
+        def opened():  # A batch is a 200 even if some of its items have no outcome yet.
+            results = self.client.must("POST", f"{self.path}/accounts/batch", {"accounts": items})["data"]
+            return {result["status"] for result in results} <= {"opened", "exists"}
+        self.client.wait(opened, f"the accounts {accounts} are open")
 
     def get(self, path):
         return self.client.get(self.path + path)

@@ -38,14 +38,20 @@ class Payouts:
         self.moments = [_now()]  # Candidates for a cut. Times in this format sort as text.
         self.failed_since_cut = 0
         self.starts_in_debt = self.chance(0.3)
+        self.has_raced = False
+
+    def reach(self, situation, condition=True):
+        """After a race, the amounts and the next requests depend on its winners. A situation counts only if the seed reaches it in every run."""
+        self.market.reach(situation, condition and not self.has_raced)
 
     def play(self):
         self.market.open([SELLER, BANK], limited=[SELLER] if self.chance(0.5) else ())
-        if self.starts_in_debt:  # The winners of races vary, so later requests need not reach this.
+        if self.starts_in_debt:
             self.booked(self.market.pay(SELLER, "world", 700, force=True))
             self.settle(self.request(self.moments[-1]))
-        weights = {self.sell: 8, self.refund: 3, self.charge: 1, self.settle: 5, self.race: 2, self.resolve: 4, self.return_payout: 2}
-        for action in self.random.choices(list(weights), weights.values(), k=30):
+        weights = {self.sell: 8, self.refund: 3, self.charge: 1, self.settle: 5, self.resolve: 4, self.return_payout: 2}
+        with_races = weights | {self.race: 4}
+        for action in self.random.choices(list(weights), weights.values(), k=15) + self.random.choices(list(with_races), with_races.values(), k=15):
             action()
         self.moments.append(_now())
         self.check_statement()
@@ -70,7 +76,7 @@ class Payouts:
         response = self.market.pay("world", SELLER, self.random.randint(1, 900), **backdated)
         if self.booked(response):
             self.sales.append(response.body)
-            self.market.reach("backdated line after a cut", bool(backdated and self.payouts))
+            self.reach("backdated line after a cut", bool(backdated and self.payouts))
 
     def refund(self):
         if self.sales:
@@ -114,6 +120,7 @@ class Payouts:
             requests = [self.request(self.moments[-1] if same_cut else self.random.choice(self.moments[-4:])) for _ in clients]
             with concurrent.futures.ThreadPoolExecutor(len(clients)) as pool:
                 responses = list(pool.map(self.send, requests, clients))
+        is_first, self.has_raced = not self.has_raced, True
         won = sorted((Payout(*pair) for pair in zip(requests, responses) if pair[1].ok), key=lambda payout: payout.until)
         self.expect({response.code for response in responses} <= {None, "already_settled"}, NOT_TWICE, f"the runs got {list(map(str, responses))}")
         for payout in won:
@@ -121,7 +128,7 @@ class Payouts:
             self.record(payout, available)
             available -= payout.amount
         self.expect(self.cut >= max(request["until"] for request in requests), PAYS_WHAT_IS_DUE, "the run with the latest cut was declined")
-        self.market.reach("race for one cut", same_cut and len(won) == 1)
+        self.market.reach("race for one cut", is_first and same_cut and len(won) == 1)
         self.market.reach("race with several winners", len(won) > 1)
 
     def follow_up(self, target, verb, **fields):
@@ -134,8 +141,8 @@ class Payouts:
     def fail(self, payout, amount, situation):
         payout.failed += amount
         self.failed_since_cut += amount
-        self.market.reach(situation)
-        self.market.reach("payout fails after a later one", payout is not self.payouts[-1])
+        self.reach(situation)
+        self.reach("payout fails after a later one", payout is not self.payouts[-1])
 
     def resolve(self):
         if pending := [payout for payout in self.payouts if payout.is_pending and payout.amount]:
@@ -143,7 +150,7 @@ class Payouts:
             payout.is_pending = False
             if self.chance(0.6):
                 payout.payment = self.follow_up(payout.id, "capture")
-                self.market.reach("capture after a later cut", payout is not self.payouts[-1])
+                self.reach("capture after a later cut", payout is not self.payouts[-1])
             else:
                 self.follow_up(payout.id, "void")
                 self.fail(payout, payout.amount, "rejected payout")
@@ -181,10 +188,10 @@ class Payouts:
         self.expect(payout.amount + figures["reserved"] + figures["carried_forward"] == due, NOTHING_LOST, detail)
         named = payout.document["settlement"].get("previous"), payout.document["settlement"].get("after")
         self.expect(named == ((before.id, before.until) if before else (None, None)), ONE_SETTLEMENT, f"the last cut is {self.cut}: {detail}")
-        self.market.reach("reserve", figures["reserved"] > 0)
-        self.market.reach("settlement of 0", payout.amount == 0)
-        self.market.reach("seller in debt", due < 0)
-        self.market.reach("money spent after the cut", 0 <= available < due - reserve)
+        self.reach("reserve", figures["reserved"] > 0)
+        self.reach("settlement of 0", payout.amount == 0)
+        self.reach("seller in debt", due < 0)
+        self.reach("money spent after the cut", 0 <= available < due - reserve)
         self.payouts.append(payout)
         self.failed_since_cut = 0
 
