@@ -14,12 +14,12 @@ import unittest
 from cluster import program, until
 from route_samples import CHART, MAIN, Caller, RouteSamples, sha256, time_in
 
-SIZES = {"ledgers": 100, "accounts": 500, "transfers of others": 1000, "legs": 100, "open holds": 300, "scheduled transfers": 300, "shards": 4}
+SIZES = {"ledgers": 100, "accounts": 500, "past transfers": 1000, "legs": 100, "open holds": 300, "scheduled transfers": 300, "shards": 4}
 # An operation may grow only with what it is listed under, and then at most linearly.
 MAY_GROW = {
     "ledgers": "readAuditReport readAuditIndexes",
     "accounts": "readTrialBalance readPeriodReport readBalances exportBooks setChart closePeriod",
-    "transfers of others": "",
+    "past transfers": "",  # of other ledgers, and the lines and settlements of the accounts that are settled
     "legs": "listPostings listEvents listTransactions listTransfers exportBooks readTransferProof",
     "open holds": "",
     "scheduled transfers": "",
@@ -44,11 +44,6 @@ def transfer(debit, credit, **fields):
 
 
 class Growth(RouteSamples):
-    def batches(self, ledger, kind, items):
-        for at in range(0, len(items), 1000):
-            results = self.do("POST", f"{ledger}/{kind}/batch", {kind: items[at:at + 1000]})["data"]
-            self.assertLessEqual({result["status"] for result in results}, {"opened", "posted", "pending", "planned"}, results[0])
-
     def sign_up(self, name, **fields):
         self.do("POST", "/v1/ledgers", {"id": name, "time_zone": "Asia/Tokyo", "search": {"reference": True}, **fields})
         path = "/v1/ledgers/" + name
@@ -63,8 +58,12 @@ class Growth(RouteSamples):
         self.do("POST", MAIN + "/transactions", {"id": "payroll", "transfers": [transfer("alice", "bob")] * sizes["legs"]})
         for n in range(sizes["ledgers"]):
             self.sign_up(f"tenant-{n}")
-        neighbour = self.sign_up("neighbour", shard=self.do("GET", MAIN + "/transfers/paid")["shards"][0])
-        self.batches(neighbour, "transfers", [transfer("ann", "bob", reference="mark-transfer")] * sizes["transfers of others"])
+        shard = self.do("GET", MAIN + "/transfers/paid")["shards"][0]
+        neighbour = self.sign_up("neighbour", shard=shard)
+        self.batches(neighbour, "transfers", [transfer("ann", "bob", reference="mark-transfer")] * sizes["past transfers"])
+        market = self.sign_up("market", shard=shard)
+        self.do("PUT", market + "/chart", CHART | {"year_starts": "04-06", "closing_code": "closing"})
+        self.fill_marketplace(market, weeks=sizes["past transfers"] // 20)
         self.batches(MAIN, "accounts", [{"id": f"user:{n}", "asset": "USD/2"} for n in range(sizes["accounts"])])
         self.batches(MAIN, "transfers", [transfer("bank", f"user:{n}") for n in range(sizes["accounts"])])
         self.batches(MAIN, "transfers", [transfer("alice", "bob", pending=True, timeout_seconds=86400)] * sizes["open holds"])
@@ -111,7 +110,8 @@ class Growth(RouteSamples):
             samples = collections.defaultdict(list)
             while len(samples[IDLE]) < IDLE_SECONDS_MAX and needs_sample(IDLE, samples[IDLE]):
                 samples[IDLE].append(self.measure(time.sleep, 1)[0])
-            rows = [*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers()]
+            rows = [*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers(),
+                    *self.rows_of_marketplace("main"), *self.rows_of_marketplace("market")]
             for _ in range(SAMPLES_MAX):
                 for number, row in enumerate([*rows, *self.rows_of_own_ledgers(self.caller)]):
                     if needs_sample(request := (number, row.operation), samples[request]):

@@ -134,7 +134,7 @@ class Rights(RouteSamples):
 
     def test_each_operation_answers_who_has_the_rights_and_tells_him_no_more(self):
         self.faults, self.answered, self.seen = [], set(), set()
-        for row in (*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_all_ledgers()):
+        for row in (*self.rows_of_readers(), *self.rows_of_writers(), *self.rows_of_marketplace("main"), *self.rows_of_all_ledgers()):
             request = None
             # Those who are refused send what the first of the others sends after them, and it must still be new then.
             for caller in sorted(self.callers, key=lambda one, row=row: row.expected(one) == row.status):

@@ -32,7 +32,14 @@ BUNDLES = {"transfers:write": {"transfers:write", "transfers:post", "transfers:c
 LEDGERS = {"all": ["*"], "own": ["main", "sandbox-1"], "other": ["shop-*"], "expired": ["*"], "revoked": ["*"]}  # by standing
 MAIN = "/v1/ledgers/main"
 TOO_MUCH = "999999999999"
-CHART = {"classes": [{"match": "bob", "type": "liability", "clears_within_hours": 1}]}
+CHART = {"classes": [{"match": "bob", "type": "liability", "clears_within_hours": 1},
+                     {"match": "goodwill", "type": "expense", "pays_refunds": True}, {"match": "fees", "type": "revenue"}]}
+RIDE = [{"name": "fare", "sources": [{"account": "rider", "max": "5"}, {"account": "cards", "unlimited": True}], "credit_account": "via",
+         "amount": "100"},
+        {"name": "booking", "debit_account": "via", "credit_account": "fees", "share": {"of": "fare", "fixed": "10"}},
+        {"name": "fee", "debit_account": "via", "credit_account": "fees", "share": {"of": "fare", "less": ["booking"], "rate": "1/5"}},
+        {"name": "driver", "debit_account": "via", "credit_account": "seller", "share": {"of": "fare", "rest": True}},
+        {"name": "tip", "debit_account": "cards", "credit_account": "seller", "amount": "0"}]
 LARGE = "900000"  # from here on a refund waits
 
 
@@ -50,6 +57,11 @@ def openssl(*words):
 
 def time_in(seconds):
     return (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+
+
+def settlement(account, until, **fields):
+    return {"debit_account": account, "credit_account": "cards", "amount": "50", "amount_mode": "settle", "until": until,
+            "reserve": {"rate": "1/10", "days": 30}, **fields}
 
 
 @dataclasses.dataclass
@@ -117,7 +129,7 @@ class RouteSamples(unittest.TestCase):
                 for standing, ledgers in LEDGERS.items()]
 
     def start(self, shards, config=(), environment=()):
-        self.numbers, self.checked = itertools.count(1), set()
+        self.numbers, self.checked, self.cut_offs = itertools.count(1), set(), {}
         self.receiver = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
         threading.Thread(target=self.receiver.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(self.receiver.shutdown)
@@ -198,6 +210,23 @@ class RouteSamples(unittest.TestCase):
         job = until(lambda: (job := self.do("GET", path))["status"] in ("done", "failed") and job, 30, path)
         self.assertEqual(job["status"], "done", job)
 
+    def batches(self, ledger, kind, items):
+        for at in range(0, len(items), 1000):
+            results = self.do("POST", f"{ledger}/{kind}/batch", {kind: items[at:at + 1000]})["data"]
+            self.assertLessEqual({result["status"] for result in results}, {"opened", "posted", "pending", "planned"}, results[0])
+
+    def fill_marketplace(self, ledger, weeks):
+        """Two accounts earn ten lines a week. `seller` is settled each week, and `rarely` only once, up to the middle of its history."""
+        accounts = ("rider", "cards", "via", "fees", "goodwill", "seller", "rarely")
+        self.batches(ledger, "accounts", [{"id": account, "asset": "USD/2"} for account in accounts])
+        self.payment(ledger, debit_account="cards", credit_account="rider", amount="100000", reference="funds")
+        sales = [{"debit_account": "cards", "credit_account": account, "amount": "100"} for account in ("seller", "rarely")] * 10
+        cut_offs = self.cut_offs[ledger] = []
+        for week in range(weeks):
+            cut_offs.append(time_in(0))
+            self.batches(ledger, "transfers", [*sales, settlement("seller", cut_offs[-1], id=f"week-{week}")])
+        self.do("POST", ledger + "/transfers", settlement("rarely", cut_offs[weeks // 2], id="half"))
+
     def fill(self):
         shop = "/v1/ledgers/shop-1"
         self.do("POST", "/v1/ledgers", {"id": "shop-1", "metadata": {"m": "mark-shop"}})
@@ -223,6 +252,7 @@ class RouteSamples(unittest.TestCase):
         self.payment(id="early", effective_date="2020-01-01")
         self.do("POST", MAIN + "/periods", {"through": "2020-01-31"})
         self.do("PUT", MAIN + "/chart", CHART)
+        self.fill_marketplace(MAIN, weeks=4)
         self.do("POST", "/v1/ledgers", {"id": "wide", "placement": "spread"})  # the journal has this name, on every shard
         self.do("PUT", "/v1/ledgers/wide/chart", CHART)
         self.finished(MAIN + "/audit/reports/" + self.do("POST", MAIN + "/audit/reports", {})["id"])
@@ -364,6 +394,52 @@ class RouteSamples(unittest.TestCase):
                 ("endWebhook", "webhooks:write", lambda: (spare_webhook(), None), 200)):
             yield Row(operation, needs, "main", lambda request=request: (MAIN + (made := request())[0], made[1]), status)
         yield Row("emptySandbox", "ledgers:write", "sandbox-1", lambda: ("/v1/ledgers/sandbox-1/empty", {}))
+
+    def rows_of_marketplace(self, name):
+        """Settlements, shares and refund options, in a ledger that `fill_marketplace` has filled."""
+        ledger = "/v1/ledgers/" + name
+
+        def next_payout():
+            self.payment(ledger, debit_account="cards", credit_account="seller", amount="1000", reference="funds")
+            return settlement("seller", time_in(0), id=self.new(), pending=True)
+
+        def payout():
+            return self.do("POST", ledger + "/transfers", next_payout())["id"]
+
+        def order():
+            return self.do("POST", ledger + "/transactions", {"id": self.new(), "pending": True, "transfers": RIDE})["id"]
+
+        def captured(hold):
+            self.do("POST", f"{ledger}/transactions/{hold}/post", {})
+            return hold
+
+        def follow_up(target, verb, **fields):
+            return f"/transactions/{target}/{verb}", {"id": self.new(), **fields}
+        post, correct, cut_offs = "transfers:post", "transfers:correct", self.cut_offs[ledger]
+        late_cut_off = cut_offs[len(cut_offs) * 3 // 4]  # many unsettled lines come before it, and many after it
+        reads = [("listPostings", f"/accounts/{query}") for query in (
+            "seller/postings?settlement=week-1", "rarely/postings?settlement=half&limit=10", "seller/postings?limit=30",
+            "seller/postings?limit=30&order=newest_first")]
+        reads += [("readBalanceSheet", "/reports/balance-sheet?in=EUR/2&rate=USD/2:0.9"),
+                  ("readIncomeStatement", "/reports/income-statement?in=EUR/2&rate=USD/2:0.9")]
+        for operation, needs, request, status in (
+                *((operation, "accounts:read", lambda path=path: (path, None), 200) for operation, path in reads),
+                ("postTransfer", post, lambda: ("/transfers", next_payout()), 201),
+                ("postTransfer", post, lambda: ("/transfers", settlement("seller", cut_offs[1], id="week-1")), 200),
+                ("postTransfer", post, lambda: ("/transfers", settlement("seller", cut_offs[1])), 422),
+                ("postTransfer", post + " accounts:read", lambda: ("/transfers?dry_run=true", settlement("rarely", late_cut_off)), 200),
+                ("postTransfers", post, lambda: ("/transfers/batch", {"transfers": [next_payout()]}), 200),
+                ("postHeldTransaction", post, lambda: follow_up(payout(), "post"), 201),
+                ("voidTransaction", post, lambda: follow_up(payout(), "void"), 201),
+                ("reverseTransaction", correct, lambda: follow_up(captured(payout()), "reverse"), 201),
+                ("postTransaction", post, lambda: ("/transactions", {"id": self.new(), "pending": True, "transfers": RIDE}), 201),
+                ("postHeldTransaction", post, lambda: follow_up(order(), "post", transfers={"fare": "80", "tip": "5"}, over_capture=True), 201),
+                ("adjustTransaction", post, lambda: follow_up(order(), "adjust", amount="120"), 201),
+                ("reverseTransaction", correct, lambda: follow_up(captured(order()), "reverse", amount="45", keep=["booking"]), 201),
+                ("reverseTransaction", correct, lambda: follow_up(captured(order()), "reverse", paid_by={"driver": "goodwill"}), 201),
+                ("reverseTransaction", correct + " transfers:force",
+                 lambda: follow_up(captured(order()), "reverse", amount="110", force=True, over_refund=True), 201)):
+            yield Row(operation, needs, name, lambda request=request: (ledger + (made := request())[0], made[1]), status)
 
     def rows_of_all_ledgers(self):
         for operation, path in (("live", "/livez"), ("ready", "/readyz"), ("frontPage", "/"), ("contract", "/openapi.json"), ("reference", "/docs")):
