@@ -269,8 +269,12 @@ struct Messages {
     } else if (w.failure() != 0) {
       m.failure = ReadFailure(w);
     }
-    return !m.failure.ok() || (FIELD(status, m.status) && FIELD(account, m.account) &&
-                               FIELD(unmet_requirements, m.unmet_requirements));
+    if (!m.failure.ok()) return true;
+    if (!FIELD(status, m.status)) return false;
+    // The chart rejected the request, so there is no account.
+    if (m.status == OpenStatus::kWithoutClass || m.status == OpenStatus::kRequirementNotMet)
+      return FIELD(unmet_requirements, m.unmet_requirements);
+    return FIELD(account, m.account);
   }
 
   static bool Both(Wire<wire::TransactionAnswer>& w, Of<TransferRead>& m) {
