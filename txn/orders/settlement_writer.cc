@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/status/cause.h"
 #include "ledger/settlement.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
@@ -146,6 +147,8 @@ Task<TransactionResult> SettlementWriter::WithRecordedFigures(LedgerKey key, Tra
   const absl::StatusOr<TransferRead> read = co_await reader_.Read(std::move(key), {}, deadline);
   if (read.ok() && read->result.state == TransactionState::kCommitted && IsSettlement(read->transaction)) {
     result.settlement = read->transaction.transfers.front().extras->settlement;
+  } else if (result.replayed && CauseOf(read.status()) == Cause::kArchiveUnavailable) {
+    result = NotCalculated(read.status());  // an earlier request booked it, so this one had no effect
   } else {
     result.state = TransactionState::kInDoubt;  // a response without the figures would differ from its replay
     result.moved = 0;
