@@ -46,8 +46,16 @@ bool IsApplied(const boost::json::object& patch, const boost::json::object& curr
   });
 }
 
+/// A chart is replaced as a whole, so an optional field that it lacks is null.
+boost::json::object FieldsAfter(const RecordedChange& change) {
+  boost::json::object after = FieldsOf(change.after);
+  if (change.kind != ChangeKind::kChart) return after;
+  for (const char* name : {"year_starts", "closing_code"}) after.emplace(name, nullptr);
+  return after;
+}
+
 boost::json::object BodyOf(const RecordedChange& change) {
-  const boost::json::object after = FieldsOf(change.after);
+  const boost::json::object after = FieldsAfter(change);
   boost::json::object body = PatchBetween(FieldsOf(change.before), after);
   if (body.contains("search")) body["search"] = after.at("search");  // it is replaced as a whole
   return body;
@@ -78,7 +86,7 @@ bool IsPast(const RecordedChange& change, const RecordedChange& last, const boos
   if (IsApplied(BodyOf(change), current)) return true;
   const bool has_version = change.kind == ChangeKind::kSettings ||
                            static_cast<uint64_t>(JsonInteger(current, "version")) >= change.version;
-  return has_version && IsApplied(FieldsOf(last.after), current);
+  return has_version && IsApplied(FieldsAfter(last), current);
 }
 
 bool NoteIfDeclined(const std::string& what, const ClientAnswer& answer, ResendTally* tally) {
