@@ -15,13 +15,9 @@ info:
       Bodies are compared by meaning: field order, white space, escapes, `1.0` for `1` and omitted defaults make no difference.
     * **Scopes**: a key can have permission to write without permission to read. It then sees only the outcome, the ids and what it sent. Dry runs and
       conditions that would reveal balances also require `accounts:read`. A dry run of a capture, void or refund requires `transfers:read` as well.
-    * **202 means that the outcome is unknown**: the server did not learn before the timeout whether the transfer was booked. Read the `Location`, or repeat
-      the request with the same id.
-    * **Only a recorded outcome settles an unknown one.** After a lost response, a 202, or a 5xx that is not `retryable`, retry until you get a 200, a 201,
-      a 409 `idempotency_conflict`, or an error with `recorded`. A 503 with `retryable` describes only that attempt. A 404 for a transfer means "not yet".
-      To make sure that the transfer is never booked, send `POST .../cancel`.
-    * **Errors** are problem documents (RFC 9457) with a stable `code` and a `retryable` flag. A 5xx with `"retryable": false` means that the request may
-      have taken effect. `doc_url` links to the explanation of the code.
+    * **202 means that the outcome is unknown.** So does a lost response, or a 5xx that is not `retryable`. Repeat the request with the same id until you get
+      a 200, a 201, a 409 `idempotency_conflict`, or an error with `recorded`. No other response settles it. See `docs/concepts/idempotency.md`.
+    * **Errors** are problem documents (RFC 9457) with a stable `code` and a `retryable` flag. `doc_url` links to the explanation of the code.
     * **Future times**: if `at` is up to 500 ms ahead of the node's clock, the node waits for that time. A later time returns 400, unless the ledger's own
       time has reached it. The same applies to `from` and `until` in an export.
     * **Timeouts**: the default is 5 s, and `Request-Timeout-Ms` overrides it. `Prefer: wait=n` limits the wait before a 202.
@@ -30,7 +26,7 @@ info:
     * **Consistency**: reads are strongly consistent by default. Send the `Consistency-Token` of a response with a later request to order that request after
       it.
     * **Dates** such as `2026-03-31` are business days, defined by the ledger's time zone and cut-off time. The default is the UTC day.
-    * **Upgrades**: new features return 409 `upgrade_unfinished` until the operator finishes an upgrade. Fields of optional features appear only when used.
+    * **Fields of optional features** appear in a response only when they are used.
     * **Ledger access**: a ledger that you have no access to returns 404 `ledger_not_found`, also when used as `debit_ledger` or `credit_ledger`. Routes
       without a ledger in the path require access to all ledgers. The exceptions are `/v1/ledgers`, `/v1/endpoints`, and `self`, `tokens` and `keys` under
       `/v1/access`.
@@ -218,8 +214,8 @@ paths:
                   enum: [together, spread, null]
                 shard:
                   description: |
-                    The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. Needs format
-                    level 12. If you omit it in a retry, the ledger's existing shard matches.
+                    The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard.
+                    If you omit it in a retry, the ledger's existing shard matches.
                   type: [integer, "null"]
                   format: int64
                   minimum: 0
@@ -630,17 +626,16 @@ paths:
         shards are roughly in commit order. An event appears when its shard has finished the transaction, a few milliseconds after the client got its
         response.
 
-        The cursor holds a position in every shard's journal. You can resume in any data centre, even after a crash, without gaps or duplicates. Events are
-        kept for ever. Below format level 12, each shard kept only its newest 1,048,576 events, and a cursor to events that were discarded then returns
-        410 `cursor_expired`. After a restore from a backup, a cursor past the restore
-        point returns 410 `books_restored`. Events after that point are no longer in the ledger. Continue from the error's `next_cursor`.
+        The cursor holds a position in each shard that can have the ledger's events. You can resume in any data centre, even after a crash, without gaps or
+        duplicates. Events are kept for ever. After a restore from a backup, a cursor past the restore point returns 410 `books_restored`. Events after that
+        point are no longer in the ledger. Continue from the error's `next_cursor`.
 
         For long polling, set `wait`. To receive Server-Sent Events, send `Accept: text/event-stream`. The stream runs until either side closes it. The id
         of each message is the cursor after that event, so you can resume with `Last-Event-ID`. After 10 s without an event, the server sends a comment and
         the cursor.
 
         With `types`, each event has a specific type. You can then also receive scheduled transfers, declines, low balances, holds that are about to expire,
-        and closed periods. **The cursor does not remember `types` or `account`**, so send them with every request.
+        closed periods, approvals and annotations. **The cursor does not remember `types` or `account`**, so send them with every request.
 
         The feed includes transactions of other ledgers that move money on this ledger's accounts. Such a transaction shows only the transfers that touch
         this ledger, and its `ledger` names the ledger that owns its id. Ids are unique only within a ledger.
@@ -650,8 +645,8 @@ paths:
         - name: types
           in: query
           description: |
-            A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you get every committed
-            transaction except the creation and voiding of scheduled transfers
+            A comma-separated list of `EventType` values. `all` means every type except `annotated` and those of approvals. By default, you get every
+            committed transaction except the creation and voiding of scheduled transfers
           schema: {type: string}
           example: refund,balance_low
         - name: account
@@ -661,8 +656,7 @@ paths:
         - name: cross_ledger
           in: query
           description: |
-            `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps its original choice. Cursors
-            from before format level 7 exclude them
+            `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps its original choice
           schema: {type: boolean}
         - name: start
           in: query
@@ -1720,7 +1714,7 @@ paths:
         after each one. Their ids are `{transaction}~{n}`, counting from 0. If there is only one transfer, it has the transaction's id. The body can be up
         to 256 KiB.
 
-        Legs inherit the transaction's `reference`, `code`, `metadata`, date and `timeout_seconds` unless they set their own. With `pending` on the
+        Legs inherit the transaction's `reference`, `code`, `metadata`, date, `concerns` and `timeout_seconds` unless they set their own. With `pending` on the
         transaction, the legs are held as one: they are captured, adjusted, voided and expire together, and each account needs only its net outflow.
 
         * 201: the transaction was booked.
@@ -3617,8 +3611,7 @@ paths:
       summary: Replay webhook events
       description: |
         Requires the scopes `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With `from`, all events at or after that time are sent
-        again in order, ahead of new events. With `dead_letters`, each one is tried once more. If the events are no longer retained, you get 410
-        `cursor_expired`, and `detail` gives the earliest available time.
+        again in order, ahead of new events. With `dead_letters`, each one is tried once more.
       tags: [webhooks]
       parameters:
         - $ref: "#/components/parameters/dry_run"
@@ -4019,7 +4012,7 @@ paths:
             image/svg+xml: {schema: {type: string}}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
-  # The earlier names of some routes. They are permanent.
+  # Permanent aliases of some routes: see docs/operating/upgrades.md.
   /v1/ledgers/{ledger}/transfers/{id}/post:
     parameters:
       - $ref: "#/components/parameters/ledger"
@@ -4515,7 +4508,7 @@ components:
             transfer_not_found:
               description: Nothing is recorded under this id yet
               value: {type: "urn:paxledger:problem:transfer_not_found", title: No such transfer, status: 404,
-                      detail: No such transfer, instance: /v1/ledgers/main/transfers/pay-9, code: transfer_not_found, retryable: false, errors: []}
+                      detail: "No such transfer: pay-9", instance: /v1/ledgers/main/transfers/pay-9, code: transfer_not_found, retryable: false, errors: []}
             ledger_not_found:
               description: The ledger does not exist, or you have no access to it
               value: {type: "urn:paxledger:problem:ledger_not_found", title: No such ledger, status: 404,
@@ -4545,7 +4538,7 @@ components:
               value: {type: "urn:paxledger:problem:cluster_change_refused", title: The cluster cannot be changed in this way, status: 409,
                       detail: The cluster cannot be changed in this way, instance: /v1/cluster/format-level, code: cluster_change_refused, retryable: false, errors: []}
             cursor_expired:
-              description: The data is no longer retained, the ledger's rules changed, or the sandbox was emptied. Start again without a cursor
+              description: The ledger's rules changed, or the sandbox was emptied. Start again without a cursor
               value: {type: "urn:paxledger:problem:cursor_expired", title: The cursor is too old, status: 410,
                       detail: The cursor is too old, instance: /v1/ledgers/main/events, code: cursor_expired, retryable: false, errors: []}
             books_restored:
@@ -4740,7 +4733,8 @@ components:
                       detail: Only a posted payment or a capture can be refunded, instance: /v1/ledgers/main/transfers/hotel-7/refund, code: not_posted, retryable: false, errors: []}
             refund_exceeds_payment:
               value: {type: "urn:paxledger:problem:refund_exceeds_payment", title: The amount exceeds the refundable amount, status: 422,
-                      detail: The amount exceeds the refundable amount, instance: /v1/ledgers/main/transfers/pay-1/refund, code: refund_exceeds_payment, retryable: false, errors: []}
+                      detail: "The amount exceeds the refundable amount (1050 paid, 500 refunded, 550 refundable); nothing was booked",
+                      instance: /v1/ledgers/main/transfers/pay-1/refund, code: refund_exceeds_payment, retryable: false, errors: []}
             period_closed:
               value: {type: "urn:paxledger:problem:period_closed", title: The date is in a closed period, status: 422,
                       detail: The date is in a closed period, instance: /v1/ledgers/main/transfers, code: period_closed, retryable: false, errors: []}
@@ -5290,7 +5284,7 @@ components:
     RetentionSeconds:
       description: |
         Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text is kept permanently.
-        Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
+        Needs a key store. See `docs/guides/reconciliation.md`.
       type: integer
       format: int64
       minimum: 1
@@ -5402,7 +5396,7 @@ components:
         created_at: {type: string, format: date-time}
         first_day: {type: string, format: date}
         last_day: {type: string, format: date}
-        open_items: {type: integer, format: int64, description: "Open items and findings when it finished, before later decisions. Absent for older releases"}
+        open_items: {type: integer, format: int64, description: "Open items and findings when it finished, before later decisions. Can be absent"}
     TransferReconciliation:
       type: object
       required: [transfer_id, status, reconciled, there]
@@ -6141,6 +6135,9 @@ components:
         reference: {type: [string, "null"]}
         code: {type: [string, "null"]}
         metadata: {$ref: "#/components/schemas/Metadata"}
+        latest_code:
+          description: The code of the nearest capture or refund in the chain that has one, if any. A transfer without a code counts under it in totals
+          type: string
     Condition:
       description: Bounds on an account's `available`, `balance` or both. The account must be in the ledger in the path
       type: object
@@ -6172,6 +6169,7 @@ components:
         metadata: {$ref: "#/components/schemas/Metadata"}
         effective_at: {type: [string, "null"], format: date-time}
         effective_date: {$ref: "#/components/schemas/DateOrNull"}
+        concerns: {description: "For a correction, the day that it corrects. That day can be closed", $ref: "#/components/schemas/DateOrNull"}
         pending: {description: Holds all legs as one, type: boolean}
         timeout_seconds: {description: Seconds until its holds expire, type: integer, format: int64, minimum: 0, maximum: 316224000}
         transfers:
@@ -6572,7 +6570,7 @@ components:
         left: {description: The largest amount that could have been accepted, $ref: "#/components/schemas/Total"}
         resets_at: {description: When the daily or monthly limit resets, type: string, format: date-time}
         paid: {$ref: "#/components/schemas/Total"}
-        refunded: {$ref: "#/components/schemas/Total"}
+        refunded: {description: "It can exceed `paid`, for example after a refund with `over_refund`", $ref: "#/components/schemas/Total"}
         refundable: {$ref: "#/components/schemas/Total"}
         posted_by: {description: "Only in the problem document of `not_posted`: the latest capture of the hold, which can be refunded", type: string}
         held: {description: "Only in a problem document: the amount on hold, if a capture or adjustment did not fit it", $ref: "#/components/schemas/Total"}
@@ -6717,7 +6715,7 @@ components:
         detail: {type: string}
         instance: {type: string}
         code: {$ref: "#/components/schemas/Code"}
-        doc_url: {description: "A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it", type: string}
+        doc_url: {description: "A link to the explanation of `code`, relative to the endpoint", type: string}
         retryable: {description: "This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt", type: boolean}
         recorded:
           description: >-
@@ -6864,7 +6862,7 @@ components:
               properties:
                 total: {description: The disk space that this node's data uses, type: integer, format: int64}
             node: {description: The name of this node, type: string}
-            format_level: {description: The cluster's format level. History is archived from level 12, type: integer, format: int64}
+            format_level: {description: The cluster's format level, type: integer, format: int64}
             archive:
               type: object
               required: [configured, last_error]
@@ -7569,7 +7567,7 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Id"}
         url: {$ref: "#/components/schemas/WebhookUrl"}
-        types: {description: The event types to deliver. Defaults to all except those of approvals, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
+        types: {description: The event types to deliver. Defaults to all except `annotated` and those of approvals, type: array, minItems: 1, items: {$ref: "#/components/schemas/EventType"}}
         account: {description: Includes only events that involve this account, $ref: "#/components/schemas/LongId"}
         cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: [boolean, "null"]}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
@@ -7811,7 +7809,7 @@ components:
         query: {type: string}
         request_id: {type: string}
         client_address: {description: "The client's IP address. Present if the node has `https.trusted_proxies`", type: string}
-        transaction_id: {description: "The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases", type: string}
+        transaction_id: {description: "The id that the request gave to its refund or forced transfer. Absent if it gave none", type: string}
         body_sha256: {description: "Absent if there was no body, or if the body contained personal data", $ref: "#/components/schemas/Hash"}
         status: {description: The HTTP status of the denied requests. Absent if the entry combines several statuses, type: integer, format: int64}
         count: {description: The number of denied requests, type: integer, format: int64}

@@ -33,6 +33,7 @@ _WITH_MARKETPLACES = {
     "IncomeStatementItem": "translation_difference",
     "LedgerEvent": "annotations annotations_version author",
     "OpenedItem": "detail",
+    "Original": "latest_code",
     "ProposedTransfer": "until reserve recorded_amount",
     "StatementLine": "settlement of_settlement name",
     "Transaction": "annotations annotations_version",

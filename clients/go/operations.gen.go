@@ -1227,8 +1227,7 @@ var routeReplayWebhook = &route{method: "POST", path: "/v1/ledgers/{ledger}/webh
 
 // ReplayWebhook calls POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay. Replay webhook events. Requires the scopes
 // `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With `from`, all events at or after that time are
-// sent again in order, ahead of new events. With `dead_letters`, each one is tried once more. If the events are no longer
-// retained, you get 410 `cursor_expired`, and `detail` gives the earliest available time.
+// sent again in order, ahead of new events. With `dead_letters`, each one is tried once more.
 func (l *Ledger) ReplayWebhook(ctx context.Context, webhookID string, body ReplayWebhookRequest, options ...Option) (*Webhook, error) {
 	return callForStruct[Webhook](ctx, l.client, request{route: routeReplayWebhook, path: []any{l.name, webhookID}, body: body, options: options})
 }

@@ -58,7 +58,7 @@ type AccessNote struct {
 	// The client's IP address. Present if the node has `https.trusted_proxies`.
 	ClientAddress string `json:"client_address,omitempty"`
 
-	// The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases.
+	// The id that the request gave to its refund or forced transfer. Absent if it gave none.
 	TransactionID string `json:"transaction_id,omitempty"`
 
 	// Absent if there was no body, or if the body contained personal data.
@@ -1258,8 +1258,8 @@ type CreateLedgerRequest struct {
 	// much. One of: together, spread.
 	Placement string `json:"placement,omitempty"`
 
-	// The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard.
-	// Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+	// The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. If
+	// you omit it in a retry, the ledger's existing shard matches.
 	Shard *int64 `json:"shard,omitempty"`
 
 	// Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be
@@ -1364,7 +1364,7 @@ type DeclineDetails struct {
 	// A whole number of minor units from 0 to 2^128-1.
 	Paid *Amount `json:"paid,omitempty"`
 
-	// A whole number of minor units from 0 to 2^128-1.
+	// It can exceed `paid`, for example after a refund with `over_refund`.
 	Refunded *Amount `json:"refunded,omitempty"`
 
 	// A whole number of minor units from 0 to 2^128-1.
@@ -2491,6 +2491,9 @@ type NewTransaction struct {
 	// Such as 2026-03-31.
 	EffectiveDate string `json:"effective_date,omitempty"`
 
+	// For a correction, the day that it corrects. That day can be closed. Such as 2026-03-31.
+	Concerns string `json:"concerns,omitempty"`
+
 	// Holds all legs as one.
 	Pending *bool `json:"pending,omitempty"`
 
@@ -2597,7 +2600,7 @@ type NewWebhook struct {
 	// do not put a secret in it.
 	URL string `json:"url"`
 
-	// The event types to deliver. Defaults to all except those of approvals.
+	// The event types to deliver. Defaults to all except `annotated` and those of approvals.
 	Types []string `json:"types,omitempty"`
 
 	// Includes only events that involve this account.
@@ -2707,7 +2710,7 @@ type NodeStatus struct {
 	// The name of this node.
 	Node string `json:"node,omitempty"`
 
-	// The cluster's format level. History is archived from level 12.
+	// The cluster's format level.
 	FormatLevel int64 `json:"format_level,omitempty"`
 
 	Archive *NodeStatusArchive `json:"archive,omitempty"`
@@ -2788,6 +2791,10 @@ type Original struct {
 
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata"`
+
+	// The code of the nearest capture or refund in the chain that has one, if any. A transfer without a code counts under it in
+	// totals.
+	LatestCode string `json:"latest_code,omitempty"`
 }
 
 // OurLine is part of a response.
@@ -2988,7 +2995,7 @@ type Problem struct {
 	// A whole number of minor units from 0 to 2^128-1.
 	Paid *Amount `json:"paid,omitempty"`
 
-	// A whole number of minor units from 0 to 2^128-1.
+	// It can exceed `paid`, for example after a refund with `over_refund`.
 	Refunded *Amount `json:"refunded,omitempty"`
 
 	// A whole number of minor units from 0 to 2^128-1.
@@ -3021,7 +3028,7 @@ type Problem struct {
 	// true, the attempt had no effect. See `docs/reference/errors.md`.
 	Code string `json:"code"`
 
-	// A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it.
+	// A link to the explanation of `code`, relative to the endpoint.
 	DocURL string `json:"doc_url,omitempty"`
 
 	// This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt.
@@ -3278,7 +3285,7 @@ type ReconciliationInput struct {
 	Columns ReconciliationInputColumns `json:"columns"`
 
 	// Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
-	// is kept permanently. Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
+	// is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
 	RetentionSeconds *int64 `json:"retention_seconds,omitempty"`
 
 	// The content of the file. Its first line names the columns.
@@ -3408,7 +3415,7 @@ type ReconciliationSummary struct {
 	// Such as 2026-03-31.
 	LastDay string `json:"last_day"`
 
-	// Open items and findings when it finished, before later decisions. Absent for older releases.
+	// Open items and findings when it finished, before later decisions. Can be absent.
 	OpenItems int64 `json:"open_items,omitempty"`
 }
 
@@ -5226,15 +5233,15 @@ type ListEventsParams struct {
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
 
-	// A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you get every
-	// committed transaction except the creation and voiding of scheduled transfers.
+	// A comma-separated list of `EventType` values. `all` means every type except `annotated` and those of approvals. By default,
+	// you get every committed transaction except the creation and voiding of scheduled transfers.
 	Types string `query:"types"`
 
 	// Includes only events that involve this account.
 	Account string `query:"account"`
 
 	// `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps its original
-	// choice. Cursors from before format level 7 exclude them.
+	// choice.
 	CrossLedger *bool `query:"cross_ledger"`
 
 	// Where to start if you send no cursor. One of: oldest, newest.

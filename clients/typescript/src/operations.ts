@@ -1194,8 +1194,7 @@ export abstract class LedgerOperations {
   /**
    * Replay webhook events. Requires the scopes `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With
    * `from`, all events at or after that time are sent again in order, ahead of new events. With `dead_letters`, each one is tried
-   * once more. If the events are no longer retained, you get 410 `cursor_expired`, and `detail` gives the earliest available
-   * time.
+   * once more.
    * `POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay`
    */
   async replayWebhook(webhookId: string, body: Body<"replayWebhook"> = {}, options?: CallOptions): Promise<Written<Result<"replayWebhook">>> {

@@ -82,7 +82,7 @@ class AsyncClientOperations(AsyncCaller):
             needs one journal entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer
             costs about twice as much.
             shard: The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least
-            loaded shard. Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+            loaded shard. If you omit it in a retry, the ledger's existing shard matches.
             sandbox: Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters.
             It cannot be `spread`.
             time_zone: An IANA time zone name.
@@ -159,8 +159,7 @@ class AsyncClientOperations(AsyncCaller):
             date_format: A strftime format. Defaults to `%Y-%m-%d`.
             columns: Templates with column names in braces, such as `{booking}-{number}`.
             retention_seconds: Erases the text of the statement this long after the reconciliation finishes. It cannot be changed
-            later. Without it, the text is kept permanently. Needs a key store and format level 12. See
-            `docs/guides/reconciliation.md`.
+            later. Without it, the text is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
             csv: The content of the file. Its first line names the columns.
         """
         result: models.Job = await self._call(
@@ -2381,11 +2380,11 @@ class AsyncLedgerOperations(AsyncCaller):
 
         Args:
             cursor: For pagination, the `next_cursor` of the previous page.
-            types: A comma-separated list of `EventType` values. `all` means every type except those of approvals. By default, you
-            get every committed transaction except the creation and voiding of scheduled transfers.
+            types: A comma-separated list of `EventType` values. `all` means every type except `annotated` and those of approvals.
+            By default, you get every committed transaction except the creation and voiding of scheduled transfers.
             account: Includes only events that involve this account.
             cross_ledger: `false` excludes transactions that other ledgers own. If you omit it, a new feed includes them and a
-            cursor keeps its original choice. Cursors from before format level 7 exclude them.
+            cursor keeps its original choice.
             start: Where to start if you send no cursor.
             wait: The maximum number of seconds to wait for an event.
         """
@@ -3722,6 +3721,7 @@ class AsyncLedgerOperations(AsyncCaller):
         metadata: Mapping[str, Any] | None = None,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
+        concerns: dt.date | None | NotGiven = NOT_GIVEN,
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         transfers: Sequence[params.NewLeg],
@@ -3737,6 +3737,7 @@ class AsyncLedgerOperations(AsyncCaller):
         Args:
             id: The idempotency key, permanently unique within the ledger. If you supply no id, the server generates one.
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
+            concerns: For a correction, the day that it corrects. That day can be closed.
             pending: Holds all legs as one.
             timeout_seconds: Seconds until its holds expire.
             dry_run: Shows what would happen, and changes nothing.
@@ -3754,6 +3755,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "metadata": given(metadata),
                 "effective_at": effective_at,
                 "effective_date": effective_date,
+                "concerns": concerns,
                 "pending": given(pending),
                 "timeout_seconds": given(timeout_seconds),
                 "transfers": transfers,
@@ -4644,7 +4646,7 @@ class AsyncLedgerOperations(AsyncCaller):
         Args:
             url: An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the
             journal, so do not put a secret in it.
-            types: The event types to deliver. Defaults to all except those of approvals.
+            types: The event types to deliver. Defaults to all except `annotated` and those of approvals.
             account: Includes only events that involve this account.
             cross_ledger: `false` leaves out transactions that other ledgers own. True by default.
             unordered: Accounts whose events can be delivered out of order, such as a fee account.
@@ -4809,8 +4811,7 @@ class AsyncLedgerOperations(AsyncCaller):
     ) -> models.Webhook:
         """Replay webhook events. Requires the scopes `webhooks:write` and `events:read`. Send either `from` or `dead_letters`. With
         `from`, all events at or after that time are sent again in order, ahead of new events. With `dead_letters`, each one is
-        tried once more. If the events are no longer retained, you get 410 `cursor_expired`, and `detail` gives the earliest
-        available time.
+        tried once more.
 
         POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay
 

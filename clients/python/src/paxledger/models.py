@@ -40,7 +40,7 @@ class AccessNote(Model):
     client_address: str | None = None
     """The client's IP address. Present if the node has `https.trusted_proxies`."""
     transaction_id: str | None = None
-    """The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of earlier releases."""
+    """The id that the request gave to its refund or forced transfer. Absent if it gave none."""
     body_sha256: str | None = None
     """Absent if there was no body, or if the body contained personal data."""
     status: int | None = None
@@ -1083,6 +1083,10 @@ class Original(Model):
     code: str | None = None
     metadata: dict[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    latest_code: str | None = None
+    """The code of the nearest capture or refund in the chain that has one, if any. A transfer without a code counts under it in
+    totals.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1117,7 +1121,7 @@ class DeclineDetails(Model):
     paid: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     refunded: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """It can exceed `paid`, for example after a refund with `over_refund`."""
     refundable: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     posted_by: str | None = None
@@ -2039,7 +2043,7 @@ class NodeStatus(Model):
     node: str | None = None
     """The name of this node."""
     format_level: int | None = None
-    """The cluster's format level. History is archived from level 12."""
+    """The cluster's format level."""
     archive: NodeStatusArchive | None = None
     shards: list[NodeStatusShardsItem]
 
@@ -2189,7 +2193,7 @@ class Problem(Model):
     paid: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     refunded: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """It can exceed `paid`, for example after a refund with `over_refund`."""
     refundable: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     posted_by: str | None = None
@@ -2211,7 +2215,7 @@ class Problem(Model):
     true, the attempt had no effect. See `docs/reference/errors.md`.
     """
     doc_url: str | None = None
-    """A link to the explanation of `code`, relative to the endpoint. Nodes of older releases omit it."""
+    """A link to the explanation of `code`, relative to the endpoint."""
     retryable: bool
     """This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt."""
     recorded: bool | None = None
@@ -2451,7 +2455,7 @@ class ReconciliationSummary(Model):
     first_day: dt.date
     last_day: dt.date
     open_items: int | None = None
-    """Open items and findings when it finished, before later decisions. Absent for older releases."""
+    """Open items and findings when it finished, before later decisions. Can be absent."""
 
 
 @dataclass(frozen=True, kw_only=True)

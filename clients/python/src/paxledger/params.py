@@ -114,8 +114,8 @@ class CreateLedgerRequest(TypedDict, total=False):
     much.
     """
     shard: int | None
-    """The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard.
-    Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+    """The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. If
+    you omit it in a retry, the ledger's existing shard matches.
     """
     sandbox: bool
     """Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters. It cannot be
@@ -506,6 +506,8 @@ class NewTransaction(TypedDict, total=False):
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
     effective_at: dt.datetime | None
     effective_date: dt.date | None
+    concerns: dt.date | None
+    """For a correction, the day that it corrects. That day can be closed."""
     pending: bool
     """Holds all legs as one."""
     timeout_seconds: int
@@ -598,7 +600,7 @@ class NewWebhook(TypedDict, total=False):
     do not put a secret in it.
     """
     types: Sequence[Text]
-    """The event types to deliver. Defaults to all except those of approvals."""
+    """The event types to deliver. Defaults to all except `annotated` and those of approvals."""
     account: Text
     """Includes only events that involve this account."""
     cross_ledger: bool | None
@@ -692,7 +694,7 @@ class ReconciliationInput(TypedDict, total=False):
     """Templates with column names in braces, such as `{booking}-{number}`."""
     retention_seconds: int
     """Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
-    is kept permanently. Needs a key store and format level 12. See `docs/guides/reconciliation.md`.
+    is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
     """
     csv: Required[Text]
     """The content of the file. Its first line names the columns."""

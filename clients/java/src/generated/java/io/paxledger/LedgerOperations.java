@@ -1960,9 +1960,8 @@ public abstract class LedgerOperations {
   /**
    * Replay webhook events. Requires the scopes <code>webhooks:write</code> and <code>events:read</code>. Send either
    * <code>from</code> or <code>dead_letters</code>. With <code>from</code>, all events at or after that time are sent again in
-   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. If the events are no longer
-   * retained, you get 410 <code>cursor_expired</code>, and <code>detail</code> gives the earliest available time. Calls
-   * <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
+   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. Calls <code>POST
+   * /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
    */
   public Webhook replayWebhook(String webhookId) {
     return replayWebhook(webhookId, new ReplayWebhookRequest(), new RequestOptions());
@@ -1971,9 +1970,8 @@ public abstract class LedgerOperations {
   /**
    * Replay webhook events. Requires the scopes <code>webhooks:write</code> and <code>events:read</code>. Send either
    * <code>from</code> or <code>dead_letters</code>. With <code>from</code>, all events at or after that time are sent again in
-   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. If the events are no longer
-   * retained, you get 410 <code>cursor_expired</code>, and <code>detail</code> gives the earliest available time. Calls
-   * <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
+   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. Calls <code>POST
+   * /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
    */
   public Webhook replayWebhook(String webhookId, ReplayWebhookRequest body) {
     return replayWebhook(webhookId, body, new RequestOptions());
@@ -1982,9 +1980,8 @@ public abstract class LedgerOperations {
   /**
    * Replay webhook events. Requires the scopes <code>webhooks:write</code> and <code>events:read</code>. Send either
    * <code>from</code> or <code>dead_letters</code>. With <code>from</code>, all events at or after that time are sent again in
-   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. If the events are no longer
-   * retained, you get 410 <code>cursor_expired</code>, and <code>detail</code> gives the earliest available time. Calls
-   * <code>POST /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
+   * order, ahead of new events. With <code>dead_letters</code>, each one is tried once more. Calls <code>POST
+   * /v1/ledgers/{ledger}/webhooks/{webhook_id}/replay</code>.
    */
   public Webhook replayWebhook(String webhookId, ReplayWebhookRequest body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.REPLAY_WEBHOOK, options, ledger, webhookId).body(body.toJson()), Json.type(Webhook.class));

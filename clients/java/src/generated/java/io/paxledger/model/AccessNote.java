@@ -19,8 +19,7 @@ import java.time.Instant;
  * @param query May be null.
  * @param requestId May be null.
  * @param clientAddress The client's IP address. Present if the node has <code>https.trusted_proxies</code>. May be null.
- * @param transactionId The id that the request gave to its refund or forced transfer. Absent if it gave none, and in entries of
- * earlier releases. May be null.
+ * @param transactionId The id that the request gave to its refund or forced transfer. Absent if it gave none. May be null.
  * @param bodySha256 Absent if there was no body, or if the body contained personal data. May be null.
  * @param status The HTTP status of the denied requests. Absent if the entry combines several statuses. May be null.
  * @param count The number of denied requests. May be null.

@@ -29,7 +29,7 @@ public final class CreateLedgerRequest extends RequestObject {
 
   /**
    * The shard of a <code>together</code> ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least
-   * loaded shard. Needs format level 12. If you omit it in a retry, the ledger's existing shard matches.
+   * loaded shard. If you omit it in a retry, the ledger's existing shard matches.
    */
   public CreateLedgerRequest shard(Long value) {
     set("shard", value);

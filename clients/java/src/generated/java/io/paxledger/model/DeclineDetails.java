@@ -20,7 +20,7 @@ import java.time.LocalDate;
  * @param left The largest amount that could have been accepted. May be null.
  * @param resetsAt When the daily or monthly limit resets. May be null.
  * @param paid A whole number of minor units from 0 to 2^128-1. May be null.
- * @param refunded A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param refunded It can exceed <code>paid</code>, for example after a refund with <code>over_refund</code>. May be null.
  * @param refundable A whole number of minor units from 0 to 2^128-1. May be null.
  * @param postedBy Only in the problem document of <code>not_posted</code>: the latest capture of the hold, which can be refunded.
  * May be null.

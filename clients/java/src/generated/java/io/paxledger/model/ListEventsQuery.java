@@ -10,8 +10,8 @@ public final class ListEventsQuery extends RequestObject {
   }
 
   /**
-   * A comma-separated list of <code>EventType</code> values. <code>all</code> means every type except those of approvals. By
-   * default, you get every committed transaction except the creation and voiding of scheduled transfers.
+   * A comma-separated list of <code>EventType</code> values. <code>all</code> means every type except <code>annotated</code> and
+   * those of approvals. By default, you get every committed transaction except the creation and voiding of scheduled transfers.
    */
   public ListEventsQuery types(String value) {
     set("types", value);
@@ -26,7 +26,7 @@ public final class ListEventsQuery extends RequestObject {
 
   /**
    * <code>false</code> excludes transactions that other ledgers own. If you omit it, a new feed includes them and a cursor keeps
-   * its original choice. Cursors from before format level 7 exclude them.
+   * its original choice.
    */
   public ListEventsQuery crossLedger(boolean value) {
     set("cross_ledger", value);

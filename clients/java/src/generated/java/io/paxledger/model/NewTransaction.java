@@ -40,6 +40,12 @@ public final class NewTransaction extends RequestObject {
     return this;
   }
 
+  /** For a correction, the day that it corrects. That day can be closed. */
+  public NewTransaction concerns(LocalDate value) {
+    set("concerns", value);
+    return this;
+  }
+
   /** Holds all legs as one. */
   public NewTransaction pending(boolean value) {
     set("pending", value);

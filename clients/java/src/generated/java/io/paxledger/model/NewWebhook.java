@@ -20,7 +20,7 @@ public final class NewWebhook extends RequestObject {
     return this;
   }
 
-  /** The event types to deliver. Defaults to all except those of approvals. */
+  /** The event types to deliver. Defaults to all except <code>annotated</code> and those of approvals. */
   public NewWebhook types(List<String> value) {
     set("types", value);
     return this;

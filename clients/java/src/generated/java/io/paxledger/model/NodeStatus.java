@@ -13,7 +13,7 @@ import java.util.List;
  * is <code>good</code>. <code>set_back</code> means that the disk is an older copy. One of: good, in_doubt, set_back.
  * @param diskWaitsFor Nodes that must respond before this node can vote.
  * @param node The name of this node. May be null.
- * @param formatLevel The cluster's format level. History is archived from level 12. May be null.
+ * @param formatLevel The cluster's format level. May be null.
  * @param archive May be null.
  */
 public record NodeStatus(

@@ -17,7 +17,7 @@ import java.util.List;
  * @param left The largest amount that could have been accepted. May be null.
  * @param resetsAt When the daily or monthly limit resets. May be null.
  * @param paid A whole number of minor units from 0 to 2^128-1. May be null.
- * @param refunded A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param refunded It can exceed <code>paid</code>, for example after a refund with <code>over_refund</code>. May be null.
  * @param refundable A whole number of minor units from 0 to 2^128-1. May be null.
  * @param postedBy Only in the problem document of <code>not_posted</code>: the latest capture of the hold, which can be refunded.
  * May be null.
@@ -27,8 +27,7 @@ import java.util.List;
  * @param code A stable error code for programs. The HTTP status gives its category: 400 is an invalid request, 401 and 403
  * concern the credential, 404 is a missing resource, 409 is a conflict, and 422 is a decline. 429 and 503 are temporary: if
  * <code>retryable</code> is true, the attempt had no effect. See <code>docs/reference/errors.md</code>.
- * @param docUrl A link to the explanation of <code>code</code>, relative to the endpoint. Nodes of older releases omit it. May be
- * null.
+ * @param docUrl A link to the explanation of <code>code</code>, relative to the endpoint. May be null.
  * @param retryable This attempt had no effect, and the same request may be sent again. It says nothing about an earlier attempt.
  * @param recorded Present, and true, if the ledger stores this decline under the id: no request with that id was or will be
  * booked. A capture, void or refund without an id has it only if no attempt can ever be booked. May be null.

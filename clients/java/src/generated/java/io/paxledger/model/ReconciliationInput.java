@@ -69,7 +69,7 @@ public final class ReconciliationInput extends RequestObject {
 
   /**
    * Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the
-   * text is kept permanently. Needs a key store and format level 12. See <code>docs/guides/reconciliation.md</code>.
+   * text is kept permanently. Needs a key store. See <code>docs/guides/reconciliation.md</code>.
    */
   public ReconciliationInput retentionSeconds(long value) {
     set("retention_seconds", value);
