@@ -2,9 +2,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <boost/json.hpp>
 #include <cstdlib>
 #include <iostream>
+#include <map>
 #include <span>
 #include <string>
 #include <variant>
@@ -81,6 +83,20 @@ int Order(paxledger::Client& client, const std::string& id) {
   return 0;
 }
 
+int Send(paxledger::Client& client, const std::string& method, const char* target, const char* body) {
+  using paxledger::HttpMethod;
+  const std::map<std::string, HttpMethod> methods{{"GET", HttpMethod::kGet},
+                                                  {"POST", HttpMethod::kPost},
+                                                  {"PUT", HttpMethod::kPut},
+                                                  {"PATCH", HttpMethod::kPatch}};
+  const paxledger::ClientAnswer answer =
+      client.Call({.method = methods.at(method), .target = target, .body = body});
+  constexpr std::array kOutcomes{"done", "declined", "rejected", "unknown", "not_done"};
+  std::cout << kOutcomes.at(paxledger::CallOutcomeOf(answer).index()) << ' ' << answer.http_status << ' '
+            << answer.body << '\n';
+  return 0;
+}
+
 /// No payment is repeated, so one that meets another process on its connection fails.
 int PayInChildren(paxledger::Client& client, const char* account) {
   const auto pay = [&](int n) {
@@ -143,6 +159,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape) the test
   if (command == "combine") return PayTogether(**client, words[2], std::stoi(words[3]));
   if (command == "audit") return Audit(**client);
   if (command == "order") return Order(**client, words.back());
+  if (command == "send") return Send(**client, words[2], words[3], words[4]);
   if (command == "fork") return PayInChildren(**client, words.back());
   int count = 0;
   int seconds = 0;
