@@ -14,12 +14,13 @@ import { approvalNeededText } from "../support/asked";
 import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
 import { BalancePreview, readPreview } from "./balance-preview";
+import { chargebackText } from "./chargeback";
 import { declineText } from "./decline";
 import { isPayout } from "./events";
 import { netTotals } from "./movements";
-import { type RefundChoices, refundFieldsOf } from "./refund-legs";
+import { type Override, type RefundChoices, refundFieldsOf } from "./refund-legs";
 import { RefundOptions } from "./refund-options";
-import { hasExpiredLeg, actsOnOriginal } from "./status";
+import { has, hasExpiredLeg, actsOnOriginal } from "./status";
 
 type Transaction = Schemas["Transaction"];
 export type Action = "capture" | "adjust" | "void" | "refund";
@@ -38,6 +39,8 @@ const ACTIONS: Record<Action, Labels> = {
   refund: { title: "Refund", whether: "money moved", done: "The refund succeeded.", note: "Every leg is refunded in the same proportion. You cannot undo a refund in the console." },
 };
 
+const CHARGEBACK = "Record a chargeback";
+
 const OF_PENDING_REFUND: Partial<Record<Action, Partial<Labels>>> = {
   capture: { title: "Complete refund", done: "The refund was paid." },
   void: { title: "Cancel refund", done: "The pending refund was cancelled. No money moved.", note: "No money moves. The pending amount will not be paid back." },
@@ -48,6 +51,16 @@ const OF_PAYOUT: Partial<Record<Action, Partial<Labels>>> = {
   void: { title: "Mark as rejected", whether: "it was marked as rejected", done: "The payout was marked as rejected. No money moved.", note: "No money moves. The next payout brings this amount forward." },
   refund: { title: "Mark as returned", done: "The payout was marked as returned.", note: "Do this only after the bank has sent the money back. The next payout brings this amount forward." },
 };
+
+/** Whether only a late chargeback can still return money of this payment. */
+export function isFullyRefunded(transaction: Transaction): boolean {
+  return has(transaction, "captured") && !has(transaction, "refundable") && !actsOnOriginal(transaction) && !transaction.transfers.some(isPayout);
+}
+
+/** What the button that opens the form says. */
+export function openerText(action: Action, transaction: Transaction): string {
+  return action === "refund" && isFullyRefunded(transaction) ? CHARGEBACK : labelsOf(action, transaction).title;
+}
 
 export function labelsOf(action: Action, transaction: Transaction): Labels {
   return { ...ACTIONS[action], ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]), ...(transaction.transfers.some(isPayout) && OF_PAYOUT[action]) };
@@ -108,19 +121,23 @@ export function ActionForm(props: Props) {
   const most = BigInt((action === "refund" ? totals?.refundable : totals?.held) ?? 0);
   const [edited, setText] = useState<string>();
   const [choices, setChoices] = useState<RefundChoices>(new Map());
-  const [force, setForce] = useState(false);
+  const [override, setOverride] = useState<Override>(action === "refund" && isFullyRefunded(transaction) ? "over_refund" : "none");
+  const isChargeback = override === "over_refund";
+  const paid = BigInt(totals?.captured ?? 0);
   const isOfPayout = legs.some(isPayout);
-  const options = refundFieldsOf(choices, force);
+  const options = refundFieldsOf(choices, override);
   // Only the server knows how much is left without the kept legs, so the field is then empty until the user enters a part.
-  const text = edited ?? (options.keep ? "" : amountText(most, asset, { bare: true }));
+  const text = edited ?? (options.keep ? "" : amountText(isChargeback ? paid : most, asset, { bare: true }));
   const isAllButKept = options.keep !== undefined && text.trim() === "";
   const [reason, setReason] = useState("");
   const [keepsRest, setKeepsRest] = useState(false);
   const typed = typedAmount(text, asset);
-  const isTooMuch = action !== "adjust" && typed !== undefined && typed > most;
-  const wrong = typed === 0n && most > 0n ? "Enter an amount greater than zero." : isTooMuch && `You can ${action} at most ${amountText(most, asset)}.`;
+  const isTooMuch = action !== "adjust" && !isChargeback && typed !== undefined && typed > most;
+  const wrong = typed === 0n && (most > 0n || isChargeback) ? "Enter an amount greater than zero." : isTooMuch && `You can ${action} at most ${amountText(most, asset)}.`;
   const amount = wrong || (action === "adjust" && typed === most) ? undefined : typed;
-  const amountFields = isAllButKept ? { rest: true } : amount === undefined ? undefined : options.keep ? { amount: String(amount) } : fieldsOf(action, amount, most, keepsRest, legs);
+  // A chargeback cannot have `rest`. Without an amount, it returns all that the other legs paid.
+  const allButKept = isChargeback ? {} : { rest: true };
+  const amountFields = isAllButKept ? allButKept : amount === undefined ? undefined : options.keep || isChargeback ? { amount: String(amount) } : fieldsOf(action, amount, most, keepsRest, legs);
   const fields = amountFields && { ...amountFields, ...options };
   const endsHolds = action === "void" || (action === "capture" && (amount === most || !keepsRest));
   const route = `/v1/ledgers/{ledger}/transactions/{id}/${action}` as const;
@@ -137,25 +154,26 @@ export function ActionForm(props: Props) {
 
   const { title, whether, note } = labelsOf(action, transaction);
   const moved = isAllButKept ? trial.data?.total : amount;
-  const what = buttonText(action, transaction, moved === undefined ? "" : amountText(moved, asset));
+  const money = moved === undefined ? "" : amountText(moved, asset);
+  const what = isChargeback ? `${CHARGEBACK}${money && ` of ${money}`}` : buttonText(action, transaction, money);
   const send = () =>
     mutation.run(async () => {
       const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
       return { what, whether, request: request("post", route, { ledger, id }, body) };
     });
   const isFixed = action === "capture" && hasExpiredLeg(transaction);
-  const range = options.keep ? "Leave this empty to refund everything but the kept legs." : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const bounds = isChargeback ? `${amountText(paid, asset)} was paid, and ${amountText(most, asset)} is left to refund.` : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const range = options.keep ? `Leave this empty to refund everything ${isChargeback ? "that was paid, except" : "but"} the kept legs.` : bounds;
   const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : range;
   const hasOptions = action === "refund" && !isOfPayout;
   return (
-    <Form title={title} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={trial.data?.preview && send}>
+    <Form title={isChargeback ? CHARGEBACK : title} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={trial.data?.preview && send}>
       {action !== "void" && !(isOfPayout && action === "capture") && <AmountField label={action === "adjust" ? "New amount on hold" : "Amount"} asset={asset} value={text} onInput={setText} wrong={wrong} hint={hint} readOnly={mutation.busy || isFixed} focused />}
       {action === "capture" && amount !== undefined && amount < most && (
         <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
       )}
       <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} />
-      {hasOptions && <RefundOptions ledger={ledger} transaction={transaction} choices={choices} onChange={setChoices} />}
-      {hasOptions && may("transfers:force") && <Checkbox checked={force} onChange={setForce}>Skip balance and spending limits</Checkbox>}
+      {hasOptions && <RefundOptions ledger={ledger} transaction={transaction} choices={choices} onChange={setChoices} override={override} onOverride={setOverride} />}
       <div class="preview" aria-live="polite">
         {isSettled && (
           <Shown read={trial} doing="Checking the request">
@@ -163,9 +181,10 @@ export function ActionForm(props: Props) {
               said?.preview ? (
                 <>
                   <BalancePreview preview={said.preview} />
+                  {isChargeback && totals && moved !== undefined && <p class="wait">{chargebackText(totals, moved)}</p>}
                   <p>
                     {said.waits && `${approvalNeededText(said.waits, ledger)} `}
-                    {legs.length > 1 && !isFixed && !options.keep ? note : note.replace(/Every leg[^.]*\. ?/, "")}
+                    {legs.length > 1 && !isFixed && !options.keep && !isChargeback ? note : note.replace(/Every leg[^.]*\. ?/, "")}
                   </p>
                 </>
               ) : (

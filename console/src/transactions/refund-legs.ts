@@ -23,12 +23,18 @@ export function legNumber(id: string): number {
   return Number(/~(\d+)$/.exec(id)?.[1] ?? 0) + 1;
 }
 
-/** Leaves out the legs into an account that the money only passed through: the server adjusts those to the others. */
-export function refundLegsOf(ledger: string, transfers: Schemas["Transfer"][]): RefundLeg[] {
+/** Each one includes the one before it: the API accepts `over_refund` only with `force`. */
+export type Override = "none" | "force" | "over_refund";
+
+/**
+ * Leaves out the legs into an account that the money only passed through: the server adjusts those to the others.
+ * With `over_refund`, a leg can return all that it captured, whatever was refunded before.
+ */
+export function refundLegsOf(ledger: string, transfers: Schemas["Transfer"][], override: Override = "none"): RefundLeg[] {
   const through = new Set(rolesOf([...movementsOf(ledger, transfers, ({ captured }) => BigInt(captured ?? 0)).values()]).through.map(keyOf));
   const legs = new Map<string, RefundLeg>();
   for (const { id, name, credit_account: account = "", credit_ledger, asset, captured = "0", refunded = "0" } of transfers) {
-    const left = BigInt(captured) - BigInt(refunded);
+    const left = BigInt(captured) - (override === "over_refund" ? 0n : BigInt(refunded));
     if (left <= 0n || through.has(keyOf({ ledger: credit_ledger ?? ledger, id: account }))) continue;
     const key = name ?? id;
     legs.set(key, { key, label: name ?? `Leg ${legNumber(id)}`, account, asset: asset ?? undefined, left: left + (legs.get(key)?.left ?? 0n) });
@@ -37,8 +43,13 @@ export function refundLegsOf(ledger: string, transfers: Schemas["Transfer"][]): 
 }
 
 /** A refund without options has none of these fields, and so works in a cluster whose upgrade is unfinished. */
-export function refundFieldsOf(choices: RefundChoices, force: boolean): { keep?: string[]; paid_by?: Record<string, string>; force?: true } {
+export function refundFieldsOf(choices: RefundChoices, override: Override): { keep?: string[]; paid_by?: Record<string, string>; force?: true; over_refund?: true } {
   const keep = [...choices].filter(([, choice]) => choice === KEEP).map(([key]) => key);
   const paid = [...choices].filter(([, choice]) => choice !== KEEP && choice !== "");
-  return { ...(keep.length > 0 && { keep }), ...(paid.length > 0 && { paid_by: Object.fromEntries(paid) }), ...(force && { force }) };
+  return {
+    ...(keep.length > 0 && { keep }),
+    ...(paid.length > 0 && { paid_by: Object.fromEntries(paid) }),
+    ...(override !== "none" && { force: true }),
+    ...(override === "over_refund" && { over_refund: true }),
+  };
 }

@@ -1,14 +1,15 @@
-// The fields of the refund form that say who pays each leg.
+// The fields of the refund form that say who pays each leg, and which limits are skipped.
 import { get } from "../api/calls";
 import { readClasses } from "../api/lists";
 import { useRead } from "../api/read";
 import { may } from "../api/session";
 import type { Schemas } from "../api/types";
 import { Choice } from "../parts/fields";
+import { Checkbox } from "../parts/form";
 import { Shown } from "../parts/shown";
 import { amountText } from "../words/amounts";
 import { matchesPattern, prefixOfPattern } from "../words/patterns";
-import { KEEP, type RefundChoices, type RefundLeg, refundLegsOf } from "./refund-legs";
+import { KEEP, type Override, type RefundChoices, type RefundLeg, refundLegsOf } from "./refund-legs";
 
 const LEGS_MAX = 20;
 const ACCOUNTS_OF_CLASS_MAX = 100;
@@ -28,11 +29,19 @@ interface Props {
   transaction: Schemas["Transaction"];
   choices: RefundChoices;
   onChange: (choices: RefundChoices) => void;
+  override: Override;
+  onOverride: (override: Override) => void;
 }
 
-export function RefundOptions({ ledger, transaction, choices, onChange }: Props) {
+export function RefundOptions({ ledger, transaction, choices, onChange, override, onOverride }: Props) {
   const payers = useRead((signal) => readPayers(ledger, signal), [ledger]);
-  const legs = refundLegsOf(ledger, transaction.transfers);
+  const legs = refundLegsOf(ledger, transaction.transfers, override);
+  const changeOverride = (next: Override) => {
+    // A choice for a leg that is no longer shown must not be sent.
+    const keys = new Set(refundLegsOf(ledger, transaction.transfers, next).map(({ key }) => key));
+    onChange(new Map([...choices].filter(([key]) => keys.has(key))));
+    onOverride(next);
+  };
   const optionsOf = ({ account, asset }: RefundLeg): [string, string][] => [
     ["", `${account} pays`],
     ...(legs.length > 1 ? [[KEEP, "Keep it: do not refund this leg"] as [string, string]] : []),
@@ -57,6 +66,12 @@ export function RefundOptions({ ledger, transaction, choices, onChange }: Props)
         </fieldset>
       )}
       {payers.problem && <Shown read={payers} doing="Loading the accounts that can pay a refund">{() => null}</Shown>}
+      {may("transfers:force") && (
+        <>
+          <Checkbox checked={override !== "none"} onChange={(on) => changeOverride(on ? "force" : "none")}>Skip balance and spending limits</Checkbox>
+          <Checkbox checked={override === "over_refund"} onChange={(on) => changeOverride(on ? "over_refund" : "force")}>Late chargeback: allow more than is left to refund</Checkbox>
+        </>
+      )}
     </>
   );
 }

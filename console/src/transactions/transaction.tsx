@@ -26,7 +26,7 @@ import { readStory, type Story } from "../support/story";
 import { WaitingRefunds } from "../support/waiting-refunds";
 import type { Minor } from "../words/amounts";
 import { timeText } from "../words/days";
-import { type Action, ActionForm, labelsOf } from "./action-form";
+import { type Action, ActionForm, isFullyRefunded, labelsOf, openerText } from "./action-form";
 import Annotations from "./annotations";
 import { declineText } from "./decline";
 import { eventName, heldRefundName, isHeldRefund, isPayout, mainLeg, noteOf, releases, returnsMoney, typeOf } from "./events";
@@ -95,7 +95,9 @@ function Actions({ ledger, transaction }: Props) {
   const mutation = useMutation<Transaction>("transaction", ledger, transaction.id);
   const [form, show] = useOpenForm<{ action: Action; transaction: Transaction }>(mutation);
   const holds: Action[] = !has(transaction, "held") ? [] : actsOnOriginal(transaction) || hasExpiredLeg(transaction) || transaction.transfers.some(isPayout) ? ["capture", "void"] : ["capture", "adjust", "void"];
-  const possible: Action[] = [...holds, ...(has(transaction, "refundable") && !actsOnOriginal(transaction) ? (["refund"] as const) : [])];
+  const isRefundable = has(transaction, "refundable") && !actsOnOriginal(transaction);
+  const takesChargeback = isFullyRefunded(transaction) && may("transfers:force") && may("transfers:correct");
+  const possible: Action[] = [...holds, ...(isRefundable || takesChargeback ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
   const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
   const done = () => labelsOf(mutation.input?.request.target.split("/").at(-1) as Action, transaction).done;
@@ -104,8 +106,8 @@ function Actions({ ledger, transaction }: Props) {
       {possible.includes("refund") && mutation.outcome?.kind !== "waits" && <WaitingRefunds ledger={ledger} ids={[transaction.id]} version={JSON.stringify(transaction.totals)} />}
       <div class="actions no-print">
         {allowed.map((action, index) => (
-          <button key={action} type="button" class={index === 0 && !form && !(action === "refund" && transaction.transfers.some(isPayout)) ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={mutation.busy} onClick={() => show({ action, transaction })}>
-            {labelsOf(action, transaction).title} …
+          <button key={action} type="button" class={index === 0 && !form && !(action === "refund" && (takesChargeback || transaction.transfers.some(isPayout))) ? "primary" : undefined} aria-expanded={form?.action === action} aria-disabled={mutation.busy} onClick={() => show({ action, transaction })}>
+            {openerText(action, transaction)} …
           </button>
         ))}
         {allowed.length === 0 && possible.length > 0 && <span class="lesser">You do not have permission to change this transaction.</span>}
