@@ -8,7 +8,9 @@ const { assetOf, translationOf } = await source("reports/translation.ts");
 const { figuresOf, rateText } = await source("payouts/figures.ts");
 const { KEEP, refundFieldsOf, refundLegsOf } = await source("transactions/refund-legs.ts");
 const { faultOf, patchOf, rowsOf } = await source("transactions/annotation-patch.ts");
+const { chargebackText } = await source("transactions/chargeback.ts");
 const { fieldOf } = await source("support/question.ts");
+const { comparedBackTo, hitOf, scanTotals } = await source("support/total-scan.ts");
 
 test("the legs of a journal entry book each line exactly, in whatever order it was entered", () => {
   const line = (account, side, amount, asset = "EUR/2") => ({ account, side, amount, asset });
@@ -56,8 +58,43 @@ test("a refund offers each named leg once, and no leg into a clearing account", 
   const leg = (number, name, debit_account, credit_account, captured, refunded = "0") => ({ id: `o~${number}`, name, debit_account, credit_account, captured, refunded, asset: "EUR/2" });
   const legs = [leg(0, "fare", "cash", "via", "900"), leg(1, "fee", "via", "fees", "100", "100"), leg(2, undefined, "via", "driver", "800", "50"), leg(3, "tip", "promo", "driver", "20"), leg(4, "tip", "cash", "driver", "30")];
   assert.deepEqual(refundLegsOf("main", legs).map(({ key, label, left }) => [key, label, left]), [["o~2", "Leg 3", 750n], ["tip", "tip", 50n]]);
-  assert.deepEqual(refundFieldsOf(new Map([["tip", KEEP], ["o~2", "goodwill"], ["fee", ""]]), false), { keep: ["tip"], paid_by: { "o~2": "goodwill" } });
-  assert.deepEqual(refundFieldsOf(new Map([["tip", ""]]), false), {});
+  assert.deepEqual(refundFieldsOf(new Map([["tip", KEEP], ["o~2", "goodwill"], ["fee", ""]]), "none"), { keep: ["tip"], paid_by: { "o~2": "goodwill" } });
+  assert.deepEqual(refundFieldsOf(new Map([["tip", ""]]), "none"), {});
+  assert.deepEqual(refundLegsOf("main", legs, "over_refund").map(({ key, left }) => [key, left]), [["fee", 100n], ["o~2", 800n], ["tip", 50n]]);
+});
+
+test("a late chargeback is forced, and its preview says by how much refunds exceed the payment", () => {
+  assert.deepEqual(["force", "over_refund"].map((override) => refundFieldsOf(new Map(), override)), [{ force: true }, { force: true, over_refund: true }]);
+  const said = (amount) => chargebackText({ asset: "JPY/0", captured: "900", refunded: "200" }, amount).replace(/\s/g, " ");
+  assert.match(said(700n), /total 900 JPY of the 900 JPY that was paid\.$/);
+  assert.match(said(701n), /total 901 JPY, which is 1 JPY more than was paid/);
+});
+
+test("an order matches its original and its captured total, also if it was declined", () => {
+  const leg = (amount, type = "hold") => ({ type, debit_account: "rider", credit_account: `to-${amount}`, amount, asset: "EUR/2" });
+  const order = { type: "hold", transfers: [leg("1000"), leg("200")], totals: [{ asset: "EUR/2", total: "1200", held: "0", captured: "1053" }] };
+  const matches = (row) => ["12", "10.53", "10", "0"].filter((digits) => hitOf("main", row, { digits }));
+  assert.deepEqual(matches(order), ["12", "10.53"]);
+  assert.deepEqual(matches({ ...order, status: "refused", totals: undefined }), ["12"]);
+  assert.deepEqual(matches({ ...order, type: "void", transfers: [leg("1200", "void")] }), []);
+});
+
+test("a scan of totals says how far it looked, and continues from there to the end", async () => {
+  const asked = [];
+  const read = async (cursor = "0") => {
+    const page = Number(cursor);
+    asked.push(page);
+    return { data: [{ page }], has_more: page < 14, next_cursor: String(page + 1), searched_to: `2026-01-${30 - page}` };
+  };
+  const scan = (earlier, enough = 25) => scanTotals(read, (row) => ([3, 13].includes(row.page) ? row : undefined), enough, earlier);
+  const first = await scan();
+  const second = await scan(first);
+  const last = await scan(second);
+  assert.deepEqual([first, second, last].map((one) => [one.hits.length, comparedBackTo([one])]), [[0, "2026-01-30"], [1, "2026-01-20"], [2, undefined]]);
+  assert.equal(await scan(last), last);
+  assert.deepEqual(asked, [...Array(15).keys()]);
+  assert.equal(comparedBackTo([second, first, last]), "2026-01-30");
+  assert.equal((await scan(first, 0)).rest.cursor, "4");
 });
 
 test("only edited annotations are sent", () => {

@@ -3,12 +3,13 @@ import { ledgerOf, searchOf } from "../api/lists";
 import { absent, asProblem, type Problem } from "../api/problem";
 import { reaches } from "../api/session";
 import type { Args, Schemas } from "../api/types";
-import { isPayout, mainLeg, movesMoney, typeOf } from "../transactions/events";
+import { isPayout } from "../transactions/events";
 import { ANY_DAY } from "../transactions/read-list";
 import { hasPendingRefund, isLeg, originOf } from "../transactions/status";
 import { findBySegment } from "./find-accounts";
 import { fieldOf, isId, isPaymentId, type Question, readingsOf } from "./question";
 import { refundedOf } from "./standing";
+import { hitOf, type Scan, scanTotals } from "./total-scan";
 
 type Transfer = Schemas["Transfer"];
 type Filters = Omit<Args<"get", "/v1/ledgers/{ledger}/transfers">, "ledger">;
@@ -21,42 +22,56 @@ export interface Found {
   accounts: { ledger: string; account: Schemas["Account"] }[];
   /** Not all was looked through. */
   more: boolean;
-  /** The totals of older orders were not compared with the amount. */
-  moreTotals: boolean;
+  /** How far the totals of orders were compared with the amount, by ledger and filters. */
+  scans: Map<string, Scan>;
+  /** The text matched something else, so no totals were compared. */
+  skippedTotals: boolean;
+  /** The ledgers that cannot be searched by amount, if the text has one. */
+  withoutAmounts: string[];
+  /** The words name more than `NAMED_ACCOUNTS_MAX` accounts, and the payments of the others were not searched. */
+  moreAccounts: boolean;
   /** Of the ways of asking that failed. */
   problems: Problem[];
 }
 
 // A page of a search takes a bounded time, and may be empty though there is more.
 const PAGES_MAX = 5;
-// Totals have no index. For each hit that is wanted, so many legs are read to compare them.
-const LEGS_PER_HIT = 40;
+export const NAMED_ACCOUNTS_MAX = 5;
+
+function nothingFound(): Found {
+  return { transactions: [], payments: [], accounts: [], more: false, scans: new Map(), skippedTotals: false, withoutAmounts: [], moreAccounts: false, problems: [] };
+}
 
 /** Asks one ledger for one text, in all the ways at once. */
 class Finder {
-  readonly found: Found = { transactions: [], payments: [], accounts: [], more: false, moreTotals: false, problems: [] };
+  readonly found = nothingFound();
   private readonly ledger: string;
 
   constructor(
     private readonly rules: Schemas["Ledger"],
     private readonly limit: number,
     private readonly signal: AbortSignal,
+    private readonly earlier?: Found["scans"],
   ) {
     this.ledger = rules.id;
   }
 
   async find(text: string, question: Question): Promise<void> {
     const prefix = isId(text) ? text : question.words;
+    const matching = this.noted(this.accounts(prefix));
+    const parties = matching.then((accounts) => this.partiesOf(question, accounts));
     const [byId, byReference, byFields, byParts, byWords, accounts, accountsByFields] = await Promise.all([
       this.noted(this.byId(text)),
       this.noted(this.list({ reference: text })),
       this.byFields(text),
-      this.noted(this.byParts(question)),
+      this.noted(this.byParts(question, parties)),
       this.noted(this.byWords(text, (filters) => this.search(filters))),
-      this.noted(this.accounts(prefix)),
+      matching,
       this.noted(this.accountsByFields(text)),
     ]);
-    const byTotal = byId.length + byReference.length + byFields.length + byWords.length === 0 ? await this.noted(this.byTotal(question)) : [];
+    // A bare number starts many references by chance, so such a match is no reason to leave out the totals.
+    const isAnswered = byId.length + byReference.length + byFields.length + (question.words ? byWords.length : 0) > 0;
+    const byTotal = await this.noted(this.byTotal(question, await parties, isAnswered));
     const newest = (rows: Transfer[]) => rows.sort((one, other) => timeOf(other).localeCompare(timeOf(one)));
     await this.group([...byId, ...newest([...byReference, ...byFields]), ...newest([...byParts, ...byTotal, ...byWords])], text);
     // An account that was named to narrow the search down is no hit of its own.
@@ -168,27 +183,35 @@ class Finder {
     return (await Promise.all(this.fieldsOf(text).filter(({ isIndexed }) => isIndexed).map(read))).flat();
   }
 
-  /** What a customer paid from several sources, or with a fee on top, is the amount of no leg. */
-  private async byTotal({ amount, day, words }: Question): Promise<Transfer[]> {
-    const { ledger, rules, signal } = this;
-    if (!amount || !rules.search?.amount) return [];
-    const fits = ({ asset, total, held, captured }: Schemas["TransactionTotals"]) =>
-      readingsOf(amount, asset).some((minor) => minor > 0n && [BigInt(total), BigInt(captured), BigInt(held) + BigInt(captured)].includes(minor));
-    const scan = async (filters: Filters) => {
-      const hits: Transfer[] = [];
-      let cursor: string | undefined;
-      for (let legs = 0; legs < this.limit * LEGS_PER_HIT && hits.length < this.limit; legs += 1000) {
-        const page = await get("/v1/ledgers/{ledger}/transactions", { ledger, ...(day ? { on: day.day } : ANY_DAY), ...filters, limit: 1000, cursor }, { signal });
-        const mains = page.data.filter((row) => row.totals?.some(fits)).flatMap((row) => mainLeg(row) ?? []);
-        hits.push(...mains.filter((leg) => movesMoney(leg) || typeOf(leg) === "hold"));
-        cursor = (page.has_more && page.next_cursor) || undefined;
-        if (!cursor) break;
-      }
-      this.found.moreTotals ||= cursor !== undefined;
-      this.found.more ||= hits.length > this.limit;
-      return hits.slice(0, this.limit);
+  /** The accounts whose payments are searched for the amount or the day: `ann 10.53` means a payment of `rider:ann:cash`. */
+  private partiesOf({ amount, day, words }: Question, matching: Schemas["Account"][]): string[] {
+    if (!(amount || day) || !isId(words)) return [];
+    const ids = matching.map(({ id }) => id);
+    if (ids.length === 0 || ids.includes(words)) return [words];
+    this.found.moreAccounts = ids.length > NAMED_ACCOUNTS_MAX;
+    return ids.slice(0, NAMED_ACCOUNTS_MAX);
+  }
+
+  private async byTotal({ amount, day, words }: Question, parties: string[], isAnswered: boolean): Promise<Transfer[]> {
+    const { ledger, rules, limit, signal, found } = this;
+    if (!amount) return [];
+    if (!rules.search?.amount) {
+      found.withoutAmounts.push(ledger);
+      return [];
+    }
+    found.skippedTotals = isAnswered && !this.earlier;
+    if (found.skippedTotals) return [];
+    const scanOne = async (filters: Filters) => {
+      const args = { ledger, ...(day ? { on: day.day } : ANY_DAY), ...filters, limit: 1000 };
+      const key = JSON.stringify(args);
+      const read = (cursor?: string) => get("/v1/ledgers/{ledger}/transactions", { ...args, cursor }, { signal });
+      const scan = await scanTotals(read, (row) => hitOf(ledger, row, amount), limit, this.earlier?.get(key));
+      found.scans.set(key, scan);
+      found.more ||= scan.hits.length > limit;
+      return scan.hits.slice(0, limit);
     };
-    return (await Promise.all(words ? [this.byWords(words, scan), ...(isId(words) ? [scan({ account: words })] : [])] : [scan({})])).flat();
+    const scanAll = async (filters: Filters) => (await Promise.all([scanOne(filters), rules.search?.refused ? scanOne({ ...filters, status: "refused" }) : []])).flat();
+    return (await Promise.all(words ? [this.byWords(words, scanAll), ...parties.map((account) => scanAll({ account }))] : [scanAll({})])).flat();
   }
 
   private byWords(words: string, read: (filters: Filters) => Promise<Transfer[]>): Promise<Transfer[]> {
@@ -209,12 +232,13 @@ class Finder {
     return [...new Set(assets.flatMap((asset) => readingsOf(amount, asset)).map(String))];
   }
 
-  private async byParts({ amount, day, words }: Question): Promise<Transfer[]> {
+  private async byParts({ amount, day, words }: Question, parties: Promise<string[]>): Promise<Transfer[]> {
     if (!(amount || day) || !searchOf(this.rules) || (amount && !this.rules.search?.amount)) return [];
+    const accounts = await parties;
     const asked = (amount ? await this.minors(amount) : [undefined]).flatMap((minor) => {
       const filters = { amount: minor, on: day?.day };
       if (!words) return [this.search(filters)];
-      return [this.byWords(words, (prefix) => this.search({ ...filters, ...prefix })), ...(isId(words) ? [this.search({ ...filters, account: words })] : [])];
+      return [this.byWords(words, (prefix) => this.search({ ...filters, ...prefix })), ...accounts.map((account) => this.search({ ...filters, account }))];
     });
     const fits = (row: Transfer) => !amount || !row.asset || readingsOf(amount, row.asset).map(String).includes(row.amount ?? "");
     return (await Promise.all(asked)).flat().filter(fits);
@@ -225,18 +249,21 @@ export function timeOf(payment: Transfer): string {
   return payment.committed_at ?? payment.refusal_figures?.refused_at ?? "";
 }
 
-/** `limit`: of the hits of each way of asking. */
-export async function find(ledgers: Schemas["Ledger"][], text: string, question: Question, limit: number, signal: AbortSignal): Promise<Found> {
-  const all: Found = { transactions: [], payments: [], accounts: [], more: false, moreTotals: false, problems: [] };
+/** `limit`: of the hits of each way of asking. With the `earlier` scans of the same text, it goes on to compare the totals of older orders. */
+export async function find(ledgers: Schemas["Ledger"][], text: string, question: Question, limit: number, signal: AbortSignal, earlier?: Found["scans"]): Promise<Found> {
+  const all = nothingFound();
   for (const rules of ledgers) {
-    const finder = new Finder(rules, limit, signal);
+    const finder = new Finder(rules, limit, signal, earlier);
     await finder.find(text, question);
     all.transactions.push(...finder.found.transactions);
     all.payments.push(...finder.found.payments);
     all.accounts.push(...finder.found.accounts);
     all.problems.push(...finder.found.problems);
     all.more ||= finder.found.more;
-    all.moreTotals ||= finder.found.moreTotals;
+    for (const [key, scan] of finder.found.scans) all.scans.set(key, scan);
+    all.skippedTotals ||= finder.found.skippedTotals;
+    all.withoutAmounts.push(...finder.found.withoutAmounts);
+    all.moreAccounts ||= finder.found.moreAccounts;
   }
   // A payment can be found in several ways, and in both of its ledgers.
   all.payments = [...new Map(all.payments.map((hit) => [`${hit.ledger} ${hit.payment.id}`, hit])).values()];

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { get } from "../api/calls";
 import { ledgerOf, listLedgers, searchOf } from "../api/lists";
 import { useRead } from "../api/read";
@@ -18,6 +18,7 @@ import { problemText } from "../words/problems";
 import { find, type Found } from "./find";
 import { AccountTable, PaymentTable } from "./lists";
 import { parseQuestion, type Question } from "./question";
+import { hasOlderTotals, SearchGaps } from "./search-gaps";
 import { SearchRules } from "./search-rules";
 
 const HITS = 25;
@@ -81,14 +82,17 @@ function TakenFor({ question: { amount, day, words } }: { question: Question }) 
   );
 }
 
-function titleOf({ transactions, payments, accounts, more, moreTotals }: Found, where: string): string {
+function titleOf(found: Found, where: string): string {
+  const { transactions, payments, accounts, more, withoutAmounts, moreAccounts } = found;
+  const isPartial = more || moreAccounts || hasOlderTotals(found);
   const counts = [transactions.length > 0 && counted(transactions.length, "transaction"), payments.length > 0 && counted(payments.length, "payment"), accounts.length > 0 && counted(accounts.length, "account")].filter(Boolean);
-  if (counts.length === 0) return more || moreTotals ? `No results among the latest payments in ${where} for` : `No results in ${where} for`;
-  return `${more ? "At least " : ""}${counts.join(" and ")} in ${where} ${transactions.length + payments.length + accounts.length === 1 ? "matches" : "match"}`;
+  if (counts.length === 0) return isPartial || withoutAmounts.length > 0 ? `No results so far in ${where} for` : `No results in ${where} for`;
+  return `${isPartial ? "At least " : ""}${counts.join(" and ")} in ${where} ${transactions.length + payments.length + accounts.length === 1 ? "matches" : "match"}`;
 }
 
-function onlyHit({ transactions, payments, accounts, more, moreTotals, problems }: Found, question: Question): string | undefined {
-  if (more || moreTotals || problems.length > 0 || transactions.length + payments.length + accounts.length !== 1) return undefined;
+function onlyHit(found: Found, question: Question): string | undefined {
+  const { transactions, payments, accounts, more, moreAccounts, problems } = found;
+  if (more || moreAccounts || hasOlderTotals(found) || problems.length > 0 || transactions.length + payments.length + accounts.length !== 1) return undefined;
   const [[transaction], [payment], [account]] = [transactions, payments, accounts];
   if (transaction) return href(ledgerOf(transaction, ""), "transaction", transaction.id);
   if (payment) return reaches(payment.ledger) ? href(payment.ledger, "payment", payment.payment.id) : undefined;
@@ -100,20 +104,29 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
   const today = isDay(query.today) ? query.today : businessDay(rules);
   const question = parseQuestion(text, today);
   const limit = query.many ? HITS_MAX : HITS;
+  const subject = JSON.stringify([ledger, text, today]);
+  // The result from which the user asked to look further.
+  const [continued, setContinued] = useState<{ subject: string; from: Found }>();
+  const earlier = continued?.subject === subject ? continued.from : undefined;
   const read = useRead(
     async (signal) => {
       const ledgers = query.all ? await listLedgers() : rules ? [rules] : [];
       const where = !query.all ? ledger : ledgers.length > LEDGERS_MAX ? `the first ${LEDGERS_MAX} ledgers` : "your ledgers";
-      return { where, ...(await find(ledgers.slice(0, LEDGERS_MAX), text, question, limit, signal)) };
+      return { where, ...(await find(ledgers.slice(0, LEDGERS_MAX), text, question, limit, signal, earlier?.scans)) };
     },
     [rules, text, today, limit, query.all],
   );
+  const searchFrom = (from?: Found) => {
+    setContinued(from && { subject, from });
+    read.again();
+  };
   // Enter on the same text looks again.
   const pressed = useRef(0);
   useLayoutEffect(() => {
     if (!query.open) return;
     pressed.current = Date.now();
-    if (read.at) read.again();
+    if (read.at) searchFrom();
+    else setContinued(undefined);
   }, [query.open]);
   // One hit alone opens. The address that stays behind can be sent on: its "yesterday" remains the same day.
   useLayoutEffect(() => {
@@ -131,16 +144,16 @@ function Results({ ledger, rules, zone, query, text }: PageProps & { text: strin
           {found.problems[0] && (
             <Notice tone="wait">
               Results may be incomplete, because part of the search failed. {problemText(found.problems[0])}{" "}
-              <button type="button" class="link" onClick={read.again}>Search again</button>
+              <button type="button" class="link" onClick={() => searchFrom()}>Search again</button>
             </Notice>
           )}
-          {found.moreTotals && <Notice>Only the latest orders were searched by their total. To find an older one, add its date or an account.</Notice>}
+          <SearchGaps found={found} ledger={ledger} zone={zone} limit={limit} busy={earlier === found && !read.problem} onContinue={() => searchFrom(found)} />
           {found.payments.length + found.transactions.length === 0 && <SearchRules rules={rules} />}
           <TransactionTable caption="Transactions" rows={found.transactions} rules={rules} zone={zone} />
           <PaymentTable caption="Payments" rows={found.payments} zone={zone} />
           <AccountTable rows={found.accounts} query={{ from: question.day?.day, until: question.day?.day }} />
           <div class="actions">
-            {(found.more || found.moreTotals) && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
+            {found.more && (query.many ? <span>There may be more results. Add an account, amount or date to narrow the search.</span> : <a class="button" href={hrefWith({ many: "1" })}>Show more</a>)}
             {found.payments.length + found.transactions.length === 0 && !query.all && may("ledgers:read") && <a class="button" href={hrefWith({ all: "1" })}>Search all ledgers</a>}
           </div>
         </>
