@@ -67,7 +67,7 @@ async function withoutChart(cluster) {
   await cluster.must("PATCH", DEMO, { search: { reference: true, amount: true, refused: true } });
   await step("loading a ledger without a chart of accounts", () => load(cluster, 1));
   const wallet = await awaitIndexes(cluster);
-  return { overview: ["Volume per day", "View all transactions"], transactions: ["Latest bookings first", "Minimum"], accounts: [wallet], month: ["are equal", wallet] };
+  return { overview: ["All debits per day", "View all transactions"], transactions: ["Latest bookings first", "Minimum"], accounts: [wallet], month: ["are equal", wallet] };
 }
 
 /** Runs in the page, so that the time of the program that drives the browser is not counted. */

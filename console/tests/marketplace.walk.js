@@ -1,5 +1,6 @@
 // A marketplace's support agent and accountant: payouts, refunds after a payout, annotations, search, journal entries and reports.
 import assert from "node:assert/strict";
+import { dayOf } from "./samples.js";
 import { button, cellsOf, check, downloaded, sees, submit, visit, walks } from "./walk.js";
 
 const MAIN = "/v1/ledgers/main";
@@ -91,7 +92,7 @@ walk("support refunds a ride after its driver was paid", async ({ cluster, open 
   assert.deepEqual((await cellsOf(page, "Legs")).map((row) => `${row[0]} ${row.at(-1)}`), ["fare 5.00 EUR", "fare 19.50 EUR", "booking 2.50 EUR", "commission 5.50 EUR", "driver 16.50 EUR"]);
   await button(page, "Refund …").click();
   await sees(page.locator(".preview"), /would be declined.*driver:sven.*already paid out/);
-  assert.equal(await page.getByLabel("Skip balance").count(), 0);
+  assert.equal(await page.getByLabel(/Skip balance|Late chargeback/).count(), 0);
   await page.getByLabel(/^booking/).selectOption({ label: "Keep it: do not refund this leg" });
   await page.getByLabel(/^driver/).selectOption("goodwill:eur");
   await button(page, /^Refund 22.00\sEUR/).waitFor();
@@ -108,6 +109,48 @@ walk("support refunds a ride after its driver was paid", async ({ cluster, open 
   await submit(forcing);
   await sees(forcing, "The refund succeeded.");
   assert.deepEqual(await balancesOf(cluster, "driver:sven"), ["-1650"]);
+});
+
+walk("a late chargeback is recorded after a partial and after a full refund", async ({ cluster, open }) => {
+  const totalsOf = async (id) => (await cluster.must("GET", `${MAIN}/transactions/${id}`)).totals.map(({ refunded, refundable }) => [refunded, refundable]);
+  for (const [id, amount] of [["part", "500"], ["whole", "2450"]]) {
+    await ride(cluster, id, "driver:rosa");
+    await cluster.must("POST", `${MAIN}/transactions/${id}/refund`, { id: `${id}:refund`, amount });
+  }
+  assert.doesNotMatch(await sees(await open("sam", "#/main/transaction/whole"), "Left to refund 0.00 EUR"), /chargeback|Refund …|permission/);
+  const page = await open("carl", "#/main/transaction/part");
+  await button(page, "Refund …").click();
+  await page.getByLabel("Amount in EUR").fill("24.50");
+  await sees(page, "You can refund at most 19.50 EUR.");
+  await page.getByLabel("Late chargeback").check();
+  assert.ok(await page.getByLabel("Skip balance").isChecked());
+  await sees(page.locator(".preview"), "will total 29.50 EUR, which is 5.00 EUR more than was paid");
+  await check(page, "chargeback");
+  await button(page, /^Record a chargeback of 24.50\sEUR/).click();
+  await sees(page, "Paid 24.50 EUR Refunded 29.50 EUR Left to refund 0.00 EUR");
+  assert.deepEqual(await totalsOf("part"), [["2950", "0"]]);
+
+  await visit(page, "#/main/transaction/whole");
+  await sees(page, "Transaction whole");
+  await button(page, "Record a chargeback …").click();
+  await sees(page.locator(".preview"), "24.50 EUR more than was paid");
+  await page.getByLabel(/^booking/).selectOption({ label: "Keep it: do not refund this leg" });
+  await page.getByLabel(/^driver/).selectOption("goodwill:eur");
+  await sees(page.locator(".preview"), /goodwill:eur \+16.50 EUR.*22.00 EUR more than was paid/);
+  await submit(page);
+  await sees(page, "Refunded 46.50 EUR");
+  assert.deepEqual([await totalsOf("whole"), await balancesOf(cluster, "clearing:rides")], [[["4650", "0"]], ["0"]]);
+});
+
+walk("the overview's chart subtracts refunds from revenue, and leaves out closing entries", async ({ cluster, open }) => {
+  const post = (path, body) => cluster.must("POST", `/v1/ledgers/shop/${path}`, body);
+  await cluster.must("POST", "/v1/ledgers", { id: "shop" });
+  await cluster.must("PUT", "/v1/ledgers/shop/chart", { closing_code: "closing", classes: [{ match: "bank", type: "asset" }, { match: "sales", type: "revenue" }, { match: "retained", type: "equity" }] });
+  for (const id of ["bank", "sales", "retained"]) await post("accounts", { id, asset: "EUR/2" });
+  await post("transfers", { id: "sale", effective_date: dayOf(2), ...leg("bank", "sales", 10_000) });
+  await post("transfers/sale/refund", { id: "back", effective_date: dayOf(1), amount: "3000" });
+  await post("transfers", { id: "close", effective_date: dayOf(1), code: "closing", ...leg("sales", "retained", 7000) });
+  await sees(await open("rita", "#/shop/overview"), /Net revenue per day, in EUR.* 70.00 EUR in total/);
 });
 
 walk("an order is found by its total, its metadata and its current annotations", async ({ cluster, open }) => {
@@ -129,13 +172,33 @@ walk("an order is found by its total, its metadata and its current annotations",
   assert.equal(await page.locator("main img").count(), 0);
   await page.getByRole("link", { name: HOSTILE }).click();
   await sees(page, /1 transaction in main matches.* sought /);
-  for (const q of ["10.53", "rider:cash 10,53 today", "ch_sought"]) {
+  for (const q of ["10.53", "rider:cash 10,53 today", "cash 10.53", "ch_sought"]) {
     await visit(page, `#/main/search?q=${encodeURIComponent(q)}`);
     await sees(page, new RegExp(`1 transaction in main matches “${q}”.* sought `));
   }
   await visit(page, "#/main/search?q=ticket%3DT-1");
   await sees(page, "No results in main");
   assert.doesNotMatch(await sees(await open("rita", "#/main/transaction/sought"), "last by sue"), /Edit annotations/);
+});
+
+walk("a search by total says how far it looked, and looks further on request", async ({ cluster, open }) => {
+  await ride(cluster, "buried", "driver:rosa", 1177);
+  await cluster.call("POST", `${MAIN}/transactions`, { id: "too-much", transfers: [leg("driver:omar", "revenue:other", 90_000), leg("driver:omar", "revenue:booking", 123)] });
+  const small = (n) => ({ id: `small-${n}`, ...leg("bank:eur", "equity:retained", 1) });
+  await cluster.must("POST", `${MAIN}/transfers/batch`, { transfers: Array.from({ length: 1000 }, (_, n) => small(n)) });
+  await cluster.must("POST", `${MAIN}/transfers`, { ...small("last"), reference: "12.34" });
+  const page = await open("sam", "#/main/search?q=11.77");
+  await sees(page, /No results so far in main.*Only orders booked after \d+ \w+ \d{4}, [\d:]+ \(UTC\) were compared by their total/);
+  await check(page, "search-older");
+  await button(page, "Search older orders").click();
+  assert.doesNotMatch(await sees(page, /1 transaction in main matches “11.77”.* buried /), /At least|older orders/);
+  await visit(page, "#/main/search?q=901.23");
+  await sees(page, /matches “901.23”.* too-much Declined/);
+  await visit(page, "#/main/search?q=12.34");
+  await sees(page, /small-last/);
+  await button(page, "Search order totals").click();
+  await button(page, "Search older orders").click();
+  await sees(page.locator("h1"), /^1 payment in main matches “12.34”/);
 });
 
 walk("an accountant posts a journal entry, compares periods in one currency, and reads totals by code", async ({ cluster, open }) => {

@@ -28,16 +28,21 @@ walk("the overview agrees with the API, and shows what needs attention", async (
   await cluster.must("POST", `${DEMO}/transfers`, { id: "soon", debit_account: "bank:operating", credit_account: "rider:ann:cash", amount: "500", pending: true, timeout_seconds: 3600 });
   const page = await open("fiona", "#/demo");
   await sees(page, /Overview of demo.*No request is waiting.*within 24 hours. soon in \d+ min.*None is overdue.*No audit report yet.*Recent transactions.*Rider wallets/);
-  await sees(page, /Volume per day.*Declines per day/);
+  await sees(page, /Net revenue per day.*Declines per day/);
   await check(page, "overview");
   for (const summary of await page.getByText("View data").all()) await summary.click();
   const debits = async (day) => BigInt((await cluster.must("GET", `${DEMO}/trial-balance?on=${day}`)).data[0].debits_posted);
-  const volume = async () => minor((await cellsOf(page, "Volume per day"))[3][1]);
+  const column = async (title) => (await cellsOf(page, `${title} per day`)).map(([, amount]) => minor(amount));
+  const revenue = async (from, until) => BigInt((await cluster.must("GET", `${DEMO}/reports/income-statement?from_date=${from}&until_date=${until}`)).data[0]?.revenue ?? 0);
+  const daily = await column("Net revenue");
+  assert.deepEqual([daily[3], daily.reduce((sum, one) => sum + one)], [await revenue(dayOf(3), dayOf(3)), await revenue(dayOf(29), dayOf(0))]);
+  await page.getByLabel("Chart shows").selectOption({ label: "Credits to Clearing" });
+  await sees(page, /Credits to Clearing per day.*including those of refunds/);
+  await page.getByText("View data").first().click();
   const cleared = await cluster.must("GET", `${DEMO}/accounts/clearing:rides/totals?from_date=${dayOf(3)}&until_date=${dayOf(3)}`);
-  assert.equal(await volume(), BigInt(cleared.credits));
-  await page.getByLabel("Volume counts").selectOption({ label: "All debits" });
-  await sees(page, "This is the sum of all debits");
-  assert.equal(await volume(), (await debits(dayOf(3))) - (await debits(dayOf(4))));
+  assert.equal((await column("Credits to Clearing"))[3], BigInt(cleared.credits));
+  await page.getByLabel("Chart shows").selectOption({ label: "All debits" });
+  assert.equal((await column("All debits"))[3], (await debits(dayOf(3))) - (await debits(dayOf(4))));
   const declined = await cluster.must("GET", `${DEMO}/transactions?status=refused&from_date=${dayOf(29)}&limit=1000`);
   assert.equal((await cellsOf(page, "Declines per day")).reduce((sum, [, count]) => sum + Number(count), 0), declined.data.length);
 

@@ -39,7 +39,7 @@ export async function fillSamples(cluster, days) {
   const upload = "/v1/audit/statements?ledger=demo&account=bank:operating&perspective=opposite";
   const reconciliation = await runJob(cluster, upload, "/v1/audit/reconciliations", statement, { "Content-Type": "application/octet-stream", "Idempotency-Key": "bank.csv" });
   return {
-    overview: ["within 24 hours", "overdue", "Volume per day", "Declines per day", "View all transactions", "Rider wallets"],
+    overview: ["within 24 hours", "overdue", "Net revenue per day", "Declines per day", "View all transactions", "Rider wallets"],
     transactions: ["Latest bookings first", "Minimum"],
     [`transaction/${capture.transaction_id}`]: ["Flow of funds", "Captured"],
     [`transaction/${payout.id}`]: ["Calculation", "Timeline"],

@@ -245,7 +245,7 @@ walk("a ledger with a cut-off time and without search lists an account's transac
   const page = await open("rita", "#/west/transactions?account=a");
   await sees(page, /late Paid .* Business day 5 Mar 2025/);
   await visit(page, "#/west/overview");
-  assert.doesNotMatch(await sees(page, "Volume per day"), /Unable to load/);
+  assert.doesNotMatch(await sees(page, "All debits per day"), /Unable to load/);
 });
 
 walk("an open hold is listed behind a thousand newer payments", async ({ cluster, open }) => {

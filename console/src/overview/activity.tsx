@@ -9,39 +9,60 @@ import { Amount } from "../parts/amount";
 import { DayChart } from "../parts/day-chart";
 import { Choice } from "../parts/fields";
 import { Shown } from "../parts/shown";
-import { Text } from "../parts/text";
 import { timeOf } from "../support/find";
 import { codeOf, counted } from "../words/amounts";
-import { businessDay, lastDays } from "../words/days";
-import { measuresOf } from "./measures";
+import { addDays, businessDay, lastDays } from "../words/days";
+import { type Measure, measuresOf } from "./measures";
 
 const DAYS = 30;
 const DECLINED_LEGS_MAX = 2000;
 
-function Volume({ ledger, rules, query }: PageProps) {
-  const days = lastDays(businessDay(rules), DAYS + 1);
+function readSumsOn(ledger: string, on: string, byClass: boolean, signal: AbortSignal): Promise<Sum[]> {
+  const group_by = byClass ? "class" : undefined;
+  return allRows((cursor) => get("/v1/ledgers/{ledger}/balances", cursor ? { ledger, cursor } : { ledger, on, group_by, limit: 1000 }, { signal }) as Promise<PageOf<Sum>>);
+}
+
+function MeasureChart({ ledger, days, byClass, asset, measure: { label, note, of } }: { ledger: string; days: string[]; byClass: boolean; asset: string; measure: Measure }) {
   const read = useRead(async (signal) => {
-    const classes = await readClasses(ledger, signal);
-    const group_by = classes.length > 0 ? "class" : undefined;
-    const sumsOn = (on: string) => allRows((cursor) => get("/v1/ledgers/{ledger}/balances", cursor ? { ledger, cursor } : { ledger, on, group_by, limit: 1000 }, { signal }) as Promise<PageOf<Sum>>);
-    return { classes, sums: await Promise.all(days.map(sumsOn)) };
-  }, [ledger, days[0]]);
+    if (of) return { sums: await Promise.all([addDays(days[0] ?? "", -1), ...days].map((day) => readSumsOn(ledger, day, byClass, signal))) };
+    return { incomes: await Promise.all(days.map((day) => get("/v1/ledgers/{ledger}/reports/income-statement", { ledger, from_date: day, until_date: day }, { signal }))) };
+  }, [ledger, days[0], byClass, Boolean(of)]);
   return (
-    <Shown read={read} doing="Loading the volume">
-      {({ classes, sums }) => {
-        const assets = [...new Set(assetsOf(sums.at(-1) ?? []))];
-        const asset = assets.find((one) => one === query.asset) ?? assets[0];
-        if (!asset) return null;
-        const sumsOf = (index: number) => sums[index]?.filter((sum) => sum.asset === asset) ?? [];
-        const measures = measuresOf(classes, sumsOf(DAYS));
-        const measure = measures.find(({ key }) => key === query.volume) ?? measures[0];
-        const total = (index: number) => sumsOf(index).reduce((all, sum) => all + measure.of(sum), 0n);
+    <Shown read={read} doing="Loading the chart">
+      {({ sums, incomes }) => {
+        const total = (index: number) => (sums?.[index] ?? []).reduce((all, sum) => all + (of && sum.asset === asset ? of(sum) : 0n), 0n);
+        const valueOf = (index: number) => (incomes ? BigInt(incomes[index]?.data.find((one) => one.asset === asset)?.revenue ?? 0) : total(index + 1) - total(index));
+        const values = days.map((day, index) => ({ day, value: valueOf(index) }));
         return (
           <>
-            <DayChart title={`Volume per day, in ${codeOf(asset)}`} days={days.slice(1).map((day, index) => ({ day, value: total(index + 1) - total(index) }))} asset={asset} shape="bars" />
-            <p class="lesser small"><Amount of={total(DAYS) - total(0)} asset={asset} /> in total. <Text>{measure.note}</Text></p>
+            <DayChart title={`${label} per day, in ${codeOf(asset)}`} days={values} asset={asset} shape="bars" />
+            <p class="lesser small"><Amount of={values.reduce((all, { value }) => all + value, 0n)} asset={asset} /> in total. {note}</p>
+          </>
+        );
+      }}
+    </Shown>
+  );
+}
+
+function Amounts({ ledger, rules, query }: PageProps) {
+  const today = businessDay(rules);
+  const read = useRead(async (signal) => {
+    const classes = await readClasses(ledger, signal);
+    return { classes, sums: await readSumsOn(ledger, today, classes.length > 0, signal) };
+  }, [ledger, today]);
+  return (
+    <Shown read={read} doing="Loading the chart">
+      {({ classes, sums }) => {
+        const assets = [...new Set(assetsOf(sums))];
+        const asset = assets.find((one) => one === query.asset) ?? assets[0];
+        if (!asset) return null;
+        const measures = measuresOf(classes, sums.filter((sum) => sum.asset === asset));
+        const measure = measures.find(({ key }) => key === query.volume) ?? measures[0];
+        return (
+          <>
+            <MeasureChart ledger={ledger} days={lastDays(today, DAYS)} byClass={classes.length > 0} asset={asset} measure={measure} />
             <div class="filters">
-              {measures.length > 1 && <Choice label="Volume counts" value={measure.key} options={Object.fromEntries(measures.map(({ key, label }) => [key, label]))} onChange={(volume) => setQuery({ volume })} />}
+              {measures.length > 1 && <Choice label="Chart shows" value={measure.key} options={Object.fromEntries(measures.map(({ key, label }) => [key, label]))} onChange={(volume) => setQuery({ volume })} />}
               {assets.length > 1 && <Choice label="Currency" value={asset} options={Object.fromEntries(assets.map((one) => [one, codeOf(one)]))} onChange={(one) => setQuery({ asset: one })} />}
             </div>
           </>
@@ -86,7 +107,7 @@ export function Activity(props: PageProps) {
     <>
       <h2>Last {DAYS} days</h2>
       <div class="charts activity">
-        <div><Volume {...props} /></div>
+        <div><Amounts {...props} /></div>
         <div>{props.rules?.search?.refused ? <Declines {...props} /> : <p class="empty">Declines are counted only with full search.</p>}</div>
       </div>
     </>

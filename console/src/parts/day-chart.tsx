@@ -4,6 +4,7 @@ import { amountText, countText, plainAmount } from "../words/amounts";
 import { dayText } from "../words/days";
 import { axisOf, colourOf, PLOT_HEIGHT, usePlot } from "./plot";
 import { Table } from "./table";
+import { Text } from "./text";
 
 export interface DayValue {
   day: string;
@@ -60,14 +61,14 @@ export function DayChart(props: Props) {
   return (
     <figure class="chart">
       <figcaption>
-        {title} {one && <span class="lesser">{dayText(one.day)}: {exact(one)}</span>}
+        <Text>{title}</Text> {one && <span class="lesser">{dayText(one.day)}: {exact(one)}</span>}
       </figcaption>
       <div ref={canvas} class="canvas" role="img" aria-label={`Chart: ${title}. A data table follows.`} />
       <details onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>
           View data<span class="spoken">: {title}</span>
         </summary>
-        {isOpen && <Table caption={title} rows={[...days].reverse()} columns={[{ head: "Date", cell: ({ day }) => dayText(day) }, { head: asset ? "Amount" : "Count", numeric: true, cell: exact }]} />}
+        {isOpen && <Table caption={<Text>{title}</Text>} rows={[...days].reverse()} columns={[{ head: "Date", cell: ({ day }) => dayText(day) }, { head: asset ? "Amount" : "Count", numeric: true, cell: exact }]} />}
       </details>
     </figure>
   );
