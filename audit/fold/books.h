@@ -52,6 +52,7 @@ struct FoldedAccount {
   uint64_t weighted_debits = 0;
   uint64_t weighted_credits = 0;
   bool days_known = true;
+  uint64_t history_number = 0;  // that stands for it in LineHistory; 0: it has none yet
 
   void Write(ByteWriter& out) const;
   void Read(ByteReader& in);

@@ -20,17 +20,6 @@ constexpr int64_t kClearingHourUs = 3'600'000'000;
 constexpr std::array<std::string_view, 6> kTypeWords = {"",       "asset",   "liability",
                                                         "equity", "revenue", "expense"};
 
-bool FitsPattern(std::string_view pattern, std::string_view id) {
-  if (pattern == "**") return true;
-  const size_t pattern_end = pattern.find(':');
-  const size_t id_end = id.find(':');
-  const std::string_view first = pattern.substr(0, pattern_end);
-  if (first != "*" && first != id.substr(0, id_end)) return false;
-  if (pattern_end == std::string_view::npos) return id_end == std::string_view::npos;
-  const std::string_view rest = pattern.substr(pattern_end + 1);
-  return id_end == std::string_view::npos ? rest == "**" : FitsPattern(rest, id.substr(id_end + 1));
-}
-
 /// Calls `visit(id, account, class)`.
 template <class Visit>
 void ForEachAccount(const LedgerOnShard& of, Visit visit) {
@@ -64,6 +53,17 @@ void KeepOldest(std::vector<UnclearedFacts>* accounts) {
 }
 
 }  // namespace
+
+bool FitsPattern(std::string_view pattern, std::string_view id) {
+  if (pattern == "**") return true;
+  const size_t pattern_end = pattern.find(':');
+  const size_t id_end = id.find(':');
+  const std::string_view first = pattern.substr(0, pattern_end);
+  if (first != "*" && first != id.substr(0, id_end)) return false;
+  if (pattern_end == std::string_view::npos) return id_end == std::string_view::npos;
+  const std::string_view rest = pattern.substr(pattern_end + 1);
+  return id_end == std::string_view::npos ? rest == "**" : FitsPattern(rest, id.substr(id_end + 1));
+}
 
 const ChartClass* FindClass(const ChartOfAccounts& chart, std::string_view id) {
   const auto found = std::ranges::find_if(chart.classes, [id](const ChartClass& one) {

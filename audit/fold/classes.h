@@ -11,6 +11,7 @@
 /// The classes of a ledger's chart, over the accounts of one shard as its journal adds them up (accounting.md rule 8).
 namespace paxledger::audit {
 
+bool FitsPattern(std::string_view pattern, std::string_view id);
 /// nullptr: the account has no class.
 const ChartClass* FindClass(const ChartOfAccounts& chart, std::string_view id);
 

@@ -27,7 +27,13 @@ Fold::Fold(uint32_t shards, IdBook& ids)
       plans_(ids, findings_),
       periods_(assets_, findings_),
       cache_(ids.rows()),
-      ledger_facts_(cache_, TablePrefix(StateTable::kLedgers, 0)) {
+      ledger_facts_(cache_, TablePrefix(StateTable::kLedgers, 0)),
+      chart_rules_(
+          shards,
+          [this](ShardId shard, std::string_view ledger) -> const ChartOfAccounts& {
+            return shards_[shard.value]->rules.Of(ledger).chart;
+          },
+          findings_, cache_) {
   for (uint32_t shard = 0; shard < shards; ++shard)
     shards_.push_back(std::make_unique<Shard>(ShardId{shard}, shards, assets_, findings_, cache_));
 }
@@ -190,6 +196,7 @@ void Fold::OpenAccount(Shard& shard, const Command& command) {
   const FoldedAccount* opened = shard.books.Open(place_, key, command);
   if (shard.books.Find(key)->opened_at_us == place_.at_us) shard.sums.AddAccount(command, 1);
   if (opened == nullptr) return;
+  chart_rules_.CheckAccount(place_, command);
   shard.spending.Settle(place_, key, *opened, shard.rules.DaysOf(command.ledger), std::nullopt);
   if (HoldsAnnotations(command.ledger)) Annotate(shard, command);
   if (command.ledger != kPeriodsLedger) return;
@@ -222,8 +229,10 @@ void Fold::Annotate(Shard& shard, const Command& command) {
 
 void Fold::SetRules(Shard& shard, const Command& command) {
   const uint64_t version = shard.rules.Of(command.ledger).version;
+  const std::vector<std::string> payers = PayingPatterns(shard.rules.Of(command.ledger).chart);
   const std::optional<BusinessDays> before = shard.rules.Set(place_, command.ledger, command.rules);
   const bool is_new = shard.rules.Of(command.ledger).version != version;
+  if (is_new) chart_rules_.Replace(place_, command.ledger, payers);
   if (is_new && shard.sums.UseRules(command.ledger, command.rules)) shard.books.ForgetDays(command.ledger);
   if (!before.has_value()) return;
   shard.spending.ChangeCalendar(place_, command.ledger, *before, command.rules.days);
@@ -459,6 +468,7 @@ void Fold::Report(AuditReport* report) {
     report->assets.push_back(std::move(sum));
   }
   FinishClasses(report);
+  chart_rules_.Report([this](std::string_view ledger) { return IsReported(ledger); });
   (only_ledger_.empty() ? flows_ : of_ledger.flows).Report(assets_, report);
   reversals_.FindUnposted(clocks);
   periods_.Settle(Standings());

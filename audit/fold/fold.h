@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "audit/fold/books.h"
+#include "audit/fold/chart_rules.h"
 #include "audit/fold/decisions.h"
 #include "audit/fold/facts.h"
 #include "audit/fold/findings.h"
@@ -204,6 +205,7 @@ class Fold {
   FlowBook flows_;
   TableCache cache_;
   StoredTable<LedgerFacts> ledger_facts_;  // by the name that clients use
+  ChartRules chart_rules_;
   std::vector<std::unique_ptr<Shard>> shards_;
   uint64_t transfers_ = 0;
   size_t tries_bytes_ = 0;

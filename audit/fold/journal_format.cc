@@ -326,18 +326,21 @@ FirstCredit ReadFirstCredit(ByteReader& in) {
 }
 
 /// No shard enforces requirements, but an account that the class opens must meet them (accounting.md rule 11).
-void CheckRequirements(ByteReader& in, unsigned flags, const std::optional<FirstCredit>& opens) {
+void ReadRequirements(ByteReader& in, unsigned flags, ChartClass* read) {
+  const std::optional<FirstCredit>& opens = read->opens;
   if ((flags & 8) != 0) {
-    const std::string_view asset = in.Bytes();
-    if (asset.empty() || (opens.has_value() && opens->asset != asset)) in.Fail();
+    read->required_asset = in.Bytes();
+    if (read->required_asset.empty() || (opens.has_value() && opens->asset != read->required_asset))
+      in.Fail();
   }
   if ((flags & 16) != 0) {
-    const LimitRule limit = ReadLimit(in, in.U8());
-    if (opens.has_value() && opens->settings.limit != limit) in.Fail();
+    read->required_limit = ReadLimit(in, in.U8());
+    if (opens.has_value() && opens->settings.limit != read->required_limit) in.Fail();
   }
   if ((flags & 32) != 0) {
     const unsigned side = in.U8();
-    if (side > 1 || (opens.has_value() && (opens->normal_side == Side::kCredit) != (side == 1))) in.Fail();
+    read->required_side = side == 1 ? Side::kCredit : Side::kDebit;
+    if (side > 1 || (opens.has_value() && opens->normal_side != read->required_side)) in.Fail();
   }
 }
 
@@ -605,7 +608,7 @@ ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole) {
     if ((flags & 1) != 0) read.opens = ReadFirstCredit(in);
     if ((flags & 2) != 0) read.clears_within_hours = in.Varint();
     read.pays_refunds = (flags & 4) != 0;
-    CheckRequirements(in, flags, read.opens);
+    ReadRequirements(in, flags, &read);
   }
   return chart;
 }

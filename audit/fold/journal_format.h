@@ -286,6 +286,10 @@ struct ChartClass {
   std::optional<FirstCredit> opens;
   std::optional<uint64_t> clears_within_hours;
   bool pays_refunds = false;
+  // Of every new account. An empty one is free.
+  std::string required_asset{};
+  std::optional<LimitRule> required_limit{};
+  std::optional<Side> required_side{};
 };
 
 struct ChartOfAccounts {

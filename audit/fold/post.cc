@@ -50,6 +50,7 @@ void Fold::Post(Shard& shard, const Effect& effect) {
         absl::StrCat("transaction ", NameOfKey(effect.key), " is dated in a closed period, and shard ",
                      shard.shard.value, " voted on it after its period lock"));
   }
+  chart_rules_.CheckPayers(place_, effect.body, effect.voted_at_us);
   for (const auto& [key, opens] : effect.by_rules.opens) {
     if (shard.books.Find(key) == nullptr) shard.books.OpenByCredit(effect.committed_at_us, key, opens);
   }

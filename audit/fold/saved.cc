@@ -247,11 +247,13 @@ void FoldedAccount::Write(ByteWriter& out) const {
   out.U64(weighted_credits);
   out.U8(days_known ? 1 : 0);
   out.U8(reported ? 1 : 0);
+  if (history_number != 0) out.Varint(history_number);
 }
 
 void FoldedAccount::Read(ByteReader& in) {
   ReadFoldedAccount(in, kVersion, 0, *this);
   reported = in.U8() != 0;
+  if (in.remaining() > 0) history_number = in.Varint();
 }
 
 void ShardBooks::Write(ByteWriter& out) const {

@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """`ledgerctl audit run` over real processes: payments, holds and reversals while a data centre is killed and comes back."""
+import itertools
 import json
 import os
 import stat
+import tempfile
 import threading
 import unittest
 
 from cluster import Cluster, until
+from archive_setup import archive_config, keep_local
+from business import Business
 from takeover import Takeover
 
 LEDGER = "/v1/ledgers/main"
@@ -106,6 +110,57 @@ class Audit(unittest.TestCase):
         done = self.cluster.ledgerctl("audit", "run", "--data-centre", "dc9", check=False)
         self.assertEqual(done.returncode, 4)
         self.assertIn("dc9", done.stderr)
+
+
+class Marketplace(Business):
+    """Shares, settlements and the chart's rules, in audits that continue from saved progress while history moves to the archive."""
+    CHART = {"classes": [{"match": "goodwill", "type": "expense", "pays_refunds": True},
+                         {"match": "driver:*", "type": "liability", "require": {"asset": "USD/2", "normal_side": "credit"}}]}
+    RIDE = [{"name": "charge", "debit_account": "alice", "credit_account": "via", "amount": "1000"},
+            {"name": "fee", "debit_account": "via", "credit_account": "shop", "share": {"of": "charge", "rate": "1/10", "fixed": "250"}},
+            {"name": "driver", "debit_account": "via", "credit_account": "driver:1", "share": {"of": "charge", "rest": True}}]
+
+    @classmethod
+    def setUpClass(cls):
+        archive = archive_config(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.cluster = cls.enterClassContext(Cluster(names=("dc1",), shards=4, extra_config=archive))
+        cls.cluster.start()
+        cls.cluster.wait_ready()
+        cls.turns = itertools.cycle(cls.cluster.names)
+        cls.numbers = itertools.count()
+
+    def passes(self, *flags):
+        report = json.loads(self.cluster.ledgerctl("audit", "run", "--json", *flags).stdout)
+        self.assertEqual([note for note in report["not_checked"] if not note.endswith("no audit reads them")], [])
+
+    def settle(self, transfer, cut):
+        return self.pay(transfer, 10 ** 6, "driver:1", "world", amount_mode="settle", until=cut, reserve={"rate": "1/10", "days": 1})["amount"]
+
+    def test_everything_is_checked_across_a_checkpoint_and_an_archive(self):
+        state = ("--state", os.path.join(self.cluster.folder, "audits"))
+        cuts = {}
+        for placement in ("spread", "together"):
+            self.begin(placement=placement)
+            self.open("driver:older", asset="EUR/2")
+            self.ask(200, "PUT", "/chart", self.CHART)
+            for account in ("via", "driver:1", "goodwill"):
+                self.open(account, limit="none")
+            self.ask(201, "POST", "/transactions", {"id": "ride", "pending": True, "transfers": self.RIDE})
+            self.ask(201, "POST", "/transactions/ride/capture", {"id": "first", "amount": "400", "final": False})
+            cuts[self.ledger] = self.pay("bonus", 90, "world", "driver:1")["committed_at"]
+        self.passes(*state)
+        keep_local(self.cluster, 0)
+        self.cluster.ledgerctl("archive", "wait", "--timeout", "90s")
+        for ledger, cut in cuts.items():
+            self.ledger = ledger
+            self.ask(201, "POST", "/transactions/ride/adjust", {"id": "longer", "amount": "1600"})
+            last = self.ask(201, "POST", "/transactions/ride/capture", {"id": "last", "amount": "1000"})
+            self.assertEqual(self.settle("week-1", cut), "180")
+            self.ask(201, "POST", "/transactions/ride/refund", {"id": "sorry", "paid_by": {"driver": "goodwill"}})
+            self.ask(200, "PUT", "/chart", {"classes": self.CHART["classes"][1:]})
+            self.assertEqual(self.settle("week-2", last["committed_at"]), "810")
+        self.passes(*state)
+        self.passes()
 
 
 if __name__ == "__main__":

@@ -6,7 +6,8 @@
 namespace paxledger::audit {
 namespace {
 
-constexpr size_t kLogPageBytes = 16 << 10;
+// Each ledger in the cache has an open page in memory.
+constexpr size_t kLogPageBytes = 512;
 constexpr size_t kAccountChunkBytes = 256;
 
 struct HistoryLine {
@@ -40,9 +41,36 @@ void AddLineTo(SideSums* sums, const HistoryLine& line) {
   (line.side == Side::kDebit ? sums->debits : sums->credits) += line.amount;
 }
 
-std::string ChunkKey(std::string_view account, uint64_t number) {
-  std::string key(account);
-  AppendBigEndian64(&key, number);
+/// Nearly all lines take 4 to 8 bytes. The time is a signed step from `before_us`, with its sign in the lowest bit.
+void WriteLogLine(ByteWriter& out, uint64_t account, const HistoryLine& line, int64_t before_us) {
+  const auto high = static_cast<uint64_t>(line.amount >> 64);
+  const uint64_t step = static_cast<uint64_t>(line.at_us) - static_cast<uint64_t>(before_us);
+  out.Varint(account << 2 | (high != 0 ? 2 : 0) | (line.side == Side::kCredit ? 1 : 0));
+  out.Varint((step >> 63) != 0 ? ~(step << 1) : step << 1);
+  out.Varint(static_cast<uint64_t>(line.amount));
+  if (high != 0) out.Varint(high);
+}
+
+/// Replaces `line`, which is the one before it. Returns the number of its account.
+uint64_t ReadLogLine(ByteReader& in, HistoryLine* line) {
+  const uint64_t head = in.Varint();
+  const uint64_t step = in.Varint();
+  line->at_us =
+      static_cast<int64_t>(static_cast<uint64_t>(line->at_us) + ((step & 1) != 0 ? ~(step >> 1) : step >> 1));
+  line->side = (head & 1) != 0 ? Side::kCredit : Side::kDebit;
+  line->amount = (head & 2) != 0 ? ReadShortAmount(in) : Amount{in.Varint()};
+  return head >> 2;
+}
+
+std::string HistoryKey(HistoryAccount account) {
+  std::string key = KeyOf(account.ledger, "");
+  AppendBigEndian64(&key, account.number);
+  return key;
+}
+
+std::string ChunkKey(HistoryAccount account, uint64_t position) {
+  std::string key = HistoryKey(account);
+  AppendBigEndian64(&key, position);
   return key;
 }
 
@@ -50,7 +78,8 @@ std::string ChunkKey(std::string_view account, uint64_t number) {
 
 LineHistory::LineHistory(ShardId shard, TableCache& cache)
     : cache_(cache),
-      head_(cache, TablePrefix(StateTable::kLineLog, shard.value)),
+      head_(cache, TablePrefix(StateTable::kLinesHead, shard.value)),
+      logs_(cache, TablePrefix(StateTable::kLineLogs, shard.value)),
       accounts_(cache, TablePrefix(StateTable::kAccountLines, shard.value)),
       chunks_(cache, TablePrefix(StateTable::kLineChunks, shard.value)) {}
 
@@ -59,39 +88,46 @@ void LineHistory::BeginEntry(LogIndex index, int64_t clock_us) {
   if (std::exchange(head.last_entry, index.value) + 1 != index.value) head.complete_after_us = clock_us;
 }
 
-void LineHistory::IndexByAccount() {
-  if (is_indexed()) return;
-  const Head log = head_[""];
-  head_[""] = {log.last_entry, log.complete_after_us, true, 0, {}};
+void LineHistory::IndexByAccount(std::string_view ledger) {
+  if (IsIndexed(ledger)) return;
+  const Log log = logs_[ledger];
+  logs_[ledger] = {log.accounts, true, 0, 0, {}};
   for (uint64_t page = 0; page < log.pages; ++page) {
-    IndexPage(chunks_.Get(ChunkKey("", page)).lines);
-    chunks_.Erase(ChunkKey("", page));
+    const std::string key = ChunkKey({ledger, 0}, page);
+    IndexPage(ledger, chunks_[key].lines);
+    chunks_.Erase(key);
     cache_.FlushIfFull();
   }
-  IndexPage(log.open_page);
+  IndexPage(ledger, log.open_page);
 }
 
-void LineHistory::IndexPage(std::string_view page) {
+void LineHistory::IndexPage(std::string_view ledger, std::string_view page) {
+  HistoryLine line;
   for (ByteReader in(page); in.ok() && in.remaining() > 0;) {
-    const std::string_view account = in.Bytes();
-    const HistoryLine line = ReadHistoryLine(in);
-    AddToAccount(account, line.at_us, line.side, line.amount);
+    const uint64_t number = ReadLogLine(in, &line);
+    AddToAccount({ledger, number}, line.at_us, line.side, line.amount);
   }
 }
 
-bool LineHistory::Add(std::string_view account, int64_t committed_at_us, Side side, Amount amount) {
-  Head& head = head_[""];
-  if (head.is_indexed) return AddToAccount(account, committed_at_us, side, amount);
-  ByteWriter out(&head.open_page);
-  out.Bytes(account);
-  WriteHistoryLine(out, {committed_at_us, side, amount});
-  if (head.open_page.size() >= kLogPageBytes)
-    chunks_.Insert(ChunkKey("", head.pages++), {{}, 0, std::exchange(head.open_page, {})});
+bool LineHistory::Add(HistoryAccount account, int64_t committed_at_us, Side side, Amount amount) {
+  Log& log = logs_[account.ledger];
+  if (log.is_indexed) return AddToAccount(account, committed_at_us, side, amount);
+  ByteWriter out(&log.open_page);
+  WriteLogLine(out, account.number, {committed_at_us, side, amount},
+               std::exchange(log.last_us, committed_at_us));
+  if (log.open_page.size() >= kLogPageBytes) {
+    chunks_.Insert(ChunkKey({account.ledger, 0}, log.pages++), {{}, 0, std::exchange(log.open_page, {})});
+    log.last_us = 0;
+  }
   return true;
 }
 
-bool LineHistory::AddToAccount(std::string_view account, int64_t committed_at_us, Side side, Amount amount) {
-  AccountLines& lines = accounts_[account];
+void LineHistory::Close(HistoryAccount account, int64_t until_us) {
+  accounts_[HistoryKey(account)].closed_until_us = until_us;
+}
+
+bool LineHistory::AddToAccount(HistoryAccount account, int64_t committed_at_us, Side side, Amount amount) {
+  AccountLines& lines = accounts_[HistoryKey(account)];
   const HistoryLine line{committed_at_us, side, amount};
   ByteWriter out(&lines.open.lines);
   WriteHistoryLine(out, line);
@@ -104,9 +140,9 @@ bool LineHistory::AddToAccount(std::string_view account, int64_t committed_at_us
   return committed_at_us > lines.closed_until_us;
 }
 
-std::optional<SideSums> LineHistory::SumAfter(std::string_view account, int64_t at_us) {
+std::optional<SideSums> LineHistory::SumAfter(HistoryAccount account, int64_t at_us) {
   if (at_us < head_[""].complete_after_us) return std::nullopt;
-  const AccountLines& lines = accounts_[account];
+  const AccountLines& lines = accounts_[HistoryKey(account)];
   if (lines.open.latest_us <= at_us) return SideSums{};
   const auto chunk_at = [&](uint64_t number) {
     return number == lines.chunks ? lines.open : chunks_.Get(ChunkKey(account, number));
@@ -134,13 +170,20 @@ std::optional<SideSums> LineHistory::SumAfter(std::string_view account, int64_t 
 void LineHistory::Head::Write(ByteWriter& out) const {
   out.Varint(last_entry);
   out.I64(complete_after_us);
+}
+
+void LineHistory::Head::Read(ByteReader& in) { *this = {in.Varint(), in.I64()}; }
+
+void LineHistory::Log::Write(ByteWriter& out) const {
+  out.Varint(accounts);
   out.U8(is_indexed ? 1 : 0);
   out.Varint(pages);
+  out.I64(last_us);
   out.Bytes(open_page);
 }
 
-void LineHistory::Head::Read(ByteReader& in) {
-  *this = {in.Varint(), in.I64(), in.U8() != 0, in.Varint(), std::string(in.Bytes())};
+void LineHistory::Log::Read(ByteReader& in) {
+  *this = {in.Varint(), in.U8() != 0, in.Varint(), in.I64(), std::string(in.Bytes())};
 }
 
 void LineHistory::Chunk::Write(ByteWriter& out) const {

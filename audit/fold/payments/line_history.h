@@ -16,8 +16,14 @@ struct SideSums {
   friend bool operator==(const SideSums&, const SideSums&) = default;
 };
 
-/// The lines of a shard's accounts by commit time. Any account may be settled up to any past time, so all of them are kept. Until the shard
-/// has a settlement, they are only appended to a log, which needs no reads.
+/// An account, as the history knows it. A key would take several times the room of a line.
+struct HistoryAccount {
+  std::string_view ledger;
+  uint64_t number = 0;  // from `NewNumber`
+};
+
+/// The lines of a shard's accounts by commit time. Any account may be settled up to any past time, so all of them are kept. Until a ledger
+/// has a settlement, its lines are only appended to a log, which needs no reads.
 /// Format:  docs/internals/formats.md#audit-rows
 class LineHistory {
  public:
@@ -25,27 +31,34 @@ class LineHistory {
 
   /// Before each entry. `clock_us` is the time of the entry before it.
   void BeginEntry(LogIndex index, int64_t clock_us);
-  /// Sorts the log by account, as `SumAfter` needs. It may flush the cache.
-  void IndexByAccount();
-  bool is_indexed() { return head_[""].is_indexed; }
+  uint64_t NewNumber(std::string_view ledger) { return ++logs_[ledger].accounts; }
+  /// Sorts the ledger's log by account, as `SumAfter` needs. It may flush the cache.
+  void IndexByAccount(std::string_view ledger);
+  bool IsIndexed(std::string_view ledger) { return logs_[ledger].is_indexed; }
 
   /// False: the line is before the time up to which the account was closed.
-  bool Add(std::string_view account, int64_t committed_at_us, Side side, Amount amount);
-  void Close(std::string_view account, int64_t until_us) { accounts_[account].closed_until_us = until_us; }
+  bool Add(HistoryAccount account, int64_t committed_at_us, Side side, Amount amount);
+  void Close(HistoryAccount account, int64_t until_us);
   /// The account's lines that were committed after `at_us`. nullopt: an audit of an earlier release read some of them.
-  std::optional<SideSums> SumAfter(std::string_view account, int64_t at_us);
+  std::optional<SideSums> SumAfter(HistoryAccount account, int64_t at_us);
 
  private:
   struct Head {
     uint64_t last_entry = 0;
     int64_t complete_after_us = 0;
+    void Write(ByteWriter& out) const;
+    void Read(ByteReader& in);
+  };
+  struct Log {
+    uint64_t accounts = 0;  // that have a number
     bool is_indexed = false;
-    uint64_t pages = 0;  // of the log
+    uint64_t pages = 0;
+    int64_t last_us = 0;  // of the open page's last line
     std::string open_page;
     void Write(ByteWriter& out) const;
     void Read(ByteReader& in);
   };
-  /// A page of the log, or some lines of one account in the order of the journal.
+  /// A page of a log, or some lines of one account in the order of the journal.
   struct Chunk {
     SideSums before;        // of the account's earlier chunks
     int64_t latest_us = 0;  // of this chunk and the earlier ones
@@ -63,13 +76,14 @@ class LineHistory {
     void Read(ByteReader& in);
   };
 
-  bool AddToAccount(std::string_view account, int64_t committed_at_us, Side side, Amount amount);
-  void IndexPage(std::string_view page);
+  bool AddToAccount(HistoryAccount account, int64_t committed_at_us, Side side, Amount amount);
+  void IndexPage(std::string_view ledger, std::string_view page);
 
   TableCache& cache_;
   StoredTable<Head> head_;  // one row
+  StoredTable<Log> logs_;   // by ledger
   StoredTable<AccountLines> accounts_;
-  StoredTable<Chunk> chunks_;  // by account and number; the log has an empty account
+  StoredTable<Chunk> chunks_;  // by account and position; a log has the account number 0
 };
 
 }  // namespace paxledger::audit

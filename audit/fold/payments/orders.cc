@@ -141,6 +141,7 @@ OpenOrders::Opened OpenOrders::LegsOf(const Body& body) {
     } else {
       const BodyTransfer& booked = body.transfers[next++];
       matches = matches && booked.amount == amount &&
+                booked.debit_account == JsonMemberText(leg, "debit_account") &&
                 booked.credit_account == JsonMemberText(leg, "credit_account");
     }
   }
@@ -168,6 +169,9 @@ void OpenOrders::Count(std::string_view hold, const Moved& moved) {
   const auto order = open_.find(hold.substr(0, hold.find('~')));
   if (order == open_.end() || LegNumber(hold) >= order->second.size()) return;
   Leg& leg = order->second[LegNumber(hold)];
+  // `drawn` starts at the first hold for a source, and at 0 for any other leg.
+  if (leg.own != 0)
+    touched_.emplace(LegNumber(hold), Touched{leg.drawn + (leg.source_max.has_value() ? 0 : leg.own), moved});
   leg.drawn += moved.posted + moved.held - moved.released;
   leg.raised = moved.posted + moved.held > moved.released;
   released_here_ = released_here_ || moved.released != 0;
@@ -176,6 +180,7 @@ void OpenOrders::Count(std::string_view hold, const Moved& moved) {
 void OpenOrders::Follow(const Place& place, std::string_view key, const Body& body, const OpenHolds& holds,
                         ShardBooks& books) {
   const BodyTransfer& first = body.transfers.front();
+  const TouchedLegs touched = std::exchange(touched_, {});
   if (first.of.empty()) {
     if (body.transfers.size() > 1 || !body.request.empty()) Open(place, key, body, holds);
     return;
@@ -188,6 +193,7 @@ void OpenOrders::Follow(const Place& place, std::string_view key, const Body& bo
   const auto rules = rules_.find(order->first);
   const RequestedLegs& requested = rules == rules_.end() ? kNoRules : rules->second;
   if (body.has_author) CheckShares(place, key, body, order->second, requested);
+  if (!requested.empty()) CheckBasis(place, key, body, touched);
   // A shard can finish a capture and an adjustment in either order, unless both change one of its holds.
   const bool is_in_order = std::exchange(released_here_, false) || Adjusts(body);
   if (!requested.empty() && (is_in_order || HasSameSetShares(body, requested)))
@@ -195,6 +201,31 @@ void OpenOrders::Follow(const Place& place, std::string_view key, const Body& bo
   if (holds.HasLegOf(order->first)) return;
   if (rules != rules_.end()) rules_.erase(rules);
   open_.erase(order);
+}
+
+void OpenOrders::CheckBasis(const Place& place, std::string_view key, const Body& body,
+                            const TouchedLegs& touched) {
+  JsonDocument request;
+  const bool captures = std::ranges::count(body.transfers, TransferKind::kPost, &BodyTransfer::kind) != 0;
+  if ((!captures && !Adjusts(body)) || !request.ParseRecord(body.request).ok()) return;
+  const ChangeTerms terms = TermsOf(request.root(), body);
+  const bool takes_all = captures && terms.takes_others && ListedLegs(request.root()).empty();
+  std::map<size_t, Amount> guarded;
+  for (const RowGuard& guard : body.guards) guarded[LegNumber(guard.id)] = guard.captured + guard.held;
+  for (const auto& [number, leg] : touched) {
+    if (guarded[number] != leg.before) {
+      return findings_.Add(Check::kTransactionsBalance, place, key,
+                           absl::StrCat("transaction ", NameOfKey(key),
+                                        " computed its shares from wrong earlier amounts of leg ", number),
+                           AmountText(leg.before), AmountText(guarded[number]));
+    }
+    if (takes_all && leg.moved.posted != leg.moved.released) {
+      return findings_.Add(
+          Check::kTransactionsBalance, place, key,
+          absl::StrCat("transaction ", NameOfKey(key), " did not capture what leg ", number, " held"),
+          AmountText(leg.moved.released), AmountText(leg.moved.posted));
+    }
+  }
 }
 
 void OpenOrders::CheckRules(const Place& place, std::string_view key, const Body& body, const Order& order,

@@ -41,6 +41,13 @@ class OpenOrders {
   };
   using Order = std::vector<Leg>;  // the booked legs, and then the legs and sources that paid nothing
 
+  /// What the transaction that is being posted does to a booked leg whose debit account is in the shard.
+  struct Touched {
+    Amount before = 0;  // captured or held
+    Moved moved;
+  };
+  using TouchedLegs = std::map<size_t, Touched>;
+
   /// A new order, and whether its booked legs are those that its request asks for.
   struct Opened {
     Order order;
@@ -52,6 +59,8 @@ class OpenOrders {
   /// Pairs the sources of one leg with the booked legs from `*next` on. Returns what they leave of `owed`.
   static Amount PairSources(const Body& body, JsonValue sources, Amount owed, size_t* next, Order* order);
   void Open(const Place& place, std::string_view key, const Body& body, const OpenHolds& holds);
+  /// Shares are recomputed from the body's guards, so those must agree with the journal.
+  void CheckBasis(const Place& place, std::string_view key, const Body& body, const TouchedLegs& touched);
   /// Also notes the shares that an adjustment sets.
   void CheckRules(const Place& place, std::string_view key, const Body& body, const Order& order,
                   RequestedLegs* rules);
@@ -63,7 +72,8 @@ class OpenOrders {
   Findings& findings_;
   std::map<std::string, Order, std::less<>> open_;
   std::map<std::string, RequestedLegs, std::less<>> rules_;  // of those that have shares
-  bool released_here_ = false;                               // by the transaction that is being posted
+  TouchedLegs touched_;
+  bool released_here_ = false;  // by the transaction that is being posted
 };
 
 }  // namespace paxledger::audit

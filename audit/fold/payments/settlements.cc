@@ -47,6 +47,12 @@ std::string MemberKey(std::string_view account, std::string_view transfer) {
   return std::string(account).append(1, '\0').append(transfer.substr(0, transfer.find('~')));
 }
 
+HistoryAccount InHistory(const Settlements::Posted& posted) {
+  const BodyTransfer& transfer = posted.transfer;
+  return {posted.side == Side::kDebit ? transfer.debit_ledger : transfer.credit_ledger,
+          posted.account.history_number};
+}
+
 }  // namespace
 
 Settlements::Settlements(ShardId shard, Findings& findings, TableCache& cache)
@@ -57,17 +63,20 @@ Settlements::Settlements(ShardId shard, Findings& findings, TableCache& cache)
 
 void Settlements::BeginEntry(LogIndex index, int64_t clock_us, const JournalValue& value) {
   earned_.BeginEntry(index, clock_us);
-  const auto settles = [](const Command& command) {
-    return !command.body.transfers.empty() && command.body.transfers.front().settlement.any();
-  };
-  if (std::ranges::any_of(value.commands, settles)) earned_.IndexByAccount();
+  for (const Command& command : value.commands) {
+    const std::vector<BodyTransfer>& transfers = command.body.transfers;
+    if (!transfers.empty() && transfers.front().settlement.any())
+      earned_.IndexByAccount(transfers.front().debit_ledger);
+  }
 }
 
 void Settlements::Add(const Place& place, const Posted& posted) {
   const BodyTransfer& transfer = posted.transfer;
   const bool settles = posted.side == Side::kDebit && transfer.settlement.any();
   const bool follows = !transfer.of_settlement.empty() && transfer.settled_side == posted.side;
-  if (follows || (!transfer.of.empty() && earned_.is_indexed())) CheckLink(place, posted);
+  const std::string_view ledger = InHistory(posted).ledger;
+  if (posted.account.history_number == 0) posted.account.history_number = earned_.NewNumber(ledger);
+  if (follows || (!transfer.of.empty() && earned_.IsIndexed(ledger))) CheckLink(place, posted);
   if (settles || follows) {
     Settled& settled = accounts_[posted.key];
     members_[MemberKey(posted.key, posted.body.id)].settlement =
@@ -75,7 +84,7 @@ void Settlements::Add(const Place& place, const Posted& posted) {
     AddOwn(posted, &settled);
     if (settles) CheckSettlement(place, posted, &settled);
   } else if (posted.moved.posted != 0 &&
-             !earned_.Add(posted.key, posted.committed_at_us, posted.side, posted.moved.posted)) {
+             !earned_.Add(InHistory(posted), posted.committed_at_us, posted.side, posted.moved.posted)) {
     findings_.Add(Check::kTransactionsBalance, place, KeyOf(posted.body.ledger, posted.body.id),
                   absl::StrCat("account ", NameOfKey(posted.key),
                                " gained a line before the cut-off of a settlement that does not cover it"));
@@ -114,7 +123,7 @@ void Settlements::AddOwn(const Posted& posted, Settled* settled) {
 
 std::optional<SideSums> Settlements::EarnedAt(const Posted& posted, const Settled& settled, int64_t at_us) {
   if (at_us < posted.account.opened_at_us) return SideSums{};
-  const std::optional<SideSums> later = earned_.SumAfter(posted.key, at_us);
+  const std::optional<SideSums> later = earned_.SumAfter(InHistory(posted), at_us);
   if (!later.has_value()) return std::nullopt;
   const Totals& totals = posted.account.totals;
   return SideSums{totals.debits_posted - settled.own.debits - later->debits,
@@ -167,7 +176,7 @@ void Settlements::CheckSettlement(const Place& place, const Posted& posted, Sett
   settled->last = posted.body.id;
   settled->cut_us = terms.until_us;
   settled->covered = earned;
-  earned_.Close(posted.key, terms.until_us);
+  earned_.Close(InHistory(posted), terms.until_us);
 }
 
 void Settlements::Settled::Write(ByteWriter& out) const {

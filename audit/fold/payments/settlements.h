@@ -24,8 +24,8 @@ class Settlements {
   struct Posted {
     const Body& body;
     const BodyTransfer& transfer;
-    std::string_view key;  // of the account
-    const FoldedAccount& account;
+    std::string_view key;    // of the account
+    FoldedAccount& account;  // gets its `history_number`
     Side side = Side::kDebit;
     Moved moved;
     int64_t committed_at_us = 0;

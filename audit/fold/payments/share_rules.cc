@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <string_view>
+#include <utility>
 
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
@@ -13,6 +14,10 @@ namespace {
 
 using Kind = RequestedLeg::Kind;
 constexpr Amount kAmountMax = ~Amount{0} >> 1;
+constexpr uint8_t kSavedWithDeductedFrom = 4;  // in place of Kind::kDeducted
+
+/// The leg that a share is deducted from, or paid on top of.
+uint64_t BaseOf(const RequestedLeg& leg) { return leg.deducted_from.value_or(leg.of); }
 
 Amount Excess(const WideAmount& of, const WideAmount& over) { return of > over ? (of - over).low : 0; }
 
@@ -54,7 +59,7 @@ class Recomputation {
       : legs_(legs), changes_(changes), terms_(terms), states_(legs.size()) {
     for (size_t i = 0; i < legs.size(); ++i) {
       if (legs[i].kind < Kind::kDeducted) continue;
-      State& base = states_[legs[i].of];
+      State& base = states_[BaseOf(legs[i])];
       const LegChange& change = changes[i];
       base.has_rest = base.has_rest || legs[i].kind == Kind::kRest;
       base.has_listed = base.has_listed || change.is_listed;
@@ -95,11 +100,11 @@ class Recomputation {
   Amount Share(size_t i) {
     const RequestedLeg& leg = legs_[i];
     const LegChange& own = changes_[i];
-    const LegChange& base = changes_[leg.of];
-    const Amount base_now = result_.amounts[leg.of];
+    const LegChange& base = changes_[BaseOf(leg)];
+    const Amount base_now = result_.amounts[BaseOf(leg)];
     State& state = states_[i];
     state.ends_hold =
-        terms_.is_final || states_[leg.of].ends_hold || (base_now != 0 && base_now >= base.held);
+        terms_.is_final || states_[BaseOf(leg)].ends_hold || (base_now != 0 && base_now >= base.held);
     if (base_now == 0) {
       const Amount amount = terms_.takes_others && base.held == 0 ? own.held : 0;
       state.due = own.captured + amount;
@@ -107,26 +112,30 @@ class Recomputation {
     }
     WideAmount less;
     for (const uint64_t earlier : leg.less) less.Add(states_[earlier].due);
-    const Amount rated = Excess(base.captured + base_now, less);
+    const Amount of_total = changes_[leg.of].captured + result_.amounts[leg.of];
+    if (of_total == 0) {
+      state.due = 0;
+      return Deducted(i, 0, 0);
+    }
+    const Amount rated = Excess(of_total, less);
     state.due = ValueOf(leg, rated, leg.round);
-    if (leg.kind != Kind::kOnTop) return Deducted(i, ValueOf(leg, rated, "down"));
+    if (leg.kind != Kind::kOnTop) return Deducted(i, ValueOf(leg, rated, "down"), ValueOf(leg, 0, "down"));
     Amount lacks = Excess(state.due, own.captured);
     if (!state.ends_hold || !terms_.may_exceed_hold) lacks = std::min(lacks, own.held);
     // One unit less lets the payers pay exactly the total.
     return terms_.has_total && own.amount + 1 == lacks ? own.amount : lacks;
   }
 
-  Amount Deducted(size_t i, Amount at_least) {
+  Amount Deducted(size_t i, Amount at_least, Amount fixed_part) {
     const RequestedLeg& leg = legs_[i];
     const LegChange& own = changes_[i];
     State& state = states_[i];
-    State& base = states_[leg.of];
-    const Amount base_now = result_.amounts[leg.of];
-    const Amount base_total = changes_[leg.of].captured + base_now;
+    State& base = states_[BaseOf(leg)];
+    const Amount base_now = result_.amounts[BaseOf(leg)];
+    const Amount base_total = changes_[BaseOf(leg)].captured + base_now;
     const Amount unassigned = Excess(base_total, base.assigned);
     if (leg.kind == Kind::kDeducted) base.assigned_at_least.Add(at_least);
-    if (base.assigned_at_least > WideAmount(base_total) || ValueOf(leg, 0, "down") > unassigned)
-      result_.exceed = true;
+    if (base.assigned_at_least > WideAmount(base_total) || fixed_part > unassigned) result_.exceed = true;
     state.due = leg.kind == Kind::kRest ? unassigned : std::min(state.due, unassigned);
     base.assigned.Add(state.due);
     base.shares_held = base.shares_held - own.held;
@@ -169,7 +178,7 @@ Amount FractionOf(Amount amount, Amount part, Amount whole) {
 
 RequestedLegs ReadRequestedLegs(JsonValue legs) {
   RequestedLegs read;
-  std::vector<JsonValue> texts;
+  std::vector<std::pair<std::string_view, std::string_view>> credited;  // each leg's ledger and account
   std::map<std::string_view, uint64_t> earlier;
   for (const JsonValue text : legs) {
     RequestedLeg& leg = read.emplace_back();
@@ -177,16 +186,17 @@ RequestedLegs ReadRequestedLegs(JsonValue legs) {
     const auto of = share.has_value() ? earlier.find(JsonMemberText(*share, "of")) : earlier.end();
     if (of != earlier.end()) {
       leg.of = of->second;
-      const bool is_deducted =
-          JsonMemberText(text, "debit_account") == JsonMemberText(texts[leg.of], "credit_account") &&
-          JsonMemberText(text, "debit_ledger") == JsonMemberText(texts[leg.of], "credit_ledger");
-      leg.kind = is_deducted ? Kind::kDeducted : Kind::kOnTop;
+      const std::pair debited(JsonMemberText(text, "debit_ledger"), JsonMemberText(text, "debit_account"));
+      uint64_t from = leg.of;
+      while (credited[from] != debited && read[from].kind != Kind::kAmount) from = read[from].of;
+      leg.kind = credited[from] == debited ? Kind::kDeducted : Kind::kOnTop;
       if (JsonMember(*share, "rest").has_value()) leg.kind = Kind::kRest;
+      if (leg.kind == Kind::kDeducted && from != leg.of) leg.deducted_from = from;
       ReadRule(*share, earlier, &leg);
     }
     leg.name = JsonMemberText(text, "name");
-    if (!leg.name.empty()) earlier.emplace(JsonMemberText(text, "name"), texts.size());
-    texts.push_back(text);
+    if (!leg.name.empty()) earlier.emplace(JsonMemberText(text, "name"), credited.size());
+    credited.emplace_back(JsonMemberText(text, "credit_ledger"), JsonMemberText(text, "credit_account"));
   }
   return read;
 }
@@ -198,7 +208,8 @@ bool HasShares(const RequestedLegs& legs) {
 void WriteRequestedLegs(ByteWriter& out, const RequestedLegs& legs) {
   out.Varint(legs.size());
   for (const RequestedLeg& leg : legs) {
-    out.U8(static_cast<uint8_t>(leg.kind));
+    out.U8(leg.deducted_from.has_value() ? kSavedWithDeductedFrom : static_cast<uint8_t>(leg.kind));
+    if (leg.deducted_from.has_value()) out.Varint(*leg.deducted_from);
     out.Bytes(leg.name);
     out.Varint(leg.first_part);
     if (leg.kind == Kind::kAmount) continue;
@@ -223,8 +234,9 @@ RequestedLegs ReadRequestedLegs(ByteReader& in) {
     };
     RequestedLeg& leg = legs.emplace_back();
     const uint8_t kind = in.U8();
-    if (kind > static_cast<uint8_t>(Kind::kRest)) in.Fail();
-    if (in.ok()) leg.kind = static_cast<Kind>(kind);
+    if (kind > kSavedWithDeductedFrom) in.Fail();
+    if (kind == kSavedWithDeductedFrom) leg.deducted_from = read_earlier();
+    if (in.ok()) leg.kind = kind == kSavedWithDeductedFrom ? Kind::kDeducted : static_cast<Kind>(kind);
     leg.name = in.Bytes();
     leg.first_part = in.Varint();
     if (leg.kind == Kind::kAmount) continue;

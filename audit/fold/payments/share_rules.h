@@ -31,6 +31,8 @@ struct RequestedLeg {
   std::string round;
   bool is_set = false;      // an adjustment has replaced its rule by `fixed`
   uint64_t first_part = 0;  // the number of its first booked leg, or else of its first standby leg
+  /// A leg before `of` in the chain of `of`, if the share is deducted from that one.
+  std::optional<uint64_t> deducted_from{};
 };
 using RequestedLegs = std::vector<RequestedLeg>;
 

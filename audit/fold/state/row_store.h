@@ -12,9 +12,12 @@ namespace paxledger::audit {
 enum class StateTable : char {
   kAccounts = 'a',
   kChangedSums = 'c',
-  kLineLog = 'g',
+  kChartDoubts = 'd',
+  kEarlierPayers = 'e',
   kAccountLines = 'h',
   kLineChunks = 'k',
+  kLinesHead = 'n',
+  kLineLogs = 'o',
   kSettlementMembers = 'm',
   kSettledAccounts = 'p',
   kIndexSums = 'i',

@@ -15,6 +15,10 @@ class AuditRefundOptions : public testing::Test {
   AuditRefundOptions() {
     shard.level = kLevelMax;
     shard.Apply({Open("buyer", Unlimited()), Open("shop", Unlimited()), Open("goodwill", Unlimited())}, 1000);
+    LedgerRules rules;
+    rules.version = rules.chart_version = 1;
+    rules.chart = Chart({{.match = "goodwill", .pays_refunds = true}}, Chart::Strict::kNo);
+    shard.Apply({SetRulesCommand{"main", rules}});
     EXPECT_EQ(Book(Pay("sale", "buyer", "shop", 100)), Outcome::kCommitted);
   }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "audit/fold/payments/line_history.h"
+#include "audit/fold/payments/settlements.h"
 #include "ledger/checks.h"
 #include "ledger/settlement.h"
 #include "tests/unit/audit/audit_world.h"
@@ -57,12 +58,14 @@ class AuditSettlements : public testing::Test {
   void ExpectSound() {
     AuditedBooks books(world.shards);
     for (const audit::AuditReport& report : {books.Audit(), books.Continue(ids, &saved)})
-      EXPECT_EQ(report.verdict, audit::Verdict::kPass) << Text(report);
+      EXPECT_EQ(Text(report), "pass");
   }
   void ExpectFinding(const std::string& words) {
-    const audit::AuditReport report = AuditedBooks(world.shards).Audit();
-    EXPECT_EQ(report.verdict, audit::Verdict::kFail);
-    EXPECT_NE(Text(report).find(words), std::string::npos) << Text(report);
+    AuditedBooks books(world.shards);
+    for (const audit::AuditReport& report : {books.Audit(), books.Continue(ids, &saved)}) {
+      EXPECT_EQ(report.verdict, audit::Verdict::kFail);
+      EXPECT_NE(Text(report).find(words), std::string::npos) << Text(report);
+    }
   }
 
   static constexpr int64_t kWindowUs = 1'800'000'000;
@@ -95,14 +98,41 @@ TEST_F(AuditSettlements, PaidRejectedAndReturnedPayoutsPass) {
 }
 
 TEST_F(AuditSettlements, ALineThatIsLeftOutIsFound) {
+  ExpectSound();
   world.MustCommit(Settlement("payout", 999, 0, 1000));
   ExpectFinding("settlement main/payout does not match the lines");
 }
 
 TEST_F(AuditSettlements, AWrongReserveIsFound) {
+  ExpectSound();
   world.PassAnHour(kOne);
   world.MustCommit(Settlement("payout", 1000, 0, 1000));
   ExpectFinding("reserved 0 |");
+}
+
+TEST_F(AuditSettlements, ACutOffAfterTheCommitIsFound) {
+  Transaction payout = Settlement("payout", 1000, 0, 1000);
+  payout.transfers.front().extras.Edit().settlement.Edit().until.value += 1'000'000;
+  world.MustCommit(payout);
+  ExpectFinding("is not between the last one and its own commit");
+}
+
+TEST_F(AuditSettlements, ACheckpointWithoutLinesLeavesOutOnlyWhatNeedsThem) {
+  world.PassAnHour(kOne);
+  ExpectSound();
+  // An earlier release has neither these tables nor the numbers of accounts.
+  ids.rows().DiscardRows("n", "p");
+  audit::TableCache cache(ids.rows());
+  audit::StoredTable<audit::FoldedAccount>(cache,
+                                           audit::TablePrefix(audit::StateTable::kAccounts, kOne.value))
+      .Update("", [](audit::FoldedAccount& account) { account.history_number = 0; });
+  world.MustCommit(Settlement("week-1", 1000, 0));  // its reserve's window begins before the checkpoint
+  EXPECT_EQ(Text(AuditedBooks(world.shards).Continue(ids, &saved)),
+            "pass\nnot checked: the lines of settlements that reach back to an audit of an earlier release");
+  world.PassAnHour(kOne);
+  world.MustCommit(Pay("ride", world.world, world.alice, 500));
+  world.MustCommit(Settlement("week-2", 499, 0, 500));
+  ExpectFinding("settlement main/week-2 does not match the lines");
 }
 
 TEST_F(AuditSettlements, ALineThatIsPaidTwiceIsFound) {
@@ -153,29 +183,116 @@ TEST_F(AuditSettlements, AShardAcceptsOnlyOneOfTwoCalculationsFromTheSameState) 
   ExpectSound();
 }
 
+/// Audits a first settlement of an account that earned 1,000 and 200, paid 300 after the cut-off, and holds `held`.
+/// A shard rejects most wrong figures, so they cannot be planted in a real journal.
+uint64_t FindingsOfPayout(Amount amount, Amount held,
+                          const std::function<void(audit::BodySettlement&)>& change) {
+  IdsInMemory ids;
+  audit::TableCache cache(ids.rows());
+  audit::Findings findings;
+  audit::Settlements settlements(kOne, findings, cache);
+  audit::FoldedAccount account;
+  account.totals.debits_pending = held;
+  audit::JournalValue entry;
+  audit::Body& body = entry.commands.emplace_back().body;
+  body.ledger = "main";
+  body.id = "payout";
+  audit::BodyTransfer& transfer = body.transfers.emplace_back();
+  transfer.debit_ledger = transfer.credit_ledger = "main";
+  const std::string key = audit::KeyOf("main", "driver");
+  const auto post = [&](audit::Side side, Amount posted, int64_t at_us) {
+    settlements.BeginEntry(LogIndex{static_cast<uint64_t>(at_us / 100)}, at_us - 100, entry);
+    (side == audit::Side::kDebit ? account.totals.debits_posted : account.totals.credits_posted) += posted;
+    settlements.Add({}, {body, transfer, key, account, side, {posted, 0, 0}, at_us});
+  };
+  post(audit::Side::kCredit, 1000, 100);
+  post(audit::Side::kCredit, 200, 200);
+  post(audit::Side::kDebit, 300, 300);
+  audit::BodySettlement& terms = transfer.settlement.Edit();
+  terms = {200, 1, 3, 100, 5000, std::nullopt, {"", 0, {}, 1200, 0, 66, {}}};
+  change(terms);
+  transfer.amount = amount;
+  post(audit::Side::kDebit, amount, 400);
+  return findings.total();
+}
+
+TEST(AuditedPayout, HasOnlyOneRightAmount) {
+  const auto expect_only = [](Amount amount, Amount held,
+                              const std::function<void(audit::BodySettlement&)>& change) {
+    EXPECT_EQ(FindingsOfPayout(amount, held, change), 0U);
+    EXPECT_EQ(FindingsOfPayout(amount - 1, held, change), 1U);
+    EXPECT_EQ(FindingsOfPayout(amount + 1, held, change), 1U);
+  };
+  expect_only(900, 0, [](audit::BodySettlement&) {});
+  expect_only(850, 50, [](audit::BodySettlement&) {});
+  expect_only(700, 0, [](audit::BodySettlement& terms) { terms.max_amount = 700; });
+  expect_only(10, 0, [](audit::BodySettlement& terms) { terms.recorded_amount = 10; });
+  expect_only(800, 0, [](audit::BodySettlement& terms) {
+    terms.reserve_window_us = 101;
+    terms.figures.reserved = 400;
+  });
+}
+
+TEST(AuditedPayout, EachWrongFigureIsFound) {
+  const std::vector<std::function<void(audit::BodySettlement&)>> changes = {
+      [](audit::BodySettlement& terms) { terms.until_us = 199; },
+      [](audit::BodySettlement& terms) { terms.until_us = 300; },
+      [](audit::BodySettlement& terms) { terms.figures.previous = "earlier"; },
+      [](audit::BodySettlement& terms) { terms.figures.after_us = 1; },
+      [](audit::BodySettlement& terms) { terms.figures.brought_forward = WideAmount(Amount{1}); },
+      [](audit::BodySettlement& terms) { ++terms.figures.credits; },
+      [](audit::BodySettlement& terms) { ++terms.figures.debits; },
+      [](audit::BodySettlement& terms) { ++terms.figures.reserved; },
+      [](audit::BodySettlement& terms) { terms.figures.failed.emplace_back("earlier", 1); }};
+  for (size_t i = 0; i < changes.size(); ++i) EXPECT_EQ(FindingsOfPayout(900, 0, changes[i]), 1U) << i;
+}
+
+TEST(AuditLineHistory, ALedgerWithoutSettlementsTakesAFewBytesForEachLine) {
+  constexpr size_t kLines = 20'000;
+  IdsInMemory ids;
+  audit::TableCache cache(ids.rows());
+  audit::LineHistory history(kOne, cache);
+  history.IndexByAccount("marketplace");
+  for (size_t n = 0; n < kLines; ++n) {
+    history.Add({"wallets", 1 + n * 7919 % 100'000}, 1'800'000'000'000'000 + 1000 * static_cast<int64_t>(n),
+                audit::Side::kDebit, 2450);
+  }
+  cache.Flush();
+  size_t bytes = 0;
+  for (const auto rows = ids.rows().ScanRows("", ""); rows->Next();)
+    bytes += rows->key().size() + rows->value().size();
+  EXPECT_GT(bytes, 4 * kLines);
+  EXPECT_LT(bytes, 8 * kLines);
+}
+
 TEST(AuditLineHistory, SumsLinesByCommitTimeInWhateverOrderTheyArrive) {
   IdsInMemory ids;
   audit::TableCache cache(ids.rows());
   audit::LineHistory history(kOne, cache);
   history.BeginEntry(LogIndex{1}, 0);
+  const audit::HistoryAccount driver{"main", history.NewNumber("main")};
+  const audit::HistoryAccount other{"main", history.NewNumber("main")};
+  const audit::HistoryAccount foreign{"next", history.NewNumber("next")};
   std::mt19937 random(1);  // NOLINT(bugprone-random-generator-seed): the test must repeat
   std::vector<std::pair<int64_t, Amount>> credits;
   for (int64_t n = 0; n < 3000; ++n) {
-    if (n == 2000) history.IndexByAccount();
+    if (n == 2000) history.IndexByAccount("main");
     if (n % 700 == 0) cache.Flush();
     credits.emplace_back(1000 + 10 * n - static_cast<int64_t>(random() % (n % 50 == 0 ? 900 : 30)),
-                         1 + random() % 99);
-    history.Add("driver", credits.back().first, audit::Side::kCredit, credits.back().second);
-    history.Add("other", credits.back().first, audit::Side::kCredit, 1);
+                         Amount{1 + random() % 99} << (n % 7 == 0 ? 90 : 0));
+    history.Add(driver, credits.back().first, audit::Side::kCredit, credits.back().second);
+    history.Add(other, credits.back().first, audit::Side::kDebit, 1);
+    history.Add(foreign, credits.back().first, audit::Side::kCredit, 1);
   }
+  EXPECT_TRUE(history.SumAfter(other, 0) == (audit::SideSums{3000, 0}));
   for (int64_t at_us = 0; at_us < 32'000; at_us += 97) {
     Amount later = 0;
     for (const auto& [committed_at_us, amount] : credits) later += committed_at_us > at_us ? amount : 0;
-    EXPECT_TRUE(history.SumAfter("driver", at_us) == (audit::SideSums{0, later})) << at_us;
+    EXPECT_TRUE(history.SumAfter(driver, at_us) == (audit::SideSums{0, later})) << at_us;
   }
   history.BeginEntry(LogIndex{5}, 40'000);  // an earlier release has read the entries between
-  EXPECT_FALSE(history.SumAfter("driver", 39'999).has_value());
-  EXPECT_TRUE(history.SumAfter("driver", 40'000).has_value());
+  EXPECT_FALSE(history.SumAfter(driver, 39'999).has_value());
+  EXPECT_TRUE(history.SumAfter(driver, 40'000).has_value());
 }
 
 }  // namespace

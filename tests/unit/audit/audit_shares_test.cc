@@ -16,10 +16,10 @@ namespace {
 
 using testing::HasSubstr;
 
-constexpr char kLegs[] = R"("transfers":[
-  {"name":"charge","debit_account":"rider","credit_account":"via","amount":"1000"},
-  {"name":"fee","debit_account":"via","credit_account":"fees","share":{"of":"charge","rate":"1/10","fixed":"250"}},
-  {"name":"driver","debit_account":"via","credit_account":"driver","share":{"of":"charge","rest":true}}]})";
+constexpr char kRide[] =
+    R"({"transfers":[{"name":"charge","debit_account":"rider","credit_account":"via","amount":"1000"},)"
+    R"({"name":"fee","debit_account":"via","credit_account":"fees","share":{"of":"charge","rate":"1/10","fixed":"250"}},)"
+    R"({"name":"driver","debit_account":"via","credit_account":"driver","share":{"of":"charge","rest":true}}]})";
 
 class AuditShares : public testing::Test {
  protected:
@@ -52,15 +52,18 @@ class AuditShares : public testing::Test {
 
   std::string Create(TransferKind kind, const std::vector<Amount>& amounts) {
     Transaction order = Legs("ride", kind, amounts);
-    const std::string head = kind == TransferKind::kHold ? R"({"pending":true,)" : "{";
-    order.derived = Boxed(Derivation{TransferKind::kMove, {}, head + kLegs, {kOne}});
+    std::string request = kRide;
+    if (kind == TransferKind::kHold) request.insert(1, R"("pending":true,)");
+    order.derived = Boxed(Derivation{TransferKind::kMove, {}, request, {kOne}});
     held = amounts;
     return CommitAndAudit(order);
   }
 
-  std::string CapturePart(const std::string& id, const std::vector<Amount>& amounts) {
+  /// The next part, as `request` asks for it.
+  Transaction Part(const std::string& id, const std::vector<Amount>& amounts,
+                   const std::string& request = R"({"amount":"400","final":false})") {
     Transaction body = Legs(id, TransferKind::kPost, amounts);
-    Derivation derived{TransferKind::kPost, "ride", R"({"amount":"400","final":false})", {kOne}};
+    Derivation derived{TransferKind::kPost, "ride", request, {kOne}};
     for (size_t i = 0; i < amounts.size(); ++i) {
       derived.guards.push_back({Guard::Of::kTransfer, kOne, body.transfers[i].of,
                                 static_cast<uint8_t>(FollowUpStatus::kHeld), held[i], captured[i]});
@@ -69,6 +72,27 @@ class AuditShares : public testing::Test {
     }
     body.derived = Boxed(derived);
     body.submission = Boxed(Submission{{"key", ""}});
+    return body;
+  }
+  std::string CapturePart(const std::string& id, const std::vector<Amount>& amounts) {
+    return CommitAndAudit(Part(id, amounts));
+  }
+  std::string CaptureAll(const std::vector<Amount>& amounts, const std::string& request) {
+    Transaction body = Part("all", amounts, request);
+    for (Transfer& leg : body.transfers) leg.keeps_rest = false;
+    return CommitAndAudit(body);
+  }
+
+  std::string AdjustRide(const std::string& request, const std::vector<Amount>& amounts) {
+    Transaction body = Legs("adjust", TransferKind::kAdjust, amounts);
+    Derivation derived{TransferKind::kAdjust, "ride", request, {kOne}};
+    for (size_t i = 0; i < held.size(); ++i) {
+      body.transfers[i].of = DerivedTransferId("ride", i, 3);
+      derived.guards.push_back({Guard::Of::kTransfer, kOne, body.transfers[i].of,
+                                static_cast<uint8_t>(FollowUpStatus::kHeld), held[i], captured[i]});
+    }
+    held = amounts;
+    body.derived = Boxed(derived);
     return CommitAndAudit(body);
   }
 
@@ -102,17 +126,56 @@ TEST_F(AuditShares, OneUnitTooMuchInASecondCaptureIsFound) {
 
 TEST_F(AuditShares, AFeeThatWasSetAndIsForgottenIsFound) {
   ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
-  Transaction body = Legs("lower", TransferKind::kAdjust, {1000, 345, 655});
-  Derivation derived{TransferKind::kAdjust, "ride", R"({"transfers":{"fee":"345"}})", {kOne}};
-  for (size_t i = 0; i < held.size(); ++i) {
-    body.transfers[i].of = DerivedTransferId("ride", i, 3);
-    derived.guards.push_back({Guard::Of::kTransfer, kOne, body.transfers[i].of,
-                              static_cast<uint8_t>(FollowUpStatus::kHeld), held[i], 0});
-    held[i] = body.transfers[i].amount;
-  }
-  body.derived = Boxed(derived);
-  ASSERT_EQ(CommitAndAudit(body), "pass");
+  ASSERT_EQ(AdjustRide(R"({"transfers":{"fee":"345"}})", {1000, 345, 655}), "pass");
   EXPECT_THAT(CapturePart("first", {400, 290, 110}), HasSubstr("does not follow the share rule of leg fee"));
+}
+
+TEST_F(AuditShares, AFeeThatWasSetAndIsChargedPasses) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  ASSERT_EQ(AdjustRide(R"({"transfers":{"fee":"345"}})", {1000, 345, 655}), "pass");
+  EXPECT_EQ(CapturePart("first", {400, 345, 55}), "pass");
+}
+
+TEST_F(AuditShares, AnAdjustmentThatFollowsTheRulesPasses) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  ASSERT_EQ(AdjustRide(R"({"amount":"2000"})", {2000, 450, 1550}), "pass");
+  ASSERT_EQ(CapturePart("first", {400, 290, 110}), "pass");
+  EXPECT_EQ(CaptureAll({1600, 160, 1440}, "{}"), "pass");
+}
+
+TEST_F(AuditShares, AnAdjustmentThatScalesTheFixedFeeIsFound) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  EXPECT_THAT(AdjustRide(R"({"amount":"2000"})", {2000, 700, 1300}),
+              HasSubstr("does not follow the share rule of leg fee"));
+}
+
+TEST_F(AuditShares, AWrongShareOfAHeldOrderIsFound) {
+  EXPECT_THAT(Create(TransferKind::kHold, {1000, 349, 651}), HasSubstr("are not what its shares give"));
+}
+
+TEST_F(AuditShares, AShareFromAnotherAccountIsFound) {
+  Transaction order = Legs("ride", TransferKind::kMove, {1000, 350, 650});
+  order.transfers[1].debit_account = "rider";
+  order.derived = Boxed(Derivation{TransferKind::kMove, {}, kRide, {kOne}});
+  EXPECT_THAT(CommitAndAudit(order), HasSubstr("are not what its shares give"));
+}
+
+TEST_F(AuditShares, ACaptureBelowTheFixedFeeIsFound) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  EXPECT_THAT(CaptureAll({200, 199, 1}, R"({"amount":"200"})"), HasSubstr("exceed its amount"));
+}
+
+TEST_F(AuditShares, AFullCaptureThatTakesLessThanIsHeldIsFound) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  EXPECT_THAT(CaptureAll({999, 349, 650}, "{}"), HasSubstr("did not capture what leg 0 held"));
+}
+
+TEST_F(AuditShares, ACaptureThatIgnoresTheEarlierOnesIsFound) {
+  ASSERT_EQ(Create(TransferKind::kHold, {1000, 350, 650}), "pass");
+  ASSERT_EQ(CapturePart("first", {400, 290, 110}), "pass");
+  Transaction second = Part("second", {400, 40, 360});
+  second.derived.Edit().guards.clear();
+  EXPECT_THAT(CommitAndAudit(second), HasSubstr("from wrong earlier amounts of leg 0 [1000 | 0]"));
 }
 
 TEST_F(AuditShares, ARequestIsBlockedIfItsOrderWasChangedMeanwhile) {
