@@ -63,6 +63,17 @@ class Orders(Business):
         self.ctl("transaction refund order --rest")
         self.assertEqual([self.balance(account) for account in ("alice", "shop", "fees")], [100000, 0, 0])
 
+    def test_legs_take_concerns_from_their_transaction(self):
+        self.begin(placement="together")
+        sale = {"debit_account": "alice", "credit_account": "shop", "amount": "100"}
+        fee = {"debit_account": "shop", "credit_account": "fees", "amount": "10", "concerns": "2020-02-02"}
+        for name, first in (("plain", sale), ("named", {**sale, "name": "sale"})):
+            booked = self.ask(201, "POST", "/transactions", {"id": name, "concerns": "2020-01-01", "transfers": [first, fee]})
+            self.assertEqual([leg["concerns"] for leg in booked["transfers"]], ["2020-01-01", "2020-02-02"])
+            self.ask(200, "POST", "/transactions", {"id": name, "transfers": [{**first, "concerns": "2020-01-01"}, fee]})
+            self.ask((409, "idempotency_conflict"), "POST", "/transactions", {"id": name, "concerns": "2020-01-02", "transfers": [first, fee]})
+        self.has(self.ask(400, "POST", "/transactions", {"concerns": "2020-02-30", "transfers": [sale]})["errors"][0], pointer="/concerns")
+
     def test_legs_that_were_held_in_any_order_are_refunded(self):
         self.begin()
         for order, refunded in (("first", "first"), ("second", "second-capture")):

@@ -306,6 +306,8 @@ void Inherit(BodyFields& fields, const Transfer& shared, const Seen& seen, Trans
     if (shared.extras->effective_on.has_value())
       leg->extras.Edit().effective_on = shared.extras->effective_on;
   }
+  if (shared.extras->concerns.has_value() && !leg->extras->concerns.has_value())
+    leg->extras.Edit().concerns = shared.extras->concerns;
   if (shared.kind == TransferKind::kHold) {
     if (!seen.pending.value_or(true))
       fields.Wrong("pending", "cannot be false, because the transaction is held as one");
@@ -330,8 +332,9 @@ void ReadTimeoutSeconds(BodyFields& fields, JsonValue value, int64_t* out_us) {
 }
 
 bool ReadSharedField(BodyFields& fields, std::string_view name, JsonValue value, Transfer* out) {
-  constexpr auto kShared = std::to_array<std::string_view>(
-      {"reference", "code", "metadata", "effective_date", "effective_at", "pending", "timeout_seconds"});
+  constexpr auto kShared =
+      std::to_array<std::string_view>({"reference", "code", "metadata", "effective_date", "effective_at",
+                                       "concerns", "pending", "timeout_seconds"});
   if (std::ranges::count(kShared, name) == 0) return false;
   Seen seen;
   ReadField(fields, name, value, "", out, &seen);

@@ -10,7 +10,9 @@ from reference.state import Ledger, Transaction, Transfer
 
 
 def shared_fields(choose: Chooser, ledger: Ledger, hold_share: float) -> Json:
-    fields = {"id": choose.new_id(ledger)} | choose.texts() | {name: value for name, value in choose.dates(ledger).items() if name != "concerns"}
+    fields = {"id": choose.new_id(ledger)} | choose.texts() | choose.dates(ledger)
+    if choose.old_release:
+        fields.pop("concerns", None)
     if choose.chance(hold_share):
         fields |= {"pending": True, "timeout_seconds": 1 if choose.uses("expiry", 0.2) else choose.pick((0, 86400))}
     return fields
