@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/status/status.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/requests/access_requests.h"
 #include "api/v1/requests/account_change.h"
 #include "api/v1/requests/approval_rules.h"
@@ -96,6 +97,7 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call, Appro
 }
 
 HttpResponse JudgementProblem(const absl::Status& status, const Call& call) {
+  if (FollowUpRouteOf(call.route).has_value()) return TransferReadProblem(status, call);
   const bool names_accounts = call.route == RouteId::kChangeAccount || call.route == RouteId::kPostTransfer ||
                               call.route == RouteId::kPostTransaction;
   const ApiCode not_found = names_accounts                      ? ApiCode::kAccountNotFound

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "base/text/fields.h"
@@ -133,10 +134,10 @@ Task<HttpResponse> GetTreeConsistency(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   std::optional<std::string> id = TransactionOfTransfer(call.id);
-  if (!id.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!id.has_value()) co_return NoSuchTransfer(call);
   absl::StatusOr<TransferRead> transaction = co_await context.node.Ask(
       &PaymentService::ReadTransaction, LedgerKey{call.ledger, *id}, "", call.deadline);
-  if (!transaction.ok()) co_return ReadProblem(transaction.status(), ApiCode::kTransferNotFound, call.path);
+  if (!transaction.ok()) co_return TransferReadProblem(transaction.status(), call);
   const TransactionState state = transaction->result.state;
   if (state == TransactionState::kInDoubt)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
@@ -156,7 +157,7 @@ Task<HttpResponse> GetTransferProof(ApiContext& context, Call call) {
   const ShardId shard = request.shard;
   absl::StatusOr<TreeRead> read =
       co_await context.node.Ask(&AuditService::ReadTree, std::move(request), call.deadline);
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
+  if (!read.ok()) co_return TransferReadProblem(read.status(), call);
   audit::TransferProof proof{*std::move(transfer), read->leaf, read->path, SignedHead(context, shard, *read)};
   // The record comes from the journal, the tree from when it was applied: here they meet.
   if (absl::Status checked = audit::CheckInclusion(proof); !checked.ok())

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
 #include "base/log.h"
@@ -130,8 +131,8 @@ Task<HttpResponse> GetPersonal(ApiContext& context, Call call) {
   Task<absl::StatusOr<Personal>> read = of_account ? OfAccount(context, call) : OfTransfer(context, call);
   absl::StatusOr<Personal> personal = co_await std::move(read);
   if (!personal.ok())
-    co_return ReadProblem(personal.status(),
-                          of_account ? ApiCode::kAccountNotFound : ApiCode::kTransferNotFound, call.path);
+    co_return of_account ? ReadProblem(personal.status(), ApiCode::kAccountNotFound, call.path)
+                         : TransferReadProblem(personal.status(), call);
   if (personal->subject.empty()) co_return RenderPersonal(call, *personal, {});
   if (context.vault == nullptr) co_return ProblemAt(ApiCode::kNoKeyStore, call.path);
 

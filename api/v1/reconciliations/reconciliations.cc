@@ -9,6 +9,7 @@
 #include "api/v1/audit/jobs_anywhere.h"
 #include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/common/query.h"
 #include "api/v1/reconciliations/reconciliation_request.h"
 #include "api/v1/requests/parse.h"
@@ -271,7 +272,7 @@ Task<HttpResponse> GetTransferReconciliation(ApiContext& context, Call call) {
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   absl::StatusOr<int64_t> near = date == nullptr ? 0 : files::ParseIsoDay(*date).value_or(0);
   if (date == nullptr) near = co_await ReadDayOfTransfer(context, call);
-  if (!near.ok()) co_return ReadProblem(near.status(), ApiCode::kTransferNotFound, call.path);
+  if (!near.ok()) co_return TransferReadProblem(near.status(), call);
   const int64_t day = *near;  // a calendar or a time zone moves it by up to two
   Errand find = OnStored(
       context,

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "absl/strings/str_cat.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/annotation_patch.h"
 #include "api/v1/responses/render.h"
@@ -27,17 +28,16 @@ HttpResponse ShowAnnotations(const Call& call, const AnnotationRecord& record) {
 }
 
 HttpResponse NoAnnotationsAtId(const Call& call) {
-  const bool is_leg = call.id.find('~') != std::string::npos;
-  return ProblemAt(ApiCode::kTransferNotFound, call.path,
-                   is_leg ? "annotations belong to a whole transaction. Use its id, without the ~ and the "
-                            "number of the leg"
-                          : "");
+  if (call.id.find('~') == std::string::npos) return NoSuchTransfer(call);
+  return ProblemAt(
+      ApiCode::kTransferNotFound, call.path,
+      "annotations belong to a whole transaction. Use its id, without the ~ and the number of the leg");
 }
 
 HttpResponse AnnotationsProblem(const absl::Status& status, const Call& call) {
-  if (absl::IsNotFound(status))
+  if (absl::IsNotFound(status) && !status.message().empty())
     return ProblemAt(ApiCode::kTransferNotFound, call.path, std::string(status.message()));
-  return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
+  return TransferReadProblem(status, call);
 }
 
 /// The version that the patch makes of `current`, or the response if nothing is to be written.

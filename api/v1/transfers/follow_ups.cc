@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/middleware/sandbox/sandbox.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render_extras.h"
 #include "api/v1/transfers/explanations.h"
@@ -75,7 +76,7 @@ HttpResponse RenderFollowUp(const Call& call, FollowUpOf of, const TransferRead&
 Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
   const FollowUpRoute route = FollowUpRouteOf(call.route).value_or(FollowUpRoute{});
   if (route.of == FollowUpOf::kTransaction ? !IsLongId(call.id) : !TransactionOfTransfer(call.id).has_value())
-    co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+    co_return NoSuchTransfer(call);
   FollowUpRequest request;
   std::optional<HttpResponse> refused = ReadFollowUpBody(context, call, route, &request);
   if (!refused.has_value() && !call.permit.covers_all())

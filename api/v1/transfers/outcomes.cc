@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/status/cause.h"
 #include "txn/write/follow_up_bodies.h"
@@ -45,7 +46,7 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsAborted(status))
     return ProblemAt(ApiCode::kContended, call.path,
                      absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
-  if (!absl::IsInvalidArgument(status)) return ReadProblem(status, ApiCode::kTransferNotFound, call.path);
+  if (!absl::IsInvalidArgument(status)) return TransferReadProblem(status, call);
   const std::string field = FieldOf(status);
   return RenderFieldErrors(
       {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, field.empty() ? "/transfers" : "/" + field,
@@ -58,9 +59,8 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
   const LedgerKey key{call.ledger, TransactionOfTransfer(original).value_or("")};
   const absl::StatusOr<TransferRead> read =
       co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
-  if (read->result.state == TransactionState::kCancelled)
-    co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!read.ok()) co_return TransferReadProblem(read.status(), call);
+  if (read->result.state == TransactionState::kCancelled) co_return NoSuchTransfer(call);
   if (read->transaction.transfers.empty())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "the outcome of the original transfer is still unknown; this attempt had no effect. "

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/missing_transfer.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_orders.h"
@@ -31,7 +32,7 @@ Task<std::variant<TransferRead, HttpResponse>> ReadRecord(ApiContext& context, C
     read = co_await context.node.Ask(&PaymentService::ReadTransaction, key,
                                      token == nullptr ? std::string() : *token, call.deadline);
   }
-  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kTransferNotFound, call.path);
+  if (!read.ok()) co_return TransferReadProblem(read.status(), call);
   TransferRead& found = *read;
   // With the token of a 202 whose id went to another body.
   if (found.result.state == TransactionState::kConflict)
@@ -112,7 +113,7 @@ void KeepToOutcome(ApiContext& context, const Call& call, std::string* record) {
 
 Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
   std::optional<std::string> id = TransactionOfTransfer(call.id);
-  if (!id.has_value()) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!id.has_value()) co_return NoSuchTransfer(call);
   std::variant<TransferRead, HttpResponse> read = co_await ReadRecord(context, call, *id);
   if (HttpResponse* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
   const TransferRead& found = std::get<TransferRead>(read);
@@ -133,7 +134,7 @@ Task<HttpResponse> GetTransfer(ApiContext& context, Call call) {
 }
 
 Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
-  if (!IsLongId(call.id)) co_return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (!IsLongId(call.id)) co_return NoSuchTransfer(call);
   std::variant<TransferRead, HttpResponse> read = co_await ReadRecord(context, call, call.id);
   if (HttpResponse* problem = std::get_if<HttpResponse>(&read)) co_return std::move(*problem);
   const TransferRead& found = std::get<TransferRead>(read);
