@@ -6,7 +6,7 @@ import pathlib
 import unittest
 
 from backups import Backup
-from business import Business
+from business import PAYING_KEY, Business
 from cluster import until
 import export_files
 
@@ -159,6 +159,67 @@ class RefundOptions(Business):
             self.refund(f"refund{n}", id=f"undo{n}")
             self.has(self.refund(f"sale{n}", id=f"rest{n}", rest=True), amount="700")
             self.assertEqual(self.balance(f"shop{n}"), 0)
+
+    def declines(self, path, request, code, details, **body):
+        """Each way to see the decline has these amounts for `paid`, `refunded` and `refundable`."""
+        wanted = (409 if code == "already_reversed" else 422, code)
+        problems = [self.ask(wanted, "POST", f"{path}/refund{query}", {"id": request, **body}) for query in ("?dry_run=true", "", "")]
+        event = until(lambda: [one for one in self.get("/events?start=oldest&types=refused")["data"] if one["transaction"]["id"] == request],
+                      10, "the event")[0]
+        records = [self.get(f"/transfers/{request}"), event["transaction"]["transfers"][0]]
+        for shown in problems + [record["refusal_figures"] for record in records]:
+            self.assertEqual(tuple(int(shown[name]) for name in ("paid", "refunded", "refundable")), details, shown)
+        return problems[-1]
+
+    def test_a_decline_says_how_much_was_refunded_beyond_the_payment(self):
+        self.begin()
+        self.ride()
+        self.act("ride", "refund", "refund", keep=["booking"])
+        self.act("ride", "refund", "dispute", amount="2450", **CHARGEBACK)
+        self.declines("/transactions/ride", "more", "refund_exceeds_payment", (2450, 4650, 0), amount="1")
+        self.declines("/transactions/ride", "rest", "already_reversed", (2450, 4650, 0), rest=True)
+        self.declines("/transactions/ride", "kept", "refund_exceeds_payment", (2200, 4176, 0), amount="1", keep=["booking"])
+        self.declines("/transfers/ride-done~0", "part", "already_reversed", (2450, 4650, 0), amount="1")
+        self.declines("/transfers/ride-done~0", "whole", "already_reversed", (2450, 4650, 0))
+        self.assertIn("24.50 USD was paid and 46.50 USD refunded", self.ctl("transfer get part"))
+        self.act("dispute", "refund", "won")
+        self.has(self.act("ride", "refund", "more", 422, amount="1"), refunded="4650", refundable="0")
+
+    def test_a_decline_agrees_with_the_order_if_one_leg_got_back_more_than_its_part(self):
+        self.begin()
+        fare = {"name": "fare", "debit_account": "alice", "credit_account": "shop", "amount": "1000"}
+        self.ask(201, "POST", "/transactions", {"id": "tipped", "transfers": [fare, {**RIDE[-1], "amount": "100"}]})
+        self.act("tipped", "refund", "dispute", transfers={"fare": "1500"}, others="none", **CHARGEBACK)
+        self.assertEqual(self.refunded("tipped"), (1500, 100))
+        self.declines("/transactions/tipped", "more", "refund_exceeds_payment", (1100, 1500, 100), amount="101")
+        self.declines("/transactions/tipped", "leg", "already_reversed", (1000, 1500, 0), transfers={"fare": "1"}, others="none")
+        cashback = {"debit_account": "world", "credit_account": "alice", "amount": "100"}
+        self.ask(201, "POST", "/transactions", {"id": "promoted", "transfers": [{**fare, "credit_account": "world"}, cashback]})
+        self.act("promoted", "refund", "fare-back", transfers={"fare": "1000"}, others="none")
+        self.assertEqual(self.refunded("promoted"), (1000, 0))
+        self.declines("/transactions/promoted", "again", "refund_exceeds_payment", (900, 1000, 0), amount="1")
+
+    def test_messages_have_the_amounts_and_the_id_that_the_key_may_know(self):
+        self.begin()
+        self.pay("sale", 1050)
+        self.refund("sale", id="first", amount="500")
+
+        def detail_for_a_key_that_cannot_read(path, body):
+            return self.cluster.call("dc1", "POST", f"/v1/ledgers/{self.ledger}{path}", body,
+                                     headers={"Authorization": f"Bearer {PAYING_KEY}"})[1]["detail"]
+
+        for collection in ("transfers", "transactions"):
+            path, body = f"/{collection}/sale/refund", {"id": collection, "amount": "551"}
+            self.assertIn("exceeds the refundable amount (1050 paid, 500 refunded, 550 refundable)", self.ask(422, "POST", path, body)["detail"])
+            self.assertIn("exceeds the refundable amount; nothing", detail_for_a_key_that_cannot_read(path, body))
+            missing = f"No such {collection[:-1]}: pay-9"
+            self.assertEqual(self.ask(404, "GET", f"/{collection}/pay-9")["detail"], missing)
+            self.assertEqual(self.ask(404, "POST", f"/{collection}/pay-9/refund", {"id": "lost"})["detail"], missing)
+            self.assertEqual(detail_for_a_key_that_cannot_read(f"/{collection}/pay-9/refund", {"id": "lost"}), missing)
+        self.assertEqual(self.ask(404, "GET", "/transfers/sale~1")["detail"], "No such transfer: sale~1")
+        self.assertEqual(self.ask(404, "GET", "/transfers/%FF")["detail"], "No such transfer: the id is not valid")
+        self.ask(200, "PUT", "/approval-rules", {"amounts": {"USD/2": "2000"}})
+        self.assertEqual(self.refund("pay-9", 404)["detail"], "No such transfer: pay-9")
 
     def test_invalid_options_name_the_field_and_the_cause(self):
         self.begin()

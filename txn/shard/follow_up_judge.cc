@@ -8,6 +8,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
+#include "ledger/formats/refund_details.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
 #include "txn/shard/placement.h"
@@ -114,10 +115,6 @@ bool WasRefundedWhole(const Derivation& derived, std::string_view payment) {
     return guard.used == 0 && guard.status == static_cast<uint8_t>(FollowUpStatus::kReversed) &&
            guard.id == payment;
   });
-}
-
-void TellRefundable(Amount paid, Amount left, LogTime at, Verdict* verdict) {
-  verdict->figures = Boxed(RefusalFigures{at, std::nullopt, Bound::kRefund, paid, left, {}, {}});
 }
 
 }  // namespace
@@ -335,7 +332,8 @@ void BodyJudge::JudgeReversal(const CommandView& command, Verdict* verdict) {
   if (const OpenTry* other = state_.tries.Claimant(key)) return verdict->Block(other);
   if (const FollowUp* row = state_.follow_ups.Find(key)) {
     Refuse(command, 0, Outcome::kAlreadyReversed, verdict);
-    if (row->held != 0) TellRefundable(row->held, row->remaining, at_, verdict);
+    if (row->held != 0)
+      verdict->figures = Boxed(FiguresOfRefund({row->held, row->posted, row->remaining}, at_));
     return;
   }
   if (!Bug("txn.reversal_not_claimed")) verdict->claims.push_back({transfer.kind, 0, key, 0, 0, {}, {}, {}});
@@ -371,7 +369,8 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
       verdict->Block(other);
     } else if (Here(at.credit)) {
       Refuse(command, i, left == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment, verdict);
-      TellRefundable(paid, left, at_, verdict);
+      const Amount refunded = row != nullptr && row->held == paid ? row->posted : paid - left;
+      verdict->figures = Boxed(FiguresOfRefund({paid, refunded, left}, at_));
     } else {
       verdict->Block(nullptr);
     }

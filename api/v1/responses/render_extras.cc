@@ -8,6 +8,7 @@
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_annotations.h"
 #include "base/text/fields.h"
+#include "ledger/formats/refund_details.h"
 #include "ledger/formats/request_fields.h"
 #include "ledger/formats/settlement_json.h"
 #include "services/approvals/approval.h"
@@ -76,6 +77,7 @@ void AddOriginal(JsonFields& to, const Original& original) {
       .TextOrNull("reference", original.reference)
       .TextOrNull("code", original.code);
   AddMetadata(fields, original.metadata);
+  fields.TextIfAny("latest_code", original.latest_code);
 }
 
 void AddAccountExtras(JsonFields& to, const AccountExtras& extras, const SpendingWindows& windows,
@@ -136,10 +138,11 @@ std::string FiguresOf(const TransferRead& record, Scopes may) {
       AddDate(to, "closed_through", figures.closed_through);
       AddDate(to, "first_open", Next(figures.closed_through));
     } else if (figures.bound == Bound::kRefund) {
+      const RefundDetails details = DetailsOfRefund(figures, record.transaction);
       if (may.Has(Scope::kTransfersRead))
-        to.Amount("paid", figures.limit)
-            .Amount("refunded", figures.limit - std::min(figures.limit, figures.left))
-            .Amount("refundable", figures.left);
+        to.Amount("paid", details.paid)
+            .Amount("refunded", details.refunded)
+            .Amount("refundable", details.refundable);
     } else if (figures.bound != Bound::kNone) {
       to.Text("rule", kRules[static_cast<size_t>(figures.bound)]);
       if (may.Has(Scope::kAccountsRead) && (!is_foreign || may.Has(Scope::kAllLedgers)))

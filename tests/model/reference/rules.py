@@ -344,7 +344,7 @@ class Trial:
         if "over_refund" in refund.fields:
             return
         left = payment.refundable
-        details = {"paid": str(payment.amount), "refunded": str(payment.amount - left), "refundable": str(left)}
+        details = {"paid": str(payment.amount), "refunded": str(payment.refunded), "refundable": str(left)}
         if left == 0 or (payment.refunded and not refund.counts_parts):
             yield Decline("already_reversed", details if refund.counts_parts or payment.shows_sums else {})
         elif refund.amount > left:
