@@ -86,24 +86,30 @@ SELECT * EXCLUDE (window_number) FROM annotation_changes QUALIFY version = max(v
 
 CREATE OR REPLACE TEMP VIEW originals AS
 WITH RECURSIVE chain AS (
-  SELECT ledger, id, follows AS original_id FROM transfers WHERE follows IS NOT NULL
+  SELECT ledger, id, id AS follower_id, follows AS original_id, NULL::VARCHAR AS latest_code FROM transfers WHERE follows IS NOT NULL
   UNION ALL
-  SELECT c.ledger, c.id, t.follows FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
+  SELECT c.ledger, c.id, t.id, t.follows, coalesce(c.latest_code, t.code)
+  FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.original_id WHERE t.follows IS NOT NULL
 ), standby AS (
   -- The leg of a source that was first needed later has no row. It has the notes of the leg that it was drawn for.
   SELECT DISTINCT ledger, follows AS id, (options->>'drawn_for') AS drawn_for
   FROM transfers WHERE follows IS NOT NULL AND (options->>'drawn_for') IS NOT NULL
 )
-SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata
+SELECT c.ledger, c.id, c.original_id, o.reference AS original_reference, o.code AS original_code, o.metadata AS original_metadata,
+  c.latest_code
 FROM chain c
 LEFT JOIN standby s ON s.ledger = c.ledger AND s.id = c.original_id
 JOIN transfers o ON o.ledger = c.ledger AND o.id = coalesce(s.drawn_for, c.original_id)
 WHERE o.follows IS NULL
 UNION ALL
 -- A leg that was 0 has no row either. The transfers that follow it have its code and reference, unless they have their own.
-SELECT c.ledger, c.id, c.original_id, NULL, NULL, NULL
-FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.id
-WHERE (t.options->>'leg_was_zero') IS NOT NULL AND NOT EXISTS (SELECT 1 FROM transfers o WHERE o.ledger = c.ledger AND o.id = c.original_id);
+-- Nor has a payment in other ledgers, whose refund this ledger paid. That refund has the `original` in its options.
+SELECT c.ledger, c.id, coalesce((t.options->>'$.original.id'), c.original_id), (t.options->>'$.original.reference'), (t.options->>'$.original.code'),
+  CASE WHEN (t.options->>'$.original.metadata') <> '{}' THEN (t.options->'$.original.metadata') END,
+  coalesce(c.latest_code, (t.options->>'$.original.latest_code'))
+FROM chain c JOIN transfers t ON t.ledger = c.ledger AND t.id = c.follower_id
+WHERE ((t.options->>'leg_was_zero') IS NOT NULL OR (t.options->>'original') IS NOT NULL)
+  AND NOT EXISTS (SELECT 1 FROM transfers o WHERE o.ledger = c.ledger AND o.id = c.original_id);
 
 -- Before format level 13, the exporter wrote a confirmed refund as `capture`, and an undone one as `refund`.
 CREATE OR REPLACE TEMP VIEW typed_transfers AS
@@ -128,10 +134,11 @@ CREATE OR REPLACE TEMP VIEW posted_transfers AS
 SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS type, t.committed_at, t.effective_at, t.effective_date,
   t.debit_ledger, t.debit_account, t.credit_ledger, t.credit_account, t.asset, t.amount,
   CASE t.effective_type WHEN 'refund' THEN '-' || t.amount ELSE t.amount END AS net_amount,
-  coalesce(t.code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
+  coalesce(t.code, o.latest_code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
   o.original_id, o.original_code, o.original_reference,
   coalesce(t.effective_date, least(
-    make_timestamp(epoch_us(coalesce(t.effective_at, t.committed_at)) - coalesce(c.offset_seconds, 0) * 1000000)::DATE, c.last_date)) AS business_date
+    make_timestamp(epoch_us(coalesce(t.effective_at, t.committed_at)) - coalesce(c.offset_seconds, 0) * 1000000)::DATE, c.last_date)) AS business_date,
+  t.name
 FROM typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
 ASOF LEFT JOIN (FROM calendars QUALIFY window_number = max(window_number) OVER ()) c ON coalesce(t.effective_at, t.committed_at) >= c.begins_at
 WHERE t.posted;
@@ -155,11 +162,13 @@ WITH changes AS MATERIALIZED (
   FROM changes a JOIN changes booked ON booked.ledger = a.ledger AND booked.id = (a.options->>'drawn_for')
   WHERE a.follows IS NOT NULL AND a.type = 'adjustment'
   UNION ALL
-  -- Nor has a leg that was 0. The first leg of its order is always booked.
-  SELECT DISTINCT a.ledger, a.follows, booked.transaction_id, booked.committed_at, a.debit_ledger, a.debit_account, a.credit_ledger,
-    a.credit_account, booked.held_as_one, a.asset, '0'
-  FROM changes a JOIN changes booked ON booked.ledger = a.ledger AND booked.transaction_id = split_part(a.follows, '~', 1)
+  -- Nor has a leg that was 0. The other legs of its order have rows only if they touch this ledger.
+  SELECT a.ledger, a.follows, split_part(a.follows, '~', 1), min(coalesce(booked.committed_at, a.committed_at)), a.debit_ledger, a.debit_account,
+    a.credit_ledger, a.credit_account, true, a.asset, '0'
+  FROM changes a LEFT JOIN changes booked
+    ON booked.ledger = a.ledger AND booked.transaction_id = split_part(a.follows, '~', 1) AND booked.type = 'hold'
   WHERE a.follows IS NOT NULL AND a.type = 'adjustment' AND (a.options->>'leg_was_zero') IS NOT NULL
+  GROUP BY a.ledger, a.follows, a.debit_ledger, a.debit_account, a.credit_ledger, a.credit_account, a.asset
 ), adjusted AS (
   SELECT ledger, follows, arg_max(amount, sequence) AS amount, max(sequence) AS sequence
   FROM changes WHERE type = 'adjustment' AND amount <> '0' GROUP BY ALL

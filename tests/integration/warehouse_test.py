@@ -216,8 +216,9 @@ class OrderViews(Case):
         self.assert_rows("SELECT id, original_id, original_reference, original_code, original_metadata FROM originals", [
             (leg["id"], *(leg["original"][name] or None for name in ("id", "reference", "code", "metadata"))) for leg in legs if "original" in leg])
         self.assert_rows("SELECT id, type, amount, code, reference FROM posted_transfers", [
-            (leg["id"], leg["type"], leg["amount"], *(leg[note] or leg.get("original", {}).get(note) for note in ("code", "reference")))
-            for leg in legs if leg["type"] in ("payment", "capture", "refund", "refund_reversal")])
+            (leg["id"], leg["type"], leg["amount"], leg["code"] or original.get("latest_code") or original.get("code"),
+             leg["reference"] or original.get("reference"))
+            for leg in legs for original in [leg.get("original", {})] if leg["type"] in ("payment", "capture", "refund", "refund_reversal")])
 
     def assert_sums_of_the_guide(self, expected):
         guide = pathlib.Path(ROOT, "docs/guides/warehouse.md").read_text(encoding="utf-8")
@@ -241,6 +242,78 @@ class OrderViews(Case):
         self.assert_rows("SELECT id, remaining_amount FROM open_holds WHERE transaction_id = 'ride'", [("ride", 300), ("ride~1", 30)])
         self.assert_rows("SELECT id FROM posted_transfers WHERE original_id = 'ride~1'", [("part~1",), ("back",)])
         self.assert_sums_of_the_guide({"fare": 100, "tip": 50})
+
+    def test_every_reader_counts_a_line_under_the_code_of_what_it_follows(self):
+        self.start(names=("dc1",), shards=1)
+        self.open_accounts()
+        self.pay("sale", 10000, "alice", "shop", code="sale")
+        self.act("sale", "refund", "dispute", amount="4000", code="chargeback")
+        self.act("dispute", "refund", "won")
+        self.act("sale", "refund", "wire", amount="700", code="goodwill", pending=True)
+        self.act("wire", "capture", "wired")
+        self.act("wire", "refund", "bounced", amount="200")
+        totals = {"sale": 10000, "chargeback": 0, "goodwill": -500}
+        shown = self.cluster.call("dc1", "GET", "/v1/ledgers/main/accounts/shop/totals")[1]
+        self.assertEqual({row["code"]: int(row["net"]) for row in shown["data"]}, totals)
+        self.assert_views_agree_with_the_api()
+        self.assert_sums_of_the_guide(totals)
+        statement = self.cluster.ledgerctl("account", "statement", "shop").stdout
+        self.assertEqual((statement.count("chargeback"), statement.count("goodwill")), (2, 2), statement)
+
+    def open_other_ledger(self):
+        self.post("", {"id": "other", "placement": "together"}, ledger="")
+        for account in ("rider", "driver"):
+            self.post("/accounts", {"id": account, "asset": "USD/2", "limit": "none"}, ledger="other")
+        return {"debit_ledger": "other", "debit_account": "rider", "credit_ledger": "other", "credit_account": "driver"}
+
+    def test_the_platform_pays_the_refund_of_a_leg_in_another_ledger(self):
+        self.start(names=("dc1",), shards=2)
+        self.open_accounts()
+        abroad = self.open_other_ledger()
+        self.post("/chart", {"classes": [{"match": "source", "type": "expense", "pays_refunds": True}]}, method="PUT")
+        legs = [{**abroad, "name": name, "amount": amount, "code": name} for name, amount in (("fare", "400"), ("tip", "0"))]
+        self.post("/transactions", {"id": "ride", "pending": True, "reference": "trip", "metadata": {"n": "1"}, "transfers": legs})
+        self.act("ride", "capture", "done", transfers={"fare": "400", "tip": "80"}, over_capture=True)
+        paid_by = {"fare": "source", "tip": "source"}
+        self.act("ride", "refund", "back", amount="120", paid_by=paid_by, code="goodwill")
+        self.act("back", "refund", "undone", amount="60")
+        self.act("ride", "refund", "wire", amount="12", paid_by=paid_by, pending=True)
+        self.act("wire", "capture", "wired")
+        self.export(self.postgres.url)
+        self.export(self.folder)
+        originals = [(leg["id"], *(leg["original"][name] or None for name in ("id", "reference", "code", "metadata")))
+                     for name in ("back", "undone", "wire", "wired") for leg in self.read(name)["transfers"]]
+        self.assert_rows("SELECT id, original_id, original_reference, original_code, original_metadata FROM originals", originals)
+        self.assert_rows("SELECT original_code, name, sum(net_amount::bigint) AS total FROM posted_transfers WHERE original_reference = 'trip' "
+                         "GROUP BY 1, 2", [("fare", "fare", -60), ("tip", "tip", -12)])
+        self.assertEqual(self.verify(self.folder)["verdict"], "pass")
+
+    def test_a_leg_of_zero_is_held_although_the_first_leg_is_in_another_ledger(self):
+        self.start(names=("dc1",), shards=1)
+        self.open_accounts()
+        fare, here = self.open_other_ledger() | {"amount": "400"}, {"debit_account": "alice", "credit_account": "shop"}
+        for name, fees in (("with-fee", [here | {"amount": "5"}]), ("alone", [])):
+            self.post("/transactions", {"id": name, "pending": True, "transfers": [fare, *fees, here | {"name": "tip", "amount": "0"}]})
+            for amount in ("70", "90"):
+                self.act(name, "adjust", f"{name}-{amount}", transfers={"tip": amount})
+        self.export(self.postgres.url)
+        self.export(self.folder)
+        self.assert_rows("SELECT transaction_id, remaining_amount FROM open_holds", [("with-fee", 5), ("with-fee", 90), ("alone", 90)])
+        self.assert_balances(self.postgres.rows("SELECT * FROM balances"))
+        self.assert_balances(export_files.duckdb(self.folder, "FROM balances"))
+
+    def test_posted_transfers_gains_a_column_under_a_view_of_a_user(self):
+        self.start(names=("dc1",), shards=1)
+        self.open_accounts()
+        self.export(self.postgres.url)
+        definition = self.postgres.rows("SELECT pg_get_viewdef('posted_transfers') AS text")[0]["text"]
+        columns = list(self.postgres.rows("SELECT * FROM posted_transfers")[0])
+        self.assertEqual(columns[-2:], ["business_date", "name"])
+        self.postgres.run(f"DROP VIEW posted_transfers; CREATE VIEW posted_transfers AS SELECT {', '.join(columns[:-1])} "
+                          f"FROM ({definition.rstrip(';')}) earlier; CREATE VIEW mine AS SELECT * FROM posted_transfers")
+        self.export(self.postgres.url)
+        self.assertEqual(list(self.postgres.rows("SELECT * FROM posted_transfers")[0]), columns)
+        self.assertEqual(list(self.postgres.rows("SELECT * FROM mine")[0]), columns[:-1])
 
     def test_standby_and_reopened_legs(self):
         self.start(names=("dc1",), shards=1)

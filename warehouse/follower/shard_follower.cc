@@ -2,6 +2,7 @@
 #include "warehouse/follower/shard_follower.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -24,6 +25,16 @@ constexpr size_t kTransferBytes = 1024;    // the memory of an ordinary transfer
 absl::Status Contradiction(ShardId shard, LogIndex entry, absl::string_view what) {
   return absl::DataLossError(absl::StrCat("entry ", entry.value, " of shard ", shard.value, " ", what,
                                           ". Check the cluster with `ledgerctl audit run`"));
+}
+
+/// Whether it refunds a payment that touches no account of `ledger`. Only a refund with `paid_by` has other accounts than its payment.
+bool RefundsPaymentOutside(std::string_view ledger, const Transaction& transaction,
+                           const Transfer& transfer) {
+  const std::optional<PaidFor>& payee = transfer.extras->paid_for;
+  if (!payee.has_value()) return false;
+  const bool follows_refund = !transfer.extras->payment.empty() && !IsPendingRefund(transfer);
+  return !follows_refund && payee->LedgerOr(transaction.ledger) != ledger &&
+         CreditKey(transaction, transfer).ledger != ledger;
 }
 
 }  // namespace
@@ -223,7 +234,32 @@ absl::Status ShardFollower::ApplyTransaction(const EntryRow& row, uint32_t numbe
     }
     if (is_exported) (debit ? account->debits : account->credits) += line.amount;
   }
-  if (!is_exported) Keep(std::move(booking));
+  if (is_exported) return absl::OkStatus();
+  if (absl::Status added = AddOriginals(&booking); !added.ok()) return added;
+  Keep(std::move(booking));
+  return absl::OkStatus();
+}
+
+// Such a payment can be on shards that the export does not read, so the cluster is asked.
+absl::Status ShardFollower::AddOriginals(Booking* booking) {
+  const Transaction& transaction = booking->transaction;
+  std::vector<std::string> refunds;
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    if (booking->transfers[i].has_row &&
+        RefundsPaymentOutside(origin_.stored_ledger, transaction, transaction.transfers[i]))
+      refunds.push_back(transaction.transfers[i].id);
+  }
+  if (refunds.empty()) return absl::OkStatus();
+  absl::StatusOr<std::map<std::string, std::string>> originals =
+      source_.ReadOriginals({std::string(ClientsName(transaction.ledger)), transaction.id});
+  if (!originals.ok()) return originals.status();
+  for (const std::string& id : refunds) {
+    auto original = originals->extract(id);
+    if (original.empty())
+      return absl::UnavailableError(absl::StrCat("the node does not show the payment that ", id, " refunds"));
+    added_ += original.mapped().size();
+    booking->originals.insert(std::move(original));
+  }
   return absl::OkStatus();
 }
 

@@ -70,6 +70,7 @@ class ShardFollower {
   void KeepAnnotations(const CommandView& command);
   absl::Status ApplyTransaction(const EntryRow& row, uint32_t number, size_t* posting, uint64_t* leaf);
   absl::Status Locate(const CommandView& command, uint32_t number, VotePosition vote, Booking* booking);
+  absl::Status AddOriginals(Booking* booking);
   void Keep(Booking booking);
   void TakeLeaves(Window* window);
   void MoveResume();

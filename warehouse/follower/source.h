@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -50,6 +51,9 @@ class Source {
   [[nodiscard]] virtual absl::StatusOr<std::string> ReadAccounts(ShardId shard, std::string_view after) = 0;
   /// `key` names the ledger as clients do.
   [[nodiscard]] virtual absl::StatusOr<TransactionFate> ReadFate(const LedgerKey& key) = 0;
+  /// The `original` of each transfer of a transaction, as the API's JSON, by the transfer's id. `key` is as above. Empty if it is not found.
+  [[nodiscard]] virtual absl::StatusOr<std::map<std::string, std::string>> ReadOriginals(
+      const LedgerKey& key) = 0;
   /// A signed head of the shard's tree, with the consistency proof from its first `size` leaves.
   [[nodiscard]] virtual absl::StatusOr<boost::json::object> ReadTreeProof(ShardId shard, uint64_t size) = 0;
 };

@@ -25,7 +25,7 @@ std::string_view SideName(Side side) { return side == Side::kDebit ? "debit" : "
 std::string DateOrEmpty(std::optional<Date> date) { return date.has_value() ? DateText(*date) : ""; }
 
 /// The request's fields that few transfers have, under their names in the API. Empty if it has none.
-std::string OptionsOf(const Transfer& transfer) {
+std::string OptionsOf(const Transfer& transfer, const Booking& booking) {
   const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
   if (!transfer.extras.any() && !up_to && transfer.timeout_us == 0 && transfer.conditions.empty()) return "";
   std::string json;
@@ -42,6 +42,8 @@ std::string OptionsOf(const Transfer& transfer) {
     if (extras.over_refund) to.Flag("over_refund", true);
     if (const std::optional<PaidFor>& payee = extras.paid_for)
       to.Text("paid_for", payee->account).TextIfAny("paid_for_ledger", ClientsName(payee->ledger));
+    if (const auto original = booking.originals.find(transfer.id); original != booking.originals.end())
+      to.Json("original", original->second);
     if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
     if (transfer.amount_mode == AmountMode::kSettle) {
       to.Text("amount_mode", "settle").Amount("amount", extras.settlement->max_amount);
@@ -85,7 +87,9 @@ void WriteTransfer(const Booking& booking, uint32_t number, const TransferNames&
   row.Plain(DateOrEmpty(transfer.extras->effective_on)).Plain(DateOrEmpty(transfer.extras->concerns));
   row.Text(FollowedId(transfer));
   ResolvesHold(transfer.kind) ? row.Flag(!transfer.keeps_rest) : row.Null();
-  row.Flag(transfer.extras->as_one).Text(transfer.extras->personal.subject).Json(OptionsOf(transfer));
+  row.Flag(transfer.extras->as_one)
+      .Text(transfer.extras->personal.subject)
+      .Json(OptionsOf(transfer, booking));
   row.Integer(shard.value);
   booked.leaf.has_value() ? row.Integer(*booked.leaf) : row.Null();
   row.Plain(booking.digest.hex()).Text(transfer.extras->name);

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -50,6 +51,8 @@ struct Booking {
   Digest digest;
   Transaction transaction;
   std::vector<BookedTransfer> transfers;
+  /// By id, for each refund whose payment has no row in the export: its `original`, as JSON.
+  std::map<std::string, std::string> originals{};
 };
 
 struct AccountChange {

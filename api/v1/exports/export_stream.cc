@@ -58,11 +58,13 @@ audit::ExportedTransfer ExportedLine(const BooksReader& books, const StatementLi
       line.effective_at_us != 0 ? LogTime{line.effective_at_us} : line.line.key.committed_at;
   transfer.business_day = line.effective_on.value_or(books.rules().calendar.DateOf(dated)).value;
   if (line.concerns.has_value()) transfer.concerns = line.concerns->value;
-  transfer.code = line.code.empty() ? line.original->code : line.code;
+  const Original& original = *line.original;
+  const std::string& inherited = original.latest_code.empty() ? original.code : original.latest_code;
+  transfer.code = line.code.empty() ? inherited : line.code;
   transfer.reference = line.reference;
   transfer.name = line.name;
-  transfer.original_id = line.original->id;
-  transfer.original_reference = line.original->reference;
+  transfer.original_id = original.id;
+  transfer.original_reference = original.reference;
   return transfer;
 }
 

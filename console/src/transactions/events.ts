@@ -51,9 +51,9 @@ export function returnsMoney(leg: Transfer): boolean {
   return typeOf(leg) === "refund" || isHeldRefund(leg) || changesHeldRefund(leg);
 }
 
-/** A capture or refund without a code or reference has that of its hold or payment. */
+/** A capture or refund without a code has that of what it follows, as in the totals. Without a reference, it has that of its original. */
 export function noteOf(item: Transfer | Schemas["StatementLine"], name: "code" | "reference"): string | undefined {
-  return item[name] ?? item.original?.[name] ?? undefined;
+  return item[name] ?? (name === "code" ? item.original?.latest_code : undefined) ?? item.original?.[name] ?? undefined;
 }
 
 export function heldRefundName(status: Transfer["status"]): string {

@@ -42,7 +42,8 @@ Examples:
 Usage: ledgerctl account statement ID [flags]
 
 Select lines by commit time with --from and --until, or by business day with --on, --from-date and --until-date.
-A capture or refund without a code or reference shows that of its hold or payment. With --json, they are in `original`.
+A line without a code shows that of what it captures or refunds, and one without a reference that of its original payment.
+With --json, they are in `original`.
 The last two columns have the name of the leg, and the settlement that covers the line.
 Also accepted: `account postings`. See docs/guides/statements.md.
 
@@ -55,7 +56,7 @@ Examples:
 
 Usage: ledgerctl account totals ID [flags]
 
-A capture or refund without a code counts under that of its hold or payment. `net` is on the account's normal side.
+A line without a code counts under the code of what it captures or refunds. `net` is on the account's normal side.
 
 Examples:
   ledgerctl account totals alice --from-date 2026-01-01 --until-date 2026-12-31

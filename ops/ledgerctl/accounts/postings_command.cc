@@ -20,15 +20,20 @@ std::string OwnOrOriginal(const boost::json::object& line, std::string_view name
   return JsonText(JsonText(line, name).empty() ? JsonObject(line, "original") : line, name);
 }
 
+/// As in the totals by code.
+std::string CodeOf(const boost::json::object& line) {
+  const std::string latest = JsonText(JsonObject(line, "original"), "latest_code");
+  return latest.empty() || !JsonText(line, "code").empty() ? OwnOrOriginal(line, "code") : latest;
+}
+
 void AddLine(const boost::json::object& line, const QualifiedIds& ids, std::string_view asset,
              TextTable* table) {
   const bool debit = JsonText(line, "side") == "debit";
   const std::string amount = JsonMoney(line, "amount", asset);
-  std::vector<std::string> row({JsonText(line, "committed_at"), JsonText(line, "type"), ids.Id("transfer_id"),
-                                ids.Counterpart(), debit ? amount : "", debit ? "" : amount,
-                                JsonMoney(line, "balance", asset), OwnOrOriginal(line, "code"),
-                                OwnOrOriginal(line, "reference"), JsonText(line, "name"),
-                                JsonText(line, "settlement")});
+  std::vector<std::string> row(
+      {JsonText(line, "committed_at"), JsonText(line, "type"), ids.Id("transfer_id"), ids.Counterpart(),
+       debit ? amount : "", debit ? "" : amount, JsonMoney(line, "balance", asset), CodeOf(line),
+       OwnOrOriginal(line, "reference"), JsonText(line, "name"), JsonText(line, "settlement")});
   if (line.contains("date")) row.insert(row.begin(), JsonText(line, "date"));
   table->Add(std::move(row));
 }

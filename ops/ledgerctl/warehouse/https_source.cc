@@ -1,6 +1,7 @@
 #include "ops/ledgerctl/warehouse/https_source.h"
 
 #include "absl/strings/str_cat.h"
+#include "base/json/json_member.h"
 #include "base/text/fields.h"
 #include "base/text/url_encode.h"
 #include "ops/ledgerctl/cli/connection.h"
@@ -77,6 +78,23 @@ absl::StatusOr<TransactionFate> HttpsSource::ReadFate(const LedgerKey& key) {
   if (const std::optional<int64_t> at = ParseTime(JsonText(*read, "committed_at")))
     return TransactionFate{kCommitted, LogTime{*at}};
   return TransactionFate{JsonText(*read, "status") == "in_doubt" ? kInDoubt : kNotCommitted, {}};
+}
+
+absl::StatusOr<std::map<std::string, std::string>> HttpsSource::ReadOriginals(const LedgerKey& key) {
+  const absl::StatusOr<std::string> body =
+      GetBody(absl::StrCat("/v1/ledgers/", UrlEncode(key.ledger), "/transactions/", UrlEncode(key.id)));
+  std::map<std::string, std::string> originals;
+  if (absl::IsNotFound(body.status())) return originals;
+  if (!body.ok()) return body.status();
+  JsonDocument document;  // it keeps the numbers in metadata exact
+  if (absl::Status parsed = document.ParseRecord(*body); !parsed.ok()) return parsed;
+  const std::optional<JsonValue> transfers = JsonMember(document.root(), "transfers");
+  if (!transfers.has_value()) return originals;
+  for (const JsonValue transfer : *transfers) {
+    if (const std::optional<JsonValue> original = JsonMember(transfer, "original"))
+      originals.emplace(JsonMemberText(transfer, "id"), original->raw());
+  }
+  return originals;
 }
 
 absl::StatusOr<boost::json::object> HttpsSource::ReadTreeProof(ShardId shard, uint64_t size) {

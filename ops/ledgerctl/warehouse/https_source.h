@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <string>
 #include <utility>
 
@@ -19,6 +20,7 @@ class HttpsSource : public Source {
   void UseAnotherNode() override;
   absl::StatusOr<std::string> ReadAccounts(ShardId shard, std::string_view after) override;
   absl::StatusOr<TransactionFate> ReadFate(const LedgerKey& key) override;
+  absl::StatusOr<std::map<std::string, std::string>> ReadOriginals(const LedgerKey& key) override;
   absl::StatusOr<boost::json::object> ReadTreeProof(ShardId shard, uint64_t size) override;
 
  private:

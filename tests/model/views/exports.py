@@ -64,8 +64,9 @@ def _account_name(key: AccountKey) -> str:
 
 
 def _code(world: World, transfer: Transfer) -> str:
-    inherited = transfer.original.fields.get("code", "") if transfer.original and world.has_orders else ""
-    return str(transfer.fields.get("code", inherited))
+    while world.has_orders and not transfer.fields.get("code") and transfer.original and transfer.follows:
+        transfer = transfer.follows
+    return str(transfer.fields.get("code", ""))
 
 
 def _entry(world: World, transfer: Transfer, asset: str, day: object) -> Json:

@@ -46,9 +46,8 @@ def _check_originals(session: Session, ledger: Ledger, context: str, rows: list[
         if transfer.transaction.decline or transfer.kind == "expire" or ledger.id not in (transfer.debit[0], transfer.credit[0]):
             continue
         first = transfer.original
-        if first and ledger.id not in (first.debit[0], first.credit[0]):
-            first = None  # This ledger only paid the refund, so its export lacks the payment.
-        texts = first.fields if first and not first.unbooked else {}  # A leg of 0 has no row.
+        # A leg of 0 has no row, and the exporter asks the cluster only about legs in other ledgers.
+        texts = first.fields if first and not (first.unbooked and ledger.id in (first.debit[0], first.credit[0])) else {}
         expected = first and {"original_id": first.id, "original_reference": texts.get("reference"), "original_code": texts.get("code")}
         session.compare("original", f"{context}: {transfer.id}", expected, found.get((transfer.ledger, transfer.id)))
 

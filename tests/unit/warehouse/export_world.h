@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -55,6 +56,9 @@ class MachineSource : public Source {
                              decision->committed_at};
     }
     return TransactionFate{kNotFound, {}};
+  }
+  absl::StatusOr<std::map<std::string, std::string>> ReadOriginals(const LedgerKey& /*key*/) override {
+    return absl::UnimplementedError("originals come from the API, so warehouse_test.py covers them");
   }
   absl::StatusOr<boost::json::object> ReadTreeProof(ShardId /*shard*/, uint64_t /*size*/) override {
     return boost::json::object{};
