@@ -265,7 +265,7 @@ class Warehouse(Case):
         self.cluster.ledgerctl("export", "run", "--once", "--to", url())
         between()
         self.patch("paid", {"note": TEXT}, key="support")
-        self.cluster.ledgerctl("export", "run", "--once", "--to", url())
+        self.assertIn("0 account changes and 1 annotation changes", self.cluster.ledgerctl("export", "run", "--once", "--to", url()).stdout)
 
     @needs_program(export_files.DUCKDB, "DuckDB", "test")
     def test_files_have_a_row_for_each_version(self):

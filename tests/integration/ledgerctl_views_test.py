@@ -213,6 +213,7 @@ class Orders(unittest.TestCase):
         until(lambda: self.cluster.ledgerctl(*sheet.split(), check=False).returncode == 0, 60, "the index of reports")
         self.shows(f"{sheet} --in USD/2 --rates EUR/2=2 --average-rates EUR/2=1.5 --historical-rates EUR/2=1", "Assets 80.00\n",
                    "Earlier years 10.00\n", "This year 45.00\n", "Translation difference 25.00\n", "EUR/2 2 1.5 1\n")
+        self.shows(f"{sheet} --in USD/2", "such as --rates EUR/2=1.25", code=1)
         self.shows("report income-statement --ledger firm --in JPY/0 --rates EUR/2=160", "Net income 6400\n")
 
     def test_an_approval_shows_its_amounts_and_what_replaced_it(self):
@@ -229,6 +230,7 @@ class Orders(unittest.TestCase):
         self.shows(f"chart set {chart} --dry-run", "approval needed: ")
         self.ctl("transaction refund order --rest --id back", code=1)
         first, approve = self.pending_approval()
+        self.shows(f"approval get {first}", "POST /v1/ledgers/main/transactions/order/refund\n")
         self.ctl("transaction capture order")
         said = self.shows(approve, "status failed\n", "amounts 60.00 USD\n", "nothing was booked, because", code=1, key="sue")
         second, approve = self.pending_approval()

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/strip.h"
 #include "base/json/json_fields.h"
 #include "base/text/decimal.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -41,6 +42,16 @@ std::string ActInWords(const boost::json::object& act) {
                       remark.empty() ? "" : ": ", remark);
 }
 
+/// An approval stores the earlier name of a route that has two.
+std::string RequestInWords(const boost::json::object& approval) {
+  std::string request = absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"));
+  for (const auto& [earlier, name] : {std::pair("/reverse", "/refund"), std::pair("/post", "/capture")}) {
+    if (request.starts_with("POST ") && request.ends_with(earlier))
+      return absl::StrCat(absl::StripSuffix(request, earlier), name);
+  }
+  return request;
+}
+
 void PrintApproval(const boost::json::object& approval) {
   TextTable table({"approval", JsonText(approval, "id")});
   table.Add({"status", JsonText(approval, "status")});
@@ -48,7 +59,7 @@ void PrintApproval(const boost::json::object& approval) {
     table.Add(
         {"replaced by", next + " (the request would have moved more than was approved; nothing was booked)"});
   table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
-  table.Add({"request", absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path"))});
+  table.Add({"request", RequestInWords(approval)});
   for (const auto& member : JsonObject(approval, "request"))
     table.Add({std::string(member.key()), ExactJsonText(member.value())});
   if (const std::string amounts = AmountsInWords(approval); !amounts.empty()) table.Add({"amounts", amounts});
@@ -115,8 +126,7 @@ ExitCode List(const Arguments& arguments, Client& client) {
                     const std::string next = JsonText(approval, "replaced_by");
                     table.Add({JsonText(approval, "id"),
                                JsonText(approval, "status") + (next.empty() ? "" : ", replaced by " + next),
-                               JsonText(asked, "at"), JsonText(asked, "person"),
-                               absl::StrCat(JsonText(approval, "method"), " ", JsonText(approval, "path")),
+                               JsonText(asked, "at"), JsonText(asked, "person"), RequestInWords(approval),
                                AmountsInWords(approval), ReasonInWords(approval)});
                   });
 }

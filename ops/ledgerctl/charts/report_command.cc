@@ -111,10 +111,13 @@ void PrintRates(const boost::json::object& report) {
 
 ExitCode ShowFinancialReport(const Arguments& arguments, Client& client) {
   const std::string& kind = arguments.positional().front();
-  const ClientAnswer answer =
+  ClientAnswer answer =
       client.Call({.target = WithQuery(LedgerPath(arguments) + "/reports/" + kind,
                                        QueryOf(arguments, {"on", "from-date", "until-date", "format", "in"}) +
                                            RatesQuery(arguments))});
+  // The API's example of a missing rate is a query parameter.
+  if (answer.http_status == 400 && answer.body.find("such as rate=") != std::string::npos)
+    absl::StrReplaceAll({{"such as rate=", "such as --rates "}, {":1.25", "=1.25"}}, &answer.body);
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
   if (arguments.Given("json")) {
     WriteJson(answer.body);

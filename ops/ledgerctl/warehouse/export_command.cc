@@ -113,9 +113,12 @@ void ReportWindow(const Arguments& arguments, const warehouse::Window& window) {
     Say("window %d: the cluster was restored, so windows %d to %d are undone\n", head.number,
         *head.keeps_through + 1, head.number - 1);
   } else {
-    Say("window %d: %d transfers, %d statement lines and %d account changes until %s\n", head.number,
+    const auto annotations = window.rows[warehouse::kAnnotationChanges].rows();
+    Say("window %d: %d transfers, %d statement lines%s %d account changes%s until %s\n", head.number,
         window.rows[warehouse::kTransfers].rows(), window.rows[warehouse::kStatementLines].rows(),
-        window.rows[warehouse::kAccountChanges].rows(), warehouse::TimeText(head.position.until));
+        annotations == 0 ? " and" : ",", window.rows[warehouse::kAccountChanges].rows(),
+        annotations == 0 ? "" : absl::StrCat(" and ", annotations, " annotation changes"),
+        warehouse::TimeText(head.position.until));
   }
   FlushOutput();
 }
