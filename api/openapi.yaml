@@ -6110,8 +6110,11 @@ components:
         Computes the leg's amount from an earlier leg: `rate` times that leg's amount, less the legs in `less`, rounded, plus `fixed`, within `min` and `max`.
         A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to everything that is captured so far.
 
-        A share that debits the account that `of` credits is deducted from that leg. If the deducted shares exceed it, the request is declined with
-        `shares_exceed_amount`. Any other share is paid on top.
+        A share is deducted from the nearest leg in its chain of `of` that credits its debit account. If the deducted shares exceed that leg, the request is
+        declined with `shares_exceed_amount`. Any other share is paid on top.
+
+        A `rest` empties its debit account. A request is rejected if another share would overdraw that account or stay in it, or if a capture or an
+        adjustment gives the rest too little.
       type: object
       required: [of]
       additionalProperties: false
@@ -6492,7 +6495,8 @@ components:
     TransactionTotals:
       description: |
         Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that paid more than they
-        received when the transaction was created. Money that only passes through an account counts once
+        received when the transaction was created. Money that only passes through an account counts once. An account that receives money does not become
+        a payer by paying shares of it, and `paid_by` does not change a refund's total
       type: object
       required: [asset, total, held, captured, refunded, refundable]
       properties:
@@ -7710,7 +7714,7 @@ components:
         ledger: {$ref: "#/components/schemas/Id"}
         asset: {$ref: "#/components/schemas/Asset"}
         amount: {description: "What the accounts pay, less what each of them receives, in the transfers that touch this ledger", $ref: "#/components/schemas/Total"}
-        max_amount: {description: "For a hold, the most that a capture of only some legs could move. Present if that is more", $ref: "#/components/schemas/Total"}
+        max_amount: {description: "The most that some of the legs could move, such as a capture by leg or the accounts in `paid_by`. Present if that is more", $ref: "#/components/schemas/Total"}
     ApprovalNeeded:
       description: Present in the result of a dry run if the request would wait for approval
       type: object

@@ -61,7 +61,7 @@ class TermsReader {
     for (const JsonValue leg : legs)
       amounts.push_back(ParseAmount(JsonMemberText(leg, "amount")).value_or(0));
     ShareRules rules = ReadShareRules(legs);
-    amounts = ApplyShares(amounts, rules).amounts;
+    amounts = ApplyShares(amounts, rules, FindDeductions(rules, ReadLegAccounts(legs))).amounts;
     for (size_t i = 0; i < legs.size(); ++i) {
       if (const std::string_view name = JsonMemberText(legs[i], "name"); !name.empty())
         terms_.legs_by_name.try_emplace(std::string(name));

@@ -6,6 +6,7 @@
 
 #include "base/text/fields.h"
 #include "base/wide_amount.h"
+#include "ledger/share_deductions.h"
 
 namespace paxledger {
 namespace {
@@ -52,15 +53,16 @@ struct Deductions {
 
 class ShareCalculator {
  public:
-  ShareCalculator(const std::vector<ShareInput>& legs, ShareOptions options)
+  ShareCalculator(const std::vector<ShareInput>& legs, const DeductedFrom& from, ShareOptions options)
       : legs_(legs),
+        from_(from),
         options_(options),
         deductions_(legs.size()),
         targets_(legs.size()),
         result_{std::vector<Amount>(legs.size()), std::vector<bool>(legs.size())} {}
 
   ShareAmounts Run() && {
-    for (const ShareInput& leg : legs_) Count(leg);
+    for (size_t i = 0; i < legs_.size(); ++i) Count(legs_[i], from_[i]);
     for (size_t i = 0; i < legs_.size(); ++i) {
       if (const std::optional<Amount>& given = legs_[i].amount) {
         result_.amounts[i] = *given;
@@ -80,9 +82,9 @@ class ShareCalculator {
  private:
   Amount TotalOf(size_t i) const { return legs_[i].captured + result_.amounts[i]; }
 
-  void Count(const ShareInput& leg) {
-    if (leg.rule == nullptr || !leg.rule->is_deducted) return;
-    Deductions& from = deductions_[leg.rule->of];
+  void Count(const ShareInput& leg, std::optional<size_t> deducted_from) {
+    if (!deducted_from.has_value()) return;
+    Deductions& from = deductions_[*deducted_from];
     from.captured.Add(leg.captured);
     from.has_rest = from.has_rest || leg.rule->is_rest;
     if (!leg.amount.has_value()) return from.held_later.Add(leg.held);
@@ -109,15 +111,15 @@ class ShareCalculator {
     return std::clamp(sum, WideAmount(rule.min), WideAmount(rule.max));
   }
 
-  /// What the share should have after this request.
-  Amount TargetOf(const ShareRule& rule) {
-    if (!rule.is_deducted) return Evaluate(rule, rule.rounding).low;
-    Deductions& from = deductions_[rule.of];
-    if (from.given + from.given_captured > WideAmount(TotalOf(rule.of))) NoteExceeded(rule.of);
+  /// What a share that is deducted from `leg` should have after this request.
+  Amount TargetOf(const ShareRule& rule, size_t leg) {
+    Deductions& from = deductions_[leg];
+    if (from.given + from.given_captured > WideAmount(TotalOf(leg))) NoteExceeded(leg);
     if (rule.is_rest) return std::exchange(from.unassigned, 0);
+    if (TotalOf(rule.of) == 0) return 0;
     // Rounding alone causes no decline, unless it would cut a fixed fee.
     const Amount rounded_down = Evaluate(rule, Rounding::kDown).low;
-    if (rounded_down > from.unassigned_down || FixedPartOf(rule) > from.unassigned) NoteExceeded(rule.of);
+    if (rounded_down > from.unassigned_down || FixedPartOf(rule) > from.unassigned) NoteExceeded(leg);
     from.unassigned_down = Remainder(from.unassigned_down, rounded_down);
     const Amount rounded = Evaluate(rule, rule.rounding).low;
     from.needed.Add(rounded);
@@ -129,24 +131,26 @@ class ShareCalculator {
   void FollowRule(size_t i) {
     const ShareInput& leg = legs_[i];
     const ShareRule& rule = *leg.rule;
-    const Amount base = result_.amounts[rule.of];
-    const bool replaces_hold =
-        !options_.keeps_rest || result_.replaces_hold[rule.of] || (base != 0 && base >= legs_[rule.of].held);
+    // All shares that are deducted from one leg move with that leg, whatever they are computed from.
+    const size_t base_leg = from_[i].value_or(rule.of);
+    const Amount base = result_.amounts[base_leg];
+    const bool replaces_hold = !options_.keeps_rest || result_.replaces_hold[base_leg] ||
+                               (base != 0 && base >= legs_[base_leg].held);
     result_.replaces_hold[i] = replaces_hold;
     Amount& amount = result_.amounts[i];
     if (base == 0) {
-      amount = options_.takes_leftovers && legs_[rule.of].held == 0 ? leg.held : 0;
+      amount = options_.takes_leftovers && legs_[base_leg].held == 0 ? leg.held : 0;
       targets_[i] = TotalOf(i);
       return;
     }
-    targets_[i] = TargetOf(rule);
+    targets_[i] = from_[i].has_value() ? TargetOf(rule, base_leg) : Evaluate(rule, rule.rounding).low;
     amount = Remainder(targets_[i], leg.captured);
     if (!replaces_hold) amount = std::min(amount, leg.held);
-    if (!rule.is_deducted) {
+    if (!from_[i].has_value()) {
       amount = std::min(amount, leg.ceiling);
       return;
     }
-    Deductions& from = deductions_[rule.of];
+    Deductions& from = deductions_[base_leg];
     from.held_later = from.held_later - leg.held;
     // What stays on hold must still add up, so this share takes what the later ones do not hold.
     if (!replaces_hold && from.has_rest && !from.has_given)
@@ -156,11 +160,24 @@ class ShareCalculator {
   }
 
   const std::vector<ShareInput>& legs_;
+  const DeductedFrom& from_;
   ShareOptions options_;
   std::vector<Deductions> deductions_;
   std::vector<Amount> targets_;
   ShareAmounts result_;
 };
+
+std::vector<ShareInput> NewLegs(const std::vector<Amount>& amounts, const ShareRules& rules) {
+  std::vector<ShareInput> legs(amounts.size());
+  for (size_t i = 0; i < legs.size(); ++i) {
+    if (i < rules.size() && rules[i].has_value()) {
+      legs[i].rule = &*rules[i];
+    } else {
+      legs[i].amount = amounts[i];
+    }
+  }
+  return legs;
+}
 
 }  // namespace
 
@@ -207,20 +224,39 @@ Amount ApplyRate(Amount amount, const Rate& rate, Rounding rounding) {
 
 Amount FixedPartOf(const ShareRule& rule) { return std::clamp(rule.fixed, rule.min, rule.max); }
 
+DeductedFrom FindDeductions(const ShareRules& rules, const std::vector<LegAccounts>& legs) {
+  DeductedFrom from(legs.size());
+  for (size_t i = 0; i < rules.size(); ++i) {
+    for (size_t leg = i; !from[i].has_value();) {
+      const std::optional<ShareRule>& rule = rules[leg];
+      if (!rule.has_value()) break;
+      leg = rule->of;
+      if (legs[leg].credit == legs[i].debit) from[i] = leg;
+    }
+  }
+  return from;
+}
+
+ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, const DeductedFrom& from,
+                         ShareOptions options) {
+  return ShareCalculator(legs, from, options).Run();
+}
+
+ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& rules,
+                         const DeductedFrom& from) {
+  return ApplyShares(NewLegs(amounts, rules), from, {});
+}
+
 ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, ShareOptions options) {
-  return ShareCalculator(legs, options).Run();
+  DeductedFrom from(legs.size());
+  for (size_t i = 0; i < legs.size(); ++i) {
+    if (legs[i].rule != nullptr && legs[i].rule->is_deducted) from[i] = legs[i].rule->of;
+  }
+  return ApplyShares(legs, from, options);
 }
 
 ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& rules) {
-  std::vector<ShareInput> legs(amounts.size());
-  for (size_t i = 0; i < legs.size(); ++i) {
-    if (i < rules.size() && rules[i].has_value()) {
-      legs[i].rule = &*rules[i];
-    } else {
-      legs[i].amount = amounts[i];
-    }
-  }
-  return ApplyShares(legs, {});
+  return ApplyShares(NewLegs(amounts, rules), {});
 }
 
 }  // namespace paxledger

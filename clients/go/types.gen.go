@@ -490,7 +490,7 @@ type ApprovalAmount struct {
 	// What the accounts pay, less what each of them receives, in the transfers that touch this ledger.
 	Amount *Amount `json:"amount"`
 
-	// For a hold, the most that a capture of only some legs could move. Present if that is more.
+	// The most that some of the legs could move, such as a capture by leg or the accounts in `paid_by`. Present if that is more.
 	MaxAmount *Amount `json:"max_amount,omitempty"`
 }
 
@@ -4431,7 +4431,8 @@ type TransactionRefund struct {
 
 // TransactionTotals is part of a response.
 // Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that
-// paid more than they received when the transaction was created. Money that only passes through an account counts once.
+// paid more than they received when the transaction was created. Money that only passes through an account counts once. An
+// account that receives money does not become a payer by paying shares of it, and `paid_by` does not change a refund's total.
 type TransactionTotals struct {
 	// A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters.
 	Asset string `json:"asset"`

@@ -70,4 +70,15 @@ ShareRules ReadShareRules(const std::vector<JsonValue>& legs) {
   return rules;
 }
 
+std::vector<LegAccounts> ReadLegAccounts(const std::vector<JsonValue>& legs) {
+  std::vector<LegAccounts> accounts;
+  accounts.reserve(legs.size());
+  for (const JsonValue leg : legs) {
+    const auto text = [leg](std::string_view name) { return std::string(JsonMemberText(leg, name)); };
+    accounts.push_back(
+        {{text("debit_ledger"), text("debit_account")}, {text("credit_ledger"), text("credit_account")}});
+  }
+  return accounts;
+}
+
 }  // namespace paxledger

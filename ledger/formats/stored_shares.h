@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/json/json_document.h"
+#include "ledger/share_deductions.h"
 #include "ledger/share_rules.h"
 #include "ledger/transfer.h"
 
@@ -15,5 +16,6 @@ void AppendShareRule(const ShareRule& rule, const std::vector<Transfer>& legs, s
 
 /// The rules of a stored request's `transfers`. A rule that names no earlier leg is left out.
 ShareRules ReadShareRules(const std::vector<JsonValue>& legs);
+std::vector<LegAccounts> ReadLegAccounts(const std::vector<JsonValue>& legs);
 
 }  // namespace paxledger

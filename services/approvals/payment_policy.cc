@@ -55,7 +55,7 @@ std::string AmountInWords(const MovedAmounts::value_type& moved) {
   const auto& [net, max] = moved.second;
   return absl::StrCat(
       WideAmount(net).Text(), " of ", moved.first.second,
-      max == net ? "" : absl::StrCat(" (up to ", WideAmount(max).Text(), " if only some legs are captured)"));
+      max == net ? "" : absl::StrCat(" (up to ", WideAmount(max).Text(), " in some of its legs)"));
 }
 
 std::string RefundInWords(const FollowUpRequest& request, const MovedAmounts::value_type& moved) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -19,8 +20,10 @@ enum class Netting : uint8_t {
 /// `owner` is the ledger of the transaction, and counts all legs. Another ledger counts the legs that touch its accounts.
 MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting);
 
-/// Of transfers that follow up `order` or its captures, and that state their amounts.
-MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order);
+/// Of transfers that follow up `order` or its captures, and that state their amounts. `net` is the total that the follow-up shows.
+/// `max` also covers what other accounts pay each other, and what the accounts in `paid_by` pay. See ReadPayersOfShares for the last argument.
+MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order,
+                            const std::optional<Payers>& payers_of_shares);
 
 bool IsWithin(const MovedAmounts& amounts, const MovedAmounts& ceiling);
 

@@ -38,8 +38,9 @@ class HoldExpander final : public OrderExpander {
       if (!any_hold.has_value() || (held[*any_hold] == 0 && held[i] != 0)) any_hold = i;
     }
     if (!any_hold.has_value()) return Declined(Outcome::kNotPending, order_, 0);
-    const WideAmount left = flow.Total(held, flow.hold_payers());
-    SetSums(flow.Total(OfHolds(&FollowUp::held), flow.hold_payers()), left);
+    const Payers payers = inherited_payers_.value_or(flow.hold_payers());
+    const WideAmount left = flow.Total(held, payers);
+    SetSums(flow.Total(OfHolds(&FollowUp::held), payers), left);
     if (const std::optional<size_t> expired = ExpiredLeg(); expired.has_value())
       return Declined(Outcome::kPendingExpired, order_, *expired);
     if (held[*any_hold] == 0) {
@@ -63,6 +64,10 @@ class HoldExpander final : public OrderExpander {
       if (decline->reason == Outcome::kSharesExceedAmount) derived_.total = decline->needed;
       return Declined(decline->reason, order_, decline->leg);
     }
+    if (const std::optional<size_t> leg = asked.stranded_leg)
+      return InvalidField("transfers", "would leave a part of " + legs_[*leg].extras->name +
+                                           " in the account that it passes through: its rest must get all "
+                                           "that the other shares leave, so do not list the rest");
     if (const std::optional<size_t> leg = asked.drawn.short_leg)
       return Declined(Outcome::kInsufficientFunds, order_, *leg);
     const std::vector<Amount>& amounts = asked.drawn.legs;
@@ -107,6 +112,7 @@ class HoldExpander final : public OrderExpander {
                                           const std::vector<Amount>& held, const SetShares& set) const {
     OrderShares shares = flow.Shares(captured, held);
     if (flow.terms().has_rules()) return ShareSplit(request_, flow, shares, draws, held, set).ByTotal();
+    if (inherited_payers_.has_value()) shares.payers = *inherited_payers_;
     const auto is_usable = [&](const OrderTerms::Part& part) {
       return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
     };
@@ -240,9 +246,11 @@ std::string RequestText(const FollowUpRequest& request) {
 }
 
 absl::StatusOr<Expansion> ExpandOrder(const FollowUpRequest& request, const OrderState& state,
-                                      const RefundDating& dating, uint32_t shards) {
-  if (request.kind == TransferKind::kReverse) return ExpandRefund(request, state, dating, shards);
-  return HoldExpander(request, state, dating, shards).Run();
+                                      const RefundDating& dating, uint32_t shards,
+                                      const std::optional<Payers>& payers_of_shares) {
+  if (request.kind == TransferKind::kReverse)
+    return ExpandRefund(request, state, dating, shards, payers_of_shares);
+  return HoldExpander(request, state, dating, shards).Run(payers_of_shares);
 }
 
 void NumberTransfers(HeldAs held, Transaction* transaction) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "absl/status/statusor.h"
@@ -14,10 +15,11 @@ namespace paxledger {
 /// Derivation::request of it. Requests that mean the same have the same text.
 std::string RequestText(const FollowUpRequest& request);
 
-/// `request.id` is set, and the order is decided. A refund needs the state with its captures.
+/// `request.id` is set, and the order is decided. A refund needs the state with its captures. See ReadPayersOfShares for the last argument.
 /// Errors: kInvalidArgument  see InvalidField
 absl::StatusOr<Expansion> ExpandOrder(const FollowUpRequest& request, const OrderState& state,
-                                      const RefundDating& dating, uint32_t shards);
+                                      const RefundDating& dating, uint32_t shards,
+                                      const std::optional<Payers>& payers_of_shares);
 
 /// Gives the transfers their ids, and marks new holds as held as one if `held` asks for it and there are several.
 enum class HeldAs : uint8_t { kTheyAre, kOne };

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "txn/orders/order_bodies.h"
+#include "txn/orders/share_payers.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -39,8 +40,10 @@ OrderExpander::OrderExpander(const FollowUpRequest& request, const OrderState& s
   derived_.shards.assign(touched.begin(), touched.end());
 }
 
-absl::StatusOr<Expansion> OrderExpander::Run() {
+absl::StatusOr<Expansion> OrderExpander::Run(const std::optional<Payers>& payers_of_shares) {
   if (absl::Status fits = CheckRequest(); !fits.ok()) return fits;
+  if (payers_of_shares.has_value() && !HasSources(order_.transaction))
+    inherited_payers_ = PayersOfFollowUp(order_.transaction, OrderFlow(order_).legs(), *payers_of_shares);
   const Outcome not_booked =
       request_.kind == TransferKind::kReverse ? Outcome::kNotPosted : Outcome::kNotPending;
   absl::Status expanded = order_.result.state == TransactionState::kCommitted
@@ -124,7 +127,8 @@ absl::Status OrderExpander::Declined(Outcome reason, const TransferRead& read, s
 
 absl::Status OrderExpander::CannotScale() {
   return InvalidField("amount",
-                      "cannot scale this transaction, because its total is 0 or the amounts are too large");
+                      "cannot be reached by scaling the legs of this transaction, for example because its "
+                      "payers pay nothing or the amounts are too large: give each leg's amount in transfers");
 }
 
 std::optional<Amount> OrderExpander::AmountByName(const Transfer& leg) const {

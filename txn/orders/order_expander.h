@@ -20,7 +20,7 @@ class OrderExpander {
   virtual ~OrderExpander() = default;
 
   /// See ExpandOrder.
-  absl::StatusOr<Expansion> Run();
+  absl::StatusOr<Expansion> Run(const std::optional<Payers>& payers_of_shares);
 
  protected:
   /// Appends the transfers and the guards for a committed order.
@@ -51,6 +51,8 @@ class OrderExpander {
   FollowUpRequest of_leg_;  // the request, without what is about the whole
   FollowUpBody body_;
   Derivation derived_;
+  /// If `order_` follows an order with shares, these replace its net payers.
+  std::optional<Payers> inherited_payers_;
 
  private:
   absl::Status CheckRequest() const;

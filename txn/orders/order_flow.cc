@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <utility>
 
+#include "txn/orders/share_payers.h"
 #include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
@@ -25,6 +27,12 @@ OrderFlow::OrderFlow(const TransferRead& order) : terms_(TermsOfOrder(order.tran
   std::vector<Amount> own(order.transaction.transfers.size());
   for (size_t i = 0; i < own.size(); ++i) own[i] = AmountOf(order, i);
   legs_ = FlowOf(order, own);
+  for (size_t i = 0; i < own.size(); ++i)
+    RestoreReplacedAccount(order.transaction, order.transaction.transfers[i], &legs_[i]);
+  if (const std::optional<Payers> payers = PayersOfShares(order.transaction)) {
+    payers_ = hold_payers_ = share_payers_ = *payers;
+    return;
+  }
   MergeSources();
   // What a standby payer receives from other legs was not set off when the order was created, and so never is.
   const Payers paying = PayingParties(legs_);

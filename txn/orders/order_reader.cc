@@ -10,6 +10,9 @@
 #include "base/mark.h"
 #include "base/status/cause.h"
 #include "ledger/order_terms.h"
+#include "ledger/transfer_type.h"
+#include "txn/orders/payer_reader.h"
+#include "txn/orders/share_payers.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 #include "txn/write/standby_legs.h"
@@ -61,7 +64,47 @@ absl::Status TooManyRelated() {
       absl::StrCat("more than ", limits::kRelatedMax, " transactions follow up those of this request"));
 }
 
+/// Replaces the totals of a follow-up by what the payers of its order pay or get back.
+void RestateTotals(const Payers& of_order, TransferRead* read) {
+  const OrderFlow flow(*read);
+  const Payers payers = PayersOfFollowUp(read->transaction, flow.legs(), of_order);
+  std::vector<Amount> held, captured, refunded, refundable;
+  for (const LegTotals& leg : read->leg_totals) {
+    const size_t i = held.size();
+    const FollowUp* row = RowOfTransfer(*read, i);
+    const bool is_hold = read->transaction.transfers[i].kind == TransferKind::kHold;
+    held.push_back(!is_hold ? 0 : (row == nullptr ? flow.legs()[i].amount : row->remaining));
+    captured.push_back(leg.captured);
+    refunded.push_back(leg.refunded);
+    refundable.push_back(leg.refundable());
+  }
+  for (OrderTotals& totals : read->totals) {
+    const auto sum = [&](const std::vector<Amount>& amounts) {
+      return TotalOf(flow.With(amounts), totals.asset, payers);
+    };
+    totals = {totals.asset,  TotalOf(flow.legs(), totals.asset, payers),
+              sum(held),     sum(captured),
+              sum(refunded), sum(refundable)};
+  }
+}
+
 }  // namespace
+
+Task<absl::StatusOr<std::optional<Payers>>> ReadPayersOfShares(OrderReader& orders, const TransferRead* read,
+                                                               Deadline deadline) {
+  if (read->result.state != TransactionState::kCommitted) co_return std::nullopt;
+  if (!NeedsPayersOfOrder(*read)) co_return PayersOfShares(read->transaction);
+  for (std::string id = read->transaction.derived->order;;) {
+    const LedgerKey key{read->transaction.ledger, id};
+    const absl::StatusOr<OrderState> earlier = co_await orders.ReadHolds(key, deadline);
+    if (absl::IsNotFound(earlier.status())) co_return std::nullopt;
+    if (!earlier.ok()) co_return earlier.status();
+    if (earlier->order.result.state != TransactionState::kCommitted)
+      co_return absl::UnavailableError("the order of the transaction could not be read");
+    id = FollowedTransaction(earlier->order.transaction);
+    if (id.empty()) co_return PayersOfShares(earlier->order.transaction);
+  }
+}
 
 Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, Deadline deadline) {
   absl::StatusOr<TransferRead> order = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
@@ -100,6 +143,12 @@ Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, De
   absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, deadline);
   if (state.ok()) {
     AddTotals(&*state);
+    if (NeedsPayersOfOrder(state->order)) {
+      const absl::StatusOr<std::optional<Payers>> payers =
+          co_await ReadPayersOfShares(*this, &state->order, deadline);
+      if (!payers.ok()) co_return payers.status();
+      if (const std::optional<Payers>& of_order = *payers) RestateTotals(*of_order, &state->order);
+    }
   } else if (absl::IsFailedPrecondition(state.status())) {
     state = co_await ReadHolds(std::move(key), deadline);
   }

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "ledger/transfer_type.h"
+#include "txn/orders/share_payers.h"
 #include "txn/write/follow_up_bodies.h"
 #include "txn/write/standby_legs.h"
 
@@ -89,6 +90,11 @@ std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead ord
   const OrderFlow flow(order);
   std::map<std::string_view, size_t> leg_of;
   for (const Transfer& leg : order.transaction.transfers) leg_of.emplace(leg.id, leg_of.size());
+  std::vector<Amount> whole(flow.legs().size());
+  std::ranges::transform(flow.legs(), whole.begin(), &FlowLeg::amount);
+  // A follow-up can have the payers of its order, which are not known here.
+  const bool has_other_payers =
+      !order.totals.empty() && order.totals.front().total != flow.Total(whole, flow.payers());
   std::vector<std::pair<WideAmount, std::string>> totals;
   for (const TransferRead& read : related) {
     std::vector<Amount> own;
@@ -104,6 +110,10 @@ std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead ord
     const bool changes_hold = ChangesHold(first.kind) && first.extras->payment.empty();
     totals.emplace_back(flow.Total(by_leg, changes_hold ? flow.hold_payers() : flow.payers()),
                         flow.legs().front().asset);
+    if (has_other_payers) {
+      if (by_leg == whole) totals.back().first = order.totals.front().total;
+      if (const std::optional<Amount> asked = AmountOfRequest(read.transaction)) totals.back().first = *asked;
+    }
     if (totals.back().first != WideAmount{}) continue;
     const std::vector<FlowLeg> legs = FlowOf(read, own);
     const bool is_reversed = first.kind == TransferKind::kReverse || IsPendingRefund(first);

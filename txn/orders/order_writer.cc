@@ -12,6 +12,7 @@
 #include "ledger/transfer_type.h"
 #include "txn/orders/moved_amounts.h"
 #include "txn/orders/order_bodies.h"
+#include "txn/orders/payer_reader.h"
 #include "txn/orders/refund_options.h"
 #include "txn/orders/set_shares.h"
 #include "txn/orders/source_bodies.h"
@@ -130,7 +131,10 @@ Task<absl::StatusOr<FollowUpPreview>> OrderWriter::Preview(FollowUpRequest reque
   if (const absl::Status readable = CheckReadable(state->order); !readable.ok()) co_return readable;
   const absl::StatusOr<Transaction> body = co_await ExpandOnly(request, &state->order, deadline);
   if (!body.ok()) co_return body.status();
-  FollowUpPreview preview{AmountsMovedBy(*body, state->order), {}, {}};
+  const absl::StatusOr<std::optional<Payers>> payers =
+      co_await ReadPayersOfShares(parts_.orders, &state->order, deadline);
+  if (!payers.ok()) co_return BeforeSending(payers.status());
+  FollowUpPreview preview{AmountsMovedBy(*body, state->order, *payers), {}, {}};
   if (preview.moves.empty() || request.kind != TransferKind::kReverse) co_return preview;
   const Transaction& target = state->order.transaction;
   if (std::ranges::count(target.transfers, TransferKind::kPost, &Transfer::kind) != 0) {
@@ -199,6 +203,9 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   if (!sources.ok()) co_return sources;
   const absl::Status set_shares = co_await ReadSetShares(&request, &*state, deadline);
   if (!set_shares.ok()) co_return set_shares;
+  const absl::StatusOr<std::optional<Payers>> payers =
+      co_await ReadPayersOfShares(parts_.orders, &state->order, deadline);
+  if (!payers.ok()) co_return BeforeSending(payers.status());
   if (!request.paid_by.empty()) {
     const absl::Status allowed = co_await CheckPayingAccounts(node_, request, deadline);
     if (!allowed.ok()) co_return BeforeSending(allowed);
@@ -219,7 +226,7 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   const absl::StatusOr<RefundDating> dating =
       co_await parts_.follow_ups.ReadDating(request, std::move(payments), committed_at, deadline);
   if (!dating.ok()) co_return BeforeSending(dating.status());
-  absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards());
+  absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards(), *payers);
   // Freeing thousands of legs takes milliseconds.
   while (!state->captures.empty()) {
     co_await YieldIfDue(*node_.ports().executor);
@@ -228,7 +235,7 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   if (!expansion.ok()) co_return expansion;
   if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
   if (request.ceiling.has_value() && !expansion->decline.any() &&
-      !IsWithin(AmountsMovedBy(expansion->transaction, state->order), *request.ceiling))
+      !IsWithin(AmountsMovedBy(expansion->transaction, state->order, *payers), *request.ceiling))
     co_return absl::AbortedError(
         "the transaction changed while the request was checked against the approval rules");
   expansion->after = std::max(expansion->after, after);

@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/level.h"
 #include "base/planted.h"
+#include "ledger/formats/refund_details.h"
 #include "txn/orders/kept_legs.h"
 #include "txn/orders/order_expander.h"
 #include "txn/orders/refund_options.h"
@@ -61,6 +63,7 @@ class RefundExpander final : public OrderExpander {
   struct LegAmounts {
     std::vector<Amount> paid;
     std::vector<Amount> left;
+    std::vector<Amount> refunded;
     std::vector<Amount> excess{};  // what was refunded beyond `paid`
   };
 
@@ -70,6 +73,8 @@ class RefundExpander final : public OrderExpander {
     options_ = *std::move(options);
     absl::Status expanded = Refund(flow);
     if (derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards();
+    if (body_.decline.any() && derived_.total != 0 && IsActive(Feature::kOrderTerms, request_.level))
+      RecordRefunded(refunded_, &derived_);
     return expanded;
   }
 
@@ -78,11 +83,17 @@ class RefundExpander final : public OrderExpander {
     const auto first = std::ranges::find_if_not(payments_, &std::vector<LegPayment>::empty);
     if (first == payments_.end()) return Declined(Outcome::kNotPosted, order_, 0);
     const LegPayment& any = first->front();
-    const Payers payers = flow.RefundedTo(all.paid, OfHolds(&FollowUp::remaining));
+    const Payers payers =
+        inherited_payers_.value_or(flow.RefundedTo(all.paid, OfHolds(&FollowUp::remaining)));
     const absl::StatusOr<LegAmounts> base = WithoutKept(all);
     if (!base.ok()) return base.status();
+    if (request_.amount != 0 && flow.Total(base->paid, payers) == WideAmount{} &&
+        flow.Total(all.paid, payers) != WideAmount{} && !request_.keep.empty())
+      return InvalidField("keep",
+                          "covers all that the payers paid, so they can get nothing back: list only the "
+                          "fees that you keep");
     const WideAmount refundable = flow.Total(base->left, payers);
-    SetSums(flow.Total(base->paid, payers), refundable);
+    SetDetails(flow.Total(base->paid, payers), flow.Total(base->refunded, payers), refundable);
     if (!request_.over_refund && request_.amount == 0 && AreAllZero(base->left))
       return Declined(Outcome::kAlreadyReversed, *any.read, any.number);
     if (!request_.over_refund && WideAmount(request_.amount) > refundable &&
@@ -94,6 +105,12 @@ class RefundExpander final : public OrderExpander {
     return RefundLegs(*asked, all);
   }
 
+  /// What a decline reports.
+  void SetDetails(const WideAmount& paid, const WideAmount& refunded, const WideAmount& refundable) {
+    SetSums(refunded.high == 0 ? paid : WideAmount{}, refundable);
+    refunded_ = refunded.low;
+  }
+
   LegAmounts GuardPayments() {
     LegAmounts amounts;
     for (size_t i = 0; i < legs_.size(); ++i) {
@@ -102,6 +119,7 @@ class RefundExpander final : public OrderExpander {
       const LegTotals totals = TotalsOfLeg(payments_[i]);
       amounts.paid.push_back(totals.captured);
       amounts.left.push_back(totals.refundable());
+      amounts.refunded.push_back(totals.refunded);
       amounts.excess.push_back(totals.refunded - std::min(totals.refunded, totals.captured));
     }
     return amounts;
@@ -111,17 +129,19 @@ class RefundExpander final : public OrderExpander {
     if (request_.keep.empty() && AreAllZero(all.excess)) return all;
     const std::vector<FlowLeg> paid = FlowOf(order_, all.paid);
     const std::set<LedgerKey> pass_through = PassThroughAccounts(paid);
-    const auto lower_paid =
-        WithoutKeptLegs(paid, options_.kept, std::vector<Amount>(paid.size()), pass_through);
+    const std::vector<Amount> no_excess(paid.size());
+    const auto lower_paid = WithoutKeptLegs(paid, options_.kept, no_excess, pass_through);
     const auto lower_left =
         WithoutKeptLegs(FlowOf(order_, all.left), options_.kept, all.excess, pass_through);
-    if (request_.keep.empty()) return LegAmounts{all.paid, lower_left.value_or(all.left)};
+    if (request_.keep.empty()) return LegAmounts{all.paid, lower_left.value_or(all.left), all.refunded};
     if (!lower_paid.has_value() || !lower_left.has_value())
       return InvalidField("keep",
                           "cannot be applied, because the legs form a circle or their amounts are too large: "
                           "give each leg's amount in transfers");
     if (AreAllZero(*lower_paid)) return InvalidField("keep", "leaves nothing to refund");
-    return LegAmounts{*lower_paid, *lower_left};
+    const auto lower_refunded =
+        WithoutKeptLegs(FlowOf(order_, all.refunded), options_.kept, no_excess, pass_through);
+    return LegAmounts{*lower_paid, *lower_left, lower_refunded.value_or(all.refunded)};
   }
 
   /// The amount of a name is divided by what its legs have left, although an unlisted leg is refunded in full.
@@ -159,7 +179,7 @@ class RefundExpander final : public OrderExpander {
       if (payments_[i].empty()) return Declined(Outcome::kNotPosted, order_, i);
       if (request_.over_refund) continue;
       const bool by_leg = !request_.amounts.empty();  // otherwise the decline has the order's figures
-      if (by_leg) SetSums(all.paid[i], all.left[i]);
+      if (by_leg) SetDetails(all.paid[i], all.refunded[i], all.left[i]);
       return Declined(by_leg && all.left[i] == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment,
                       *payments_[i].back().read, payments_[i].back().number);
     }
@@ -195,14 +215,16 @@ class RefundExpander final : public OrderExpander {
   }
 
   LegOptions options_;
+  Amount refunded_ = 0;  // see SetDetails
   const std::vector<std::vector<LegPayment>> payments_;
 };
 
 }  // namespace
 
 absl::StatusOr<Expansion> ExpandRefund(const FollowUpRequest& request, const OrderState& state,
-                                       const RefundDating& dating, uint32_t shards) {
-  return RefundExpander(request, state, dating, shards).Run();
+                                       const RefundDating& dating, uint32_t shards,
+                                       const std::optional<Payers>& payers_of_shares) {
+  return RefundExpander(request, state, dating, shards).Run(payers_of_shares);
 }
 
 }  // namespace paxledger

@@ -7,7 +7,8 @@ namespace paxledger {
 namespace {
 
 /// A rest that gives up its hold has taken all that was left of its leg, so nothing backs the holds of the shares that the request lists.
-void ReleaseUnbackedHolds(const OrderTerms& terms, std::vector<bool>* replaces_hold) {
+void ReleaseUnbackedHolds(const OrderTerms& terms, const DeductedFrom& from,
+                          std::vector<bool>* replaces_hold) {
   const size_t count = terms.shares.size();
   std::vector<bool> is_used_up(count);
   for (const OrderTerms::Share& share : terms.shares) {
@@ -17,8 +18,9 @@ void ReleaseUnbackedHolds(const OrderTerms& terms, std::vector<bool>* replaces_h
   std::vector<bool> is_released(count);
   for (size_t n = 0; n < count; ++n) {
     const std::optional<ShareRule>& rule = terms.shares[n].rule;
-    is_released[n] =
-        rule.has_value() && (is_released[rule->of] || (rule->is_deducted && is_used_up[rule->of]));
+    if (!rule.has_value()) continue;
+    const size_t base = from[n].value_or(rule->of);
+    is_released[n] = is_released[base] || (from[n].has_value() && is_used_up[base]);
     for (const OrderTerms::Part& part : terms.shares[n].parts) {
       if (is_released[n]) (*replaces_hold)[part.leg] = true;
     }
@@ -36,11 +38,15 @@ ShareSplit::ShareSplit(const FollowUpRequest& request, const OrderFlow& flow, co
       draws_(draws),
       held_(held),
       may_exceed_(request.over_capture || request.kind == TransferKind::kAdjust) {
+  std::vector<LegAccounts> accounts;
   for (size_t n = 0; n < terms_.shares.size(); ++n) {
+    const FlowLeg& leg = flow.legs()[terms_.shares[n].booked_leg];
+    accounts.push_back({terms_.shares[n].has_sources() ? LedgerKey{} : leg.debit, leg.credit});
     std::optional<ShareRule>& rule = rules_.emplace_back(terms_.shares[n].rule);
     if (const std::optional<Amount>& amount = set[n]; amount.has_value() && rule.has_value())
-      rule = ShareRule{.of = rule->of, .fixed = *amount, .is_deducted = rule->is_deducted};
+      rule = ShareRule{.of = rule->of, .fixed = *amount};
   }
+  from_ = FindDeductions(rules_, accounts);
 }
 
 std::vector<ShareInput> ShareSplit::Inputs() const {
@@ -56,7 +62,7 @@ std::vector<ShareInput> ShareSplit::Inputs() const {
 ShareSplit::Trial ShareSplit::Evaluate(std::vector<ShareInput> inputs) const {
   Trial trial{std::move(inputs), {}, {}, 0};
   trial.shares =
-      ApplyShares(trial.inputs, {request_.keeps_rest, request_.amount == 0 && !request_.only_named});
+      ApplyShares(trial.inputs, from_, {request_.keeps_rest, request_.amount == 0 && !request_.only_named});
   const std::vector<Amount>& amounts = trial.shares.amounts;
   HoldAmounts& result = trial.result;
   result.drawn = draws_.Divide(amounts);
@@ -112,10 +118,41 @@ HoldAmounts ShareSplit::ByLeg(const std::vector<Amount>& asked, const std::vecto
     }
   }
   if (above_hold.has_value()) result.decline = above_hold;
-  if (request_.keeps_rest) ReleaseUnbackedHolds(terms_, &result.replaces_hold);
+  if (request_.keeps_rest) ReleaseUnbackedHolds(terms_, from_, &result.replaces_hold);
+  if (!result.decline.has_value()) CheckRests(trial.shares.amounts, &result);
   if (!result.drawn.short_leg.has_value() && std::ranges::count(share_listed, Listed::kById) != 0)
     result.drawn = draws_.Check(result.drawn.legs);
   return std::move(result);
+}
+
+void ShareSplit::CheckRests(const std::vector<Amount>& amounts, HoldAmounts* result) const {
+  struct Sums {
+    WideAmount captured;   // after the request
+    WideAmount with_hold;  // the same, and what is held then
+  };
+  std::vector<Sums> own(amounts.size());
+  std::vector<Sums> of_shares(amounts.size());
+  for (size_t n = 0; n < amounts.size(); ++n) {
+    const bool keeps_hold = request_.keeps_rest && !result->replaces_hold[terms_.shares[n].booked_leg];
+    const WideAmount before(shares_.captured[n]);
+    own[n] = {before + (request_.kind == TransferKind::kPost ? amounts[n] : 0),
+              before + std::max(amounts[n], keeps_hold ? shares_.held[n] : 0)};
+    if (const std::optional<size_t> leg = from_[n]) {
+      of_shares[*leg].captured.Add(own[n].captured);
+      of_shares[*leg].with_hold.Add(own[n].with_hold);
+    }
+  }
+  for (const std::optional<ShareRule>& rule : rules_) {
+    if (!rule.has_value() || !rule->is_rest) continue;
+    const size_t leg = terms_.shares[rule->of].booked_leg;
+    for (const auto sum : {&Sums::with_hold, &Sums::captured}) {
+      const WideAmount& available = own[rule->of].*sum;
+      const WideAmount& needed = of_shares[rule->of].*sum;
+      if (needed > available && !result->decline.has_value())
+        result->decline = {Outcome::kSharesExceedAmount, leg, CappedAmount(available), CappedAmount(needed)};
+    }
+    if (of_shares[rule->of].with_hold < own[rule->of].with_hold) result->stranded_leg = leg;
+  }
 }
 
 std::optional<ShareSplit::Trial> ShareSplit::AtScale(Amount scale) const {
@@ -182,7 +219,7 @@ HoldAmounts ShareSplit::TrimExcess(const Trial& reached, const std::vector<Amoun
   for (size_t n = inputs.size(); n-- > 0 && excess != 0;) {
     const ShareRule* rule = inputs[n].rule;
     const Amount amount = reached.shares.amounts[n];
-    if (rule == nullptr || rule->is_deducted || amount <= below[n] ||
+    if (rule == nullptr || from_[n].has_value() || amount <= below[n] ||
         inputs[n].captured + amount <= FixedPartOf(*rule) || !CountsInTotal(n, reached))
       continue;
     inputs[n].ceiling = amount - 1;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "ledger/outcome.h"
+#include "ledger/share_deductions.h"
 #include "ledger/share_rules.h"
 #include "txn/orders/order_flow.h"
 #include "txn/orders/set_shares.h"
@@ -23,6 +24,7 @@ struct HoldAmounts {
     Amount needed = 0;     // by the shares
   };
   std::optional<Decline> decline{};
+  std::optional<size_t> stranded_leg{};  // it has a rest, but its shares would not pass all of it on
 };
 
 /// Computes a capture or an adjustment of an order whose legs have names or share rules (orders.md rule 13). Pure.
@@ -54,6 +56,8 @@ class ShareSplit {
   std::optional<Trial> AtScale(Amount scale) const;
   /// Takes one unit from shares on top that were rounded up between `below` and `reached`, so that the total is the amount.
   HoldAmounts TrimExcess(const Trial& reached, const std::vector<Amount>& below) const;
+  /// The shares of a leg that has a rest must add up to it, with what stays on hold. Listed amounts can break that.
+  void CheckRests(const std::vector<Amount>& amounts, HoldAmounts* result) const;
   bool CountsInTotal(size_t share, const Trial& trial) const;
 
   const FollowUpRequest& request_;
@@ -62,7 +66,8 @@ class ShareSplit {
   const OrderShares& shares_;
   const SourceDraws& draws_;
   const std::vector<Amount>& held_;
-  ShareRules rules_;       // a set share has a fixed amount
+  ShareRules rules_;  // a set share has a fixed amount
+  DeductedFrom from_;
   const bool may_exceed_;  // the request may raise a hold
 };
 

@@ -156,7 +156,8 @@ Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& bal
   const Transaction& asked = request.transaction;
   std::vector<Amount> amounts(asked.transfers.size());
   std::ranges::transform(asked.transfers, amounts.begin(), &Transfer::amount);
-  const ShareAmounts shares = ApplyShares(amounts, request.rules);
+  const ShareAmounts shares =
+      ApplyShares(amounts, request.rules, FindDeductions(request.rules, AccountsOfLegs(asked.transfers)));
   Derivation derived{TransferKind::kMove,
                      {},
                      RequestText(request),

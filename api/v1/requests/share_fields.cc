@@ -11,6 +11,7 @@
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
+#include "ledger/share_deductions.h"
 #include "ledger/share_rules.h"
 
 namespace paxledger {
@@ -111,9 +112,15 @@ class ShareReader {
       if (shares[i].has_value() || legs_[i].amount == 0) CheckComputed(fields, i);
     });
     if (!out_.errors.empty()) return;
+    const std::vector<LegAccounts> accounts = AccountsOfLegs(legs_);
+    const DeductedFrom from = FindDeductions(out_.rules, accounts);
+    ForEachLeg([&](BodyFields& fields, size_t i) {
+      if (out_.rules[i].has_value()) CheckPassThrough(fields, i, accounts[i], from[i]);
+    });
+    if (!out_.errors.empty()) return;
     std::vector<Amount> amounts(legs_.size());
     std::ranges::transform(legs_, amounts.begin(), &Transfer::amount);
-    amounts = ApplyShares(amounts, out_.rules).amounts;
+    amounts = ApplyShares(amounts, out_.rules, from).amounts;
     for (size_t i = 0; i < legs_.size(); ++i) legs_[i].amount = amounts[i];
     if (is_held_as_one_) CheckStandbyLegs();
   }
@@ -147,12 +154,40 @@ class ShareReader {
     if (rule.is_rest && !rule.is_deducted) {
       fields.Wrong("rest", absl::StrCat("needs the debit_account ", base.credit_account, ", because the leg ",
                                         base.extras->name, " pays into that account"));
-    } else if (rule.is_deducted && has_rest_.contains(rule.of)) {
-      fields.Wrong("of",
-                   absl::StrCat("names ", base.extras->name,
-                                ", whose rest an earlier leg takes: put the rest after the other shares"));
     }
-    if (rule.is_rest) has_rest_.insert(rule.of);
+    if (!rule.is_rest) return;
+    rests_.emplace(rule.of, i);
+    emptied_.emplace(LedgerKey{base.credit_ledger, base.credit_account}, rule.of);
+  }
+
+  /// A rest empties the account that its leg credits. No other share may overdraw that account, or leave money in it.
+  void CheckPassThrough(BodyFields& fields, size_t i, const LegAccounts& accounts,
+                        std::optional<size_t> from) {
+    const auto name_of = [this](size_t leg) -> const std::string& { return legs_[leg].extras->name; };
+    const auto check = [&](std::string_view field, const LedgerKey& account, const std::string& advice) {
+      if (const auto leg = emptied_.find(account); leg != emptied_.end())
+        fields.Wrong(field, absl::StrCat("names ", account.id, ", which the rest of ", name_of(leg->second),
+                                         " empties, but ", advice));
+    };
+    if (!from.has_value()) {
+      const std::string advice =
+          "this share is not deducted from a leg that pays into it: make it a share of such a leg with "
+          "debit_account, or use another account";
+      check("debit_account", accounts.debit, advice);
+      for (const FundingSource& source : out_.sources[i]) check("sources", {"", source.account}, advice);
+    } else if (const auto rest = rests_.find(*from); rest == rests_.end()) {
+      check("debit_account", accounts.debit,
+            absl::StrCat("this share is deducted from ", name_of(*from), ", which has no rest: add one"));
+    } else if (rest->second < i) {
+      const BodyPath path{fields.path(), "share", std::nullopt};
+      BodyFields(&path, &out_.errors)
+          .Wrong("of",
+                 absl::StrCat("deducts this share from ", name_of(*from),
+                              ", whose rest an earlier leg takes: put the rest after the other shares"));
+    }
+    if (out_.errors.empty() && !rests_.contains(i))
+      check("credit_account", accounts.credit,
+            "this share would stay in it: add a rest of this share, or credit another account");
   }
 
   /// A leg that may not be booked must have nothing that would get lost with it.
@@ -204,7 +239,8 @@ class ShareReader {
   std::vector<Transfer>& legs_;
   const bool has_hold_ = std::ranges::count(legs_, TransferKind::kHold, &Transfer::kind) != 0;
   EarlierLegs earlier_;
-  std::set<size_t> has_rest_;
+  std::map<size_t, size_t> rests_;       // by the leg that they are the rest of
+  std::map<LedgerKey, size_t> emptied_;  // the accounts that a rest debits, each with a leg that credits it
 };
 
 }  // namespace

@@ -6,7 +6,9 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "api/v1/common/missing_transfer.h"
 #include "base/json/json_fields.h"
+#include "ledger/formats/refund_details.h"
 #include "ledger/order_terms.h"
 
 namespace paxledger {
@@ -69,6 +71,15 @@ Task<std::optional<FollowUp>> ReadRow(ApiContext& context, const Call& call, std
   co_return std::nullopt;
 }
 
+/// Empty unless the transaction that the transfer `id` belongs to was declined.
+Task<std::string> ExplainNotPending(ApiContext& context, const Call& call, std::string id) {
+  const LedgerKey key{call.ledger, std::string(TransactionPart(id))};
+  const absl::StatusOr<TransferRead> read =
+      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
+  if (!read.ok() || read->result.state != TransactionState::kRefused) co_return "";
+  co_return absl::StrCat(key.id, " was declined, so it holds nothing");
+}
+
 /// Names the payment that the caller probably means.
 Task<std::string> ExplainNotPosted(ApiContext& context, const Call& call, std::string id,
                                    TransactionResult* result) {
@@ -108,6 +119,13 @@ std::string ExplainShares(const Derivation& derived, const std::string& name) {
   return absl::StrCat("the shares of ", name.empty() ? "the order" : name, " need ",
                       WideAmount(derived.total).Text(), ", but the amount is only ",
                       WideAmount(derived.left).Text());
+}
+
+std::string ExplainExcessRefund(const TransferRead& record) {
+  const RefundDetails details = DetailsOfRefund(*record.result.figures, record.transaction);
+  return absl::StrCat(ToAbsl(KindOf(Outcome::kRefundExceedsPayment).title), " (",
+                      WideAmount(details.paid).Text(), " paid, ", WideAmount(details.refunded).Text(),
+                      " refunded, ", WideAmount(details.refundable).Text(), " refundable)");
 }
 
 std::string ExplainFunds(const Call& call, const Transaction& transaction, const Transfer& declined) {
@@ -159,6 +177,11 @@ Task<std::string> ExplainDecline(ApiContext& context, const Call& call, Transfer
   } else if (result.refusal == Outcome::kDatedBeforePayment) {
     result.reason =
         "the refund is dated before its payment, or before an earlier refund of that payment was undone";
+  } else if (result.refusal == Outcome::kRefundExceedsPayment && result.figures->bound == Bound::kRefund &&
+             may_read) {
+    result.reason = ExplainExcessRefund(*record);
+  } else if (result.refusal == Outcome::kNotPending && may_read) {
+    result.reason = co_await ExplainNotPending(context, call, declined.of);
   } else if (result.refusal == Outcome::kNotPosted && may_read) {
     members = co_await ExplainNotPosted(context, call, declined.of, &result);
   } else if (result.refusal == Outcome::kUnexpectedAmount || exceeds_hold) {
@@ -182,8 +205,7 @@ Task<std::string> ExplainDecline(ApiContext& context, const Call& call, Transfer
 
 HttpResponse NoSuchLeg(const Call& call, const Transaction& transaction) {
   const std::vector<Transfer>& legs = transaction.transfers;
-  if (legs.size() < 2 || !call.permit.scopes().Has(Scope::kTransfersRead))
-    return ProblemAt(ApiCode::kTransferNotFound, call.path);
+  if (legs.size() < 2 || !call.permit.scopes().Has(Scope::kTransfersRead)) return NoSuchTransfer(call);
   return ProblemAt(
       ApiCode::kTransferNotFound, call.path,
       absl::StrCat(transaction.id, " is a transaction of ", legs.size(), " transfers. Use /transactions/",

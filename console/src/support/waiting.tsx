@@ -141,7 +141,7 @@ function Amounts({ approval: { ledger: own, amounts = [], has_more_amounts } }: 
       {amounts.map(({ ledger, asset, amount, max_amount }) => (
         <div key={`${ledger} ${asset}`}>
           <Amount of={amount} asset={asset} />{hasOthers && ` in ${ledger}`}
-          {max_amount && <>, or up to <Amount of={max_amount} asset={asset} /> if only some legs are captured</>}
+          {max_amount && <>, or up to <Amount of={max_amount} asset={asset} /> in some of its legs</>}
         </div>
       ))}
       <div class="lesser">{has_more_amounts ? "The request also moves assets that are not listed. " : ""}This approval never moves more.</div>

@@ -41,7 +41,13 @@ def _legs(choose: Chooser, ledger: Ledger, others: list[AccountKey], promo: Acco
         charge["sources"] = [{"account": promo[1], "max": choose.pick(("20", "300"))} | orders.reach(choose),
                              {"account": "rider"} | orders.reach(choose)]
     legs = [charge] + [_share(ledger, name, receiver, choose.pick(others), _rule(choose, "charge", names[:n])) for n, name in enumerate(names)]
+    if names and choose.chance(0.4):  # It is deducted from the charge, although it is a share of a share.
+        legs.append(_share(ledger, "vat", receiver, choose.pick(others), _rule(choose, choose.pick(names), [])))
     legs += [_share(ledger, "pay", via, driver, {"of": "charge", "rest": True})] if receiver == via else []
+    if receiver == via and choose.chance(0.3):  # The driver can pay more than it receives.
+        legs.append(_share(ledger, "levy", driver, choose.pick(others), {"of": choose.pick(["charge", *names]), "rate": "1/5", "min": "70"}))
+    if choose.chance(0.15):
+        legs.append(_share(ledger, "cashback", choose.pick(others), rider, {"of": "charge", "rate": "1/20"}))
     if choose.chance(0.3):
         legs.append(_share(ledger, "surcharge", rider, choose.pick(others), _rule(choose, "charge", [])))
     if names and choose.chance(0.15):  # A share of a share.

@@ -3,6 +3,7 @@ import collections
 import copy
 from collections.abc import Iterable
 
+from reference import payers
 from reference.state import AccountKey, Transaction, Transfer, World
 
 Amounts = dict[Transfer, int]  # An amount for each leg.
@@ -44,12 +45,31 @@ def as_created(order: Transaction) -> Amounts:
 class Flow:
     """Measures parts of an order by what its payers pay. The payers have a net outflow in `basis`. All sources of a leg count as one account."""
 
-    def __init__(self, world: World, order: Transaction, basis: Amounts) -> None:
+    def __init__(self, world: World, order: Transaction, basis: Amounts, by_net: bool = False) -> None:
+        """An order with shares has payers whatever its amounts are, unless `by_net` is set."""
         self.world = world
         self._asset = asset_of(world, order.transfers[0])
+        self._pays_for: dict[Transfer, AccountKey] = {}
+        self._groups: dict[AccountKey, frozenset[AccountKey]] = {}
+        self.sponsors: set[AccountKey] = set()
+        self._payers: list[frozenset[AccountKey]] = []
+        if (accounts := payers.of_order(order)) is not None:
+            self._payers = list(+self.nets(basis)) if by_net else [self._group(key) for key in accounts]
+        elif (accounts := payers.of_follow_up(order)) is not None:
+            self._inherit(accounts, as_created(order))
+        else:
+            self._find_net_payers(order, basis)
+
+    def _inherit(self, accounts: set[AccountKey], amounts: Amounts) -> None:
+        """In an asset in which those accounts pay nothing, the net payers count."""
+        for asset in {asset_of(self.world, leg) for leg in amounts}:
+            nets = self.nets({leg: amount for leg, amount in amounts.items() if asset_of(self.world, leg) == asset})
+            groups = [group for group in nets if group <= accounts]
+            self._payers += groups if sum(nets[group] for group in groups) > 0 else list(+nets)
+
+    def _find_net_payers(self, order: Transaction, basis: Amounts) -> None:
         legs, unbooked = order.transfers + order.standby, [leg for leg in order.standby if leg.unbooked]
         sourced = [leg for leg in legs if leg.source and leg not in unbooked] if any(leg.kind == "hold" for leg in order.transfers) else []
-        self._pays_for: dict[Transfer, AccountKey] = {}
         self._merge(sourced)
         # A standby payer was no account of the order as it was created, so it pays in the name of the other sources.
         booked = {leg.source.share: leg.debit for leg in order.transfers if leg.source}
@@ -72,7 +92,7 @@ class Flow:
         return flow
 
     def _merge(self, legs: list[Transfer]) -> None:
-        self._groups: dict[AccountKey, frozenset[AccountKey]] = {}
+        self._groups = {}
         drawn = [(leg.source.share, self._pays_for.get(leg, leg.debit)) for leg in legs if leg.source]
         for share in dict(drawn):
             group = frozenset(member for other, key in drawn if other == share for member in self._group(key))
@@ -84,8 +104,9 @@ class Flow:
     def nets(self, amounts: Amounts) -> collections.Counter[frozenset[AccountKey]]:
         sums: collections.Counter[frozenset[AccountKey]] = collections.Counter()
         for leg, amount in amounts.items():
-            sums[self._group(self._pays_for.get(leg, leg.debit))] += amount
-            sums[self._group(leg.credit)] -= amount
+            debit, credit = payers.ends(leg)
+            sums[self._group(self._pays_for.get(leg, debit))] += amount
+            sums[self._group(credit)] -= amount
         return sums
 
     def signed_total(self, amounts: Amounts, asset: str | None = None) -> int:
@@ -104,7 +125,7 @@ def of_holds(world: World, order: Transaction) -> Flow:
 def of_payments(world: World, order: Transaction) -> Flow:
     """If the payers have paid nothing and hold nothing, the net payers of what was captured take their place."""
     flow = Flow(world, order, as_created(order))
-    return flow if flow.total(paid(order)) or flow.total({leg: leg.remaining for leg in order.legs}) else Flow(world, order, paid(order))
+    return flow if flow.total(paid(order)) or flow.total({leg: leg.remaining for leg in order.legs}) else Flow(world, order, paid(order), True)
 
 
 def hold_change(transfer: Transfer) -> int:

@@ -13,6 +13,7 @@ from reference.state import Decline, Transaction, Transfer, World
 class HoldChange:
     amounts: Amounts
     released: set[Transfer] = dataclasses.field(default_factory=set)  # Shares that give up their hold, and may then exceed it.
+    strands_money: bool = False  # A rest would not take all that is left of its leg.
 
 
 def set_listed_shares(order: Transaction, listed: Json) -> None:
@@ -21,7 +22,7 @@ def set_listed_shares(order: Transaction, listed: Json) -> None:
     for position in {leg.position for leg in legs if terms and (leg.id in listed or leg.name in listed)}:
         if (share := terms[position].get("share")) and "rest" not in share:
             amount = sum(leg.captured + leg.remaining for leg in legs if leg.position == position)
-            terms[position] = terms[position] | {"share": {"of": share["of"], "fixed": amount}}
+            terms[position] = {"first_share": share} | terms[position] | {"share": {"of": share["of"], "fixed": amount}}
     order.terms = terms
 
 
@@ -33,6 +34,7 @@ class NamedHolds:
                       for position in range(len(order.terms))]
         self._held = [sum(leg.remaining for leg in legs) for legs in self._legs]
         self._captured = [sum(leg.captured for leg in legs) for legs in self._legs]
+        self._is_capture = kind == "post"
         self._may_exceed = kind == "adjust" or "over_capture" in fields
 
     def by_leg(self, asked: Amounts) -> HoldChange | Decline:
@@ -49,6 +51,8 @@ class NamedHolds:
             for amount, held in () if self._may_exceed else pairs:
                 if amount > held:
                     return Decline("amount_exceeds_pending", {"held": str(held)})
+        if not sharing.too_small and (errors := sharing.rest_errors(self._is_capture)):
+            return Decline("shares_exceed_amount") if "more" in errors else HoldChange({}, strands_money=True)
         change = self._change(sharing)
         if isinstance(change, Decline):
             return change

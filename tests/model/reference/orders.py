@@ -19,6 +19,10 @@ class _Invalid(Exception):
     """The request is a 400."""
 
 
+def _details(paid: int, refunded: int, refundable: int) -> Json:
+    return {"paid": str(paid), "refunded": str(refunded), "refundable": str(refundable)}
+
+
 @dataclasses.dataclass
 class _Expansion:
     """Computes the transfers of one request. Each step returns them, or the decline of the whole request."""
@@ -133,7 +137,7 @@ class _Expansion:
         change = self._hold_change(flow, holds, held)
         if isinstance(change, Decline):
             return change
-        if not any(change.amounts.values()):
+        if change.strands_money or not any(change.amounts.values()):
             raise _Invalid
         return [self._change_hold(leg, amount, self.kind == "post" and leg in change.released) for leg, amount in change.amounts.items()
                 if amount or (held[leg] and ("final" not in self.fields or leg in change.released))]
@@ -176,7 +180,8 @@ class _Expansion:
         choices = list(itertools.product(*(kept_legs.without_kept(amounts, kept, paid) for amounts in (paid, left))))
         if not choices or not any(choices[0][0].values()):
             raise _Invalid
-        results = [self._asked_back(*choice) for choice in choices]
+        refunded = flows.paid(self.order, "refunded")
+        results = [self._asked_back(*choice, back) for choice in choices for back in kept_legs.without_kept(refunded, kept, paid) or [refunded]]
         asked = next((result for result in results if self._was_seen(result)), results[0])
         return asked if isinstance(asked, Decline) else self._refund_legs(asked, paid_by)
 
@@ -185,10 +190,12 @@ class _Expansion:
             return (result.details | {"code": result.code}).items() <= self.seen.body.items()
         return result == self._shown(list(result))
 
-    def _asked_back(self, paid: flows.Amounts, left: flows.Amounts) -> flows.Amounts | Decline:
-        """`paid` and `left` are without the legs that are kept."""
+    def _asked_back(self, paid: flows.Amounts, left: flows.Amounts, refunded: flows.Amounts) -> flows.Amounts | Decline:
+        """The amounts are without the legs that are kept."""
         flow, amount = flows.of_payments(self.world, self.order), self.fields.get("amount", 0)
-        details = {"paid": str(flow.total(paid)), "refundable": str(flow.total(left))} if 0 < flow.total(paid) < 2**128 else {}
+        if amount and "keep" in self.fields and flow.total(paid) == 0 < flow.total(flows.paid(self.order)):
+            raise _Invalid
+        details = _details(flow.total(paid), flow.total(refunded), flow.total(left)) if 0 < flow.total(paid) < 2**128 else {}
         asked, refundable = self._by_leg(left if "rest" in self.fields else paid), flows.paid(self.order, "refundable")
         if "over_refund" not in self.fields:
             if not any(left.values()) and not amount:
@@ -218,7 +225,8 @@ class _Expansion:
             if amount and not payments and "amount" not in self.fields:
                 return Decline("not_posted")
             if amount > left.get(leg, 0) and self.fields.keys().isdisjoint(("amount", "over_refund")):
-                return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", {"paid": str(paid[leg]), "refundable": str(left[leg])})
+                details = _details(paid[leg], flows.paid(self.order, "refunded")[leg], left[leg])
+                return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", details)
             for payment in payments:
                 part = amount if payment is payments[-1] else min(amount, payment.refundable)
                 refunds += [self._paid_by(self.follow("reverse", payment, part), paid_by.get(leg))] if part else []

@@ -20,10 +20,24 @@ def base_of(terms: list[Json], position: int) -> int:
     return [leg.get("name") for leg in terms].index(terms[position]["share"]["of"])
 
 
+def chain_of(terms: list[Json], position: int) -> list[int]:
+    """The leg that it is a share of, the leg that this is a share of, and so on."""
+    return [base := base_of(terms, position), *chain_of(terms, base)] if "share" in terms[position] else []
+
+
+def deducted_from(terms: list[Json], position: int) -> int | None:
+    debited = terms[position].get("debit_ledger"), terms[position].get("debit_account")
+    return next((base for base in chain_of(terms, position) if (terms[base].get("credit_ledger"), terms[base]["credit_account"]) == debited), None)
+
+
 def is_deducted(terms: list[Json], position: int) -> bool:
-    leg = terms[position]
-    base = terms[base_of(terms, position)] if "share" in leg else {}
-    return bool(base) and (leg.get("debit_ledger"), leg.get("debit_account")) == (base.get("credit_ledger"), base["credit_account"])
+    return deducted_from(terms, position) is not None
+
+
+def moves_with(terms: list[Json], position: int) -> int:
+    """The leg that a share is deducted from, or paid on top of."""
+    base = deducted_from(terms, position)
+    return base_of(terms, position) if base is None else base
 
 
 @dataclasses.dataclass
@@ -51,7 +65,7 @@ class Sharing:
 
     def unbacked(self) -> set[int]:
         """A rest that gives up its hold takes all that is left of its leg. The leg's other shares, and their own shares, then hold nothing."""
-        bases = {position: base_of(self.terms, position) for position, leg in enumerate(self.terms) if "share" in leg}
+        bases = {position: moves_with(self.terms, position) for position, leg in enumerate(self.terms) if "share" in leg}
         used_up = {bases[position] for position in self.released if "rest" in self.terms[position]["share"]}
         found: set[int] = set()
         for position, base in bases.items():
@@ -59,16 +73,30 @@ class Sharing:
                 found.add(position)
         return found
 
+    def rest_errors(self, is_capture: bool) -> set[str]:
+        """Whether the shares of a leg with a rest take `more` or `less` than it has, with what stays on hold."""
+        released = self.released | self.unbacked()
+        posted = [before + self.amounts[position] * is_capture for position, before in enumerate(self.captured)]
+        with_held = [before + max(self.amounts[position], self.held[position] * (self.keeps_rest and position not in released))
+                     for position, before in enumerate(self.captured)]
+        errors = set()
+        for base in (base_of(self.terms, position) for position, leg in enumerate(self.terms) if "rest" in leg.get("share", ())):
+            parts = [position for position in range(len(self.terms)) if deducted_from(self.terms, position) == base]
+            now, in_all = (sum(sums[part] for part in parts) - sums[base] for sums in (posted, with_held))
+            errors |= {"more"} if max(now, in_all) > 0 else {"less"} if in_all < 0 else set()
+        return errors
+
     def _total(self, position: int) -> int:
         return self.captured[position] + self.amounts[position]
 
     def _rule(self, position: int, rounding: str | None = None) -> int:
         share, names = self.terms[position]["share"], [leg.get("name") for leg in self.terms]
-        basis = self._total(base_of(self.terms, position)) - sum(self._targets[names.index(name)] for name in share.get("less", ()))
-        return bounded(share, _ROUNDINGS[rounding or share.get("round", "half_up")](max(0, basis) * Fraction(share.get("rate", 0))))
+        whole = self._total(base_of(self.terms, position))
+        basis = whole - sum(self._targets[names.index(name)] for name in share.get("less", ()))
+        return whole and bounded(share, _ROUNDINGS[rounding or share.get("round", "half_up")](max(0, basis) * Fraction(share.get("rate", 0))))
 
     def _follow_rule(self, position: int) -> int:
-        base, held = base_of(self.terms, position), self.held[position]
+        base, held = moves_with(self.terms, position), self.held[position]
         if not self.keeps_rest or base in self.released or self.amounts[base] >= max(1, self.held[base]):
             self.released.add(position)
         if self.amounts[base] == 0:
@@ -84,13 +112,14 @@ class Sharing:
 
     def _deduct(self, position: int, base: int) -> int:
         share = self.terms[position]["share"]
-        deducted = [other for other in range(len(self.terms)) if is_deducted(self.terms, other) and base_of(self.terms, other) == base]
+        deducted = [other for other in range(len(self.terms)) if deducted_from(self.terms, other) == base]
         listed = [other for other in deducted if other in self.given]
         earlier = [other for other in deducted if other < position and other not in listed]
         unlisted = self._total(base) - sum(self.captured[other] + self.given[other] for other in listed)
         room = max(0, unlisted - sum(self._targets[other] for other in earlier))
         self._floors[position] = 0 if "rest" in share else self._rule(position, "down")
-        if sum(self._floors[other] for other in (*earlier, position)) > unlisted or bounded(share) > room:
+        fixed = bounded(share) if self._total(base_of(self.terms, position)) else 0
+        if sum(self._floors[other] for other in (*earlier, position)) > unlisted or fixed > room:
             self.too_small.add(base)
         self._targets[position] = room if "rest" in share else min(self._rule(position), room)
 

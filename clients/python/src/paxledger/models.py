@@ -105,7 +105,7 @@ class ApprovalAmount(Model):
     amount: Amount
     """What the accounts pay, less what each of them receives, in the transfers that touch this ledger."""
     max_amount: Amount | None = None
-    """For a hold, the most that a capture of only some legs could move. Present if that is more."""
+    """The most that some of the legs could move, such as a capture by leg or the accounts in `paid_by`. Present if that is more."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1279,7 +1279,8 @@ class Transfer(Model):
 @dataclass(frozen=True, kw_only=True)
 class TransactionTotals(Model):
     """Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts
-    that paid more than they received when the transaction was created. Money that only passes through an account counts once.
+    that paid more than they received when the transaction was created. Money that only passes through an account counts once. An
+    account that receives money does not become a payer by paying shares of it, and `paid_by` does not change a refund's total.
     """
     asset: str
     """A currency or other asset as `CODE/scale`. The scale is the number of decimal places. Letter case matters."""

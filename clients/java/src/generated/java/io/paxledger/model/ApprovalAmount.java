@@ -9,7 +9,8 @@ import java.math.BigInteger;
  * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
  * matters.
  * @param amount What the accounts pay, less what each of them receives, in the transfers that touch this ledger.
- * @param maxAmount For a hold, the most that a capture of only some legs could move. Present if that is more. May be null.
+ * @param maxAmount The most that some of the legs could move, such as a capture by leg or the accounts in <code>paid_by</code>.
+ * Present if that is more. May be null.
  */
 public record ApprovalAmount(
     @JsonProperty("ledger") String ledger,

@@ -6,7 +6,9 @@ import java.math.BigInteger;
 
 /**
  * Each amount is what the payers pay together, less what they receive, or 0 if that is negative. The payers are the accounts that
- * paid more than they received when the transaction was created. Money that only passes through an account counts once.
+ * paid more than they received when the transaction was created. Money that only passes through an account counts once. An
+ * account that receives money does not become a payer by paying shares of it, and <code>paid_by</code> does not change a refund's
+ * total.
  * @param asset A currency or other asset as <code>CODE/scale</code>. The scale is the number of decimal places. Letter case
  * matters.
  * @param total As it was created.
