@@ -145,6 +145,9 @@ class _Expansion:
     def _hold_change(self, flow: flows.Flow, holds: list[Transfer], held: flows.Amounts) -> HoldChange | Decline:
         if "transfers" in self.fields and any("name" in leg for leg in self.order.terms):
             return NamedHolds(self.world, self.order, self.kind, self.fields).by_leg(self._by_leg(held))
+        if "transfers" in self.fields and any(leg.name for leg in holds):  # A pending refund has the names of its order.
+            if short := [leg for leg, amount in self._by_leg(held).items() if amount > held[leg]]:
+                return Decline("amount_exceeds_pending", {"held": str(held[short[0]])})
         if "amount" in self.fields and any("share" in leg for leg in self.order.terms):
             return NamedHolds(self.world, self.order, self.kind, self.fields).by_total(self._shown(holds))
         asked = self._asked_of_holds(flow, holds)
