@@ -57,8 +57,8 @@ absl::StatusOr<Expansion> OrderExpander::Run(const std::optional<Payers>& payers
 }
 
 absl::Status OrderExpander::CheckRequest() const {
-  for (const Transfer& leg : legs_) {
-    if (absl::Status fits = CheckFields(request_, leg); !fits.ok()) return fits;
+  for (size_t number = 0; number < legs_.size(); ++number) {
+    if (absl::Status fits = CheckFields(request_, order_, number); !fits.ok()) return fits;
   }
   if (absl::Status fits = CheckListedLegs(); !fits.ok()) return fits;
   // The legs of a refund are in reverse order, so its first asset is not the one in which its own amount was given.

@@ -245,8 +245,7 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
     transaction.id = PlacedTransactionId(request.stem, ShardOfAccount(debit.ledger, debit.id, shards));
   }
   for (const size_t number : *numbers) {
-    if (absl::Status fits = CheckFields(request, original.transaction.transfers[number]); !fits.ok())
-      return fits;
+    if (absl::Status fits = CheckFields(request, original, number); !fits.ok()) return fits;
     AppendFollowUp(request, original, number, dating, &body);
     transaction.transfers.back().id =
         DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
@@ -268,9 +267,11 @@ absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, con
   return body;
 }
 
-absl::Status CheckFields(const FollowUpRequest& request, const Transfer& original) {
+absl::Status CheckFields(const FollowUpRequest& request, const TransferRead& read, size_t number) {
+  const Transfer& original = read.transaction.transfers[number];
+  // A declined settlement holds nothing, which is the better reason to give.
   if (original.amount_mode == AmountMode::kSettle && original.kind == TransferKind::kHold &&
-      request.kind != TransferKind::kReverse)
+      request.kind != TransferKind::kReverse && read.result.state == TransactionState::kCommitted)
     return CheckWholeSettlement(request, original);
   if (request.pending && (IsRefund(original) || IsPendingRefund(original)))
     return InvalidField("pending", "cannot be used to reverse a refund");

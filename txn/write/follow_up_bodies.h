@@ -54,8 +54,8 @@ std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transa
 absl::StatusOr<FollowUpBody> ComposeFollowUp(const FollowUpRequest& request, const TransferRead& original,
                                              const RefundDating& dating, uint32_t shards);
 
-/// Errors: kInvalidArgument  a field of the request cannot be used for that transfer
-absl::Status CheckFields(const FollowUpRequest& request, const Transfer& original);
+/// Errors: kInvalidArgument  a field of the request cannot be used for transfer `number` of `read`
+absl::Status CheckFields(const FollowUpRequest& request, const TransferRead& read, size_t number);
 
 /// Appends what `request` makes of transfer `number` of `original`, without an id. `request.of` is not used.
 void AppendFollowUp(const FollowUpRequest& request, const TransferRead& original, size_t number,
