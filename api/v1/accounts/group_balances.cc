@@ -160,7 +160,7 @@ Task<HttpResponse> GetTrialBalanceOfPrefix(ApiContext& context, Call call) {
   BalancesPage page;
   problem = co_await ReadGroups(context, call, request, &page);
   if (problem.has_value()) co_return *std::move(problem);
-  TrialBalance balance{std::max(page.at, LogTime{1}), {}};
+  TrialBalance balance{page.at, {}};
   for (const auto& [key, sum] : page.groups)
     balance.assets.push_back({key.asset, sum.accounts, sum.debits_posted, sum.credits_posted,
                               sum.debit_balances, sum.credit_balances()});

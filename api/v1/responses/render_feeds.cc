@@ -1,5 +1,7 @@
 #include "api/v1/responses/render_feeds.h"
 
+#include <algorithm>
+
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/cursors.h"
 #include "api/v1/responses/render.h"
@@ -83,7 +85,8 @@ HttpResponse RenderTrialBalance(std::string_view ledger, const TrialBalance& bal
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    AddTime(to.Text("ledger", ledger), "at", balance.at.value);
+    // The schema has no null here, so a cluster without entries shows the earliest time.
+    AddTime(to.Text("ledger", ledger), "at", std::max(balance.at, LogTime{1}).value);
     to.List("data", balance.assets, AppendAsset);
   }
   return response;

@@ -280,5 +280,9 @@ TEST(MergePatch, KeepsWhatItDoesNotTouch) {
   EXPECT_EQ(MergePatch(target, R"({"b":2})"), R"({"a":{"x": 1.50},"\u0062":2})");
 }
 
+TEST(TrialBalance, HasATimeBeforeTheFirstEntry) {
+  EXPECT_THAT(RenderTrialBalance("main", {}).body, HasSubstr(R"("at":"1970-01-01T00:00:00)"));
+}
+
 }  // namespace
 }  // namespace paxledger
