@@ -41,6 +41,7 @@ class UpgradeSteps(Books, unittest.TestCase):
 
     def upgrade(self):
         cluster = self.cluster
+        self.assertIn("start its release on each node", cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         for name in cluster.names:
             until(lambda name=name: cluster.ledgerctl("cluster", "can-stop", name, check=False).returncode == 0, 30, f"{name} can stop")
             self.assertEqual(cluster.stop(name)[0], 0)

@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "audit/report/text.h"
+#include "base/level.h"
 #include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/node_status.h"
 #include "ops/ledgerctl/cli/table.h"
@@ -189,7 +190,7 @@ std::string RenderLevels(const ClusterView& view) {
   std::string waits;
   for (const ClusterView::Node& node : view.nodes) {
     const bool heard = node.level_max > 0;
-    nodes.Add({node.name, !heard               ? "? (no contact for a minute)"
+    nodes.Add({node.name, !heard               ? "? (no contact for a minute, or too old to say)"
                           : node.level_max > 1 ? absl::StrCat("1 to ", node.level_max)
                                                : "1"});
     if (node.level_max < newest) absl::StrAppend(&waits, waits.empty() ? "" : ", ", Shown(node.name));
@@ -200,6 +201,9 @@ std::string RenderLevels(const ClusterView& view) {
         "Next: ", waits.empty() ? "" : absl::StrCat("start the newer release on ", waits, ", then "),
         "run: ledgerctl cluster upgrade finish\nUntil then, you can roll back any node to the previous "
         "release.");
+  } else if (view.level < kLevelMax) {
+    next = absl::StrCat("Next: this ledgerctl supports format level ", kLevelMax,
+                        ". To upgrade, start its release on each node.");
   }
   return absl::StrCat("The cluster is at format level ", view.level, ".\n", nodes.Render(), next, "\n");
 }
