@@ -87,6 +87,14 @@ class ShareTotals(Business):
             self.pays(price, refund, "refund")
             self.assertEqual([one["amount"] for one in self.get(f"/transactions/{refund}")["related"]], [str(price)])
 
+    def test_a_refund_lists_what_each_undoing_took_back(self):
+        self.begin()
+        self.order("sale", ticket(110))
+        refund = self.pays(-110, "sale", "refund")["id"]
+        self.pays(40, refund, "refund")
+        self.act(refund, "refund", rest=True)
+        self.assertEqual([one["amount"] for one in self.get(f"/transactions/{refund}")["related"]], ["40", "70"])
+
     def test_vat_on_a_fee_is_deducted_from_the_rest(self):
         self.begin()
         self.assertEqual(by_name(self.order("sale", ticket(10000, "via"), pending=True)), {"price": 10000, "fee": 1000, "vat": 190, "rest": 8810})

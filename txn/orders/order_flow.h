@@ -15,7 +15,7 @@ std::vector<FlowLeg> FlowOf(const TransferRead& order, const std::vector<Amount>
 
 /// Who pays an order, and the totals of its parts (orders.md rule 3). The payers are those of the order as it was created, so the totals
 /// of its parts add up. The sources of a held leg are one party. If it receives more than it pays, its members that only pay are *sponsors*, as
-/// a promotion is that pays a seller's fee.
+/// a promotion is that pays a seller's fee. For an order with shares, see share_payers.h.
 class OrderFlow {
  public:
   /// `order` has at least one leg, and all of its standby legs.

@@ -85,16 +85,15 @@ bool HasAllCaptures(const OrderState& state) {
 }
 
 std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
-                                                                const std::vector<TransferRead>& related) {
+                                                                const std::vector<TransferRead>& related,
+                                                                const std::optional<Payers>& inherited) {
   AddStandbyLegs(&order);
   const OrderFlow flow(order);
   std::map<std::string_view, size_t> leg_of;
   for (const Transfer& leg : order.transaction.transfers) leg_of.emplace(leg.id, leg_of.size());
-  std::vector<Amount> whole(flow.legs().size());
-  std::ranges::transform(flow.legs(), whole.begin(), &FlowLeg::amount);
-  // A follow-up can have the payers of its order, which are not known here.
-  const bool has_other_payers =
-      !order.totals.empty() && order.totals.front().total != flow.Total(whole, flow.payers());
+  const Payers payers =
+      inherited.has_value() ? PayersOfFollowUp(order.transaction, flow.legs(), *inherited) : flow.payers();
+  const Payers& hold_payers = inherited.has_value() ? payers : flow.hold_payers();
   std::vector<std::pair<WideAmount, std::string>> totals;
   for (const TransferRead& read : related) {
     std::vector<Amount> own;
@@ -108,12 +107,7 @@ std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead ord
     }
     const Transfer& first = read.transaction.transfers.front();
     const bool changes_hold = ChangesHold(first.kind) && first.extras->payment.empty();
-    totals.emplace_back(flow.Total(by_leg, changes_hold ? flow.hold_payers() : flow.payers()),
-                        flow.legs().front().asset);
-    if (has_other_payers) {
-      if (by_leg == whole) totals.back().first = order.totals.front().total;
-      if (const std::optional<Amount> asked = AmountOfRequest(read.transaction)) totals.back().first = *asked;
-    }
+    totals.emplace_back(flow.Total(by_leg, changes_hold ? hold_payers : payers), flow.legs().front().asset);
     if (totals.back().first != WideAmount{}) continue;
     const std::vector<FlowLeg> legs = FlowOf(read, own);
     const bool is_reversed = first.kind == TransferKind::kReverse || IsPendingRefund(first);
@@ -149,6 +143,21 @@ void AddTotals(OrderState* state) {
     order.totals.push_back({leg.asset, TotalOf(flow.legs(), leg.asset, flow.payers()),
                             TotalOf(flow.With(held), leg.asset, flow.hold_payers()), paid(captured),
                             paid(refunded), paid(refundable)});
+  }
+  CapRefundable(&order);
+}
+
+std::optional<WideAmount> RefundCap(const std::vector<LegTotals>& legs, const WideAmount& captured,
+                                    const WideAmount& refunded) {
+  if (std::ranges::none_of(legs, [](const LegTotals& leg) { return leg.refunded > leg.captured; }))
+    return std::nullopt;
+  return captured - std::min(captured, refunded);
+}
+
+void CapRefundable(TransferRead* order) {
+  for (OrderTotals& totals : order->totals) {
+    if (const std::optional<WideAmount> cap = RefundCap(order->leg_totals, totals.captured, totals.refunded))
+      totals.refundable = std::min(totals.refundable, *cap);
   }
 }
 

@@ -48,10 +48,20 @@ bool HasAllCaptures(const OrderState& state);
 /// money.
 void AddTotals(OrderState* state);
 
+/// After `over_refund`, one leg can have something left while another was refunded beyond its payment. The payers can then get back only
+/// what they have not got back in total. nullopt: no leg has an excess, so the legs alone decide.
+std::optional<WideAmount> RefundCap(const std::vector<LegTotals>& legs, const WideAmount& captured,
+                                    const WideAmount& refunded);
+
+/// Applies RefundCap to the totals of `order`.
+void CapRefundable(TransferRead* order);
+
 /// For each transaction that follows `order`, in commit order: its part of the order's total, and the asset. One that is no part of that
-/// total, such as the capture of a fee alone, has its own total.
+/// total, such as the capture of a fee alone, has its own total. `inherited`: the payers of the order with shares that `order` follows, if it
+/// needs them (share_payers.h).
 std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
-                                                                const std::vector<TransferRead>& related);
+                                                                const std::vector<TransferRead>& related,
+                                                                const std::optional<Payers>& inherited);
 
 /// It has holds, or it acts on legs that are held as one. Every request on it as a whole is derived.
 bool IsHeldOrCaptured(const TransferRead& read);

@@ -75,6 +75,13 @@ bool ReturnsMoney(const Transaction& follow_up) {
   return (first.kind == TransferKind::kReverse) == first.extras->payment.empty();
 }
 
+/// The `amount` that a derived capture or refund was sent with.
+std::optional<Amount> AmountOfRequest(const Transaction& follow_up) {
+  JsonDocument request;
+  if (!follow_up.derived.any() || !request.ParseRecord(follow_up.derived->request).ok()) return std::nullopt;
+  return ParseAmount(JsonMemberText(request.root(), "amount"));
+}
+
 }  // namespace
 
 std::optional<Payers> PayersOfShares(const Transaction& order) {
@@ -154,12 +161,6 @@ Payers PayersOfFollowUp(const Transaction& follow_up, const std::vector<FlowLeg>
     inherited.merge(PayersOf(in_asset));
   }
   return inherited;
-}
-
-std::optional<Amount> AmountOfRequest(const Transaction& follow_up) {
-  JsonDocument request;
-  if (!follow_up.derived.any() || !request.ParseRecord(follow_up.derived->request).ok()) return std::nullopt;
-  return ParseAmount(JsonMemberText(request.root(), "amount"));
 }
 
 }  // namespace paxledger

@@ -25,7 +25,4 @@ bool NeedsPayersOfOrder(const TransferRead& follow_up);
 Payers PayersOfFollowUp(const Transaction& follow_up, const std::vector<FlowLeg>& legs,
                         const Payers& of_order);
 
-/// The `amount` that a derived capture or refund was sent with.
-std::optional<Amount> AmountOfRequest(const Transaction& follow_up);
-
 }  // namespace paxledger

@@ -57,8 +57,9 @@ void AddOrderFields(std::string* object, const TransferRead& record) {
   AddMembers(object, fields);
 }
 
-void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related) {
-  const auto totals = TotalsOfRelated(order, related);
+void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related,
+                const std::optional<Payers>& inherited) {
+  const auto totals = TotalsOfRelated(order, related, inherited);
   size_t next = 0;
   std::string fields;
   JsonFields(&fields).List("related", related, [&](const TransferRead& read, std::string* out) {
