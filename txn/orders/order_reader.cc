@@ -86,6 +86,7 @@ void RestateTotals(const Payers& of_order, TransferRead* read) {
               sum(held),     sum(captured),
               sum(refunded), sum(refundable)};
   }
+  CapRefundable(read);
 }
 
 }  // namespace

@@ -92,7 +92,10 @@ class RefundExpander final : public OrderExpander {
       return InvalidField("keep",
                           "covers all that the payers paid, so they can get nothing back: list only the "
                           "fees that you keep");
-    const WideAmount refundable = flow.Total(base->left, payers);
+    const std::optional<WideAmount> cap =
+        RefundCap(leg_totals_, flow.Total(all.paid, payers), flow.Total(all.refunded, payers));
+    WideAmount refundable = flow.Total(base->left, payers);
+    if (cap.has_value()) refundable = std::min(refundable, *cap);
     SetDetails(flow.Total(base->paid, payers), flow.Total(base->refunded, payers), refundable);
     if (!request_.over_refund && request_.amount == 0 && AreAllZero(base->left))
       return Declined(Outcome::kAlreadyReversed, *any.read, any.number);
@@ -102,6 +105,8 @@ class RefundExpander final : public OrderExpander {
     const std::optional<std::vector<Amount>> asked =
         request_.amount == 0 ? AskedWithoutAmount(*base) : Scale(flow, *base, payers);
     if (!asked.has_value()) return CannotScale();
+    if (!request_.over_refund && cap.has_value() && flow.Total(*asked, payers) > *cap)
+      return Declined(Outcome::kRefundExceedsPayment, *any.read, any.number);
     return RefundLegs(*asked, all);
   }
 
@@ -116,7 +121,7 @@ class RefundExpander final : public OrderExpander {
     for (size_t i = 0; i < legs_.size(); ++i) {
       if (legs_[i].kind == TransferKind::kHold) AddGuard(order_, i);
       for (const LegPayment& payment : payments_[i]) AddGuard(*payment.read, payment.number);
-      const LegTotals totals = TotalsOfLeg(payments_[i]);
+      const LegTotals totals = leg_totals_.emplace_back(TotalsOfLeg(payments_[i]));
       amounts.paid.push_back(totals.captured);
       amounts.left.push_back(totals.refundable());
       amounts.refunded.push_back(totals.refunded);
@@ -215,6 +220,7 @@ class RefundExpander final : public OrderExpander {
   }
 
   LegOptions options_;
+  std::vector<LegTotals> leg_totals_;
   Amount refunded_ = 0;  // see SetDetails
   const std::vector<std::vector<LegPayment>> payments_;
 };

@@ -189,8 +189,12 @@ def totals(world: World, transaction: Transaction) -> list[Json] | None:
                "held": (flows.of_holds(world, transaction), {leg: leg.remaining for leg in legs})}
     for name, figure in ("captured", "amount"), ("refunded", "refunded"), ("refundable", "refundable"):
         figures[name] = of_payments, flows.paid(transaction, figure)
-    return [{"asset": asset} | {name: str(flow.total(amounts, asset)) for name, (flow, amounts) in figures.items()}
-            for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
+
+    def in_asset(asset: str) -> Json:
+        sums = {name: flow.total(amounts, asset) for name, (flow, amounts) in figures.items()}
+        sums["refundable"] = min(sums["refundable"], flows.refund_cap(transaction, lambda amounts: of_payments.total(amounts, asset)))
+        return {"asset": asset} | {name: str(amount) for name, amount in sums.items()}
+    return [in_asset(asset) for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
 
 
 def followers(world: World, roots: list[Transfer]) -> list[Transfer]:

@@ -1,7 +1,7 @@
 """Sums over the legs of a transaction: its total, and what it keeps pending."""
 import collections
 import copy
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from reference import payers
 from reference.state import AccountKey, Transaction, Transfer, World
@@ -36,6 +36,12 @@ def paid(order: Transaction, figure: str = "amount") -> Amounts:
         refunded = paid(order, "refunded")
         return {leg: max(0, amount - refunded[leg]) for leg, amount in paid(order).items()}
     return {leg: sum(getattr(payment, figure) for payment in payments_of(leg)) for leg in order.legs}
+
+
+def refund_cap(order: Transaction, total: Callable[[Amounts], int]) -> int:
+    """Once a leg is refunded beyond its payment, the payers get back only what they lack in total."""
+    captured, refunded = paid(order), paid(order, "refunded")
+    return max(0, total(captured) - total(refunded)) if any(refunded[leg] > captured[leg] for leg in captured) else 2**192
 
 
 def as_created(order: Transaction) -> Amounts:

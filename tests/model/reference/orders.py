@@ -198,12 +198,15 @@ class _Expansion:
         flow, amount = flows.of_payments(self.world, self.order), self.fields.get("amount", 0)
         if amount and "keep" in self.fields and flow.total(paid) == 0 < flow.total(flows.paid(self.order)):
             raise _Invalid
-        details = _details(flow.total(paid), flow.total(refunded), flow.total(left)) if 0 < flow.total(paid) < 2**128 else {}
+        cap = flows.refund_cap(self.order, flow.total)
+        details = _details(flow.total(paid), flow.total(refunded), min(cap, flow.total(left))) if 0 < flow.total(paid) < 2**128 else {}
         asked, refundable = self._by_leg(left if "rest" in self.fields else paid), flows.paid(self.order, "refundable")
         if "over_refund" not in self.fields:
             if not any(left.values()) and not amount:
                 return Decline("already_reversed", details)
             if amount > flow.total(left) or (not amount and "transfers" not in self.fields and any(asked[leg] > refundable[leg] for leg in asked)):
+                return Decline("refund_exceeds_payment", details)
+            if (amount or flow.total(asked)) > cap:
                 return Decline("refund_exceeds_payment", details)
         if amount <= flow.total(left):
             return self._scaled(flow, left, amount, dict.fromkeys(left, 0)) if amount else asked
