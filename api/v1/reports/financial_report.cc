@@ -212,9 +212,9 @@ absl::StatusOr<FinancialReport> MakeTranslatedReport(const ReportSums& sums, con
     }
   }
   if (!missing.empty()) {
-    return absl::InvalidArgumentError(absl::StrCat("is missing for ", absl::StrJoin(missing, ", "),
-                                                   ". Add one for each, such as rate=", missing.front(),
-                                                   ":1.25"));
+    return absl::InvalidArgumentError(
+        absl::StrCat("is missing for ", absl::StrJoin(missing, ", "),
+                     ". Add a rate for each asset, such as rate=", missing.front(), ":1.25"));
   }
   if (!by_asset.empty()) report.assets.push_back({translation.asset, SectionsOf(sums, translator.Take())});
   return report;

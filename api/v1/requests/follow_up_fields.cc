@@ -153,7 +153,8 @@ void CheckFollowUp(BodyFields& fields, JsonValue body, FollowUpRequest* request)
   if (JsonMember(body, "amount").has_value() || !request->amounts.empty()) return;
   if (request->keeps_rest)
     fields.Wrong("amount",
-                 "is missing: a capture that keeps the rest on hold (final: false) must specify its amount");
+                 "is missing: a capture that keeps the rest on hold (final: false) must specify its amount, "
+                 "or that of each leg");
   if (request->over_capture)
     fields.Wrong("amount", "is missing: a capture with over_capture must specify its amount");
   if (request->kind == TransferKind::kAdjust && !request->timeout_us.has_value())
