@@ -79,7 +79,8 @@ def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Tr
                                           payment=target.payment if target.kind == "hold" else None))
     amount = target.refundable if "rest" in fields else fields.get("amount", target.amount)
     refund = Transfer(target.ledger, kind, target.credit, target.debit, amount, fields, target, unbooked=target.unbooked)
-    is_posted = target.status != "refused" and (target.kind in ("move", "post") or (target.can_be_undone and world.has_orders))
+    is_paid = target.status != "refused" and not (target.settles and target.amount == 0)
+    is_posted = is_paid and (target.kind in ("move", "post") or (target.can_be_undone and world.has_orders))
     if is_posted and target.can_be_undone:
         refund.payment = target.payment or target.follows
     elif is_posted and "pending" in fields:
