@@ -10,9 +10,12 @@ from reference.state import AccountKey, Transfer
 
 
 def without_kept(amounts: Amounts, kept: list[Transfer], paid: Amounts) -> list[Amounts]:
-    """Every allowed rounding. An account that money only passed through keeps its net. Empty if the legs form a circle."""
+    """Every allowed rounding. An account that money only passed through keeps its net. Empty if the legs form a circle.
+
+    A negative amount is that of a leg that was refunded beyond its payment. It is raised to 0.
+    """
     passing = sorted(key for key, net in flows.nets({leg: amount for leg, amount in paid.items() if amount}).items() if net == 0)
-    choices = [amounts | dict.fromkeys(kept, 0)]
+    choices = [{leg: 0 if leg in kept else max(0, amount) for leg, amount in amounts.items()}]
     for side in ("credit", "debit"):  # First the legs that bring the money are lowered, then those that pass it on.
         for key in passing * (len(passing) + 1):
             choices = [lowered for choice in choices for lowered in _lower(choice, key, side, _excess(amounts, choice, key, side))]

@@ -179,11 +179,12 @@ class _Expansion:
             raise _Invalid
         if not any(payments_of(leg) for leg in self.order.legs):
             return Decline("not_posted")
-        paid, left = flows.paid(self.order), flows.paid(self.order, "refundable")
-        choices = list(itertools.product(*(kept_legs.without_kept(amounts, kept, paid) for amounts in (paid, left))))
+        paid, refunded = flows.paid(self.order), flows.paid(self.order, "refunded")
+        left = kept_legs.without_kept({leg: paid[leg] - refunded[leg] for leg in paid}, kept, paid)
+        left = left if left or "keep" in self.fields else [flows.paid(self.order, "refundable")]
+        choices = list(itertools.product(kept_legs.without_kept(paid, kept, paid), left))
         if not choices or not any(choices[0][0].values()):
             raise _Invalid
-        refunded = flows.paid(self.order, "refunded")
         results = [self._asked_back(*choice, back) for choice in choices for back in kept_legs.without_kept(refunded, kept, paid) or [refunded]]
         asked = next((result for result in results if self._was_seen(result)), results[0])
         return asked if isinstance(asked, Decline) else self._refund_legs(asked, paid_by)
