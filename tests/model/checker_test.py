@@ -215,6 +215,19 @@ class Parts(unittest.TestCase):
         self.assertEqual([str(step) for step in shrink(steps, fails, jobs=3)],
                          ['PATCH /l/accounts/a3 {"frozen": "both"}', 'PATCH /l/accounts/a29 {"frozen": "both"}'])
 
+    def test_the_shrinker_keeps_the_legs_that_a_share_names(self):
+        legs = [{"name": "fare", "debit_account": "a", "amount": "9"}, {"name": "tip", "debit_account": "a", "amount": "0"},
+                {"name": "tax", "share": {"of": "fare", "fixed": "1"}},
+                {"name": "vat", "share": {"of": "tax", "rate": "1/2"}}, {"name": "fee", "share": {"of": "fare", "less": ["tax"], "rate": "1/2"}}]
+
+        def names_left(needed):
+            def fails(steps):
+                return any(leg["name"] == needed for step in steps for leg in step.body["transfers"])
+            return [leg["name"] for leg in shrink([Request("POST", "/l/transactions", {"transfers": legs})], fails, jobs=1)[0].body["transfers"]]
+
+        self.assertEqual(names_left("fee"), ["fare", "tax", "fee"])
+        self.assertEqual(names_left("tip"), ["fare", "tip"])
+
     def test_closed_days_keep_their_bounds_under_a_new_calendar(self):
         day = datetime.date(2025, 3, 31)
         old = Calendar("America/New_York", "17:00")

@@ -60,6 +60,14 @@ def _fixed_members(step: Request) -> set[str]:
     return _REQUIRED | ({"asset"} if opens_account else set()) | (set() if may_lack_id else {"id"})
 
 
+def _stand_alone(items: list[Any]) -> bool:
+    """False for the legs of an order that lack a leg that a share names, or that begin with a leg of 0."""
+    names = {item.get("name") for item in items}
+    shares = [item["share"] for item in items if "share" in item]
+    begins_with_zero = "name" in items[0] and items[0].get("amount") in (0, "0")
+    return not begins_with_zero and all(names >= {share["of"], *share.get("less", ())} for share in shares)
+
+
 def _smaller(value: Any, fixed: set[str]) -> Iterator[Any]:
     """Each way to leave out one member or one item."""
     if isinstance(value, dict):
@@ -70,6 +78,6 @@ def _smaller(value: Any, fixed: set[str]) -> Iterator[Any]:
                 yield from (value | {name: smaller} for smaller in _smaller(member, fixed))
     elif isinstance(value, list) and value and isinstance(value[0], dict):
         for n, item in enumerate(value):
-            if len(value) > 1:
+            if len(value) > 1 and _stand_alone(value[:n] + value[n + 1:]):
                 yield value[:n] + value[n + 1:]
             yield from (value[:n] + [smaller] + value[n + 1:] for smaller in _smaller(item, fixed))
