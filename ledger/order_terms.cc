@@ -7,6 +7,7 @@
 #include "base/digest.h"
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
+#include "ledger/calendar.h"
 #include "ledger/encoding.h"
 #include "ledger/formats/stored_shares.h"
 #include "ledger/limits.h"
@@ -27,6 +28,14 @@ std::vector<JsonValue> ItemsOf(JsonValue object, std::string_view name) {
     for (const JsonValue item : *array) items.push_back(item);
   }
   return items;
+}
+
+std::optional<Date> DateOf(JsonValue leg, std::string_view name) {
+  const std::string_view text = JsonMemberText(leg, name);
+  const std::optional<int64_t> begin_us =
+      text.empty() ? std::nullopt : ParseTime(std::string(text) + "T00:00:00Z");
+  if (!begin_us.has_value()) return std::nullopt;
+  return Date{static_cast<int32_t>(*begin_us / kDayUs)};
 }
 
 /// Pairs the legs of the stored request with the booked legs, and makes up the standby legs.
@@ -140,7 +149,12 @@ class TermsReader {
       model.*member = JsonMemberText(leg, name);
     if (const std::optional<JsonValue> metadata = JsonMember(leg, "metadata"))
       model.metadata = metadata->raw();
+    model.effective_at_us = ParseTime(JsonMemberText(leg, "effective_at")).value_or(0);
     TransferExtras& extras = model.extras.Edit();
+    extras.effective_on = DateOf(leg, "effective_date");
+    extras.concerns = DateOf(leg, "concerns");
+    extras.force = JsonMember(leg, "force").has_value();
+    extras.personal.subject = JsonMemberText(leg, "subject");
     extras.name = JsonMemberText(leg, "name");
     extras.unbooked = true;
     extras.as_one = order_.transfers.front().extras->as_one;

@@ -35,8 +35,6 @@ def _drawable(world: World, leg: Transfer, funds: int) -> int:
 def _parts(ledger: Ledger, leg: Json, position: int) -> list[Transfer]:
     """A transfer of 0 for each source of a leg, or for its debit account."""
     fields = leg | {"amount": 0}
-    if leg["amount"] == 0:
-        fields = {name: value for name, value in fields.items() if not name.startswith("effective_")}
     parts = []
     for rank, given in enumerate(leg.get("sources") or [{"account": leg["debit_account"]}]):
         parts.append(transfers.new_transfer(ledger, fields | {"debit_account": given["account"]}))
