@@ -115,6 +115,26 @@ class Shares(Business):
         self.act("ride", "refund", amount="2300")
         self.assertEqual([self.balance(account) for account in ("alice", "card", "via", "shop")], [100000, 0, 0, 0])
 
+    def test_a_leg_of_0_inherits_the_dates_of_its_order(self):
+        self.begin()
+        for order, dates in ("day", {"effective_date": "2020-02-03"}), ("time", {"effective_at": "2020-02-03T04:05:06.000007Z"}):
+            self.order(order, ride() + [leg("tip", "alice", "shop", 0)], pending=True, concerns="2020-01-31", **dates)
+            self.act(order, "adjust", transfers={"tip": "300"})
+            self.has(self.get(f"/transfers/{order}~5"), name="tip", concerns="2020-01-31", **dates)
+
+    def test_open_holds_by_reference_include_raised_legs_of_0(self):
+        self.begin()
+        zeros = [leg(name, "alice", "shop", 0) for name in ("unused", "tip", "toll")] + [leg("other", "alice", "shop", 0) | {"reference": "other"}]
+        for order in "a", "b":
+            self.order(order, [leg("charge", "alice", "shop", 100), leg("fee", "shop", "fees", 10)] + zeros, pending=True, reference="trip")
+            self.act(order, "adjust", transfers={"tip": "3", "toll": "4", "other": "5"})
+        holds = [f"{order}~{number}" for order in "ab" for number in (0, 1, 3, 4)]
+        for limit in 1, 2, 3, 100:
+            self.assertEqual(self.ids("/transfers?status=pending&reference=trip", limit), holds)
+        listed = self.ids("/transfers?status=pending&reference=trip&related=true")
+        self.assertEqual([one for one in listed if ":" not in one], holds)
+        self.assertEqual(self.ids("/transfers?status=pending&reference=trip&account=fees", 1), ["a~1", "b~1"])
+
     def test_the_accounts_of_a_leg_of_0_are_checked_when_it_is_raised(self):
         self.begin()
         self.open("euros", asset="EUR/2", limit="none")

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -42,6 +43,70 @@ bool OnlyOpenHolds(const TransferListRequest& request) {
   return request.reference.empty() && request.status == FollowUpStatus::kHeld;
 }
 
+bool IsInLedger(const std::string& ledger, const Transaction& transaction, const Transfer& leg) {
+  return transaction.ledger == ledger || DebitKey(transaction, leg).ledger == ledger ||
+         CreditKey(transaction, leg).ledger == ledger;
+}
+
+LedgerKey TransactionAt(const TransferListRequest& request, const LineKey& place) {
+  return {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)};
+}
+
+/// A page of the open holds with one reference. The index has no standby legs, so they are found through the booked legs of their order,
+/// and listed after those.
+class HoldsOfReference {
+ public:
+  HoldsOfReference(const TransferListRequest& request, TransferPage page)
+      : request_(request), page_(std::move(page)) {}
+
+  /// `place` is that of a leg of `read`.
+  void Add(LineKey place, const std::shared_ptr<TransferRead>& read) {
+    const Transaction& order = read->transaction;
+    if (order.transfers.empty()) return;
+    if (place.transfer < order.transfers.size() && !IsStandby(order.transfers[place.transfer]))
+      AddIfListed(place, {read, place.transfer});
+    if (!IsStandby(order.transfers.back()) || !IsLastIndexed(order, place.transfer)) return;
+    for (size_t i = 0; i < order.transfers.size(); ++i) {
+      const Transfer& leg = order.transfers[i];
+      if (!IsStandby(leg) || !IsInLedger(request_.ledger, order, leg)) continue;
+      place.transfer = static_cast<uint32_t>(ParseUint64(leg.id.substr(leg.id.find('~') + 1)).value_or(0));
+      AddIfListed(place, {read, i});
+    }
+  }
+
+  TransferPage Take() && {
+    LineKey last;
+    for (auto& [place, listed] : holds_) {
+      if (page_.transfers.size() == request_.limit) {
+        page_.has_more = true;
+        page_.next = std::move(last);
+        break;
+      }
+      page_.transfers.push_back(std::move(listed));
+      last = place;
+    }
+    return std::move(page_);
+  }
+
+ private:
+  bool IsLastIndexed(const Transaction& order, size_t number) const {
+    for (size_t i = number + 1; i < order.transfers.size() && !IsStandby(order.transfers[i]); ++i) {
+      const Transfer& leg = order.transfers[i];
+      if (leg.reference == request_.reference && IsInLedger(request_.ledger, order, leg)) return false;
+    }
+    return true;
+  }
+
+  void AddIfListed(const LineKey& place, ListedTransfer listed) {
+    const bool is_on_page = request_.after < place && (!page_.has_more || place <= page_.next);
+    if (is_on_page && Fits(request_, *listed.of, listed.transfer)) holds_.emplace(place, std::move(listed));
+  }
+
+  const TransferListRequest& request_;
+  TransferPage page_;
+  std::map<LineKey, ListedTransfer> holds_;
+};
+
 }  // namespace
 
 FollowUpStatus ListedStatus(const TransferRead& read, size_t transfer) {
@@ -69,15 +134,27 @@ Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest requ
   co_await YieldIfDue(*node_.ports().executor);
   std::vector<LedgerKey> transactions;
   transactions.reserve(found->places.size());
-  for (const LineKey& place : found->places)
-    transactions.push_back(
-        {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)});
+  for (const LineKey& place : found->places) transactions.push_back(TransactionAt(request, place));
   const auto reads = co_await ReadListed(follow_ups_, std::move(transactions), deadline);
   if (!reads.ok()) co_return reads.status();
   TransferPage page;
   page.has_more = found->has_more || reads->size() < found->places.size();
   found->places.resize(reads->size());
   if (!found->places.empty()) page.next = found->places.back();
+  if (!holds && request.status == FollowUpStatus::kHeld) {
+    // The previous page may have ended before the standby legs of its last order.
+    std::vector<LedgerKey> previous;
+    if (!request.after.transaction.empty()) previous.push_back(TransactionAt(request, request.after));
+    const auto continued = co_await ReadListed(follow_ups_, std::move(previous), deadline);
+    if (!continued.ok()) co_return continued.status();
+    HoldsOfReference listed(request, std::move(page));
+    if (!continued->empty()) listed.Add(request.after, continued->front());
+    for (size_t i = 0; i < found->places.size(); ++i) {
+      co_await YieldIfDue(*node_.ports().executor);
+      listed.Add(found->places[i], (*reads)[i]);
+    }
+    co_return std::move(listed).Take();
+  }
   for (size_t i = 0; i < found->places.size(); ++i) {
     co_await YieldIfDue(*node_.ports().executor);
     const TransferRead& read = *(*reads)[i];

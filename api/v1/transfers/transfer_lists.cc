@@ -197,8 +197,7 @@ bool PassesFollows(const SearchFilters& filters, const Transaction& transaction,
 
 Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::string owner, FoundPage* page) {
   const bool whole = call.route == RouteId::kListTransactions;
-  const bool lists_open_holds = !page->searched_to.has_value() && page->query.filters.reference.empty() &&
-                                page->query.status == FollowUpStatus::kHeld;
+  const bool lists_open_holds = !page->searched_to.has_value() && page->query.status == FollowUpStatus::kHeld;
   if (!whole && !lists_open_holds) AppendStandbyLegs(owner, &page->transfers);
   std::set<std::string, std::less<>> reached;
   const auto reach = [&](const ListedTransfer& listed) {

@@ -112,7 +112,7 @@ def _check_orders(session: Session, ledger: Ledger, query: Json, transfers: list
     matches = search.matches_transaction if whole else search.matches
     matching = [transfer for transfer in transfers if matches(session.world, ledger.id, transfer, query)]
     visible = [leg for transfer in matching for leg in (transfer.transaction.legs if whole else [transfer]) if ledger.id in leg.ledgers]
-    if related and not whole and (query.get("status") != "pending" or search.is_search(query) or "reference" in query):
+    if related and not whole and (query.get("status") != "pending" or search.is_search(query)):
         later = [leg for transfer in matching for leg in _drawn_later(transfer)]
         matching, visible = matching + later, visible + later
     listed = matching + (documents.followers(session.world, visible) if related else [])
