@@ -134,7 +134,8 @@ class Transfer:
 
     @property
     def name(self) -> str | None:
-        return (self.original or self).fields.get("name")
+        """The API promises it for captures, voids, adjustments and refunds. An expiry has it only if the whole order expires."""
+        return None if self.kind == "expire" and not self.as_one else (self.original or self).fields.get("name")
 
     @property
     def paid_for(self) -> AccountKey | None:
