@@ -4,11 +4,13 @@
 #include <functional>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "base/mark.h"
 #include "base/planted.h"
 #include "txn/index/class_days.h"
 #include "txn/index/posted_lines.h"
+#include "txn/segments/segment_cache.h"
 #include "txn/shard/audit_pages.h"
 
 namespace paxledger {
@@ -24,6 +26,38 @@ bool IsOfClasses(const BalancesRequest& request, const LedgerRules& rules) {
   return request.time != BalancesTime::kMoment && request.grouping <= Grouping::kClass &&
          request.prefix.empty() && (request.match.empty() || rules.chart.Find(request.match) != nullptr) &&
          request.without_class_in.value_or(rules.chart) == rules.chart;
+}
+
+/// The index follows the log, where a transaction of several shards can be posted after one that was committed later. So the newest lines
+/// of the statement decide `since`, if they show the balance leaving zero (accounting.md rule 7).
+Task<absl::StatusOr<LogTime>> LeftZeroAt(NodeContext& node, ShardId shard, LedgerKey key,
+                                         UnclearedAccount indexed, LogTime closed) {
+  constexpr size_t kLinesMax = 32;
+  if (!node.Hosts(shard)) co_return ShardMoved();
+  std::optional<StatementScan> scan =
+      node.machine(shard).ScanStatement(key, {LogTime{}, closed, LineOrder::kNewestFirst, {}, kLinesMax});
+  if (!scan.has_value()) co_return indexed.since;
+  for (;;) {
+    co_await YieldIfDue(*node.ports().executor);
+    if (!node.Hosts(shard)) co_return ShardMoved();
+    const auto progress = node.machine(shard).StepStatement(*scan, kLinesMax);
+    if (SegmentCache::IsMiss(progress.status())) co_return indexed.since;  // the list needs no archive
+    if (!progress.ok()) co_return progress.status();
+    if (*progress == StatementScan::Progress::kDone) break;
+  }
+  const auto net_debits = [](const LedgerLine& line) {
+    return WideAmount(line.debits_after) - WideAmount(line.credits_after);
+  };
+  // The index can have lines after `closed`.
+  const std::vector<LedgerLine>& lines = scan->lines();
+  if (lines.empty() || indexed.since > closed || net_debits(lines.front()) != indexed.net_debits)
+    co_return indexed.since;
+  for (const LedgerLine& line : lines) {
+    const WideAmount amount(line.amount);
+    if (net_debits(line) == (line.side == Side::kDebit ? amount : WideAmount{} - amount))
+      co_return line.key.committed_at;
+  }
+  co_return indexed.since;
 }
 
 }  // namespace
@@ -162,8 +196,14 @@ Task<absl::StatusOr<UnclearedAnswer>> ShardBalances::UnclearedHere(UnclearedQues
     if (!some.ok()) co_return some.status();
     for (const UnclearedAccount& account : *some) {
       const AccountClass* of = rules.chart.ClassOf(account.id);
-      if (of != nullptr && (!request.only_overdue || IsOverdue(*of, account.since, question.now)))
-        answer.accounts.push_back(account);
+      const auto is_listed = [&](LogTime since) {
+        return of != nullptr && (!request.only_overdue || IsOverdue(*of, since, question.now));
+      };
+      if (!is_listed(account.since)) continue;
+      const LedgerKey key{request.ledger, account.id};
+      const absl::StatusOr<LogTime> since = co_await LeftZeroAt(node_, question.shard, key, account, *closed);
+      if (!since.ok()) co_return since.status();
+      if (is_listed(*since)) answer.accounts.emplace_back(account).since = *since;
       if (answer.accounts.size() > request.limit) co_return answer;
     }
     if (some->size() < kClassRowsPerTurn) co_return answer;
