@@ -62,7 +62,7 @@ def _legs(choose: Chooser, ledger: Ledger, others: list[AccountKey], promo: Acco
 def _tip(choose: Chooser, target: Transaction) -> Iterator[Request]:
     names = [leg["name"] for leg in target.terms]
     amounts = {"tip" if "tip" in names else "charge": choose.pick(("1", "30", "300"))}
-    amounts |= {choose.pick(names): choose.pick(("0", "5", "50"))} if choose.chance(0.5) else {}
+    amounts |= {choose.pick(names): choose.pick(("0", "5", "50"))} if choose.chance(0.5) and names else {}
     if choose.chance(0.4):
         yield orders.request(choose, target, "adjust", {"transfers": amounts})
     else:
