@@ -135,6 +135,25 @@ class Shares(Business):
         self.assertEqual([one for one in listed if ":" not in one], holds)
         self.assertEqual(self.ids("/transfers?status=pending&reference=trip&account=fees", 1), ["a~1", "b~1"])
 
+    def test_open_holds_by_reference_include_legs_of_0_with_their_own_reference(self):
+        self.begin()
+        own = {"reference": "tip-7", "code": "tip"}
+        zeros = [leg(name, "alice", "shop", 0) | own for name in ("unused", "tip")] + [leg("cut", "shop", "fees", of="tip", rate="1/2") | own]
+        del zeros[-1]["name"]
+        for order in "a", "b", "c":
+            self.order(order, [leg("charge", "alice", "shop", 100)] + zeros, pending=True, reference="trip")
+        for order in "a", "c":
+            self.act(order, "adjust", transfers={"tip": "30"})
+        for query in "reference=tip-7", "code=tip", "reference=tip-7&code=tip":
+            for limit in 1, 2, 3, 100:
+                self.assertEqual(self.ids(f"/transfers?status=pending&{query}", limit), ["a~2", "a~3", "c~2", "c~3"])
+        self.assertEqual(self.ids("/transactions?status=pending&reference=tip-7", 1), ["a", "c"])
+        self.assertEqual(self.ids("/transfers?status=pending&reference=trip"), ["a", "b", "c"])
+        for collection in "transfers", "transactions":
+            self.assertEqual([one for one in self.ids(f"/{collection}?reference=tip-7", 1) if ":" not in one], [])
+        self.act("a", "void")
+        self.assertEqual(self.ids("/transfers?status=pending&reference=tip-7", 1), ["c~2", "c~3"])
+
     def test_the_accounts_of_a_leg_of_0_are_checked_when_it_is_raised(self):
         self.begin()
         self.open("euros", asset="EUR/2", limit="none")

@@ -5,6 +5,7 @@
 
 #include "audit/fold/saved.h"
 #include "base/digest.h"
+#include "base/json/json_member.h"
 #include "base/level.h"
 
 namespace paxledger::audit {
@@ -36,6 +37,23 @@ std::string RowIdentity(std::string_view id, uint64_t part, int64_t at_us) {
 RowSum DocumentSum(std::string identity, const SearchWords& words) {
   for (const std::string& word : words) ByteWriter(&identity).Bytes(word);
   return {1, Checksum64(identity)};
+}
+
+/// The references that only the legs of 0 of a held order have. The index lists them under the first leg.
+std::set<std::string> ReferencesOfZeroLegs(const Body& body) {
+  std::set<std::string> references;
+  if (body.request.empty() || body.transfers.empty() || body.transfers.front().kind != TransferKind::kHold)
+    return references;
+  JsonDocument request;
+  if (!request.ParseRecord(body.request).ok()) return references;
+  const std::optional<JsonValue> asked = JsonMember(request.root(), "transfers");
+  if (!asked.has_value() || !asked->is_array()) return references;
+  for (const JsonValue leg : *asked) {
+    if (JsonMember(leg, "name").has_value() || JsonMember(leg, "share").has_value())
+      references.emplace(JsonMemberText(leg, "reference"));
+  }
+  for (const BodyTransfer& booked : body.transfers) references.erase(std::string(booked.reference));
+  return references;
 }
 
 }  // namespace
@@ -205,6 +223,9 @@ void IndexSums::AddTransaction(const Committed& committed) {
     add_side(transfer.credit_ledger, transfer.credit_account,
              transfer.credit_ledger != transfer.debit_ledger);
   }
+  if (!is_home) return;
+  for (const std::string& reference : ReferencesOfZeroLegs(body))
+    AddLookup(committed, 0, body.ledger, kByReference, reference);
 }
 
 void IndexSums::AddTransferDocument(const Committed& committed, uint32_t number, std::string_view name) {

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "absl/status/status.h"
 #include "base/check.h"
+#include "base/json/json_member.h"
 #include "ledger/limits.h"
 #include "replication/store/packed_rows.h"
 #include "txn/shard/command_view.h"
@@ -42,6 +44,28 @@ void AddWords(const TransferView& transfer, uint32_t number, std::string_view le
         {LookupKind::kReference, std::string(transfer.reference), number, std::string(ledger)});
 }
 
+/// A leg of 0 is only in the stored request. If no booked leg has its reference, a row of the first leg leads the list of open holds to the
+/// order (orders.md rule 10). Every list compares the leg that a row names with its filters.
+void AddUnbookedReferences(const TransactionView& body, std::vector<Lookup>* lookups) {
+  if (!body.derived.any() || body.transfers.empty() || body.transfers.front().kind != TransferKind::kHold)
+    return;
+  const std::string& stored = body.derived->request;
+  const auto mentions = [&stored](std::string_view key) { return stored.find(key) != std::string::npos; };
+  if (!mentions(R"("reference")") || (!mentions(R"("name")") && !mentions(R"("share")"))) return;
+  JsonDocument request;
+  if (!request.ParseRecord(stored).ok()) return;
+  const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
+  if (!legs.has_value() || !legs->is_array()) return;
+  std::set<std::string_view> indexed;
+  for (const TransferView& booked : body.transfers) indexed.insert(booked.reference);
+  for (const JsonValue leg : *legs) {
+    if (!JsonMember(leg, "name").has_value() && !JsonMember(leg, "share").has_value()) continue;
+    const std::string_view reference = JsonMemberText(leg, "reference");
+    if (!reference.empty() && indexed.insert(reference).second)
+      lookups->push_back({LookupKind::kReference, std::string(reference)});
+  }
+}
+
 absl::StatusOr<LogIndex> MadeBy(std::string_view value) {
   ByteReader in(value);
   if (in.U8() != kVersion) in.Fail();
@@ -60,6 +84,7 @@ std::vector<Lookup> LookupsOf(const TransactionView& body) {
       continue;  // programs that know no plans would take them for money that moved
     AddWords(transfer, i, {}, &lookups);
   }
+  AddUnbookedReferences(body, &lookups);
   return lookups;
 }
 
