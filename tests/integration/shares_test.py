@@ -281,6 +281,22 @@ class Shares(Business):
         self.ledger = platform
         self.assertEqual(self.balance("fees"), 507)
 
+    def test_a_decline_is_replayed_after_the_ledger_that_it_names_was_created(self):
+        self.begin(placement="together")
+        later = f"{self.ledger}-later"
+        orders = {f"{kind}-{n}": [{**leg("sale", payer, f"payee-{n}", 100), "credit_ledger": later}]
+                  for kind, payer in (("named", "alice"), ("drawn", [{"account": "alice"}])) for n in range(12)}
+        # Until the ledger exists, its accounts are spread. So only some of the orders with sources are on one shard.
+        path = f"/v1/ledgers/{self.ledger}/transactions"
+        declined = [order for order, legs in orders.items()
+                    if self.cluster.call(next(self.turns), "POST", path, {"id": order, "transfers": legs})[1]["code"] == "credit_account_not_found"]
+        self.assertGreaterEqual(len(declined), 12)
+        shard = (self.get("/transfers/fund")["shards"][0] + 1) % 4
+        self.assertEqual(self.cluster.call(next(self.turns), "POST", "/v1/ledgers", {"id": later, "shard": shard})[0], 201)
+        for order in declined:
+            self.order(order, orders[order], (422, "credit_account_not_found"))
+        self.order("named-0", orders["named-1"], (409, "idempotency_conflict"))
+
     def test_personal_data_stays_with_its_leg(self):
         self.begin()
 

@@ -87,6 +87,12 @@ void DescribePayment(const TransferRead& order, FollowUpPreview* preview) {
   preview->paid = AmountsMovedBy(FlowOf(order, paid), order.transaction.ledger, Netting::kByLeg);
 }
 
+bool NamesOtherLedger(const Transaction& transaction) {
+  return std::ranges::any_of(transaction.transfers, [](const Transfer& leg) {
+    return !leg.debit_ledger.empty() || !leg.credit_ledger.empty();
+  });
+}
+
 /// Nothing was sent when a read fails.
 absl::Status BeforeSending(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
@@ -286,15 +292,19 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Draw(SourcedRequest request, L
     if (request.sources[i].empty()) add(DebitKey(transaction, leg));
     for (const FundingSource& source : request.sources[i]) add({transaction.ledger, source.account});
   }
-  if (shards.size() > 1 && !std::ranges::all_of(request.sources, &std::vector<FundingSource>::empty))
-    co_return absl::FailedPreconditionError("the accounts are on several shards");
+  const bool is_spread =
+      shards.size() > 1 && !std::ranges::all_of(request.sources, &std::vector<FundingSource>::empty);
   const Effect effect = request.dry_run ? Effect::kDryRun : Effect::kReal;
   const Expander expand = [this, request, shards, after, deadline] {
     return ExpandDraw(request, {shards.begin(), shards.end()}, after, deadline);
   };
-  absl::StatusOr<FollowUpResult> done = co_await Send(expand, effect, deadline);
-  if (!absl::IsInvalidArgument(done.status())) co_return done;
-  // An earlier attempt may have needed fewer sources, and fitted into one transaction.
+  absl::StatusOr<FollowUpResult> done = absl::FailedPreconditionError("the accounts are on several shards");
+  if (!is_spread) done = co_await Send(expand, effect, deadline);
+  // An earlier attempt may have needed fewer sources, and fitted into one transaction. Or it named a ledger that did not exist yet, and so
+  // had other shards, which are part of the digest.
+  const bool is_conflict = done.ok() && done->result.state == TransactionState::kConflict;
+  const bool may_have_moved = (is_spread || is_conflict) && NamesOtherLedger(transaction);
+  if (!absl::IsInvalidArgument(done.status()) && !may_have_moved) co_return done;
   absl::StatusOr<std::optional<FollowUpResult>> equal =
       co_await FindEqual({transaction.ledger, transaction.id}, Describe(request), deadline);
   if (!equal.ok()) co_return equal.status();
