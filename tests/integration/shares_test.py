@@ -281,6 +281,13 @@ class Shares(Business):
         self.ledger = platform
         self.assertEqual(self.balance("fees"), 507)
 
+    def test_a_source_without_funds_declines_an_amount_between_two_scales(self):
+        self.begin(placement="together")
+        legs = [leg("out", "alice", "via", 2), leg("back", [{"account": "via", "max": "10"}, {"account": "promo"}], "alice", 1)]
+        self.order("loop", legs, pending=True)
+        for amount in "21", "22":
+            self.act("loop", "adjust", NO_FUNDS, amount=amount)
+
     def test_a_decline_is_replayed_after_the_ledger_that_it_names_was_created(self):
         self.begin(placement="together")
         later = f"{self.ledger}-later"

@@ -47,7 +47,8 @@ std::optional<SourceDraws::Result> SplitAmount(const OrderFlow& flow, const Orde
     best->legs[i] -= less;
     excess -= less;
   }
-  return excess == 0 ? best : std::nullopt;
+  // If the sources cannot pay, the request is declined for that, however the amount would have been rounded.
+  return excess == 0 || best->short_leg.has_value() ? best : std::nullopt;
 }
 
 }  // namespace paxledger
