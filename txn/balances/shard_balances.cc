@@ -200,6 +200,8 @@ Task<absl::StatusOr<UnclearedAnswer>> ShardBalances::UnclearedHere(UnclearedQues
         return of != nullptr && (!request.only_overdue || IsOverdue(*of, since, question.now));
       };
       if (!is_listed(account.since)) continue;
+      if (deadline.Passed(node_.now_us()))
+        co_return absl::DeadlineExceededError("not all accounts were read in time");
       const LedgerKey key{request.ledger, account.id};
       const absl::StatusOr<LogTime> since = co_await LeftZeroAt(node_, question.shard, key, account, *closed);
       if (!since.ok()) co_return since.status();
