@@ -249,7 +249,8 @@ class RefundOptions(Business):
         """The undoing frees a part of the kept leg, while the other legs stay beyond their payments."""
         self.begin()
         self.ask(201, "POST", "/transactions", {"id": "meal", "transfers": [
-            {"name": name, "debit_account": "alice", "credit_account": name, "amount": amount} for name, amount in (("fees", "900"), ("driver", "100"))]})
+            {"name": name, "debit_account": "alice", "credit_account": name, "amount": amount}
+            for name, amount in (("fees", "900"), ("driver", "100"))]})
         self.act("meal", "refund", "food", rest=True, keep=["driver"])
         self.act("meal", "refund", "dispute", amount="1100", **CHARGEBACK)
         self.act("dispute", "refund", "half-won", amount="550", force=True)
