@@ -190,9 +190,9 @@ class RefundOptions(Business):
         fare = {"name": "fare", "debit_account": "alice", "credit_account": "shop", "amount": "1000"}
         self.ask(201, "POST", "/transactions", {"id": "tipped", "transfers": [fare, {**RIDE[-1], "amount": "100"}]})
         self.act("tipped", "refund", "dispute", transfers={"fare": "1500"}, others="none", **CHARGEBACK)
-        self.assertEqual(self.refunded("tipped"), (1500, 100))
-        self.declines("/transactions/tipped", "more", "refund_exceeds_payment", (1100, 1500, 100), amount="101")
-        self.declines("/transactions/tipped", "leg", "already_reversed", (1000, 1500, 0), transfers={"fare": "1"}, others="none")
+        self.assertEqual(self.refunded("tipped"), (1500, 0))
+        self.declines("/transactions/tipped", "more", "refund_exceeds_payment", (1100, 1500, 0), amount="1")
+        self.declines("/transactions/tipped", "leg", "refund_exceeds_payment", (1100, 1500, 0), transfers={"tip": "1"}, others="none")
         cashback = {"debit_account": "world", "credit_account": "alice", "amount": "100"}
         self.ask(201, "POST", "/transactions", {"id": "promoted", "transfers": [{**fare, "credit_account": "world"}, cashback]})
         self.act("promoted", "refund", "fare-back", transfers={"fare": "1000"}, others="none")
