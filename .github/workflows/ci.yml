@@ -23,10 +23,13 @@ jobs:
       fail-fast: false
       matrix:
         preset: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["release"]' || '["release", "asan", "tsan", "fuzz"]') }}
+        debian: [12]
+        include:
+          - {preset: release, debian: 13} # newer RocksDB, Abseil, Boost and PostgreSQL
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     container:
-      image: debian:12
+      image: debian:${{ matrix.debian }}
       # Tests create network namespaces and mount small file systems.
       options: --init --privileged --shm-size=2g
     env:
@@ -51,8 +54,8 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ${{ env.CCACHE_DIR }}
-          key: ccache-${{ matrix.preset }}-${{ github.sha }}
-          restore-keys: ccache-${{ matrix.preset }}-
+          key: ccache-${{ matrix.debian }}-${{ matrix.preset }}-${{ github.sha }}
+          restore-keys: ccache-${{ matrix.debian }}-${{ matrix.preset }}-
       - name: Test the change
         if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: ops/test --ci
@@ -62,5 +65,5 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with:
-          name: reports-${{ matrix.preset }}
+          name: reports-${{ matrix.debian }}-${{ matrix.preset }}
           path: build/*/tests*.xml

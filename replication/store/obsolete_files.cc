@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "absl/strings/numbers.h"
+#include "rocksdb/version.h"
 
 namespace paxledger {
 
@@ -39,8 +40,12 @@ void PurgeObsoleteFiles(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* 
       std::ranges::count_if(names, [](const std::string& name) { return name.ends_with(".sst"); });
   for (rocksdb::ColumnFamilyHandle* family : families) surplus -= CountLiveTableFiles(db, family);
   // Enabling deletions starts a purge. It lists the directory under the database's mutex, so it must not run without need.
-  if (surplus > 0 && db.DisableFileDeletions().ok())
-    db.EnableFileDeletions(/*force=*/false).PermitUncheckedError();
+  if (surplus <= 0 || !db.DisableFileDeletions().ok()) return;
+#if ROCKSDB_MAJOR < 9
+  db.EnableFileDeletions(/*force=*/false).PermitUncheckedError();
+#else
+  db.EnableFileDeletions().PermitUncheckedError();
+#endif
 }
 
 }  // namespace paxledger

@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "absl/strings/ascii.h"
-#include "absl/strings/escaping.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/text/hex.h"
 #include "txn/segments/segment_cipher.h"
 
 namespace paxledger {
@@ -236,7 +236,7 @@ absl::StatusOr<ArchiveKeys> ParseArchiveKeys(std::string_view text) {
     if (line.size() != kDigits || !std::ranges::all_of(line, absl::ascii_isxdigit))
       return absl::InvalidArgumentError(
           absl::StrCat("line ", number, " is not a key of 64 hexadecimal digits"));
-    keys.push_back(absl::HexStringToBytes(line));
+    keys.push_back(FromHex({line.data(), line.size()}));
   }
   if (keys.empty())
     return absl::InvalidArgumentError("it has no key. Create one with `openssl rand -hex 32`");
