@@ -39,7 +39,7 @@ struct ShareRule {
   Amount max = kTransferAmountMax;
   Rounding rounding = Rounding::kHalfUp;
   bool is_rest = false;
-  /// It debits the account that `of` credits, and so is a part of that leg. Any other share is paid on top.
+  /// It debits the account that `of` credits, and so is a part of that leg. For a share of a share, see share_deductions.h.
   bool is_deducted = false;
   friend bool operator==(const ShareRule&, const ShareRule&) = default;
 };

@@ -196,7 +196,14 @@ struct LedgerNames::ToClientNames {
       if (item.ok()) Each(*item);
     }
   }
-  void operator()(RelatedPage& page) const { Each(page.transactions); }
+  void operator()(RelatedPage& page) const {
+    Each(page.transactions);
+    if (!page.payers.has_value()) return;
+    Payers payers;
+    for (const LedgerKey& payer : *page.payers)
+      payers.insert({std::string(ClientsName(payer.ledger)), payer.id});
+    page.payers = std::move(payers);
+  }
   void operator()(AccountRow& row) const { Each(row.key.ledger); }
   void operator()(AccountPage& page) const { Each(page.accounts); }
   void operator()(StatementLine& line) const { Each(line.counterpart_ledger, line.ledger); }

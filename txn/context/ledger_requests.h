@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ledger/rules.h"
+#include "ledger/scaling.h"
 #include "txn/context/read_requests.h"
 #include "txn/shard/tables/closed_period.h"
 
@@ -168,10 +169,13 @@ struct RelatedRequest {
   std::string ledger;
   std::vector<std::string> transactions;
   std::optional<SearchRequest> query{};  // that found them, perhaps in another ledger
+  std::string payers_of{};               // a transaction; see RelatedPage::payers
 };
 struct RelatedPage {
   std::vector<TransferRead> transactions;  // in the order of their commits; without expiries
   std::set<std::string> matches{};         // the ids of their transfers that the query finds itself
+  /// The payers of the order with shares that `payers_of` is or follows. An empty page has none.
+  std::optional<Payers> payers{};
 };
 
 struct HoldsRequest {

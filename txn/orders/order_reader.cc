@@ -11,7 +11,6 @@
 #include "base/status/cause.h"
 #include "ledger/order_terms.h"
 #include "ledger/transfer_type.h"
-#include "txn/orders/payer_reader.h"
 #include "txn/orders/share_payers.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
@@ -91,19 +90,24 @@ void RestateTotals(const Payers& of_order, TransferRead* read) {
 
 }  // namespace
 
-Task<absl::StatusOr<std::optional<Payers>>> ReadPayersOfShares(OrderReader& orders, const TransferRead* read,
-                                                               Deadline deadline) {
+Task<absl::StatusOr<std::optional<Payers>>> OrderReader::ReadPayersOfShares(const TransferRead* read,
+                                                                            Deadline deadline) {
   if (read->result.state != TransactionState::kCommitted) co_return std::nullopt;
   if (!NeedsPayersOfOrder(*read)) co_return PayersOfShares(read->transaction);
-  for (std::string id = read->transaction.derived->order;;) {
-    const LedgerKey key{read->transaction.ledger, id};
-    const absl::StatusOr<OrderState> earlier = co_await orders.ReadHolds(key, deadline);
+  const LedgerKey followed{read->transaction.ledger, read->transaction.derived->order};
+  absl::StatusOr<std::optional<Payers>> payers = co_await ReadPayersFrom(followed, deadline);
+  co_return payers;
+}
+
+Task<absl::StatusOr<std::optional<Payers>>> OrderReader::ReadPayersFrom(LedgerKey key, Deadline deadline) {
+  for (;;) {
+    const absl::StatusOr<OrderState> earlier = co_await ReadHolds(key, deadline);
     if (absl::IsNotFound(earlier.status())) co_return std::nullopt;
     if (!earlier.ok()) co_return earlier.status();
     if (earlier->order.result.state != TransactionState::kCommitted)
       co_return absl::UnavailableError("the order of the transaction could not be read");
-    id = FollowedTransaction(earlier->order.transaction);
-    if (id.empty()) co_return PayersOfShares(earlier->order.transaction);
+    key.id = FollowedTransaction(earlier->order.transaction);
+    if (key.id.empty()) co_return PayersOfShares(earlier->order.transaction);
   }
 }
 
@@ -146,7 +150,7 @@ Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, De
     AddTotals(&*state);
     if (NeedsPayersOfOrder(state->order)) {
       const absl::StatusOr<std::optional<Payers>> payers =
-          co_await ReadPayersOfShares(*this, &state->order, deadline);
+          co_await ReadPayersOfShares(&state->order, deadline);
       if (!payers.ok()) co_return payers.status();
       if (const std::optional<Payers>& of_order = *payers) RestateTotals(*of_order, &state->order);
     }
@@ -182,6 +186,12 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   if (!followed.ok()) co_return followed.status();
   SortByCommit(&page.transactions);
   KeepDescendants(std::move(roots), &page.transactions);
+  if (!request.payers_of.empty() && !page.transactions.empty()) {
+    const LedgerKey key{request.ledger, request.payers_of};
+    absl::StatusOr<std::optional<Payers>> payers = co_await ReadPayersFrom(key, deadline);
+    if (!payers.ok()) co_return payers.status();
+    page.payers = *std::move(payers);
+  }
   if (!request.query.has_value()) co_return page;
   absl::StatusOr<std::set<std::string>> matches =
       co_await searcher_.Matching(*request.query, &page.transactions, deadline);

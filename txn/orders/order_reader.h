@@ -1,10 +1,12 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
+#include "ledger/scaling.h"
 #include "txn/index/searcher.h"
 #include "txn/orders/order_state.h"
 #include "txn/write/follow_ups.h"
@@ -28,8 +30,12 @@ class OrderReader {
   Task<absl::StatusOr<TransferRead>> ReadWithTotals(LedgerKey key, Deadline deadline);
   /// See HistoryService::ReadRelated.
   Task<absl::StatusOr<RelatedPage>> ReadRelated(RelatedRequest request, Deadline deadline);
+  /// The payers of the order with shares that `read` is or follows. nullopt: there is none, or `read` does not need them (share_payers.h).
+  Task<absl::StatusOr<std::optional<Payers>>> ReadPayersOfShares(const TransferRead* read, Deadline deadline);
 
  private:
+  /// Walks back from this transaction to its order.
+  Task<absl::StatusOr<std::optional<Payers>>> ReadPayersFrom(LedgerKey key, Deadline deadline);
   /// The ids of the transactions that captured its holds. It needs no index.
   Task<absl::StatusOr<std::vector<std::string>>> FindCaptures(const TransferRead* order, Deadline deadline);
   /// The ids of the committed transactions that follow up a transfer of `read`.

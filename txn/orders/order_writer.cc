@@ -12,7 +12,6 @@
 #include "ledger/transfer_type.h"
 #include "txn/orders/moved_amounts.h"
 #include "txn/orders/order_bodies.h"
-#include "txn/orders/payer_reader.h"
 #include "txn/orders/refund_options.h"
 #include "txn/orders/set_shares.h"
 #include "txn/orders/source_bodies.h"
@@ -138,7 +137,7 @@ Task<absl::StatusOr<FollowUpPreview>> OrderWriter::Preview(FollowUpRequest reque
   const absl::StatusOr<Transaction> body = co_await ExpandOnly(request, &state->order, deadline);
   if (!body.ok()) co_return body.status();
   const absl::StatusOr<std::optional<Payers>> payers =
-      co_await ReadPayersOfShares(parts_.orders, &state->order, deadline);
+      co_await parts_.orders.ReadPayersOfShares(&state->order, deadline);
   if (!payers.ok()) co_return BeforeSending(payers.status());
   FollowUpPreview preview{AmountsMovedBy(*body, state->order, *payers), {}, {}};
   if (preview.moves.empty() || request.kind != TransferKind::kReverse) co_return preview;
@@ -210,7 +209,7 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   const absl::Status set_shares = co_await ReadSetShares(&request, &*state, deadline);
   if (!set_shares.ok()) co_return set_shares;
   const absl::StatusOr<std::optional<Payers>> payers =
-      co_await ReadPayersOfShares(parts_.orders, &state->order, deadline);
+      co_await parts_.orders.ReadPayersOfShares(&state->order, deadline);
   if (!payers.ok()) co_return BeforeSending(payers.status());
   if (!request.paid_by.empty()) {
     const absl::Status allowed = co_await CheckPayingAccounts(node_, request, deadline);

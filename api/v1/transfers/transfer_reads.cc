@@ -18,7 +18,6 @@
 #include "base/text/fields.h"
 #include "ledger/transfer_type.h"
 #include "txn/orders/share_payers.h"
-#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 
@@ -50,29 +49,11 @@ Task<absl::StatusOr<RelatedPage>> ReadRelatedOf(ApiContext& context, const Call&
     return row.has_value() && !row->last.empty();
   };
   if (std::ranges::none_of(read.follow_ups, is_followed)) co_return RelatedPage{};
-  const RelatedRequest request{call.ledger, {call.id}};
+  RelatedRequest request{call.ledger, {call.id}};
+  if (NeedsPayersOfOrder(read)) request.payers_of = read.transaction.derived->order;
   absl::StatusOr<RelatedPage> page =
       co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
   co_return page;
-}
-
-/// The payers of the order with shares that `read` follows. nullopt: there is none, or `read` does not need them.
-Task<absl::StatusOr<std::optional<Payers>>> ReadInheritedPayers(ApiContext& context, const Call& call,
-                                                                const TransferRead& read) {
-  if (!NeedsPayersOfOrder(read)) co_return std::nullopt;
-  for (std::string id = read.transaction.derived->order;;) {
-    const LedgerKey key{call.ledger, id};
-    absl::StatusOr<TransferRead> earlier =
-        co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
-    if (absl::IsNotFound(earlier.status())) co_return std::nullopt;
-    if (!earlier.ok()) co_return earlier.status();
-    if (earlier->result.state != TransactionState::kCommitted)
-      co_return absl::UnavailableError("the order of the transaction could not be read");
-    id = FollowedTransaction(earlier->transaction);
-    if (!id.empty()) continue;
-    AddStandbyLegs(&*earlier);
-    co_return PayersOfShares(earlier->transaction);
-  }
 }
 
 /// A dry run reads the id, and calls it cancelled if it has no outcome.
@@ -172,11 +153,7 @@ Task<HttpResponse> GetTransaction(ApiContext& context, Call call) {
         absl::IsFailedPrecondition(related.status()) || absl::IsInvalidArgument(related.status());
     if (!related.ok() && !is_left_out)
       co_return ReadProblem(related.status(), ApiCode::kUnavailable, call.path);
-    absl::StatusOr<std::optional<Payers>> payers = std::optional<Payers>();
-    if (related.ok() && !related->transactions.empty())
-      payers = co_await ReadInheritedPayers(context, call, found);
-    if (!payers.ok()) co_return ReadProblem(payers.status(), ApiCode::kUnavailable, call.path);
-    if (related.ok()) AddRelated(&response.body, found, related->transactions, *payers);
+    if (related.ok()) AddRelated(&response.body, found, related->transactions, related->payers);
   }
   KeepToOutcome(context, call, &response.body);
   AddToken({&found.result, 1}, &response);
