@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import glob
 import json
 import os
 import platform
@@ -274,13 +275,13 @@ class PostgreSql(Contender):
     """A server and a standby that has flushed each commit before it is answered; the schema is ledger.sql."""
 
     name = "PostgreSQL"
-    PROGRAMS = "/usr/lib/postgresql/15/bin"
+    PROGRAMS = os.path.dirname(max(glob.glob("/usr/lib/postgresql/*/bin/postgres"), default="/usr/lib/postgresql/postgres"))
     SETTINGS = {"shared_buffers": "2GB", "max_wal_size": "16GB", "checkpoint_timeout": "15min", "max_connections": "600",
                 "synchronous_commit": "on", "wal_level": "replica", "max_wal_senders": "4"}
 
     def __init__(self) -> None:
         if not os.path.exists(f"{self.PROGRAMS}/postgres"):
-            raise Unavailable("PostgreSQL 15 is not installed; run: apt-get install postgresql-15")
+            raise Unavailable("PostgreSQL is not installed; run: apt-get install postgresql")
         super().__init__()
         self.user = pwd.getpwnam("postgres") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())  # it runs for no root
         os.chown(self.folder, self.user.pw_uid, self.user.pw_gid)
