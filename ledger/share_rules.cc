@@ -59,6 +59,7 @@ class ShareCalculator {
         options_(options),
         deductions_(legs.size()),
         targets_(legs.size()),
+        needs_(legs.size()),
         result_{std::vector<Amount>(legs.size()), std::vector<bool>(legs.size())} {}
 
   ShareAmounts Run() && {
@@ -104,25 +105,31 @@ class ShareCalculator {
   void NoteExceeded(size_t leg) { result_.exceeded = std::min(leg, result_.exceeded.value_or(leg)); }
 
   WideAmount Evaluate(const ShareRule& rule, Rounding rounding) const {
+    return EvaluateOn(TotalOf(rule.of), rule, rounding);
+  }
+
+  WideAmount EvaluateOn(Amount base, const ShareRule& rule, Rounding rounding) const {
     WideAmount less;
     for (const size_t leg : rule.less) less.Add(targets_[leg]);
-    const WideAmount sum =
-        WideAmount(ApplyRate(Remainder(TotalOf(rule.of), less), rule.rate, rounding)) + rule.fixed;
+    const WideAmount sum = WideAmount(ApplyRate(Remainder(base, less), rule.rate, rounding)) + rule.fixed;
     return std::clamp(sum, WideAmount(rule.min), WideAmount(rule.max));
   }
 
-  /// What a share that is deducted from `leg` should have after this request.
-  Amount TargetOf(const ShareRule& rule, size_t leg) {
+  /// What the share `i`, which is deducted from `leg`, should have after this request.
+  Amount TargetOf(size_t i, size_t leg) {
+    const ShareRule& rule = *legs_[i].rule;
     Deductions& from = deductions_[leg];
     if (from.given + from.given_captured > WideAmount(TotalOf(leg))) NoteExceeded(leg);
     if (rule.is_rest) return std::exchange(from.unassigned, 0);
+    if (const Amount base = std::max(TotalOf(rule.of), needs_[rule.of]); base != 0)
+      needs_[i] = EvaluateOn(base, rule, rule.rounding).low;
+    from.needed.Add(needs_[i]);
     if (TotalOf(rule.of) == 0) return 0;
     // Rounding alone causes no decline, unless it would cut a fixed fee.
     const Amount rounded_down = Evaluate(rule, Rounding::kDown).low;
     if (rounded_down > from.unassigned_down || FixedPartOf(rule) > from.unassigned) NoteExceeded(leg);
     from.unassigned_down = Remainder(from.unassigned_down, rounded_down);
     const Amount rounded = Evaluate(rule, rule.rounding).low;
-    from.needed.Add(rounded);
     const Amount target = std::min(rounded, from.unassigned);
     from.unassigned -= target;
     return target;
@@ -143,7 +150,7 @@ class ShareCalculator {
       targets_[i] = TotalOf(i);
       return;
     }
-    targets_[i] = from_[i].has_value() ? TargetOf(rule, base_leg) : Evaluate(rule, rule.rounding).low;
+    targets_[i] = from_[i].has_value() ? TargetOf(i, base_leg) : Evaluate(rule, rule.rounding).low;
     amount = Remainder(targets_[i], leg.captured);
     if (!replaces_hold) amount = std::min(amount, leg.held);
     if (!from_[i].has_value()) {
@@ -164,6 +171,8 @@ class ShareCalculator {
   ShareOptions options_;
   std::vector<Deductions> deductions_;
   std::vector<Amount> targets_;
+  std::vector<Amount>
+      needs_;  // what each deducted share would be, if its leg were large enough to pay all shares
   ShareAmounts result_;
 };
 

@@ -99,6 +99,7 @@ class ShareTotals(Business):
         self.begin()
         self.assertEqual(by_name(self.order("sale", ticket(10000, "via"), pending=True)), {"price": 10000, "fee": 1000, "vat": 190, "rest": 8810})
         self.act("sale", "capture", EXCEEDS, amount="118")
+        self.assertIn("need 119", self.act("sale", "capture", EXCEEDS, transfers={"price": "50"})["detail"])
         self.assertEqual(by_name(self.pays(500, "sale", "capture", final=False)), {"price": 500, "fee": 100, "vat": 19, "rest": 381})
         self.assertEqual(by_name(self.pays(500, "sale", "capture", final=False)), {"price": 500, "rest": 500})
         self.order("waived", ticket(10000, "via"), pending=True)
