@@ -29,7 +29,7 @@ struct CheckText {
 constexpr CheckText kChecks[] = {
     {Check::kTransactionsBalance, "Debits equal credits after every journal entry"},
     {Check::kTotalsEqualFold, "Account totals match the journal"},
-    {Check::kLimitsHold, "No limit was ever exceeded"},
+    {Check::kLimitsHold, "No transfer exceeded a limit, unless it was forced"},
     {Check::kIdsUnique, "Each id took effect only once"},
     {Check::kHoldsResolvedOnce, "Each hold was resolved once"},
     {Check::kOutcomesAgree, "All shards of a transaction agree on its outcome"},
