@@ -73,7 +73,7 @@ paxledger_library(txn_shell
     write/class_check.cc write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP PLANTED
     orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_expander.cc orders/refund_bodies.cc
-    orders/kept_legs.cc orders/refund_options.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
+    orders/capture_parts.cc orders/kept_legs.cc orders/refund_options.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
     orders/moved_amounts.cc orders/amount_split.cc orders/set_shares.cc orders/share_payers.cc orders/share_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
   GROUP
     context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc

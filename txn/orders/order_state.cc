@@ -155,7 +155,9 @@ std::optional<WideAmount> RefundCap(const std::vector<LegTotals>& legs, const Wi
 }
 
 void CapRefundable(TransferRead* order) {
+  const bool is_final = TypeOfTransaction(order->transaction.transfers) == TransferType::kRefundReversal;
   for (OrderTotals& totals : order->totals) {
+    if (is_final) totals.refundable = {};
     if (const std::optional<WideAmount> cap = RefundCap(order->leg_totals, totals.captured, totals.refunded))
       totals.refundable = std::min(totals.refundable, *cap);
   }

@@ -10,6 +10,7 @@
 #include "base/status/cause.h"
 #include "ledger/checks.h"
 #include "ledger/transfer_type.h"
+#include "txn/orders/capture_parts.h"
 #include "txn/orders/moved_amounts.h"
 #include "txn/orders/order_bodies.h"
 #include "txn/orders/refund_options.h"
@@ -95,6 +96,17 @@ bool NamesOtherLedger(const Transaction& transaction) {
 /// Nothing was sent when a read fails.
 absl::Status BeforeSending(const absl::Status& status) {
   return absl::IsDeadlineExceeded(status) ? absl::UnavailableError("the request timed out") : status;
+}
+
+/// Only a capture that is not balanced costs a read of its order.
+Task<absl::Status> CheckRefundOfCapture(OrderReader& orders, const OrderState* target,
+                                        const Transaction* refund, Deadline deadline) {
+  const std::set<LedgerKey> unbalanced = UnbalancedAccounts(*target, *refund);
+  if (unbalanced.empty()) co_return absl::OkStatus();
+  const Transaction& capture = target->order.transaction;
+  const LedgerKey key{capture.ledger, std::string(FollowedTransaction(capture))};
+  const absl::StatusOr<OrderState> order = co_await orders.ReadWithCaptures(key, deadline);
+  co_return order.ok() ? CheckRefundableAlone(capture.id, unbalanced, *order) : BeforeSending(order.status());
 }
 
 }  // namespace
@@ -239,6 +251,11 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   }
   if (!expansion.ok()) co_return expansion;
   if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
+  if (request.kind == TransferKind::kReverse && request.amounts.empty() && !expansion->decline.any()) {
+    const absl::Status allowed =
+        co_await CheckRefundOfCapture(parts_.orders, &*state, &expansion->transaction, deadline);
+    if (!allowed.ok()) co_return allowed;
+  }
   if (request.ceiling.has_value() && !expansion->decline.any() &&
       !IsWithin(AmountsMovedBy(expansion->transaction, state->order, *payers), *request.ceiling))
     co_return absl::AbortedError(

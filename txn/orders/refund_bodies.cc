@@ -10,6 +10,7 @@
 #include "base/level.h"
 #include "base/planted.h"
 #include "ledger/formats/refund_details.h"
+#include "txn/orders/capture_parts.h"
 #include "txn/orders/kept_legs.h"
 #include "txn/orders/order_expander.h"
 #include "txn/orders/refund_options.h"
@@ -189,18 +190,17 @@ class RefundExpander final : public OrderExpander {
                       *payments_[i].back().read, payments_[i].back().number);
     }
     if (request_.over_refund && std::ranges::max(asked) > kTransferAmountMax) return CannotScale();
-    for (const size_t i : sequence) RefundLeg(i, asked[i]);
+    const std::vector<std::vector<Amount>> parts = DivideRefund(order_, payments_, asked);
+    for (const size_t i : sequence) RefundLeg(i, parts[i]);
     return body_.transaction.transfers.empty() ? InvalidField("transfers", "leaves nothing to refund")
                                                : absl::OkStatus();
   }
 
-  /// Takes from the oldest payments first.
-  void RefundLeg(size_t leg, Amount amount) {
-    for (const LegPayment& payment : payments_[leg]) {
-      const Amount part =
-          &payment == &payments_[leg].back() ? amount : std::min(amount, payment.refundable());
+  void RefundLeg(size_t leg, const std::vector<Amount>& parts) {
+    for (size_t n = 0; n < parts.size(); ++n) {
+      const LegPayment& payment = payments_[leg][n];
+      const Amount part = parts[n];
       if (part == 0) continue;
-      amount -= part;
       Append(TransferKind::kReverse, *payment.read, payment.number, part);
       Transfer& refund = body_.transaction.transfers.back();
       if (request_.over_refund) refund.extras.Edit().over_refund = true;

@@ -193,6 +193,8 @@ def totals(world: World, transaction: Transaction) -> list[Json] | None:
     def in_asset(asset: str) -> Json:
         sums = {name: flow.total(amounts, asset) for name, (flow, amounts) in figures.items()}
         sums["refundable"] = min(sums["refundable"], flows.refund_cap(transaction, lambda amounts: of_payments.total(amounts, asset)))
+        if any(leg.type == "refund_reversal" for leg in legs):
+            sums["refundable"] = 0
         return {"asset": asset} | {name: str(amount) for name, amount in sums.items()}
     return [in_asset(asset) for asset in dict.fromkeys(flows.asset_of(world, leg) for leg in legs)]
 

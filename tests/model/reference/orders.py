@@ -5,7 +5,7 @@ import itertools
 
 from patterns import ANYTHING, one_of
 from protocol import Json, Request, format_time
-from reference import booking, charts, flows, follow_ups, kept_legs, rules, shares, sources
+from reference import booking, capture_parts, charts, flows, follow_ups, kept_legs, rules, shares, sources
 from reference.flows import payments_of
 from reference.named_holds import HoldChange, NamedHolds, set_listed_shares
 from reference.outcome import Expected, Observed, problem
@@ -223,6 +223,7 @@ class _Expansion:
 
     def _refund_legs(self, asked: flows.Amounts, paid_by: dict[Transfer, str]) -> list[Transfer] | Decline:
         paid, left = flows.paid(self.order), flows.paid(self.order, "refundable")
+        parts = capture_parts.divide(asked, {one.get("follows"): int(one["amount"]) for one in self.shown})
         refunds = []
         while asked:
             # Of legs that were held as one, an account passes money back only when it has received all of its own.
@@ -234,11 +235,8 @@ class _Expansion:
             if amount > left.get(leg, 0) and self.fields.keys().isdisjoint(("amount", "over_refund")):
                 details = _details(paid[leg], flows.paid(self.order, "refunded")[leg], left[leg])
                 return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", details)
-            for payment in payments:
-                part = amount if payment is payments[-1] else min(amount, payment.refundable)
-                refunds += [self._paid_by(self.follow("reverse", payment, part), paid_by.get(leg))] if part else []
-                amount -= part
-        if not refunds:
+            refunds += [self._paid_by(self.follow("reverse", payment, parts[payment]), paid_by.get(leg)) for payment in payments if parts[payment]]
+        if not refunds or ("transfers" not in self.fields and capture_parts.needs_other_captures(self.order, parts)):
             raise _Invalid
         for refund in refunds:
             refund.as_one = refund.kind == "hold" and len(refunds) > 1
