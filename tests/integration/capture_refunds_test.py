@@ -94,6 +94,20 @@ class CaptureRefunds(Business):
         self.act(first, rest=True)
         self.assert_empty("escrow", "fees")
 
+    def test_a_refund_of_several_captures_is_listed_once(self):
+        self.begin()
+        for code, order_code in (("alone", "other"), ("with-order", "with-order")):
+            self.ask(201, "POST", "/transactions", {"id": code, "code": order_code, "transfers": job({"rate": "1/10"}), "pending": True})
+            captures = [self.act(code, "capture", amount="1000", final=False, code=one) for one in ("other", code, code)]
+            refund = self.act(code)
+            undoings = [self.act(refund, transfers={f"{refund}~{number}": "1"}, others="none") for number in range(3)]  # one for each capture
+            wanted = [code, *captures, refund, *undoings] if order_code == code else [*captures[1:], refund, *undoings[1:]]
+            for limit in (1, 4, 100):
+                pages = [self.get(f"/transactions?code={code}&related=true&limit={limit}")]
+                while pages[-1]["has_more"]:
+                    pages.append(self.get(f"/transactions?cursor={pages[-1]['next_cursor']}&limit={limit}"))
+                self.assertCountEqual([one["id"] for page in pages for one in page["data"]], wanted, (code, limit))
+
     def test_an_undone_refund_has_nothing_refundable(self):
         self.begin()
         order, _ = self.captured(job({"fixed": "500"}), 2000)

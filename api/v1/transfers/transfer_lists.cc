@@ -1,5 +1,6 @@
 // Lists and searches of transfers and of transactions.
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -186,8 +187,6 @@ void AppendStandbyLegs(std::string_view owner, std::vector<ListedTransfer>* page
   page->insert(page->end(), standby.begin(), standby.end());
 }
 
-/// Appends what follows up the page's entries of the ledger `owner`.
-/// What the query finds itself is left to its own place, together with what follows it.
 /// The filter `follows` in a list of transactions, where it also takes the id of an order.
 bool PassesFollows(const SearchFilters& filters, const Transaction& transaction, const Transfer& leg) {
   const std::string followed = filters.follows + filters.follows_legs_of;
@@ -195,6 +194,58 @@ bool PassesFollows(const SearchFilters& filters, const Transaction& transaction,
          FollowedId(leg) == followed || FollowedId(leg).starts_with(followed + "~");
 }
 
+/// Also reads the whole order if one of its refunds covers a capture that the request does not reach. That capture may be on another page.
+Task<absl::StatusOr<RelatedPage>> ReadWithOtherCaptures(ApiContext& context, const Call& call,
+                                                        RelatedRequest request) {
+  absl::StatusOr<RelatedPage> related =
+      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
+  if (!related.ok() || call.route != RouteId::kListTransactions) co_return related;
+  std::set<std::string, std::less<>> known(request.transactions.begin(), request.transactions.end());
+  const size_t asked = request.transactions.size();
+  const auto follows_unknown = [&known](const Transfer& leg) {
+    return !FollowedId(leg).empty() && !known.contains(TransactionPart(FollowedId(leg)));
+  };
+  for (const TransferRead& read : related->transactions) {
+    known.insert(read.transaction.id);
+    const std::string order(FollowedTransaction(read.transaction));
+    if (std::ranges::any_of(read.transaction.transfers, follows_unknown) && known.insert(order).second)
+      request.transactions.push_back(order);
+  }
+  if (request.transactions.size() == asked) co_return related;
+  absl::StatusOr<RelatedPage> wider =
+      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
+  if (absl::IsInvalidArgument(wider.status())) co_return related;  // the orders have too many
+  co_return wider;
+}
+
+/// One refund can follow several results of a list of transactions. It belongs to the page of the first one.
+class PageAssignment {
+ public:
+  /// Legs that `ledger` cannot see do not count.
+  void AddResult(const Transaction& result, std::string_view ledger, bool is_on_page) {
+    for (const Transfer& leg : result.transfers) {
+      if (IsVisibleIn(ledger, result.ledger, leg)) is_on_page_[leg.id] = is_on_page;
+    }
+  }
+
+  /// Call it in commit order, for what is no result itself. False: it belongs to another page.
+  bool AddFollower(const Transaction& follower) {
+    std::optional<bool> first;
+    for (const Transfer& leg : follower.transfers) {
+      const auto followed = is_on_page_.find(FollowedId(leg));
+      if (followed == is_on_page_.end()) continue;
+      is_on_page_[leg.id] = followed->second;
+      first = first.value_or(followed->second);
+    }
+    return first.value_or(true);
+  }
+
+ private:
+  std::map<std::string, bool, std::less<>> is_on_page_;  // by leg: where the result is that it descends from
+};
+
+/// Appends what follows up the page's entries of the ledger `owner`.
+/// What the query finds itself is left to its own place, together with what follows it.
 Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::string owner, FoundPage* page) {
   const bool whole = call.route == RouteId::kListTransactions;
   const bool lists_open_holds = !page->searched_to.has_value() && page->query.status == FollowUpStatus::kHeld;
@@ -219,9 +270,9 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
   SearchRequest query = page->query;
   if (whole) query.filters.follows = query.filters.follows_legs_of = "";
   const RelatedRequest request{owner, {ids.begin(), ids.end()}, std::move(query)};
-  absl::StatusOr<RelatedPage> related =
-      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
+  absl::StatusOr<RelatedPage> related = co_await ReadWithOtherCaptures(context, call, request);
   if (!related.ok()) co_return related.status();
+  PageAssignment pages;
   for (TransferRead& found : related->transactions) {
     const auto read = std::make_shared<TransferRead>(std::move(found));
     const std::vector<Transfer>& transfers = read->transaction.transfers;
@@ -230,11 +281,17 @@ Task<absl::Status> AppendRelated(ApiContext& context, const Call& call, std::str
       return related->matches.contains(one.id) && IsVisibleIn(call.ledger, owner, one) &&
              (!whole || PassesFollows(page->query.filters, read->transaction, one));
     };
-    if (whole && std::ranges::any_of(transfers, matches)) continue;
+    if (whole && std::ranges::any_of(transfers, matches)) {
+      pages.AddResult(read->transaction, call.ledger, ids.contains(read->transaction.id));
+      continue;
+    }
+    bool is_wanted = !whole || pages.AddFollower(read->transaction);
     for (size_t n = 0; n < transfers.size(); ++n) {
       const Transfer& one = transfers[n];
       const bool follows = reached.contains(FollowedId(one)) || reached.contains(one.extras->plan);
-      if (follows && !matches(one) && !reached.contains(one.id)) reach(page->transfers.emplace_back(read, n));
+      if (!follows || matches(one) || reached.contains(one.id)) continue;
+      if (IsVisibleIn(call.ledger, owner, one)) reached.insert(one.id);
+      if (std::exchange(is_wanted, !whole)) page->transfers.emplace_back(read, n);
     }
   }
   co_return absl::OkStatus();

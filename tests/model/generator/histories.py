@@ -3,7 +3,7 @@ import dataclasses
 import random
 from collections.abc import Callable, Iterator
 
-from generator import administration, annotations, charts, combinations, follow_ups, orders, payments, rides, settlements
+from generator import administration, annotations, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
 from generator.chooser import Chooser
 from protocol import ARCHIVE, CHECK, Json, Request
 from reference.state import World
@@ -108,7 +108,9 @@ def generate(seed: int, world: World, generated_ids: dict[str, str], old_release
     choose = Chooser(seed, world, generated_ids, old_release)
     actions, weights = zip(*[(action, weight) for action, weight, needs in ACTIONS if needs <= choose.features])
     opening = [administration.create_ledger] * choose.pick((1, 2, 2))
-    for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))):
+    # A new entry in ACTIONS would change the histories of the seeds that once failed.
+    closing = [milestones.job] if "shares" in choose.features else []
+    for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing:
         for step in action(choose):
             if _allows_dry_run(step) and choose.uses("dry_runs", 0.25):
                 yield dataclasses.replace(step, path=step.path + "?dry_run=true", label=None)
