@@ -11,12 +11,13 @@ import unittest
 
 from books import MAIN, Books, missing
 from cluster import ROOT, Cluster
-from stored_orders import CHECKER, StoredOrders
+from stored_orders import CHECKER
+from stored_payouts import StoredPayouts
 
 LASTING = ["/transfers/pay-1", "/transfers/hold-1", "/transfers/refused", "/transactions/both"]
 
 
-class StoredData(Books, StoredOrders, unittest.TestCase):
+class StoredData(Books, StoredPayouts, unittest.TestCase):
     def open(self, archive):
         """Its nodes listen elsewhere, and have certificates of today."""
         cluster = self.cluster
@@ -59,6 +60,8 @@ class StoredData(Books, StoredOrders, unittest.TestCase):
                 if "orders" in before:
                     self.cluster.ledgerctl("cluster", "upgrade", "finish")
                     self.continue_orders(before["orders"])
+                if "payouts" in before:
+                    self.continue_payouts(before["payouts"])
                 self.cluster.ledgerctl("audit", "run")
 
 
