@@ -1957,7 +1957,8 @@ paths:
         declined, unless you send `rest`.
 
         `amount` is a part of the transaction's total, and scales what is left of every leg. A transaction that was held is refunded over all of its captures,
-        oldest first.
+        oldest first as far as their fees and sources allow. The refund of one capture gets a 400 if earlier refunds left that capture unable to balance a
+        clearing account on its own. Refund its order instead.
 
         If the ledger has approval rules, you may get 409 `approval_needed`. Nothing has changed yet, and the `Location` identifies the approval.
       tags: [transfers]

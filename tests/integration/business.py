@@ -71,6 +71,13 @@ class Business(unittest.TestCase):
     def ids(self, path, limit=100):
         return [one["id"] for one in self.walk(path, limit)]
 
+    def related_ids(self, query, limit):
+        """The transactions that a query finds and those that follow them, which can make a page longer than its limit."""
+        pages = [self.get(f"/transactions?{query}&related=true&limit={limit}")]
+        while pages[-1]["has_more"]:
+            pages.append(self.get(f"/transactions?cursor={pages[-1]['next_cursor']}&limit={limit}"))
+        return [one["id"] for page in pages for one in page["data"]]
+
     def open(self, account, **fields):
         return self.ask(201, "POST", "/accounts", {"id": account, "asset": "USD/2", "limit": NOT_OVERDRAWN, **fields})
 

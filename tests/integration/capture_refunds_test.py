@@ -103,10 +103,7 @@ class CaptureRefunds(Business):
             undoings = [self.act(refund, transfers={f"{refund}~{number}": "1"}, others="none") for number in range(3)]  # one for each capture
             wanted = [code, *captures, refund, *undoings] if order_code == code else [*captures[1:], refund, *undoings[1:]]
             for limit in (1, 4, 100):
-                pages = [self.get(f"/transactions?code={code}&related=true&limit={limit}")]
-                while pages[-1]["has_more"]:
-                    pages.append(self.get(f"/transactions?cursor={pages[-1]['next_cursor']}&limit={limit}"))
-                self.assertCountEqual([one["id"] for page in pages for one in page["data"]], wanted, (code, limit))
+                self.assertCountEqual(self.related_ids(f"code={code}", limit), wanted, (code, limit))
 
     def test_an_undone_refund_has_nothing_refundable(self):
         self.begin()

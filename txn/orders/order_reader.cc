@@ -59,8 +59,9 @@ void KeepDescendants(TransferIds reached, std::vector<TransferRead>* reads) {
 }
 
 absl::Status TooManyRelated() {
-  return absl::InvalidArgumentError(
-      absl::StrCat("more than ", limits::kRelatedMax, " transactions follow up those of this request"));
+  return absl::InvalidArgumentError(absl::StrCat(
+      "this request would read more than ", limits::kRelatedMax,
+      " captures, voids, adjustments and refunds. In a list, use a smaller limit, or leave out related"));
 }
 
 /// Replaces the totals of a follow-up by what the payers of its order pay or get back.

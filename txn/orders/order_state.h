@@ -53,7 +53,7 @@ void AddTotals(OrderState* state);
 std::optional<WideAmount> RefundCap(const std::vector<LegTotals>& legs, const WideAmount& captured,
                                     const WideAmount& refunded);
 
-/// Applies RefundCap to the totals of `order`.
+/// Applies RefundCap to the totals of `order`. The undoing of a refund has nothing refundable.
 void CapRefundable(TransferRead* order);
 
 /// For each transaction that follows `order`, in commit order: its part of the order's total, and the asset. One that is no part of that

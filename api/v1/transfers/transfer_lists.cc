@@ -212,10 +212,8 @@ Task<absl::StatusOr<RelatedPage>> ReadWithOtherCaptures(ApiContext& context, con
       request.transactions.push_back(order);
   }
   if (request.transactions.size() == asked) co_return related;
-  absl::StatusOr<RelatedPage> wider =
-      co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
-  if (absl::IsInvalidArgument(wider.status())) co_return related;  // the orders have too many
-  co_return wider;
+  related = co_await context.node.Ask(&HistoryService::ReadRelated, request, call.deadline);
+  co_return related;
 }
 
 /// One refund can follow several results of a list of transactions. It belongs to the page of the first one.
