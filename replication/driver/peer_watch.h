@@ -26,6 +26,8 @@ class PeerWatch {
 
   /// Never heard counts as silent for ever.
   bool Silent(int64_t now_us) const { return heard_us_ == 0 || now_us - heard_us_ > deadline_us(); }
+  /// How long it has been silent, less the excused time.
+  int64_t silence_us(int64_t now_us) const { return now_us - heard_us_; }
   int64_t deadline_us() const;
   /// Smoothed; 0: not measured yet.
   int64_t round_trip_us() const { return round_trip_us_; }

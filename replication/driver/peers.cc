@@ -229,4 +229,10 @@ bool Peers::HeardLately(ReplicaId id) const {
   return ports_.clock->MonotonicMicros() - peer->heard_at_us <= kHeardWithinUs;
 }
 
+bool Peers::HeardWhileRunning(ReplicaId id, int64_t until_us) const {
+  if (id == self_) return true;
+  const Peer* peer = Find(id);
+  return peer != nullptr && peer->heard_at_us != 0 && peer->watch.silence_us(until_us) <= kHeardWithinUs;
+}
+
 }  // namespace paxledger

@@ -71,6 +71,8 @@ class Peers {
   /// This process stood still for so long itself: that silence was not the peers'.
   void Excuse(int64_t stall_us, int64_t now_us);
   bool HeardLately(ReplicaId replica) const;
+  /// Like HeardLately, but counts only the time in which this process ran, up to `until_us`.
+  bool HeardWhileRunning(ReplicaId replica, int64_t until_us) const;
   /// See Replica::LevelOf.
   std::optional<uint32_t> LevelOf(ReplicaId replica) const;
   /// The median of the data centres' clocks minus the own one.

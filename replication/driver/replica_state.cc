@@ -461,8 +461,15 @@ void Replica::State::LoseTouch() {
 
 bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
 
+// After a stall of this process, a request can run before the health check and before the peers' waiting messages.
 bool Replica::State::HasQuorum(const ShardReplica& shard) const {
-  return HearsVoters(shard.members(), VotersNeeded(shard));
+  const int64_t until_us = std::min(ports.clock->MonotonicMicros(), health_at_us_ + kHealthEveryUs);
+  const auto is_heard = [&](ReplicaId member) {
+    return peers.HeardWhileRunning(member, until_us) && !disk.IsInDoubt(member);
+  };
+  return ready_ && ClockIsUsable() &&
+         std::cmp_greater_equal(std::ranges::count_if(shard.members().members, is_heard),
+                                VotersNeeded(shard));
 }
 
 bool Replica::State::HearsVoters(const Configuration& members, size_t count) const {

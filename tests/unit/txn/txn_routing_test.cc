@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -247,6 +248,35 @@ TEST(Routing, UnderLoadWhoStoodStillDoesNotDuelWithTheOwners) {
   EXPECT_LT(others.TakeLongest(), 300'000);
   payers.Stop();
   others.Stop();
+}
+
+// The payment waits in the frozen node's queue, ahead of the peers' messages.
+TEST(Routing, ANodeDoesNotBlameItsPeersForItsOwnStall) {
+  Routed routed;
+  ShellCluster& cluster = routed.cluster;
+  std::optional<TransactionResult> result;
+  const auto pay = [&](const std::string& id) {
+    result.reset();
+    cluster.node(2).Execute(
+        {Payment(PlacedTransactionId(id, ShardId{0}), AccountOfMany(0, 0), AccountOfMany(0, 1), 1)},
+        LogTime{}, cluster.In(2, absl::Seconds(10)),
+        [&](std::vector<TransactionResult> results) { result = std::move(results.front()); });
+  };
+  const auto outcome = [&] {
+    cluster.RunUntil([&] { return result.has_value(); });
+    return result.value_or(TransactionResult{}).state;
+  };
+  cluster.Pause(2);
+  pay("stalled");
+  cluster.RunFor(absl::Seconds(2));
+  cluster.Resume(2);
+  EXPECT_EQ(outcome(), TransactionState::kCommitted);
+
+  cluster.Pause(1);
+  cluster.Pause(3);
+  cluster.RunFor(absl::Milliseconds(1'100));
+  pay("alone");
+  EXPECT_EQ(outcome(), TransactionState::kUnavailable) << "the peers' own silence still counts";
 }
 
 // A peer that is slow to answer, and only that, is no reason to take its shards.
