@@ -2816,8 +2816,8 @@ paths:
       x-route: {handler: GetTransferProof, id: kTransferProof, scope: "audit:read", priority: background}
       summary: Get an inclusion proof for a transfer
       description: |
-        Requires the scope `audit:read`. A proof is available as soon as the transfer is acknowledged. `ledgerctl proof verify` checks it offline. A hold
-        posts nothing, so request the proof for its capture.
+        Requires the scope `audit:read`. A proof is available as soon as the transfer is acknowledged. `ledgerctl audit proof verify` checks it offline.
+        A hold posts nothing, so request the proof for its capture.
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -3375,7 +3375,7 @@ paths:
         generate the secret yourself and send only its SHA-256. Every node accepts the key within 2 s.
 
         Repeating the request returns 200. You get 409 `idempotency_conflict` if another key has the same name, secret or certificate, or had it when it was
-        revoked. You get 409 `limit_reached` beyond 4,096 active keys. If one of the key's ledgers has approval rules, you may get 409 `approval_needed`.
+        revoked. You get 409 `limit_reached` beyond 131,072 active keys. If one of the key's ledgers has approval rules, you may get 409 `approval_needed`.
       tags: [access]
       requestBody:
         required: true
@@ -3512,7 +3512,7 @@ paths:
 
         Repeating the request returns 200, and includes the secret for the first ten minutes. The same id with different fields returns 409
         `idempotency_conflict`, unless that webhook has ended. A node without a signing secret returns 409 `no_door_key`. You get 409 `limit_reached` beyond
-        16 webhooks per ledger, 256 per cluster, or 1,000 ids ever used.
+        16 webhooks per ledger, or 32,768 per cluster.
       tags: [webhooks]
       parameters:
         - $ref: "#/components/parameters/dry_run"

@@ -870,7 +870,7 @@ func (c *Client) ReadTreeConsistency(ctx context.Context, params *ReadTreeConsis
 var routeReadTransferProof = &route{method: "GET", path: "/v1/audit/proofs/transfers/{ledger}/{transfer_id}", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}
 
 // ReadTransferProof calls GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}. Get an inclusion proof for a transfer. Requires
-// the scope `audit:read`. A proof is available as soon as the transfer is acknowledged. `ledgerctl proof verify` checks it
+// the scope `audit:read`. A proof is available as soon as the transfer is acknowledged. `ledgerctl audit proof verify` checks it
 // offline. A hold posts nothing, so request the proof for its capture.
 func (c *Client) ReadTransferProof(ctx context.Context, ledger string, transferID string, options ...Option) (*TransferProof, error) {
 	return callForStruct[TransferProof](ctx, c, request{route: routeReadTransferProof, path: []any{ledger, transferID}, options: options})

@@ -250,7 +250,7 @@ export abstract class ClientOperations {
 
   /**
    * Get an inclusion proof for a transfer. Requires the scope `audit:read`. A proof is available as soon as the transfer is
-   * acknowledged. `ledgerctl proof verify` checks it offline. A hold posts nothing, so request the proof for its capture.
+   * acknowledged. `ledgerctl audit proof verify` checks it offline. A hold posts nothing, so request the proof for its capture.
    * `GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}`
    */
   async readTransferProof(ledger: string, transferId: string, options?: CallOptions): Promise<Result<"readTransferProof">> {

@@ -37,7 +37,7 @@ function Proofs({ ledger, transaction }: Props) {
       {({ rows, hasMore }) => (
         <>
           <Table
-            caption={<span class="lesser">A proof shows that a transfer is in the ledger's signed history. Check a downloaded one with <code>ledgerctl proof verify</code>.</span>}
+            caption={<span class="lesser">A proof shows that a transfer is in the ledger's signed history. Check a downloaded one with <code>ledgerctl audit proof verify</code>.</span>}
             rows={rows}
             empty="No money has moved, so there is nothing to prove."
             columns={[

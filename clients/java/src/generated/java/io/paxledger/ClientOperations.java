@@ -653,8 +653,8 @@ public abstract class ClientOperations {
 
   /**
    * Get an inclusion proof for a transfer. Requires the scope <code>audit:read</code>. A proof is available as soon as the
-   * transfer is acknowledged. <code>ledgerctl proof verify</code> checks it offline. A hold posts nothing, so request the proof
-   * for its capture. Calls <code>GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}</code>.
+   * transfer is acknowledged. <code>ledgerctl audit proof verify</code> checks it offline. A hold posts nothing, so request the
+   * proof for its capture. Calls <code>GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}</code>.
    */
   public TransferProof readTransferProof(String ledger, String transferId) {
     return readTransferProof(ledger, transferId, new RequestOptions());
@@ -662,8 +662,8 @@ public abstract class ClientOperations {
 
   /**
    * Get an inclusion proof for a transfer. Requires the scope <code>audit:read</code>. A proof is available as soon as the
-   * transfer is acknowledged. <code>ledgerctl proof verify</code> checks it offline. A hold posts nothing, so request the proof
-   * for its capture. Calls <code>GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}</code>.
+   * transfer is acknowledged. <code>ledgerctl audit proof verify</code> checks it offline. A hold posts nothing, so request the
+   * proof for its capture. Calls <code>GET /v1/audit/proofs/transfers/{ledger}/{transfer_id}</code>.
    */
   public TransferProof readTransferProof(String ledger, String transferId, RequestOptions options) {
     return Call.run(transport, new Request(Routes.READ_TRANSFER_PROOF, options, ledger, transferId), Json.type(TransferProof.class));
