@@ -105,12 +105,12 @@ Task<absl::StatusOr<IndexView>> IndexAudit::Open(ShardId shard, const IndexProbe
     absl::StatusOr<IndexView> view = co_await indexer_.Reach(shard, name, deadline);
     co_return view;
   }
-  // Its newest rows reach the disk with a checkpoint.
-  if (node_.machine(shard).checkpointed() < request->as_of) {
+  // Its newest rows reach the disk with a checkpoint, and so do those that the backfill has added for older entries.
+  if (node_.machine(shard).lookups_checkpointed() < request->as_of) {
     const Completion<bool> written(*node_.ports().executor);
     node_.machine(shard).Checkpoint([written] { written.Set(true); });
     const bool done = co_await written;
-    if (!done || !node_.Hosts(shard) || node_.machine(shard).checkpointed() < request->as_of)
+    if (!done || !node_.Hosts(shard) || node_.machine(shard).lookups_checkpointed() < request->as_of)
       co_return ReplicaIsAway();
   }
   IndexView view{node_.ports().engine->Snapshot(),

@@ -286,6 +286,7 @@ bool ShardMachine::ContinueConversion() {
 
 bool ShardMachine::converted() const { return state_->checkpoints.converted(); }
 LogIndex ShardMachine::checkpointed() const { return state_->checkpoints.durable(); }
+LogIndex ShardMachine::lookups_checkpointed() const { return state_->checkpoints.lookups_durable(); }
 ArchiveCatalog& ShardMachine::archive() { return state_->shard.archive; }
 LineSums& ShardMachine::line_sums() { return state_->shard.line_sums; }
 absl::StatusOr<LineSum> ShardMachine::SumLines(const LineRange& range) {

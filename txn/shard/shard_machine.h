@@ -136,6 +136,8 @@ class ShardMachine : public StateMachine {
   bool converted() const;
   /// The index of the newest durable checkpoint.
   LogIndex checkpointed() const;
+  /// The index of the newest durable checkpoint that lacked no lookups (see `lookups_missing_until`).
+  LogIndex lookups_checkpointed() const;
   /// Both are replaced when `generation` changes. A read of history that the catalog calls pruned may fail with kUnavailable; see
   /// HistoryReader.
   ArchiveCatalog& archive();

@@ -131,6 +131,7 @@ absl::Status Checkpoints::Recover() {
   if (!decoded.ok()) return decoded.status();
   written_ = true;
   durable_ = state_.applied;
+  if (state_.lookups_missing_until == LogIndex{}) lookups_durable_ = durable_;
   const std::optional<HistoryLayout>& layout = decoded->layout;
   absl::Status ids = layout.has_value() ? state_.ids.Recover(*layout) : state_.ids.Recover(state_.applied);
   if (!ids.ok()) return ids;
@@ -227,6 +228,7 @@ void Checkpoints::Begin() {
   SetCommands(0);
   entries_ = 0;
   base_ = state_.applied;
+  has_all_lookups_ = state_.lookups_missing_until == LogIndex{};
   batch_ = EngineBatch();
   state_.accounts.BeginRows(&batch_);
   state_.tries.AppendRows(&batch_);
@@ -324,6 +326,7 @@ void Checkpoints::OnWritten() {
   if (history_ != nullptr) history_->End();
   written_ = true;
   durable_ = base_;
+  if (has_all_lookups_) lookups_durable_ = base_;
   running_ = false;
   std::vector<absl::AnyInvocable<void()>> done = std::exchange(waiting_, std::exchange(waiting_next_, {}));
   if (released_ != nullptr) {

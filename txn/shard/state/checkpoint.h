@@ -67,6 +67,8 @@ class Checkpoints {
   bool converted() const { return history_ != nullptr && !history_->converting(); }
   /// The index of the newest durable checkpoint.
   LogIndex durable() const { return durable_; }
+  /// The same, of the newest one that lacked no lookups.
+  LogIndex lookups_durable() const { return lookups_durable_; }
 
  private:
   void Confirm(absl::AnyInvocable<void()> done);
@@ -103,8 +105,10 @@ class Checkpoints {
   bool running_ = false;
   bool over_ = false;  // released: no other begins
   LogIndex durable_;
-  LogIndex base_;      // of the running checkpoint
-  EngineBatch batch_;  // of the running checkpoint, until its other rows are ingested
+  LogIndex lookups_durable_;
+  bool has_all_lookups_ = false;  // the checkpoint at base_
+  LogIndex base_;                 // of the running checkpoint
+  EngineBatch batch_;             // of the running checkpoint, until its other rows are ingested
   std::vector<absl::AnyInvocable<void()>> waiting_;       // for the running checkpoint
   std::vector<absl::AnyInvocable<void()>> waiting_next_;  // for the one after it
   absl::AnyInvocable<void()> released_;
