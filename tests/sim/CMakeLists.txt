@@ -146,5 +146,7 @@ paxledger_simulation(Simulator.ASnapshotIncludesAScheduledTransferAhead --level 
 paxledger_simulation(Simulator.ALostEntryIsNotAnUnknownTransfer --level 13 --seed 734649573000036 --seconds 8 --transfers 100 --profile blocks)
 # One node loses its last votes while another is held back at the same index.
 paxledger_simulation(Simulator.ARepairedNodeHelpsToDecideWhatItLost --level 13 --seed 1424541574000114 --seconds 8 --transfers 100 --profile blocks)
+# A shard has holds from before level 7, and no entry between the upgrade and an audit.
+paxledger_simulation(Simulator.AShardIsIdleSinceAnUpgrade --level 13 --seed 48 --seconds 8 --transfers 300 --dcs 3 --profile holds)
 # A period is locked on a shard whose clock is ahead of shard 0, and a time just before that lock is restored.
 paxledger_simulation(Simulator.APeriodIsRecordedAfterItsLocks --level 13 --seed 1798842141304 --seconds 8 --transfers 100 --profile days)

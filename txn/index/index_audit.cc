@@ -78,8 +78,11 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
 
   AuditPage page = BeginPage(shard, PageKind::kIndexList);
   ByteWriter out(&page.bytes);
-  for (const bool flag : {closed.ok(), node_.machine(shard).lookups_missing_until() == LogIndex{},
-                          ledgers.size() == kLedgersPerList})
+  // A shard that has been idle since an upgrade to level 7 has not begun its backfill.
+  const ShardMachine& machine = node_.machine(shard);
+  const bool has_all_lookups =
+      machine.strict_since() != LogTime{} && machine.lookups_missing_until() == LogIndex{};
+  for (const bool flag : {closed.ok(), has_all_lookups, ledgers.size() == kLedgersPerList})
     out.U8(flag ? 1 : 0);
   AppendDataCentres(shard, out);
   for (const std::string& ledger : ledgers) {
