@@ -19,6 +19,7 @@ class UpgradeSteps(Books, unittest.TestCase):
         self.cluster.start()
         self.cluster.wait_ready()
         self.book()
+        self.post("dc1", "/transfers", id="old-hold", debit_account="world", credit_account="shop", amount="1", pending=True)
         self.settle()
         self.backup = Backup(self, self.cluster)
         self.audit = ["audit", "run", "--json", "--state", self.path("audit-state")]
@@ -55,7 +56,9 @@ class UpgradeSteps(Books, unittest.TestCase):
         for name in cluster.names:
             until(lambda name=name: cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has the new level")
         self.assertIn("Nothing is left to do", cluster.ledgerctl("cluster", "upgrade", "status").stdout)
-        self.assertEqual(when_indexed(cluster, "dc1", MAIN + "/transfers?account=shop")[0], 200)
+        status, page = when_indexed(cluster, "dc1", MAIN + "/transfers?account=shop&limit=1000")
+        self.assertEqual(status, 200)
+        self.assertIn("old-hold", [transfer["id"] for transfer in page["data"]])
 
     def check_result(self):
         """The settlement covers lines that only the old auditor has read."""

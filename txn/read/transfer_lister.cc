@@ -19,6 +19,27 @@ std::string TransactionOf(const std::string& transfer_id) {
   return transfer_id.substr(0, transfer_id.find('~'));
 }
 
+/// A backfill adds older holds, voids and transfers of other ledgers to the index. It begins at the shard's first entry of level 7, so an
+/// idle shard gets such an entry here.
+/// Errors: kFailedPrecondition  the backfill takes longer than a request should wait
+Task<absl::Status> AwaitOlderLookups(NodeContext& node, ShardId shard, Deadline deadline) {
+  constexpr int64_t kWaitUs = 1'000'000;
+  if (!node.Hosts(shard) || node.machine(shard).applied() == LogIndex{}) co_return absl::OkStatus();
+  if (node.machine(shard).strict_since() == LogTime{}) {
+    const absl::Status raised =
+        co_await node.RaiseClock(shard, LogTime{node.machine(shard).clock().value + 1}, deadline);
+    if (!raised.ok()) co_return raised;
+  }
+  const int64_t until_us = std::min(node.now_us() + kWaitUs, deadline.monotonic_us);
+  while (node.Hosts(shard) && (node.machine(shard).strict_since() == LogTime{} ||
+                               node.machine(shard).lookups_missing_until() != LogIndex{})) {
+    if (node.now_us() >= until_us)
+      co_return absl::FailedPreconditionError("transfers from before the upgrade are not in this list yet");
+    co_await SleepFor(*node.ports().executor, absl::Milliseconds(20));
+  }
+  co_return absl::OkStatus();
+}
+
 bool Fits(const TransferListRequest& request, const TransferRead& of, size_t i) {
   if (of.result.state != TransactionState::kCommitted || i >= of.transaction.transfers.size()) return false;
   const Transfer& transfer = of.transaction.transfers[i];
@@ -207,6 +228,12 @@ Task<absl::StatusOr<LookupAnswer>> TransferLister::FindHere(LookupQuestion quest
   const ShardId shard = question.shard;
   absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
   if (!barrier.ok()) co_return barrier.status();
+  const LookupKind kind = question.range.kind;
+  if (node_.strict() &&
+      (kind == LookupKind::kAccount || kind == LookupKind::kCode || kind == LookupKind::kReference)) {
+    const absl::Status complete = co_await AwaitOlderLookups(node_, shard, deadline);
+    if (!complete.ok()) co_return complete;
+  }
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   // What was acknowledged has its votes, and enters the index with its Finish.
   absl::Status finished =
