@@ -9,17 +9,17 @@ from books import MAIN, Books
 from business import when_indexed
 from cluster import Cluster, until
 from releases import needs_release, unpack
+from takeover import shards_seen_by
 
 
 class UpgradeSteps(Books, unittest.TestCase):
-    def begin(self, commit):
+    def begin(self, commit, spread=False):
         old = unpack(self, commit)
         self.old_ledgerctl = os.path.join(old, "ledgerctl")
-        self.cluster = self.enterContext(Cluster(ledgerd=os.path.join(old, "ledgerd"), shards=2))
+        self.cluster = self.enterContext(Cluster(ledgerd=os.path.join(old, "ledgerd"), shards=2, spread=spread))
         self.cluster.start()
         self.cluster.wait_ready()
         self.book()
-        self.post("dc1", "/transfers", id="old-hold", debit_account="world", credit_account="shop", amount="1", pending=True)
         self.settle()
         self.backup = Backup(self, self.cluster)
         self.audit = ["audit", "run", "--json", "--state", self.path("audit-state")]
@@ -29,6 +29,12 @@ class UpgradeSteps(Books, unittest.TestCase):
 
     def path(self, name):
         return os.path.join(self.cluster.folder, name)
+
+    def open_and_find_shard(self, account):
+        before = shards_seen_by(self.cluster, "dc1")
+        self.post("dc1", "/accounts", id=account, asset="USD/2")
+        after = shards_seen_by(self.cluster, "dc1")
+        return max(after, key=lambda shard: after[shard][1] - before[shard][1])
 
     def run_old(self, *words):
         self.cluster.ledgerctl(*words, program=self.old_ledgerctl)
@@ -56,12 +62,12 @@ class UpgradeSteps(Books, unittest.TestCase):
         for name in cluster.names:
             until(lambda name=name: cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has the new level")
         self.assertIn("Nothing is left to do", cluster.ledgerctl("cluster", "upgrade", "status").stdout)
-        status, page = when_indexed(cluster, "dc1", MAIN + "/transfers?account=shop&limit=1000")
-        self.assertEqual(status, 200)
-        self.assertIn("old-hold", [transfer["id"] for transfer in page["data"]])
 
     def check_result(self):
         """The settlement covers lines that only the old auditor has read."""
+        status, page = when_indexed(self.cluster, "dc1", MAIN + "/transfers?account=shop&limit=1000")
+        self.assertEqual(status, 200)
+        self.assertLessEqual({"hold-3", "voided-2"}, {transfer["id"] for transfer in page["data"]})
         earned = self.cluster.balance("dc1", "shop")
         payout = self.post("dc1", "/transfers", id="payout", debit_account="shop", credit_account="world", amount="1000000", amount_mode="settle",
                            until=self.cluster.call("dc1", "GET", MAIN + "/transfers/through-dc3")[1]["committed_at"])
@@ -87,6 +93,16 @@ class UpgradeSteps(Books, unittest.TestCase):
         self.run_old("backup", "run", "--once", *self.backup.to)
         self.upgrade()
         self.check_result()
+
+    @needs_release("7d732cd")
+    def test_a_scheduled_transfer_on_an_idle_shard_keeps_its_payee_open(self):
+        self.begin("7d732cd", spread=True)
+        shards = {account: self.open_and_find_shard(account) for account in ("payer", *(f"payee-{number}" for number in range(8)))}
+        payee = next(account for account, shard in shards.items() if shard != shards["payer"])
+        self.post("dc1", "/transfers", id="rent", debit_account="payer", credit_account=payee, amount="1", execute_on="2090-03-01")
+        self.upgrade()
+        status, problem = self.cluster.call("dc1", "PATCH", f"{MAIN}/accounts/{payee}", {"status": "closed"})
+        self.assertEqual((status, problem.get("code")), (422, "account_not_empty"), problem)
 
     @needs_release("8dac9ed")
     def test_from_8dac9ed(self):

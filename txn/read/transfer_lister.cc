@@ -19,23 +19,27 @@ std::string TransactionOf(const std::string& transfer_id) {
   return transfer_id.substr(0, transfer_id.find('~'));
 }
 
-/// A backfill adds older holds, voids and transfers of other ledgers to the index. It begins at the shard's first entry of level 7, so an
-/// idle shard gets such an entry here.
+/// A shard indexes its older transfers at its first entry of level 7, so an idle shard gets such an entry here. Scheduled transfers are
+/// indexed at once. A backfill then adds holds, voids and transfers of other ledgers.
 /// Errors: kFailedPrecondition  the backfill takes longer than a request should wait
-Task<absl::Status> AwaitOlderLookups(NodeContext& node, ShardId shard, Deadline deadline) {
+Task<absl::Status> AwaitOlderLookups(NodeContext& node, ShardId shard, LookupKind kind, Deadline deadline) {
+  using enum LookupKind;
   constexpr int64_t kWaitUs = 1'000'000;
-  if (!node.Hosts(shard) || node.machine(shard).applied() == LogIndex{}) co_return absl::OkStatus();
-  if (node.machine(shard).strict_since() == LogTime{}) {
-    const absl::Status raised =
-        co_await node.RaiseClock(shard, LogTime{node.machine(shard).clock().value + 1}, deadline);
-    if (!raised.ok()) co_return raised;
-  }
+  const bool needs_backfill = kind == kAccount || kind == kCode || kind == kReference;
+  if (!node.strict() || (!needs_backfill && kind != kOpenPlans)) co_return absl::OkStatus();
   const int64_t until_us = std::min(node.now_us() + kWaitUs, deadline.monotonic_us);
-  while (node.Hosts(shard) && (node.machine(shard).strict_since() == LogTime{} ||
-                               node.machine(shard).lookups_missing_until() != LogIndex{})) {
-    if (node.now_us() >= until_us)
+  while (node.Hosts(shard) && node.machine(shard).applied() != LogIndex{}) {
+    if (node.machine(shard).strict_since() == LogTime{}) {
+      const absl::Status raised =
+          co_await node.RaiseClock(shard, LogTime{node.machine(shard).clock().value + 1}, deadline);
+      if (!raised.ok()) co_return raised;
+    } else if (!needs_backfill || node.machine(shard).lookups_missing_until() == LogIndex{}) {
+      break;
+    } else if (node.now_us() >= until_us) {
       co_return absl::FailedPreconditionError("transfers from before the upgrade are not in this list yet");
-    co_await SleepFor(*node.ports().executor, absl::Milliseconds(20));
+    } else {
+      co_await SleepFor(*node.ports().executor, absl::Milliseconds(20));
+    }
   }
   co_return absl::OkStatus();
 }
@@ -228,12 +232,8 @@ Task<absl::StatusOr<LookupAnswer>> TransferLister::FindHere(LookupQuestion quest
   const ShardId shard = question.shard;
   absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
   if (!barrier.ok()) co_return barrier.status();
-  const LookupKind kind = question.range.kind;
-  if (node_.strict() &&
-      (kind == LookupKind::kAccount || kind == LookupKind::kCode || kind == LookupKind::kReference)) {
-    const absl::Status complete = co_await AwaitOlderLookups(node_, shard, deadline);
-    if (!complete.ok()) co_return complete;
-  }
+  const absl::Status complete = co_await AwaitOlderLookups(node_, shard, question.range.kind, deadline);
+  if (!complete.ok()) co_return complete;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   // What was acknowledged has its votes, and enters the index with its Finish.
   absl::Status finished =
