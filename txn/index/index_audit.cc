@@ -80,8 +80,8 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
   ByteWriter out(&page.bytes);
   // A shard that has been idle since an upgrade to level 7 has not begun its backfill.
   const ShardMachine& machine = node_.machine(shard);
-  const bool has_all_lookups =
-      machine.strict_since() != LogTime{} && machine.lookups_missing_until() == LogIndex{};
+  const bool awaits_backfill = machine.applied() != LogIndex{} && machine.strict_since() == LogTime{};
+  const bool has_all_lookups = !awaits_backfill && machine.lookups_missing_until() == LogIndex{};
   for (const bool flag : {closed.ok(), has_all_lookups, ledgers.size() == kLedgersPerList})
     out.U8(flag ? 1 : 0);
   AppendDataCentres(shard, out);
