@@ -54,6 +54,11 @@ class Archived(Books, unittest.TestCase):
         self.cluster.start()
         self.cluster.wait_ready()
 
+    def take_store_away(self):
+        """Before the restart, because a node that starts may fill its cache again to catch up on its indexes."""
+        self.objects.rename(self.objects.with_name("away"))
+        self.restart()
+
     def assert_same_answers(self, before):
         for name in self.cluster.names:
             self.assertEqual(missing(before, self.answers(name)), [], name)
@@ -102,8 +107,7 @@ class InAFolder(Archived):
         self.begin()
         before = self.answers("dc1")
         self.archive_all()
-        self.objects.rename(self.objects.with_name("away"))
-        self.restart()
+        self.take_store_away()
         for path in PATHS[2:-2]:
             problem = self.ask(503, "GET", path)
             self.assertEqual(problem["code"], "archive_unavailable", path)
@@ -151,8 +155,7 @@ class InAFolder(Archived):
         cursor = self.ask(200, "GET", MAIN + "/events?start=newest")["next_cursor"]
         self.archive_all()
         cursor = self.ask(200, "GET", f"{MAIN}/events?cursor={cursor}")["next_cursor"]
-        self.objects.rename(self.objects.with_name("away"))
-        self.restart()
+        self.take_store_away()
         self.pay("dc1", "new")
         self.assertEqual(len(self.ask(200, "GET", f"{MAIN}/events?cursor={cursor}&wait=10")["data"]), 1)
 
@@ -169,8 +172,7 @@ class InAFolder(Archived):
         spend(201, "first", "40")
         spend(201, "second", "30")
         self.archive_all()
-        self.restart()
-        self.objects.rename(self.objects.with_name("away"))
+        self.take_store_away()
         self.ask(200, "PATCH", BANK, {"time_zone": zones[1]})
         for query in ("", "?dry_run=true"):
             problem = spend(503, "the-rest", "30", query)
@@ -193,8 +195,7 @@ class InAFolder(Archived):
         self.ask(201, "POST", BANK + "/transactions", {"pending": True, "timeout_seconds": 2, "transfers": [payment] * 2})
         time.sleep(2)
         self.archive_all()
-        self.restart()
-        self.objects.rename(self.objects.with_name("away"))
+        self.take_store_away()
         self.cluster.ledgerctl("cluster", "set", "timers.paused=", "--at-once")
         until(lambda: not self.cluster.metric("dc1", "paxledger_timers_paused"), 10, "timers run again")
         self.assertEqual(self.ask(503, "POST", BANK + "/transfers", payment | {"id": "late"})["code"], "archive_unavailable")
