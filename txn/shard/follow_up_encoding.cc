@@ -24,6 +24,14 @@ bool HasTimes(const auto& of) {
   return of.counted_at != LogTime{} || of.notice_at != LogTime{} || of.plan != PlanTries{};
 }
 
+/// `is_open`: a hold or a scheduled transfer, which is indexed by the ledger keys of its accounts.
+void ReadAccounts(ByteReader& in, bool is_open, auto* of) {
+  for (std::string* account : {&of->debit_account, &of->credit_account}) {
+    *account = in.Bytes();
+    if (is_open && account->find('\0') == std::string::npos) in.Fail();
+  }
+}
+
 void WriteTimes(ByteWriter& out, const auto& of) {
   for (LogTime at : {of.counted_at, of.notice_at, of.plan.due_at, of.plan.until, of.plan.next_at})
     out.Varint(static_cast<uint64_t>(at.value));
@@ -137,8 +145,8 @@ FollowUp ReadFollowUp(ByteReader& in) {
   follow_up.remaining = ReadAmount(in);
   follow_up.posted = ReadAmount(in);
   follow_up.expires_at = LogTime{ReadTime(in)};
-  follow_up.debit_account = in.Bytes();
-  follow_up.credit_account = in.Bytes();
+  ReadAccounts(in, follow_up.status == FollowUpStatus::kHeld || follow_up.status == FollowUpStatus::kPlanned,
+               &follow_up);
   follow_up.last = in.Bytes();
   if (head & kHasTerms) {
     Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone | kTermPaidFor);
@@ -177,8 +185,7 @@ Claim ReadClaim(ByteReader& in) {
   claim.held = ReadAmount(in);
   claim.posted = ReadAmount(in);
   claim.expires_at = LogTime{ReadTime(in)};
-  claim.debit_account = in.Bytes();
-  claim.credit_account = in.Bytes();
+  ReadAccounts(in, claim.kind == TransferKind::kHold || claim.kind == TransferKind::kPlan, &claim);
   if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermPaidFor - 1));
   if (head & kClaimHasTimes) ReadTimes(in, &claim);
   return claim;

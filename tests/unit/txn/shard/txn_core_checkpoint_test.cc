@@ -241,6 +241,31 @@ TEST(Checkpoint, DamagedRowOfAScheduledTransferIsDataLossWhereTheStartIndexesIt)
   EXPECT_EQ(machine.Recover().code(), absl::StatusCode::kDataLoss);
 }
 
+TEST(Checkpoint, HoldWithADamagedAccountIsDataLoss) {
+  for (const bool in_doubt : {false, true}) {
+    TestShard shard(ShardId{0}, 2);
+    shard.level = LevelOf(Feature::kTenants) - 1;  // the start indexes the holds
+    const std::string payer = AccountOn(ShardId{0}, 2, "payer");
+    const std::string shop = AccountOn(ShardId{in_doubt ? 1U : 0U}, 2, "shop");
+    shard.Apply({Open(payer, Unlimited())});
+    if (!in_doubt) shard.Apply({Open(shop, Unlimited())});
+    Transaction hold = Pay(PlacedTransactionId("hold", ShardId{0}), payer, shop, 5);
+    hold.transfers[0].kind = TransferKind::kHold;
+    in_doubt ? shard.Say(Prepare(hold, 2)) : shard.Say(Execute(hold));
+    shard.CheckpointNow();
+    int damaged = 0;
+    for (auto& [key, value] : shard.engine.rows(Table::kState)) {
+      const size_t at = value.rfind(std::string("main") + '\0' + shop);
+      if (at == std::string::npos) continue;
+      value[at + 4] = '-';
+      ++damaged;
+    }
+    ASSERT_EQ(damaged, 1) << in_doubt;
+    ShardMachine machine({ShardId{0}, 2, "cluster"}, shard.engine, shard);
+    EXPECT_EQ(machine.Recover().code(), absl::StatusCode::kDataLoss) << in_doubt;
+  }
+}
+
 // The state digest as docs/formats.md defines it, from the rows of a checkpoint with nothing in doubt.
 Digest DigestOfRows(TestShard& shard) {
   MultisetDigest digest("cluster");
