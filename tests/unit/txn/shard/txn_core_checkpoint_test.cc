@@ -241,17 +241,21 @@ TEST(Checkpoint, DamagedRowOfAScheduledTransferIsDataLossWhereTheStartIndexesIt)
   EXPECT_EQ(machine.Recover().code(), absl::StatusCode::kDataLoss);
 }
 
-TEST(Checkpoint, HoldWithADamagedAccountIsDataLoss) {
-  for (const bool in_doubt : {false, true}) {
+TEST(Checkpoint, HoldOrScheduledTransferWithADamagedAccountIsDataLoss) {
+  using enum TransferKind;
+  for (const auto& [kind, in_doubt] :
+       {std::pair{kHold, false}, {kHold, true}, {kPlan, false}, {kPlan, true}}) {
+    SCOPED_TRACE(kind == kHold ? "hold" : "scheduled transfer");
     TestShard shard(ShardId{0}, 2);
-    shard.level = LevelOf(Feature::kTenants) - 1;  // the start indexes the holds
+    shard.level = LevelOf(Feature::kTenants) - 1;  // the start indexes them
     const std::string payer = AccountOn(ShardId{0}, 2, "payer");
     const std::string shop = AccountOn(ShardId{in_doubt ? 1U : 0U}, 2, "shop");
     shard.Apply({Open(payer, Unlimited())});
     if (!in_doubt) shard.Apply({Open(shop, Unlimited())});
-    Transaction hold = Pay(PlacedTransactionId("hold", ShardId{0}), payer, shop, 5);
-    hold.transfers[0].kind = TransferKind::kHold;
-    in_doubt ? shard.Say(Prepare(hold, 2)) : shard.Say(Execute(hold));
+    Transaction body = Pay(PlacedTransactionId("open", ShardId{0}), payer, shop, 5);
+    body.transfers[0].kind = kind;
+    if (kind == kPlan) body.transfers[0].extras.Edit().execute_on = Date{3};
+    in_doubt ? shard.Say(Prepare(body, 2)) : shard.Say(Execute(body));
     shard.CheckpointNow();
     int damaged = 0;
     for (auto& [key, value] : shard.engine.rows(Table::kState)) {
