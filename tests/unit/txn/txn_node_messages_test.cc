@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "gmock/gmock.h"
 #include "gtest/gtest.h"
+#include "ledger/encoding.h"
 #include "txn/context/node.pb.h"
 #include "txn/context/node_messages.h"
 #include "txn/context/watch_lists.h"
@@ -286,11 +287,17 @@ TEST(NodeMessages, GiveBackFollowUpsChangesAndLookups) {
 
   EXPECT_EQ(Asked(FollowUpsQuestion{ShardId{2}, {{"main", "t~9"}}}).transfers,
             std::vector<LedgerKey>({{"main", "t~9"}}));
-  FollowUp hold{FollowUpStatus::kHeld, 9, 5, 4, LogTime{77}, "main:a", "main:b", "part"};
+  FollowUp hold{FollowUpStatus::kHeld, 9, 5, 4, LogTime{77}, "", "", "part"};
+  AppendLedgerKey(&hold.debit_account, "main", "a");
+  AppendLedgerKey(&hold.credit_account, "main", "b");
   FollowUpsAnswer became = Answered(FollowUpsAnswer{{std::nullopt, hold}});
   ASSERT_EQ(became.follow_ups.size(), 2u);
   EXPECT_FALSE(became.follow_ups[0].has_value());
   EXPECT_EQ(became.follow_ups[1], hold);
+  hold.credit_account = "main:b";
+  std::string frame;
+  AppendNodeMessage(NodeReply{6, AnswerBody(FollowUpsAnswer{{hold}})}, &frame);
+  EXPECT_FALSE(DecodeNodeMessages(frame).ok()) << "an account that is not a ledger key";
 
   EXPECT_EQ(Asked(TryOutQuestion{ShardId{2}, "bytes"}).command, "bytes");
   Vote prepared = VoteOf(VoteKind::kPrepared);
