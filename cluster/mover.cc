@@ -136,9 +136,12 @@ MoveStep NextStep(const Directory& directory, const ShardView& view) {
       if (full) leaver = leavers.front();
       return Propose(view, {view.members.since, leaver, joiner});
     }
-    if (std::holds_alternative<move::Host>(brought)) return brought;
-    if (std::holds_alternative<move::InPlace>(later)) later = brought;
+    const bool is_first_to_ask =
+        std::holds_alternative<move::Host>(brought) && !std::holds_alternative<move::Host>(later);
+    if (is_first_to_ask || std::holds_alternative<move::InPlace>(later)) later = brought;
   }
+  // Only after all joiners: the node that is asked may have no room, and that must not delay a learner that is ready.
+  if (std::holds_alternative<move::Host>(later)) return later;
   if (joiners.empty() && !leavers.empty()) {
     // The dead first: with one of the living gone before them those who stay might be no majority.
     auto living = [&view](ReplicaId leaver) { return std::make_pair(view.up.contains(leaver), leaver); };

@@ -15,7 +15,8 @@ namespace {
 constexpr absl::Duration kLookInterval = absl::Milliseconds(200);
 // Queued moves follow one another, so the waits between their steps add up.
 constexpr absl::Duration kQueueLookInterval = absl::Milliseconds(40);
-constexpr size_t kMovesMax = 4;     // at a time, of the shards that this node moves
+constexpr size_t kCopiesMax = 4;    // at a time, of the shards that this node moves
+constexpr size_t kChangesMax = 4;   // proposed in one look
 constexpr size_t kLearnersMax = 4;  // at a time, of those that this node holds
 
 }  // namespace
@@ -58,8 +59,12 @@ ShardView MoverTask::ViewOf(ShardId shard, Held held) const {
   return view;
 }
 
+// A target has room for few learners, and another mover may have begun their copies. So the limit on copies must never delay the change that
+// admits a learner: this node and the target would wait for each other for ever. A shard that only waits counts against no limit.
 void MoverTask::Look() {
-  moving_ = 0;
+  int64_t moving = 0;
+  size_t copies = 0;
+  size_t changes = 0;
   HostOwn();
   for (ShardId shard : replica_.Hosted()) {
     ShardView view = ViewOf(shard, Held::kDurable);
@@ -74,9 +79,15 @@ void MoverTask::Look() {
       }
       continue;
     }
-    if (MoverOf(view, replica_.Status(shard).owner.replica) == self_) TakeStep(view);
+    if (MoverOf(view, replica_.Status(shard).owner.replica) != self_) continue;
+    const MoveStep step = NextStep(registrar_.directory(), view);
+    if (!std::holds_alternative<move::InPlace>(step)) ++moving;
+    if (std::holds_alternative<move::Fetching>(step)) ++copies;
+    if (std::holds_alternative<move::Host>(step) && ++copies > kCopiesMax) continue;
+    if (std::holds_alternative<move::Change>(step) && ++changes > kChangesMax) continue;
+    TakeStep(view, step);
   }
-  moving_gauge_.Set(static_cast<int64_t>(moving_));
+  moving_gauge_.Set(moving);
 }
 
 /// A member that gave its replica up while it was admitted holds one again, and has no vote before it has fetched all.
@@ -87,10 +98,7 @@ void MoverTask::HostOwn() {
   }
 }
 
-void MoverTask::TakeStep(const ShardView& view) {
-  MoveStep step = NextStep(registrar_.directory(), view);
-  bool in_place = std::holds_alternative<move::InPlace>(step);
-  if (!in_place && ++moving_ > kMovesMax) return;
+void MoverTask::TakeStep(const ShardView& view, const MoveStep& step) {
   auto [logged, first] = logged_.try_emplace(view.shard, move::InPlace{});
   bool fetching_on =
       std::holds_alternative<move::Fetching>(step) && std::holds_alternative<move::Fetching>(logged->second);

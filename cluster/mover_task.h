@@ -36,7 +36,7 @@ class MoverTask {
  private:
   void Look();
   void HostOwn();
-  void TakeStep(const ShardView& view);
+  void TakeStep(const ShardView& view, const MoveStep& step);
   void HostAsked(const HostShard& asked);
   size_t Learners() const;
 
@@ -49,7 +49,6 @@ class MoverTask {
   Gauge& moving_gauge_;
   std::function<void()> observer_;
   std::map<ShardId, MoveStep> logged_;
-  size_t moving_ = 0;  // of this look
   bool stopped_ = false;
 };
 

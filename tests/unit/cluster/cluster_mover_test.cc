@@ -150,11 +150,23 @@ TEST(NextStep, AReplacementTakesThePlaceOfItsNameBeforeAnyOther) {
 TEST(NextStep, ANewDataCentreAddsAReplica) {
   Directory directory = DirectoryOf({"dc1", "dc2", "dc3", "dc4", "dc5"});
   ShardView view = ViewOf(directory, Numbers({1, 2, 3}));
-  view.hosts[ReplicaId{5}] = LogIndex{1000};
   EXPECT_EQ(NextStep(directory, view), MoveStep(move::Host{ReplicaId{4}}));
   view.up.erase(ReplicaId{4});
+  EXPECT_EQ(NextStep(directory, view), MoveStep(move::Host{ReplicaId{5}}));
+  view.hosts[ReplicaId{5}] = LogIndex{1000};
   EXPECT_EQ(NextStep(directory, view), MoveStep(move::Change{{LogIndex{5}, kNobody, ReplicaId{5}}}))
       << "who is down holds up no other";
+}
+
+TEST(NextStep, ALearnerThatIsReadyJoinsBeforeAnotherNodeIsAsked) {
+  Directory directory = DirectoryOf({"dc1", "dc2", "dc3", "dc1", "dc2"});
+  Do(directory, PinShard{kShard, "node-4"});
+  Do(directory, PinShard{kShard, "node-5"});
+  ShardView view = ViewOf(directory, Numbers({1, 2, 3}));
+  view.hosts[ReplicaId{5}] = LogIndex{0};
+  EXPECT_EQ(NextStep(directory, view), MoveStep(move::Host{ReplicaId{4}}));
+  view.hosts[ReplicaId{5}] = LogIndex{1000};
+  EXPECT_EQ(NextStep(directory, view), MoveStep(move::Change{{LogIndex{5}, ReplicaId{2}, ReplicaId{5}}}));
 }
 
 TEST(NextStep, AGivenUpDataCentreLeavesWhenAllJoinersAreIn) {

@@ -20,8 +20,10 @@ constexpr ReplicaId kFour{4};
 /// Nodes dc1, dc2 and dc3 from the start, room for three more. Money goes round while things happen.
 class ClusterInChange : public ShellCluster {
  public:
-  explicit ClusterInChange(uint64_t seed = 1, uint32_t level = TestLevel())
-      : ShellCluster(seed, 2, Founders::kOnePerDataCentre, kShards, {}, level), random_(seed) {
+  explicit ClusterInChange(uint64_t seed = 1, uint32_t level = TestLevel(), uint32_t shards = kShards)
+      : ShellCluster(seed, 2, Founders::kOnePerDataCentre, shards, {}, level),
+        shard_count_(shards),
+        random_(seed) {
     for (uint32_t shard = 0; shard < kShards; ++shard) Fund(AccountOn(ShardId{shard}), 1'000);
   }
 
@@ -55,7 +57,7 @@ class ClusterInChange : public ShellCluster {
       if (!Alive(id)) continue;
       const Directory& directory = node(id).registrar().directory();
       if (!directory.queued_moves.empty()) return false;
-      for (uint32_t i = 0; i < kShards; ++i) {
+      for (uint32_t i = 0; i < shard_count_; ++i) {
         ShardId shard{i};
         std::vector<ReplicaId> wanted = WantedMembers(directory, shard);
         if (node(id).replica().MembersOf(shard).members != wanted) return false;
@@ -93,6 +95,7 @@ class ClusterInChange : public ShellCluster {
   }
 
  private:
+  uint32_t shard_count_;
   Random random_;
   int wishes_ = 0;
   int payments_ = 0;
@@ -450,6 +453,31 @@ TEST(Membership, MovesEndThoughNodesCrashAllTheTime) {
     cluster.Pay(4, 3);
     cluster.ExpectMoneyAndDigests(3);
   }
+}
+
+// With these seeds, the target is full of copies that the dead node began. Their new mover also has earlier shards to move.
+TEST(Membership, ADrainOfManyShardsEndsThoughTheirMoverDies) {
+  for (const uint64_t seed : {18U, 26U, 27U}) {
+    SCOPED_TRACE(seed);
+    ClusterInChange cluster(seed, kLevelMax, 48);
+    Random random(seed);
+    for (int i = 0; i < 200; ++i) cluster.Open(absl::StrCat("account-", i));  // so that all nodes own shards
+    cluster.AddFour();
+    ASSERT_TRUE(cluster.Wish(3, SetNodeState{"dc1", NodeState::kDraining}).ok());
+    cluster.RunFor(absl::Milliseconds(random.Between(10, 3'000)));
+    cluster.Kill(static_cast<uint32_t>(random.Between(1, 3)));
+    EXPECT_TRUE(cluster.RunUntil([&] { return cluster.InPlace(); }));
+  }
+}
+
+TEST(Membership, MovesToADeadNodeDelayNoOtherMove) {
+  ClusterInChange cluster(1, kLevelMax, 48);
+  cluster.AddFour();
+  ASSERT_TRUE(cluster.Wish(2, AddNode{"dc2-b", "dc2", "host:1"}).ok());  // it never starts
+  ASSERT_TRUE(cluster.Wish(2, SetNodeState{"dc2", NodeState::kDraining}).ok());
+  constexpr ShardId kLast{47};
+  ASSERT_TRUE(cluster.Wish(2, PinShard{kLast, "dc1-b"}).ok());
+  EXPECT_TRUE(cluster.RunUntil([&] { return cluster.node(3).replica().MembersOf(kLast).Contains(kFour); }));
 }
 
 }  // namespace
