@@ -1,6 +1,10 @@
 /* Preloaded into a ledgerd, it counts the bytes that C++ code allocates: in all threads, and in the largest turn of the event loop.
  * A turn is the work between two polls of the network. PAXLEDGER_ALLOCATIONS_FILE names a file with both counts, as 64-bit numbers.
  * A test may reset them at any time.
+ *
+ * The loop ends a turn after 2 ms, so a turn's bytes would depend on the speed of the machine. While a third number in the file is not 0, the
+ * loop therefore sleeps that many microseconds for every 32 KiB of a turn. The largest turn is then the most work between two chances to yield.
+ * It stops sleeping after 8 MiB in total: so much work has many turns, and one that is cut short does not change the largest.
  */
 #define _GNU_SOURCE
 #include <fcntl.h>
@@ -16,7 +20,9 @@
 static struct Counts {
   _Atomic uint64_t total;
   _Atomic uint64_t largest_turn;
+  _Atomic uint64_t sleep_us;
 }* counts;
+enum { kBytesPerSleep = 32 << 10, kSlowedBytesMax = 8 << 20 };
 static _Thread_local uint64_t this_turn;
 static _Thread_local char thread_name[16];
 static _Thread_local int is_event_loop;
@@ -36,6 +42,9 @@ void* OperatorNew(size_t bytes) {
     counts->total += bytes;
     this_turn += bytes;
     if (is_event_loop && this_turn > counts->largest_turn) counts->largest_turn = this_turn;
+    if (is_event_loop && counts->sleep_us != 0 && counts->total < kSlowedBytesMax &&
+        this_turn % kBytesPerSleep < bytes)
+      usleep((useconds_t)counts->sleep_us);
   }
   void* memory = malloc(bytes);
   if (memory == NULL) abort();

@@ -34,6 +34,7 @@ Cost = collections.namedtuple("Cost", "rows bytes largest_turn")
 SLACK = Cost(30, 48 << 10, 48 << 10)  # a few more files or blocks of the storage engine
 FLAT, LINEAR = 2, 15
 TURN_BYTES_MAX = 16 << 20
+TURN_US = 2000  # kPostedPerTurnUs
 IDLE_BYTES_MAX = 2 << 20
 SAMPLES_MAX, IDLE_SECONDS_MAX = 8, 90
 IDLE = (-1, "idle")
@@ -75,9 +76,10 @@ class Growth(RouteSamples):
 
     def measure(self, work, *arguments):
         rows = self.rows_read()
-        os.pwrite(self.allocations.fileno(), bytes(16), 0)
+        os.pwrite(self.allocations.fileno(), struct.pack("QQQ", 0, 0, TURN_US), 0)
         result = work(*arguments)
         allocated = struct.unpack("QQ", os.pread(self.allocations.fileno(), 16, 0))
+        os.pwrite(self.allocations.fileno(), bytes(24), 0)
         return Cost(self.rows_read() - rows, *allocated), result
 
     def complete(self, row, path, body):
@@ -99,7 +101,7 @@ class Growth(RouteSamples):
         try:
             self.setUp()
             self.allocations = self.enterContext(tempfile.NamedTemporaryFile())
-            self.allocations.truncate(16)
+            self.allocations.truncate(24)
             self.start(sizes["shards"], environment={"LD_PRELOAD": program("paxledger_allocation_shim.so"),
                                                      "PAXLEDGER_ALLOCATIONS_FILE": self.allocations.name})
             self.key(scopes=["*"], sha256=sha256("approver"))  # the requests that it approves must be another person's
