@@ -4,7 +4,7 @@
  *
  * The loop ends a turn after 2 ms, so a turn's bytes would depend on the speed of the machine. While a third number in the file is not 0, the
  * loop therefore sleeps that many microseconds for every 32 KiB of a turn. The largest turn is then the most work between two chances to yield.
- * It stops sleeping after 8 MiB in total: so much work has many turns, and one that is cut short does not change the largest.
+ * It stops sleeping after 8 MiB in total, or audits would take minutes. Later turns depend on speed again.
  */
 #define _GNU_SOURCE
 #include <fcntl.h>
