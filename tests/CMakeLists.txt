@@ -65,11 +65,12 @@ function(paxledger_add_test name label)
     ENVIRONMENT "PAXLEDGER_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PAXLEDGER_PYTHON=${Python3_EXECUTABLE}")
 endfunction()
 
-# paxledger_process_test(FILE [ALONE] [FULL] [EXCEPT regex] [SANITIZED] [NEEDS target...]): each method of a Python unittest file that starts our
-# programs is a test. FULL: only ops/test --full runs them, EXCEPT those whose names match. SANITIZED: --full also runs them under sanitizers.
+# paxledger_process_test(FILE [ALONE] [FULL] [EXCEPT regex] [SANITIZED] [HEAVY regex] [NEEDS target...]): each method of a Python unittest file that
+# starts our programs is a test. FULL: only ops/test --full runs them, EXCEPT those whose names match. SANITIZED: --full also runs them under sanitizers.
+# HEAVY: the matching tests run alone under ThreadSanitizer, where one of their requests needs the whole machine to meet its deadline.
 # Files that do more at night (by_size in cluster.py) get the label `size`.
 function(paxledger_process_test file)
-  cmake_parse_arguments(ARG "ALONE;FULL;SANITIZED" "EXCEPT" "NEEDS" ${ARGN})
+  cmake_parse_arguments(ARG "ALONE;FULL;SANITIZED" "EXCEPT;HEAVY" "NEEDS" ${ARGN})
   cmake_path(GET file STEM module)
   cmake_path(ABSOLUTE_PATH file)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
@@ -90,7 +91,7 @@ function(paxledger_process_test file)
       if(ARG_FULL AND NOT (ARG_EXCEPT AND method MATCHES "${ARG_EXCEPT}"))
         list(APPEND flags FULL)
       endif()
-      if(ARG_ALONE)
+      if(ARG_ALONE OR (ARG_HEAVY AND method MATCHES "${ARG_HEAVY}" AND CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread"))
         list(APPEND flags ALONE)
       endif()
       paxledger_add_test(${module}.${method} process ${flags} LABELS ${labels} NEEDS ledgerd ledgerctl ledger-bench ${ARG_NEEDS}
