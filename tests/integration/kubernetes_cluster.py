@@ -144,8 +144,9 @@ class Pod:
         if container.get("securityContext", {}).get("runAsUser") == 0:
             words = ["true"]  # it changes the owner of the host's folder, which needs root
         environment = {"PATH": f"{BIN}:{os.defpath}", "KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": str(self.kubelet.plane.port)}
+        # At normal priority, unlike the control plane: a node that waits for the CPU misses heartbeats, and its peers become unready.
         with open(self.folder / "log", "ab") as log:
-            self.process = subprocess.Popen(["nice", "-n", "15", *map(local, words)], stdout=log, stderr=log, env=environment)
+            self.process = subprocess.Popen([local(word) for word in words], stdout=log, stderr=log, env=environment)
 
     def log(self):
         return (self.folder / "log").read_text(errors="replace") if self.process else ""
