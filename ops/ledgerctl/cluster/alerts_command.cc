@@ -32,7 +32,7 @@ ExitCode Run(const Arguments& arguments) {
   TextTable table({"node", "alert", "state", "since (UTC)", "summary"});
   boost::json::array nodes;
   absl::Status failure;
-  size_t open = 0;
+  size_t rows = 0;
   for (size_t i = 0; i < (*client)->endpoints(); ++i) {
     const auto read = [&](const char* target) {
       return ReadObject((*client)->Call({.target = target, .timeout = absl::Seconds(3), .only = i}));
@@ -45,22 +45,27 @@ ExitCode Run(const Arguments& arguments) {
     }
     const std::string node = JsonText(*told, "node");
     for (const boost::json::object& alert : JsonObjects(*told, "data")) {
-      ++open;
+      ++rows;
       table.Add({node, JsonText(alert, "name"), JsonText(alert, "state"),
                  JsonText(alert, "since").substr(0, 19), JsonText(alert, "summary")});
     }
     // A key that may not read the books still sees the alerts.
-    if (const absl::StatusOr<boost::json::object> doubts = read("/v1/audit/in-doubt"); doubts.ok())
+    if (const absl::StatusOr<boost::json::object> doubts = read("/v1/audit/in-doubt"); doubts.ok()) {
       (*told)["in_doubt"] = JsonArray(*doubts, "data");
-    for (const boost::json::object& doubt : JsonObjects(*told, "in_doubt"))
+    } else {
+      Complain("%s: transactions in doubt are not listed: %s\n", node, doubts.status().message());
+    }
+    for (const boost::json::object& doubt : JsonObjects(*told, "in_doubt")) {
+      ++rows;
       table.Add({node, "", "in doubt", JsonText(doubt, "due_at").substr(0, 19),
                  JsonText(doubt, "ledger") + " " + JsonText(doubt, "id")});
+    }
     nodes.emplace_back(*std::move(told));
   }
   if (nodes.empty()) return ReportFailure(kName, failure);
   if (arguments.Given("json")) {
     WriteJson(ExactJsonText(nodes));
-  } else if (open > 0) {
+  } else if (rows > 0) {
     WriteTable(table);
   } else {
     Say("no open alerts on the %d nodes that responded\n", nodes.size());
