@@ -210,6 +210,7 @@ paths:
                   description: |
                     Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it needs one journal entry.
                     `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as much.
+                    If you omit it in a retry, the ledger's existing placement matches.
                   type: [string, "null"]
                   enum: [together, spread, null]
                 shard:
@@ -306,7 +307,7 @@ paths:
       x-route: {handler: GetAccounts, scope: "accounts:read", priority: bulk}
       summary: List accounts
       description: |
-        Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With `metadata.NAME` or `subject`, the request is a
+        Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With `metadata` or `subject`, the request is a
         search: results come newest first, and a page can be empty even if `has_more` is true.
       tags: [accounts]
       parameters:
@@ -1244,12 +1245,14 @@ paths:
           in: query
           schema: {type: string, maxLength: 256}
         - $ref: "#/components/parameters/metadata"
-        - name: annotations.*
+        - name: annotations
           in: query
           description: |
-            Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies `with_annotations`. The
-            transaction that was annotated last comes first. `limit` counts transactions, so a page can have more transfers
-          schema: {type: string}
+            Filters by the current value of an annotation, as in `annotations[invoice]=77` or `annotations.invoice=77`. It needs no `search` setting, and
+            implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts transactions, so a page can have more transfers
+          style: deepObject
+          explode: true
+          schema: {type: object, additionalProperties: {type: string}}
         - $ref: "#/components/parameters/with_annotations"
         - name: reference_prefix
           in: query
@@ -1351,6 +1354,10 @@ paths:
                   credit_account: bob
                   amount: "50"
                   conditions: [{account: alice, available: {gte: "100"}}]
+          application/http: &combined-requests
+            schema:
+              description: Up to 256 complete HTTP/1.1 requests to this route. The response has the status 200, and one HTTP response for each request
+              type: string
       responses:
         "201": {$ref: "#/components/responses/Transfer"}
         "200": {$ref: "#/components/responses/Transfer"}
@@ -1747,6 +1754,7 @@ paths:
                   transfers:
                     - {debit_account: alice, credit_account: shop, amount: "1050"}
                     - {debit_account: shop, credit_account: fees, amount: "30", code: fee}
+          application/http: *combined-requests
       responses:
         "201": {$ref: "#/components/responses/Transaction"}
         "200": {$ref: "#/components/responses/Transaction"}
@@ -4140,10 +4148,12 @@ components:
       description: Returns only items that belong to this data subject
       schema: {$ref: "#/components/schemas/Id"}
     metadata:
-      name: metadata.*
+      name: metadata
       in: query
-      description: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`
-      schema: {type: string}
+      description: Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in the ledger's `search`
+      style: deepObject
+      explode: true
+      schema: {type: object, additionalProperties: {type: string}}
     "on":
       name: "on"
       in: query
@@ -4245,8 +4255,10 @@ components:
     Request-Timeout-Ms:
       name: Request-Timeout-Ms
       in: header
-      description: The timeout in milliseconds. When it passes, a write returns 202 and a read returns 503
-      schema: {type: integer, format: int64, minimum: 50, maximum: 60000, default: 5000}
+      description: |
+        The timeout in milliseconds. When it passes, a write returns 202 and a read returns 503. Without this header, the setting `request.timeout_ms`
+        applies, which is 5000 unless an operator has changed it
+      schema: {type: integer, format: int64, minimum: 50, maximum: 60000}
       example: 2000
     Prefer:
       name: Prefer
@@ -6200,6 +6212,13 @@ components:
                     maxItems: 16
                     items: {$ref: "#/components/schemas/Source"}
                   amount_mode: {description: Only single transfers support `up_to` and `settle`, type: string, const: exact}
+                  pending: {description: "If true, holds this leg. Defaults to the transaction's `pending`, and cannot be false if that is true", type: boolean}
+                  timeout_seconds:
+                    description: Seconds until the hold expires, or 0 for never. Defaults to the transaction's `timeout_seconds`
+                    type: integer
+                    format: int64
+                    minimum: 0
+                    maximum: 316224000
             unevaluatedProperties: false
     FollowUpFields:
       type: object
@@ -7562,8 +7581,8 @@ components:
         next_cursor: {type: [string, "null"]}
     WebhookUrl: {x-read: ReadWebhookUrl, description: "An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so do not put a secret in it", type: string, maxLength: 1024}
     UnorderedAccounts: {x-read: ReadIds, description: "Accounts whose events can be delivered out of order, such as a fee account", type: array, maxItems: 16, items: {$ref: "#/components/schemas/LongId"}}
-    MaxEvents: {description: The maximum number of events in one message. Defaults to 1, type: integer, format: int64, minimum: 1, maximum: 256}
-    HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, type: integer, format: int64, minimum: 0, maximum: 259200}
+    MaxEvents: {description: The maximum number of events in one message, type: integer, format: int64, minimum: 1, maximum: 256}
+    HoldFor: {description: Seconds for which a rejected event delays later events of the same accounts, type: integer, format: int64, minimum: 0, maximum: 259200}
     NewWebhook:
       x-struct: NewWebhookBody
       type: object
@@ -7576,14 +7595,15 @@ components:
         account: {description: Includes only events that involve this account, $ref: "#/components/schemas/LongId"}
         cross_ledger: {description: "`false` leaves out transactions that other ledgers own. True by default", type: [boolean, "null"]}
         unordered: {$ref: "#/components/schemas/UnorderedAccounts"}
-        max_events: {$ref: "#/components/schemas/MaxEvents"}
-        hold_for_seconds: {$ref: "#/components/schemas/HoldFor"}
+        max_events: {description: The maximum number of events in one message. Defaults to 1, $ref: "#/components/schemas/MaxEvents"}
+        hold_for_seconds: {description: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600, $ref: "#/components/schemas/HoldFor"}
         ledgers:
           description: Delivers the events of these ledgers instead of this one's, including ledgers that are created later. Your key must cover them
           $ref: "#/components/schemas/LedgerPatterns"
     WebhookChange:
       x-struct: WebhookChangeBody
       x-rejected: {"cannot be changed: create a new webhook": [id, types, account, cross_ledger, ledgers]}
+      description: Omitted fields keep their values
       type: object
       additionalProperties: false
       properties:

@@ -1,9 +1,24 @@
 """The route table, from the `x-route` of each operation."""
 import dataclasses
+import json
+import re
 
 from document import Document, Node, constant, cpp_file, quoted
 
 KEYS = {"handler", "id", "scope", "priority", "level", "posts", "batch"}
+
+
+def query_word(parameter: Node) -> str:
+    """A query parameter as `RouteSpec::query` lists it."""
+    name, schema = str(parameter["name"]), parameter.get("schema", {})
+    if parameter.get("style") == "deepObject":
+        return name + ".*"
+    if "default" not in schema:
+        return name
+    value = schema["default"] if isinstance(schema["default"], str) else json.dumps(schema["default"])
+    if not re.fullmatch(r"[\w-]+", value):
+        raise ValueError(f"the default of the parameter {name} must be one word")
+    return f"{name}={value}"
 
 
 @dataclasses.dataclass
@@ -26,7 +41,7 @@ class Route:
         body = self.operation.get("requestBody")
         traits = {"kPosts": self.facts.get("posts"), "kBatch": self.facts.get("batch"), "kMayLackBody": body and not body.get("required"),
                   "kTakesFile": body and "application/octet-stream" in body["content"]}
-        query = " ".join(parameter["name"] for parameter in self.operation["parameters"] if parameter["in"] == "query")
+        query = " ".join(query_word(parameter) for parameter in self.operation["parameters"] if parameter["in"] == "query")
         fields = (f"RouteId::{self.id}", quoted(self.method), quoted(self.path), "Scope::" + constant(self.facts.get("scope", "none")),
                   self.facts["handler"], quoted(query), " | ".join(name for name, has in traits.items() if has) or "0", quoted(self.alias),
                   "WorkClass::" + constant(self.facts["priority"]), str(self.facts.get("level", 1)))

@@ -214,8 +214,6 @@ class Api:
 
     def _parameter(self, parameter: Node) -> Field:
         doc = paragraph(parameter.get("description", ""))
-        if parameter["name"].endswith(".*"):
-            return Field(parameter["name"][:-2], Type("map", item=Type("string")), False, doc)
         return Field(parameter["name"], self._type(parameter["schema"], ""), parameter.get("required", False), doc)
 
     def _result(self, operation: Node, name: str) -> tuple[Type, bool]:

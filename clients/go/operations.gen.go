@@ -56,8 +56,8 @@ func (l *Ledger) OpenAccount(ctx context.Context, body NewAccount, options ...Op
 var routeListAccounts = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 3}
 
 // ListAccounts calls GET /v1/ledgers/{ledger}/accounts. List accounts. Requires the scope `accounts:read`. Accounts are sorted by
-// id. The cursor remembers the filter. With `metadata.NAME` or `subject`, the request is a search: results come newest first, and
-// a page can be empty even if `has_more` is true.
+// id. The cursor remembers the filter. With `metadata` or `subject`, the request is a search: results come newest first, and a
+// page can be empty even if `has_more` is true.
 func (l *Ledger) ListAccounts(ctx context.Context, params *ListAccountsParams, options ...Option) (*AccountPage, error) {
 	return callForStruct[AccountPage](ctx, l.client, request{route: routeListAccounts, path: []any{l.name}, query: params, options: options})
 }

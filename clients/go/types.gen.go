@@ -1255,7 +1255,7 @@ type CreateLedgerRequest struct {
 
 	// Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it needs one journal
 	// entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as
-	// much. One of: together, spread.
+	// much. If you omit it in a retry, the ledger's existing placement matches. One of: together, spread.
 	Placement string `json:"placement,omitempty"`
 
 	// The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. If
@@ -2436,10 +2436,10 @@ type NewLeg struct {
 	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal,omitempty"`
 
-	// If true, holds the amount until it is captured, is voided or expires. Defaults to false.
+	// If true, holds this leg. Defaults to the transaction's `pending`, and cannot be false if that is true.
 	Pending *bool `json:"pending,omitempty"`
 
-	// Seconds until the hold expires. If 0 or omitted, it never expires.
+	// Seconds until the hold expires, or 0 for never. Defaults to the transaction's `timeout_seconds`.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
 	// Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`.
@@ -5009,10 +5009,10 @@ type Webhook struct {
 	// Accounts whose events can be delivered out of order, such as a fee account.
 	Unordered []string `json:"unordered"`
 
-	// The maximum number of events in one message. Defaults to 1.
+	// The maximum number of events in one message.
 	MaxEvents int64 `json:"max_events"`
 
-	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+	// Seconds for which a rejected event delays later events of the same accounts.
 	HoldForSeconds int64 `json:"hold_for_seconds"`
 
 	// `gone` means that the receiver returned 410. `expired` means that events were removed before they were delivered. In both
@@ -5040,6 +5040,7 @@ type Webhook struct {
 func (Webhook) Format(to fmt.State, _ rune) { fmt.Fprint(to, "Webhook{...}") }
 
 // WebhookChange is part of a request.
+// Omitted fields keep their values.
 type WebhookChange struct {
 	// An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
 	// do not put a secret in it.
@@ -5051,10 +5052,10 @@ type WebhookChange struct {
 	// Accounts whose events can be delivered out of order, such as a fee account.
 	Unordered []string `json:"unordered"`
 
-	// The maximum number of events in one message. Defaults to 1.
+	// The maximum number of events in one message.
 	MaxEvents *int64 `json:"max_events,omitempty"`
 
-	// Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+	// Seconds for which a rejected event delays later events of the same accounts.
 	HoldForSeconds *int64 `json:"hold_for_seconds,omitempty"`
 
 	// NullFields names the JSON fields to send as null, which removes their values.
@@ -5123,7 +5124,8 @@ type ListAccountsParams struct {
 	// Returns only accounts whose id starts with this prefix.
 	Prefix string `query:"prefix"`
 
-	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+	// Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in the ledger's
+	// `search`.
 	Metadata map[string]string `query:"metadata"`
 
 	// Returns only items that belong to this data subject.
@@ -5414,12 +5416,13 @@ type ListTransfersParams struct {
 
 	Reference string `query:"reference"`
 
-	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+	// Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in the ledger's
+	// `search`.
 	Metadata map[string]string `query:"metadata"`
 
-	// Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies
-	// `with_annotations`. The transaction that was annotated last comes first. `limit` counts transactions, so a page can have more
-	// transfers.
+	// Filters by the current value of an annotation, as in `annotations[invoice]=77` or `annotations.invoice=77`. It needs no
+	// `search` setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
+	// transactions, so a page can have more transfers.
 	Annotations map[string]string `query:"annotations"`
 
 	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those
@@ -5489,12 +5492,13 @@ type ListTransactionsParams struct {
 
 	Reference string `query:"reference"`
 
-	// Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+	// Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in the ledger's
+	// `search`.
 	Metadata map[string]string `query:"metadata"`
 
-	// Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search` setting, and implies
-	// `with_annotations`. The transaction that was annotated last comes first. `limit` counts transactions, so a page can have more
-	// transfers.
+	// Filters by the current value of an annotation, as in `annotations[invoice]=77` or `annotations.invoice=77`. It needs no
+	// `search` setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
+	// transactions, so a page can have more transfers.
 	Annotations map[string]string `query:"annotations"`
 
 	// Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger owns. A leg shows those

@@ -673,7 +673,7 @@ TEST_F(ApiServerTest, EventsGoOnFromTheirCursor) {
   EXPECT_THAT(client.Read().body, testing::StartsWith(R"({"data":[{"id":"1-1-3")"));
   for (const std::string& query :
        {std::string("?start=middle"), std::string("?wait=31"), std::string("?wait=x"),
-        std::string("?cursor=x"), "?start=oldest&cursor=" + end}) {
+        std::string("?cursor=x"), "?start=newest&cursor=" + end}) {
     ExpectProblem(client.Call("GET", path + query), 400, "invalid_field");
   }
   const std::string old = EncodeEventsCursor({"main", {{LogIndex{1}, 0}, {LogIndex{0}, 0}}});

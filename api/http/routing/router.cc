@@ -53,7 +53,7 @@ bool MatchPattern(std::string_view pattern, std::string_view path, PathParameter
 bool RouteSpec::Knows(std::string_view parameter) const {
   for (absl::string_view known : absl::StrSplit(ToAbsl(query), ' ', absl::SkipEmpty())) {
     if (!ToStd(known).ends_with(".*")) {
-      if (known == ToAbsl(parameter)) return true;
+      if (known.substr(0, known.find('=')) == ToAbsl(parameter)) return true;
       continue;
     }
     known.remove_suffix(1);
@@ -131,6 +131,28 @@ bool ParseQuery(std::string_view query, std::vector<QueryParameter>* out) {
     out->push_back(std::move(parameter));
   }
   return true;
+}
+
+void UseDottedNames(const RouteSpec& route, std::vector<QueryParameter>* query) {
+  for (QueryParameter& parameter : *query) {
+    const size_t open = parameter.name.find_first_of(".[");
+    if (open == std::string::npos || parameter.name[open] != '[' || !parameter.name.ends_with(']')) continue;
+    std::string dotted = parameter.name.substr(0, parameter.name.size() - 1);
+    dotted[open] = '.';
+    if (!route.Knows(dotted)) continue;
+    parameter.name = std::move(dotted);
+    parameter.had_brackets = true;
+  }
+}
+
+void DropDefaults(const RouteSpec& route, std::vector<QueryParameter>* query) {
+  for (const absl::string_view known : absl::StrSplit(ToAbsl(route.query), ' ')) {
+    const size_t equals = known.find('=');
+    if (equals == absl::string_view::npos) continue;
+    std::erase_if(*query, [&](const QueryParameter& given) {
+      return given.name == ToStd(known.substr(0, equals)) && given.value == ToStd(known.substr(equals + 1));
+    });
+  }
 }
 
 }  // namespace paxledger

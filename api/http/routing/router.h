@@ -35,7 +35,8 @@ struct RouteSpec {
   std::string_view pattern;  // segments in braces are parameters
   Scope scope;
   Handler handler;
-  std::string_view query = {};  // the parameters that it knows, with a space between
+  /// Its query parameters, separated by spaces: `name`, `name=default`, or `name.*` for an object.
+  std::string_view query = {};
   int traits = 0;
   /// A second path, with the standard name. `pattern` remains the route's identity: approvals, cursors and the access journal store it.
   std::string_view alias = {};
@@ -62,10 +63,17 @@ bool PercentDecode(std::string_view text, std::string* out);
 
 struct QueryParameter {
   std::string name;
-  std::string value;  // decoded; may be any bytes
+  std::string value;          // decoded; may be any bytes
+  bool had_brackets = false;  // it was sent as `object[field]`
 };
 
 /// Splits "a=1&b=2". A '+' is a space, as in forms, but for text that also has %20: who writes that means '+' by it. False: a bad escape.
 bool ParseQuery(std::string_view query, std::vector<QueryParameter>* out);
+
+/// Renames each `object[field]` of the route to `object.field`, so that handlers and cursors see only one form.
+void UseDottedNames(const RouteSpec& route, std::vector<QueryParameter>* query);
+
+/// Removes each parameter that has its documented default, so that no handler can tell it from an omitted one.
+void DropDefaults(const RouteSpec& route, std::vector<QueryParameter>* query);
 
 }  // namespace paxledger

@@ -54,8 +54,9 @@ std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::strin
   } else if (route.id == RouteId::kReadTransfer || route.id == RouteId::kReadTransaction) {
     // The token of a 202 has the digest of the body: who shows it, sent it.
     std::vector<QueryParameter> parameters;
-    if (!ParseQuery(query, &parameters) || parameters.size() != 1 || parameters.front().name != "recovery" ||
-        parameters.front().value.empty())
+    if (!ParseQuery(query, &parameters)) return std::nullopt;
+    DropDefaults(route, &parameters);
+    if (parameters.size() != 1 || parameters.front().name != "recovery" || parameters.front().value.empty())
       return std::nullopt;
     for (const Scope scope : {kTransfersPost, kTransfersCorrect}) {
       if (has.Has(scope)) return scope;
@@ -143,6 +144,7 @@ void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* erro
   // An identity provider sends the browser back to the console with parameters of its own choice. Only the page reads them.
   const auto is_state = [](const auto& parameter) { return parameter.name == "state"; };
   if (route.id == RouteId::kFrontPage && std::ranges::any_of(call->query, is_state)) return;
+  UseDottedNames(route, &call->query);
   for (size_t i = 0; i < call->query.size() && errors->size() < limits::kFieldErrorsMax; ++i) {
     const std::string& name = call->query[i].name;
     if (!route.Knows(name)) {
@@ -158,6 +160,7 @@ void ReadQuery(const RouteSpec& route, Call* call, std::vector<FieldError>* erro
       if (call->query[j].name == name) errors->push_back(Wrong(FieldPlace::kQuery, name, "is given twice"));
     }
   }
+  DropDefaults(route, &call->query);
   if (const std::string* consistency = call->Parameter("consistency")) {
     if (*consistency == "local") {
       call->mode = ReadMode::kLocal;

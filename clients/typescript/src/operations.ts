@@ -669,8 +669,8 @@ export abstract class LedgerOperations {
 
   /**
    * List accounts. Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With
-   * `metadata.NAME` or `subject`, the request is a search: results come newest first, and a page can be empty even if `has_more`
-   * is true.
+   * `metadata` or `subject`, the request is a search: results come newest first, and a page can be empty even if `has_more` is
+   * true.
    * `GET /v1/ledgers/{ledger}/accounts`
    */
   async listAccounts(query: Query<"listAccounts"> & Record<`metadata.${string}`, string> = {}, options?: CallOptions): Promise<Result<"listAccounts">> {

@@ -10,8 +10,8 @@ type Members<T, Also> = T extends object ? { [Name in keyof T]: Exact<T[Name], A
 export type Sent<Name extends keyof Schemas> = Exact<Schemas[Name], bigint>;
 /** A schema of the contract, as it comes: amounts are decimal strings, which `BigInt()` takes. */
 export type Received<Name extends keyof Schemas> = Exact<Schemas[Name], never>;
-/** The query parameters of an operation of the contract. */
-export type Query<Name extends keyof operations> = NonNullable<operations[Name]["parameters"]["query"]>;
+/** The query parameters of an operation of the contract. The methods take the filters that are objects as `metadata.NAME` and `annotations.NAME`. */
+export type Query<Name extends keyof operations> = Omit<NonNullable<operations[Name]["parameters"]["query"]>, "metadata" | "annotations">;
 type Json<Content> = Content extends { content: { "application/json": infer Document } } ? Document : never;
 type Responses<Name extends keyof operations> = operations[Name]["responses"];
 /** A 202 counts only where it is the only success. Elsewhere it is an unknown outcome, or has the same type. */

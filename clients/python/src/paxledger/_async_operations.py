@@ -80,7 +80,7 @@ class AsyncClientOperations(AsyncCaller):
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             placement: Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it
             needs one journal entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer
-            costs about twice as much.
+            costs about twice as much. If you omit it in a retry, the ledger's existing placement matches.
             shard: The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least
             loaded shard. If you omit it in a retry, the ledger's existing shard matches.
             sandbox: Creates a test ledger without real money. Its id must start with `sandbox-` and have at most 56 characters.
@@ -1937,14 +1937,15 @@ class AsyncLedgerOperations(AsyncCaller):
         options: RequestOptions | None = None,
     ) -> models.AccountPage:
         """List accounts. Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With
-        `metadata.NAME` or `subject`, the request is a search: results come newest first, and a page can be empty even if
-        `has_more` is true.
+        `metadata` or `subject`, the request is a search: results come newest first, and a page can be empty even if `has_more` is
+        true.
 
         GET /v1/ledgers/{ledger}/accounts
 
         Args:
             prefix: Returns only accounts whose id starts with this prefix.
-            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
+            metadata: Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in
+            the ledger's `search`.
             subject: Returns only items that belong to this data subject.
             cursor: For pagination, the `next_cursor` of the previous page.
             consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
@@ -3040,10 +3041,11 @@ class AsyncLedgerOperations(AsyncCaller):
             longer than `limit`. Each is listed once.
             account: Matches the debit or the credit account. An unknown account returns 404.
             scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
-            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
-            annotations: Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search`
-            setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
-            transactions, so a page can have more transfers.
+            metadata: Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in
+            the ledger's `search`.
+            annotations: Filters by the current value of an annotation, as in `annotations[invoice]=77` or
+            `annotations.invoice=77`. It needs no `search` setting, and implies `with_annotations`. The transaction that was
+            annotated last comes first. `limit` counts transactions, so a page can have more transfers.
             with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
             owns. A leg shows those of its transaction.
             reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
@@ -3612,10 +3614,11 @@ class AsyncLedgerOperations(AsyncCaller):
             longer than `limit`. Each is listed once.
             account: Matches the debit or the credit account. An unknown account returns 404.
             scheduled: Lists scheduled transfers instead of booked ones. The status `planned`, `executed` or `lapsed` implies it.
-            metadata: Filters by a metadata field, as in `metadata.order=77`. The field must be listed in the ledger's `search`.
-            annotations: Filters by the current value of an annotation, as in `annotations.invoice=77`. It needs no `search`
-            setting, and implies `with_annotations`. The transaction that was annotated last comes first. `limit` counts
-            transactions, so a page can have more transfers.
+            metadata: Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in
+            the ledger's `search`.
+            annotations: Filters by the current value of an annotation, as in `annotations[invoice]=77` or
+            `annotations.invoice=77`. It needs no `search` setting, and implies `with_annotations`. The transaction that was
+            annotated last comes first. `limit` counts transactions, so a page can have more transfers.
             with_annotations: Adds the current `annotations` and `annotations_version` of each booked transaction that this ledger
             owns. A leg shows those of its transaction.
             reference_prefix: Each word must match the start of a word in the reference. Case is ignored. Any character other than
@@ -4718,8 +4721,8 @@ class AsyncLedgerOperations(AsyncCaller):
             url: An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the
             journal, so do not put a secret in it.
             unordered: Accounts whose events can be delivered out of order, such as a fee account.
-            max_events: The maximum number of events in one message. Defaults to 1.
-            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+            max_events: The maximum number of events in one message.
+            hold_for_seconds: Seconds for which a rejected event delays later events of the same accounts.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Webhook = await self._call(

@@ -2854,9 +2854,9 @@ class Webhook(Model):
     unordered: list[str]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
-    """The maximum number of events in one message. Defaults to 1."""
+    """The maximum number of events in one message."""
     hold_for_seconds: int
-    """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""
+    """Seconds for which a rejected event delays later events of the same accounts."""
     status: str
     """`gone` means that the receiver returned 410. `expired` means that events were removed before they were delivered. In both
     cases, the webhook has ended. One of: active, paused, ended, gone, expired.

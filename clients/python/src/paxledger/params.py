@@ -111,7 +111,7 @@ class CreateLedgerRequest(TypedDict, total=False):
     placement: Literal["together", "spread"] | None
     """Cannot be changed later. `together` (the default) keeps the ledger on one shard, so a transfer within it needs one journal
     entry. `spread` uses all shards, so several nodes of a data centre share the work, but each transfer costs about twice as
-    much.
+    much. If you omit it in a retry, the ledger's existing placement matches.
     """
     shard: int | None
     """The shard of a `together` ledger or a sandbox, counted from 0. Cannot be changed later. Defaults to the least loaded shard. If
@@ -467,9 +467,9 @@ class NewLeg(TypedDict, total=False):
     without a key store returns 409 `no_key_store`.
     """
     pending: bool
-    """If true, holds the amount until it is captured, is voided or expires. Defaults to false."""
+    """If true, holds this leg. Defaults to the transaction's `pending`, and cannot be false if that is true."""
     timeout_seconds: int
-    """Seconds until the hold expires. If 0 or omitted, it never expires."""
+    """Seconds until the hold expires, or 0 for never. Defaults to the transaction's `timeout_seconds`."""
     notice_seconds: int
     """Emits a `hold_expiring` event this many seconds before the hold expires. Must be less than `timeout_seconds`."""
     conditions: Sequence[ConditionParams]
@@ -910,6 +910,7 @@ class VoidRequest(TypedDict, total=False):
 
 
 class WebhookChange(TypedDict, total=False):
+    """Omitted fields keep their values."""
     url: Text
     """An HTTPS URL with a host name. `docs/guides/webhooks.md` lists the allowed destinations. The URL is stored in the journal, so
     do not put a secret in it.
@@ -918,6 +919,6 @@ class WebhookChange(TypedDict, total=False):
     unordered: Sequence[Text]
     """Accounts whose events can be delivered out of order, such as a fee account."""
     max_events: int
-    """The maximum number of events in one message. Defaults to 1."""
+    """The maximum number of events in one message."""
     hold_for_seconds: int
-    """Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600."""
+    """Seconds for which a rejected event delays later events of the same accounts."""

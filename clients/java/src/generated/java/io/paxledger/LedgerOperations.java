@@ -184,8 +184,8 @@ public abstract class LedgerOperations {
 
   /**
    * List accounts. Requires the scope <code>accounts:read</code>. Accounts are sorted by id. The cursor remembers the filter.
-   * With <code>metadata.NAME</code> or <code>subject</code>, the request is a search: results come newest first, and a page can
-   * be empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
+   * With <code>metadata</code> or <code>subject</code>, the request is a search: results come newest first, and a page can be
+   * empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
    */
   public AccountPage listAccounts() {
     return listAccounts(new ListAccountsQuery(), new RequestOptions());
@@ -193,8 +193,8 @@ public abstract class LedgerOperations {
 
   /**
    * List accounts. Requires the scope <code>accounts:read</code>. Accounts are sorted by id. The cursor remembers the filter.
-   * With <code>metadata.NAME</code> or <code>subject</code>, the request is a search: results come newest first, and a page can
-   * be empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
+   * With <code>metadata</code> or <code>subject</code>, the request is a search: results come newest first, and a page can be
+   * empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
    */
   public AccountPage listAccounts(ListAccountsQuery query) {
     return listAccounts(query, new RequestOptions());
@@ -202,8 +202,8 @@ public abstract class LedgerOperations {
 
   /**
    * List accounts. Requires the scope <code>accounts:read</code>. Accounts are sorted by id. The cursor remembers the filter.
-   * With <code>metadata.NAME</code> or <code>subject</code>, the request is a search: results come newest first, and a page can
-   * be empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
+   * With <code>metadata</code> or <code>subject</code>, the request is a search: results come newest first, and a page can be
+   * empty even if <code>has_more</code> is true. Calls <code>GET /v1/ledgers/{ledger}/accounts</code>.
    */
   public AccountPage listAccounts(ListAccountsQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.LIST_ACCOUNTS, options, ledger).query(query.toJson()), Json.type(AccountPage.class));

@@ -20,7 +20,7 @@ public final class CreateLedgerRequest extends RequestObject {
   /**
    * Cannot be changed later. <code>together</code> (the default) keeps the ledger on one shard, so a transfer within it needs one
    * journal entry. <code>spread</code> uses all shards, so several nodes of a data centre share the work, but each transfer costs
-   * about twice as much. One of: together, spread.
+   * about twice as much. If you omit it in a retry, the ledger's existing placement matches. One of: together, spread.
    */
   public CreateLedgerRequest placement(String value) {
     set("placement", value);

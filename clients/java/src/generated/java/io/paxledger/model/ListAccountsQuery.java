@@ -12,8 +12,8 @@ public final class ListAccountsQuery extends RequestObject {
   }
 
   /**
-   * Filters by a metadata field, as in <code>metadata.order=77</code>. The field must be listed in the ledger's
-   * <code>search</code>.
+   * Filters by a metadata field, as in <code>metadata[order]=77</code> or <code>metadata.order=77</code>. The field must be
+   * listed in the ledger's <code>search</code>.
    */
   public ListAccountsQuery metadata(Map<String, String> value) {
     set("metadata", value);

@@ -48,8 +48,8 @@ public final class ListTransactionsQuery extends RequestObject {
   }
 
   /**
-   * Filters by a metadata field, as in <code>metadata.order=77</code>. The field must be listed in the ledger's
-   * <code>search</code>.
+   * Filters by a metadata field, as in <code>metadata[order]=77</code> or <code>metadata.order=77</code>. The field must be
+   * listed in the ledger's <code>search</code>.
    */
   public ListTransactionsQuery metadata(Map<String, String> value) {
     set("metadata", value);
@@ -57,9 +57,9 @@ public final class ListTransactionsQuery extends RequestObject {
   }
 
   /**
-   * Filters by the current value of an annotation, as in <code>annotations.invoice=77</code>. It needs no <code>search</code>
-   * setting, and implies <code>with_annotations</code>. The transaction that was annotated last comes first. <code>limit</code>
-   * counts transactions, so a page can have more transfers.
+   * Filters by the current value of an annotation, as in <code>annotations[invoice]=77</code> or
+   * <code>annotations.invoice=77</code>. It needs no <code>search</code> setting, and implies <code>with_annotations</code>. The
+   * transaction that was annotated last comes first. <code>limit</code> counts transactions, so a page can have more transfers.
    */
   public ListTransactionsQuery annotations(Map<String, String> value) {
     set("annotations", value);

@@ -101,13 +101,13 @@ public final class NewLeg extends RequestObject {
     return this;
   }
 
-  /** If true, holds the amount until it is captured, is voided or expires. Defaults to false. */
+  /** If true, holds this leg. Defaults to the transaction's <code>pending</code>, and cannot be false if that is true. */
   public NewLeg pending(boolean value) {
     set("pending", value);
     return this;
   }
 
-  /** Seconds until the hold expires. If 0 or omitted, it never expires. */
+  /** Seconds until the hold expires, or 0 for never. Defaults to the transaction's <code>timeout_seconds</code>. */
   public NewLeg timeoutSeconds(long value) {
     set("timeout_seconds", value);
     return this;

@@ -13,8 +13,8 @@ import java.util.List;
  * @param account May be null.
  * @param crossLedger Whether the webhook includes transactions that other ledgers own. May be null.
  * @param unordered Accounts whose events can be delivered out of order, such as a fee account.
- * @param maxEvents The maximum number of events in one message. Defaults to 1.
- * @param holdForSeconds Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600.
+ * @param maxEvents The maximum number of events in one message.
+ * @param holdForSeconds Seconds for which a rejected event delays later events of the same accounts.
  * @param status <code>gone</code> means that the receiver returned 410. <code>expired</code> means that events were removed
  * before they were delivered. In both cases, the webhook has ended. One of: active, paused, ended, gone, expired.
  * @param secret The signing secret, <code>whsec_…</code>. Returned only on creation and rotation. May be null.

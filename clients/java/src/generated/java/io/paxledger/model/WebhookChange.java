@@ -3,7 +3,7 @@ package io.paxledger.model;
 
 import java.util.List;
 
-/** Part of a request. */
+/** Omitted fields keep their values. */
 public final class WebhookChange extends RequestObject {
   /**
    * An HTTPS URL with a host name. <code>docs/guides/webhooks.md</code> lists the allowed destinations. The URL is stored in the
@@ -26,13 +26,13 @@ public final class WebhookChange extends RequestObject {
     return this;
   }
 
-  /** The maximum number of events in one message. Defaults to 1. */
+  /** The maximum number of events in one message. */
   public WebhookChange maxEvents(long value) {
     set("max_events", value);
     return this;
   }
 
-  /** Seconds for which a rejected event delays later events of the same accounts. Defaults to 3600. */
+  /** Seconds for which a rejected event delays later events of the same accounts. */
   public WebhookChange holdForSeconds(long value) {
     set("hold_for_seconds", value);
     return this;
