@@ -234,7 +234,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readLedger
       x-route: {handler: GetLedger, scope: "ledgers:read", priority: read}
@@ -276,7 +276,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: openAccount
       x-route: {handler: OpenAccount, scope: "accounts:open", priority: payment, posts: true}
@@ -315,8 +315,8 @@ paths:
           in: query
           description: Returns only accounts whose id starts with this prefix
           schema: {$ref: "#/components/schemas/LongId"}
-        - $ref: "#/components/parameters/metadata"
-        - $ref: "#/components/parameters/subject"
+        - $ref: "#/components/parameters/metadataParameter"
+        - $ref: "#/components/parameters/subjectParameter"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
         - $ref: "#/components/parameters/consistency"
@@ -334,7 +334,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/batch:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: openAccounts
       x-route: {handler: OpenAccounts, scope: "accounts:open", priority: bulk, posts: true, batch: true}
@@ -381,8 +381,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: readAccount
       x-route: {handler: GetAccount, scope: "accounts:read", priority: read}
@@ -450,8 +450,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/balance:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: readBalance
       x-route: {handler: GetBalance, scope: "accounts:read", priority: read}
@@ -502,8 +502,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/postings:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: listPostings
       x-route: {handler: GetPostings, scope: "accounts:read", priority: bulk}
@@ -554,8 +554,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/totals:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: listAccountTotals
       x-route: {handler: GetAccountTotals, scope: "accounts:read", priority: bulk, level: 13}
@@ -591,8 +591,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/holds:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: listHolds
       x-route: {handler: GetHolds, scope: "accounts:read", priority: bulk, level: 5}
@@ -617,7 +617,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/events:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listEvents
       x-route: {handler: GetEvents, scope: "events:read", priority: read}
@@ -690,7 +690,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/trial-balance:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readTrialBalance
       x-route: {handler: GetTrialBalance, id: kTrialBalance, scope: "accounts:read", priority: background}
@@ -723,7 +723,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/trial-balance/accounts:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listTrialBalanceAccounts
       x-route: {handler: GetTrialBalanceAccounts, id: kTrialBalanceAccounts, scope: "accounts:read", priority: background}
@@ -758,7 +758,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/chart:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readChart
       x-route: {handler: GetChart, scope: "ledgers:read", priority: bulk, level: 9}
@@ -807,7 +807,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/balances:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readBalances
       x-route: {handler: GetGroupBalances, scope: "accounts:read", priority: bulk, level: 9}
@@ -861,7 +861,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/uncleared-accounts:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listUnclearedAccounts
       x-route: {handler: GetUnclearedAccounts, scope: "accounts:read", priority: bulk, level: 9}
@@ -889,7 +889,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/reports/balance-sheet:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readBalanceSheet
       x-route: {handler: GetFinancialReport, scope: "accounts:read", priority: bulk, level: 9}
@@ -901,7 +901,7 @@ paths:
       parameters:
         - {name: "on", in: query, description: A business day, schema: {$ref: "#/components/schemas/Date"}}
         - $ref: "#/components/parameters/reportIn"
-        - $ref: "#/components/parameters/reportRate"
+        - $ref: "#/components/parameters/reportRateParameter"
         - $ref: "#/components/parameters/reportAverageRate"
         - name: historical_rate
           in: query
@@ -925,7 +925,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/reports/income-statement:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: readIncomeStatement
       x-route: {handler: GetFinancialReport, scope: "accounts:read", priority: bulk, level: 9}
@@ -939,7 +939,7 @@ paths:
         - $ref: "#/components/parameters/from_date"
         - $ref: "#/components/parameters/until_date"
         - $ref: "#/components/parameters/reportIn"
-        - $ref: "#/components/parameters/reportRate"
+        - $ref: "#/components/parameters/reportRateParameter"
         - $ref: "#/components/parameters/reportAverageRate"
         - $ref: "#/components/parameters/reportFormat"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -958,7 +958,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/periods:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listPeriods
       x-route: {handler: GetPeriods, scope: "ledgers:read", priority: bulk, level: 5}
@@ -1021,8 +1021,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/periods/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/period"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/periodParameter"
     get:
       operationId: readPeriod
       x-route: {handler: GetPeriod, scope: "ledgers:read", priority: bulk, level: 5}
@@ -1037,8 +1037,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/periods/{id}/report:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/period"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/periodParameter"
     get:
       operationId: readPeriodReport
       x-route: {handler: GetPeriod, id: kPeriodReport, scope: "accounts:read", priority: background, level: 5}
@@ -1058,8 +1058,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts/{id}/personal:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/account"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/accountParameter"
     get:
       operationId: readAccountPersonal
       x-route: {handler: GetPersonal, id: kAccountPersonal, scope: "personal:read", priority: bulk, level: 5}
@@ -1080,8 +1080,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/personal:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     get:
       operationId: readTransferPersonal
       x-route: {handler: GetPersonal, id: kTransferPersonal, scope: "personal:read", priority: bulk, level: 5}
@@ -1102,7 +1102,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/subjects/{id}/key:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - $ref: "#/components/parameters/subjectOfPath"
     get:
       operationId: readSubjectKey
@@ -1135,7 +1135,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/export:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: exportBooks
       x-route: {handler: GetExport, id: kExport, scope: "audit:read", priority: background}
@@ -1196,7 +1196,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listTransfers
       x-route: {handler: GetTransfers, scope: "transfers:read", priority: bulk}
@@ -1244,7 +1244,7 @@ paths:
         - name: reference
           in: query
           schema: {type: string, maxLength: 256}
-        - $ref: "#/components/parameters/metadata"
+        - $ref: "#/components/parameters/metadataParameter"
         - name: annotations
           in: query
           description: |
@@ -1271,7 +1271,7 @@ paths:
             The id of a transfer that this ledger owns. Finds its captures, voids and refunds, and the payment of a scheduled transfer. For a transfer
             that another ledger owns, ask that ledger
           schema: {type: string}
-        - $ref: "#/components/parameters/subject"
+        - $ref: "#/components/parameters/subjectParameter"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
@@ -1366,7 +1366,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/batch:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: postTransfers
       x-route: {handler: PostTransfers, scope: "transfers:post", priority: bulk, posts: true, batch: true}
@@ -1424,8 +1424,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     get:
       operationId: readTransfer
       x-route: {handler: GetTransfer, scope: "transfers:read", priority: read}
@@ -1449,7 +1449,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/cancel:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - name: id
         in: path
         required: true
@@ -1483,8 +1483,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/capture:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post: &captureHold
       operationId: captureHold
       x-route: {handler: PostFollowUp, id: kPostHold, scope: "transfers:post", priority: follow_up, posts: true}
@@ -1534,8 +1534,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/void:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post:
       operationId: voidHold
       x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, posts: true}
@@ -1573,8 +1573,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/adjust:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post:
       operationId: adjustHold
       x-route: {handler: PostFollowUp, scope: "transfers:post", priority: payment, level: 8, posts: true}
@@ -1598,7 +1598,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/holds/batch:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: resolveHolds
       x-route: {handler: PostHolds, scope: "transfers:post", priority: bulk, level: 8, posts: true, batch: true}
@@ -1640,8 +1640,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/refund:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post: &refundTransfer
       operationId: refundTransfer
       x-route: {handler: PostFollowUp, id: kReverseTransfer, scope: "transfers:correct", priority: payment, posts: true}
@@ -1692,7 +1692,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listTransactions
       x-route: {handler: GetTransfers, scope: "transfers:read", priority: bulk}
@@ -1763,7 +1763,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - name: id
         in: path
         required: true
@@ -1789,7 +1789,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/annotations:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - name: id
         in: path
         required: true
@@ -1842,7 +1842,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/cancel:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - name: id
         in: path
         required: true
@@ -1876,7 +1876,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/capture:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: &captureTransaction
       operationId: captureTransaction
@@ -1904,7 +1904,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/void:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post:
       operationId: voidTransaction
@@ -1928,7 +1928,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/adjust:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post:
       operationId: adjustTransaction
@@ -1953,7 +1953,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transactions/{id}/refund:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: &refundTransaction
       operationId: refundTransaction
@@ -2142,7 +2142,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/audit/statements:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: reconcileLedgerFile
       x-route: {handler: PostStatement, scope: "audit:run", priority: background}
@@ -2167,7 +2167,7 @@ paths:
       responses: *statement-accepted
   /v1/ledgers/{ledger}/audit/reconciliations:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listAccountReconciliations
       x-route: {handler: GetAccountReconciliations, scope: "audit:read", priority: background}
@@ -2189,7 +2189,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/audit/reconciliations/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {type: string}}
     get:
       operationId: readLedgerReconciliation
@@ -2200,7 +2200,7 @@ paths:
       responses: *reconciliation
   /v1/ledgers/{ledger}/audit/reconciliations/{id}/decisions:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {type: string}}
     post:
       operationId: decideInLedger
@@ -2212,7 +2212,7 @@ paths:
       responses: *decided
   /v1/ledgers/{ledger}/transfers/{id}/reconciliation:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {type: string}}
     get:
       operationId: readTransferReconciliation
@@ -2234,7 +2234,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/trials/batch:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: tryTransfers
       x-route: {handler: PostTransfers, scope: "transfers:post", priority: bulk, posts: true, batch: true}
@@ -2281,7 +2281,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/imports:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listImports
       x-route: {handler: GetCollection, scope: "transfers:read", priority: bulk}
@@ -2324,7 +2324,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/imports/preview:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: previewImport
       x-route: {handler: PostImportPreview, scope: "transfers:read", priority: bulk}
@@ -2358,7 +2358,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/import-marks/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
     get:
       operationId: listImportMarks
@@ -2551,7 +2551,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/audit/reports:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listLedgerAuditReports
       x-route: {handler: GetAuditReports, scope: "audit:read", priority: background, level: 9}
@@ -2573,7 +2573,7 @@ paths:
       responses: *audit-started
   /v1/ledgers/{ledger}/audit/reports/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, description: "The id of a report, or of the job that creates it", schema: {type: string}}
     get:
       operationId: readLedgerAuditReport
@@ -2817,8 +2817,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/audit/proofs/transfers/{ledger}/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     get:
       operationId: readTransferProof
       x-route: {handler: GetTransferProof, id: kTransferProof, scope: "audit:read", priority: background}
@@ -3491,7 +3491,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/webhooks:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listWebhooks
       x-route: {handler: GetWebhooks, scope: "webhooks:write", priority: bulk, level: 6}
@@ -3537,8 +3537,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/webhooks/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/webhook"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/webhookParameter"
     get:
       operationId: readWebhook
       x-route: {handler: GetWebhook, scope: "webhooks:write", priority: bulk, level: 6}
@@ -3583,8 +3583,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/webhooks/{id}/rotate:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/webhook"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/webhookParameter"
     post:
       operationId: rotateWebhookSecret
       x-route: {handler: ChangeWebhook, id: kRotateWebhook, scope: "webhooks:write", priority: bulk, level: 6}
@@ -3612,8 +3612,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/webhooks/{id}/replay:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/webhook"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/webhookParameter"
     post:
       operationId: replayWebhook
       x-route: {handler: ReplayWebhook, scope: "webhooks:write", priority: bulk, level: 6}
@@ -3642,8 +3642,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/webhooks/{id}/dead-letters:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/webhook"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/webhookParameter"
     get:
       operationId: listDeadLetters
       x-route: {handler: GetDeadLetters, scope: "webhooks:write", priority: bulk, level: 6}
@@ -3666,7 +3666,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/approval-rules:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get: &getApprovalRules
       operationId: getApprovalRules
       x-route: {handler: GetFourEyes, id: kReadFourEyes, scope: "ledgers:read", priority: bulk, level: 6}
@@ -3703,7 +3703,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/approvals:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get:
       operationId: listApprovals
       x-route: {handler: GetApprovals, scope: "approvals:write", priority: bulk, level: 6}
@@ -3727,8 +3727,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/approvals/{id}:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/approval"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/approvalParameter"
     get:
       operationId: getApproval
       x-route: {handler: GetApproval, id: kReadApproval, scope: "approvals:write", priority: bulk, level: 6}
@@ -3743,8 +3743,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/approvals/{id}/approve:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/approval"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/approvalParameter"
     post:
       operationId: approve
       x-route: {handler: DecideApproval, scope: "approvals:write", priority: bulk, level: 6}
@@ -3781,8 +3781,8 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/approvals/{id}/decline:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/approval"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/approvalParameter"
     post:
       operationId: decline
       x-route: {handler: DecideApproval, scope: "approvals:write", priority: bulk, level: 6}
@@ -3842,7 +3842,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/empty:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     post:
       operationId: emptySandbox
       x-route: {handler: EmptySandbox, scope: "ledgers:write", priority: bulk, level: 6}
@@ -4024,22 +4024,22 @@ paths:
   # Permanent aliases of some routes: see docs/operating/upgrades.md.
   /v1/ledgers/{ledger}/transfers/{id}/post:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post: {<<: *captureHold, operationId: postHold, x-alias-of: captureHold}
   /v1/ledgers/{ledger}/transfers/{id}/reverse:
     parameters:
-      - $ref: "#/components/parameters/ledger"
-      - $ref: "#/components/parameters/transfer"
+      - $ref: "#/components/parameters/ledgerParameter"
+      - $ref: "#/components/parameters/transferParameter"
     post: {<<: *refundTransfer, operationId: reverseTransfer, x-alias-of: refundTransfer}
   /v1/ledgers/{ledger}/transactions/{id}/post:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: {<<: *captureTransaction, operationId: postHeldTransaction, x-alias-of: captureTransaction}
   /v1/ledgers/{ledger}/transactions/{id}/reverse:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: {<<: *refundTransaction, operationId: reverseTransaction, x-alias-of: refundTransaction}
   /v1/cluster/level:
@@ -4055,7 +4055,7 @@ paths:
     post: {<<: *blockTokens, operationId: refuseTokens, x-alias-of: blockTokens}
   /v1/ledgers/{ledger}/four-eyes:
     parameters:
-      - $ref: "#/components/parameters/ledger"
+      - $ref: "#/components/parameters/ledgerParameter"
     get: {<<: *getApprovalRules, operationId: getFourEyes, x-alias-of: getApprovalRules}
     put: {<<: *setApprovalRules, operationId: setFourEyes, x-alias-of: setApprovalRules}
 webhooks:
@@ -4113,24 +4113,24 @@ components:
       required: true
       description: The node's name
       schema: {type: string, pattern: "^[A-Za-z0-9_-]{1,32}$"}
-    ledger:
+    ledgerParameter:
       name: ledger
       in: path
       required: true
       description: The ledger's id. The ledger `main` always exists
       schema: {$ref: "#/components/schemas/Id"}
-    account:
+    accountParameter:
       name: id
       in: path
       required: true
       schema: {$ref: "#/components/schemas/LongId"}
-    transfer:
+    transferParameter:
       name: id
       in: path
       required: true
       description: The transfer's id. A leg of a multi-leg transaction has the id `{transaction}~{n}`
       schema: {type: string, pattern: "^[A-Za-z0-9._:@-]{1,128}(~[0-9]+)?$"}
-    period:
+    periodParameter:
       name: id
       in: path
       required: true
@@ -4142,12 +4142,12 @@ components:
       required: true
       description: The data subject's id
       schema: {$ref: "#/components/schemas/LongId"}
-    subject:
+    subjectParameter:
       name: subject
       in: query
       description: Returns only items that belong to this data subject
       schema: {$ref: "#/components/schemas/Id"}
-    metadata:
+    metadataParameter:
       name: metadata
       in: query
       description: Filters by a metadata field, as in `metadata[order]=77` or `metadata.order=77`. The field must be listed in the ledger's `search`
@@ -4175,7 +4175,7 @@ components:
       description: |
         Translates the report into this asset, at your rates. `data` then has one item. Each class is rounded once for each asset, half away from zero
       schema: {$ref: "#/components/schemas/Asset"}
-    reportRate:
+    reportRateParameter:
       name: rate
       in: query
       description: With `in`, the closing rate of an asset. Repeat the parameter for every other asset of the report. The ledger does not store rates
@@ -4267,7 +4267,7 @@ components:
       schema: {type: string}
       example: wait=2
     keyName: {name: id, in: path, required: true, description: The key's name, schema: {$ref: "#/components/schemas/Id"}}
-    webhook: {name: id, in: path, required: true, description: The id of a webhook, schema: {$ref: "#/components/schemas/Id"}, example: shop}
+    webhookParameter: {name: id, in: path, required: true, description: The id of a webhook, schema: {$ref: "#/components/schemas/Id"}, example: shop}
     Sandbox-Outcome:
       name: Sandbox-Outcome
       in: header
@@ -4284,7 +4284,7 @@ components:
         The last four apply to new transfers, transactions and batches. `in_doubt` also applies to captures, voids and refunds.
       schema: {type: string, pattern: "^(unavailable|overloaded|late(=[0-9]{1,5})?|(in_doubt_)?refused=[a-z_]+|in_doubt(_aborted)?)$"}
       example: refused=insufficient_funds
-    approval: {name: id, in: path, required: true, description: The id of an approval, schema: {$ref: "#/components/schemas/Id"}}
+    approvalParameter: {name: id, in: path, required: true, description: The id of an approval, schema: {$ref: "#/components/schemas/Id"}}
     Books-Id:
       name: Books-Id
       in: header

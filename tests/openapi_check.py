@@ -193,6 +193,9 @@ def check(document):
             yield from check_operation(document, (method, path), item.get("parameters", []), item[method])
     for twice in {i for i in ids if ids.count(i) > 1}:
         yield f"operationId {twice} is given twice"
+    names = [name.lower() for kind in ("schemas", "parameters") for name in document["components"].get(kind, {})]
+    for twice in sorted({name for name in names if names.count(name) > 1}):
+        yield f"two schemas or parameters are called {twice}, if case is ignored: generators write both to one file"
     used = set(references(document))
     for ref in sorted(used):
         if resolve(document, ref) is None:
