@@ -28,12 +28,15 @@ std::optional<size_t> FindColumn(CsvReader& reader) {
 
 absl::StatusOr<std::map<std::string, size_t>> ReadColumn(CsvReader reader, size_t column) {
   std::map<std::string, size_t> ids;
+  bool has_rows = false;
+  const auto is_blank = [](const std::string& cell) { return absl::StripAsciiWhitespace(cell).empty(); };
   for (std::vector<std::string> cells; reader.Next(&cells);) {
+    has_rows = has_rows || !std::ranges::all_of(cells, is_blank);
     const absl::string_view id = column < cells.size() ? absl::StripAsciiWhitespace(cells[column]) : "";
     if (!id.empty()) ids.emplace(id, reader.line());
   }
   if (!reader.status().ok()) return reader.status();
-  if (ids.empty()) return absl::InvalidArgumentError("the file contains no transaction ids");
+  if (has_rows && ids.empty()) return absl::InvalidArgumentError("the file has rows, but no transaction ids");
   return ids;
 }
 

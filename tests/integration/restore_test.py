@@ -245,6 +245,21 @@ class AfterAMistake(Books, unittest.TestCase):
         self.assertIn(f"newest restored entry: {newest}\n", created)
         self.assertIn("guaranteed complete up to: ", verified)
 
+    def test_an_empty_list_is_nothing_to_resend(self):
+        idle_since = self.move("earlier")["committed_at"]
+        self.backup.copy()
+        header = self.backup.read("--format", "csv", "--after", idle_since)
+        self.assertEqual(len(header.splitlines()), 1)
+        ids = pathlib.Path(self.old.folder, "ids.csv")
+        resend = ["backup", "resend", *self.backup.source, "--ids", ids, "--json"]
+        for text in (header, "\ufeff" + header.replace(",", ";").replace("\n", "\r\n;;\r\n"), "", "\n"):
+            ids.write_text(text, encoding="utf-8")
+            done = self.old.ledgerctl(*resend)
+            self.assertEqual(json.loads(done.stdout), {"posted": 0, "there_before": 0, "refused": []})
+            self.assertIn("nothing to resend", done.stderr)
+        ids.write_text(header + ",a row without its id\n", encoding="utf-8")
+        self.assertEqual(self.old.ledgerctl(*resend, check=False).returncode, 2)
+
     def test_the_title_of_an_export_is_plain_text(self):
         self.backup.copy()
         self.assertEqual(self.backup.read("--format", "hledger").splitlines()[0], "; ledger main (from a backup)")

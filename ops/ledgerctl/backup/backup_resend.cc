@@ -53,6 +53,10 @@ absl::Status Resend(const Arguments& arguments, backup::ResendTally* tally) {
   absl::StatusOr<std::map<std::string, size_t>> ids = backup::ReadIdList(*file);
   if (!ids.ok())
     return absl::InvalidArgumentError(absl::StrCat(arguments.Get("ids"), ": ", ids.status().message()));
+  if (ids->empty()) {
+    Complain("%s: %s lists no transactions, so there is nothing to resend\n", kName, arguments.Get("ids"));
+    return absl::OkStatus();
+  }
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return client.status();
   absl::StatusOr<OpenedBackup> opened = OpenBackupWithScratch(arguments);
