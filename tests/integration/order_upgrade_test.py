@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Release 2db4a0e (format level 12): its orders, approvals and ledgerctl work with today's code, and an upgrade can be rolled back."""
+"""Releases 2db4a0e and 77e3273: their orders, approvals and ledgerctl work with today's code, and an upgrade can be rolled back."""
 import concurrent.futures
 import http.client
 import itertools
@@ -13,10 +13,9 @@ from releases import needs_release, roll_there_and_back, unpack
 from stored_orders import CHECKER, SHOP, StoredOrders, sale
 
 
-@needs_release("2db4a0e")
 class OrderUpgrade(Books, StoredOrders, unittest.TestCase):
-    def setUp(self):
-        self.old = unpack(self, "2db4a0e")
+    def begin(self, commit):
+        self.old = unpack(self, commit)
         self.cluster = self.enterContext(Cluster(ledgerd=os.path.join(self.old, "ledgerd"), spread=True, shards=4,
                                                  extra_config={"api_keys": [CHECKER], "stop_notice_ms": 0}))
         self.cluster.start()
@@ -57,8 +56,30 @@ class OrderUpgrade(Books, StoredOrders, unittest.TestCase):
             if over.wait(0.05):
                 return
 
+    @needs_release("77e3273")
+    def test_no_request_fails_from_77e3273_and_back(self):
+        self.upgrade_under_load("77e3273")
+        # The tools of this release check the format level of each journal entry.
+        for words in self.journal_readers():
+            self.assertIn("upgrade ledgerctl", self.run_old(*words, check=False).stderr)
+        self.continue_with_todays_tools()
+
+    @needs_release("2db4a0e")
     def test_no_request_fails_on_the_way_there_and_back(self):
-        before = self.book_orders()
+        self.upgrade_under_load("2db4a0e")
+        for words in self.journal_readers():
+            self.run_old(*words)
+        self.continue_with_todays_tools()
+
+    def run_old(self, *words, check=True):
+        return self.cluster.ledgerctl(*words, program=os.path.join(self.old, "ledgerctl"), check=check)
+
+    def journal_readers(self):
+        return ("audit", "run"), ("export", "run", "--ledger", "market", "--to", os.path.join(self.cluster.folder, "warehouse"), "--once")
+
+    def upgrade_under_load(self, commit):
+        self.begin(commit)
+        self.before = self.book_orders()
         balances = self.send(200, "GET", "/accounts/seller")["balances"]
         over = threading.Event()
         with concurrent.futures.ThreadPoolExecutor() as pool:
@@ -73,10 +94,11 @@ class OrderUpgrade(Books, StoredOrders, unittest.TestCase):
         self.assertIn("author", self.send(200, "GET", "/transactions/at-the-new-level:paid"))
         self.assertEqual(self.send(200, "GET", "/accounts/seller")["balances"]["balance"], balances["balance"])
         self.settle()
-        for words in (("audit", "run"), ("transaction", "get", "at-the-new-level", "--ledger", "market"), ("approval", "list", "--ledger", "market"),
-                      ("export", "run", "--ledger", "market", "--to", os.path.join(self.cluster.folder, "warehouse"), "--once")):
-            self.cluster.ledgerctl(*words, program=os.path.join(self.old, "ledgerctl"))
-        self.continue_orders(before)
+        self.run_old("transaction", "get", "at-the-new-level", "--ledger", "market")
+        self.run_old("approval", "list", "--ledger", "market")
+
+    def continue_with_todays_tools(self):
+        self.continue_orders(self.before)
         self.settle()
         self.cluster.ledgerctl("audit", "run")
 

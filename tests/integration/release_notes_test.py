@@ -2,6 +2,7 @@
 """Follows the upgrade steps of docs/releases.md from each earlier release. Today's tools continue the work of that release's tools."""
 import json
 import os
+import re
 import unittest
 
 from backups import Backup
@@ -59,8 +60,9 @@ class UpgradeSteps(Books, unittest.TestCase):
         self.run_tools()
         cluster.ledgerctl("cluster", "upgrade", "status")
         cluster.ledgerctl("cluster", "upgrade", "finish")
+        level = int(re.search(r"format level (\d+)", cluster.run("ledgerd", "--version").stdout)[1])
         for name in cluster.names:
-            until(lambda name=name: cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has the new level")
+            until(lambda name=name: cluster.call(name, "GET", "/v1/cluster")[1]["level"] == level, 10, f"{name} has the new level")
         self.assertIn("Nothing is left to do", cluster.ledgerctl("cluster", "upgrade", "status").stdout)
 
     def check_result(self):
@@ -78,14 +80,21 @@ class UpgradeSteps(Books, unittest.TestCase):
         self.assertIn("verdict: pass", self.cluster.ledgerctl("audit", "run").stdout)
         self.assertIn("\npayout,", self.backup.read("--format", "csv"))
 
-    @needs_release("2db4a0e")
-    def test_from_2db4a0e(self):
-        self.begin("2db4a0e")
+    def upgrade_with_tools(self, commit):
+        self.begin(commit)
         self.run_old("backup", "run", "--once", *self.backup.to)
         self.cluster.run(self.old_ledgerctl, *self.verify)
         self.run_old(*self.export)
         self.upgrade()
         self.check_result()
+
+    @needs_release("77e3273")
+    def test_from_77e3273(self):
+        self.upgrade_with_tools("77e3273")
+
+    @needs_release("2db4a0e")
+    def test_from_2db4a0e(self):
+        self.upgrade_with_tools("2db4a0e")
 
     @needs_release("7d732cd")
     def test_from_7d732cd(self):
