@@ -73,11 +73,17 @@ absl::StatusOr<SettingChange> PlanProgram(SettingChange change, const SettingWis
   return change;
 }
 
+std::vector<uint64_t> DefaultShares() { return {1, 10, 50}; }
+
+bool HasCustomShares(const SettingWish& request) {
+  return !request.shares.empty() && request.shares != DefaultShares();
+}
+
 absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& request, const SettingSpec& spec,
                                                    const Directory& directory) {
   std::vector<ReleaseStep> steps;
   const bool limited = !request.key.node.empty() || !request.key.data_centre.empty();
-  if (!request.shares.empty() && (limited || !spec.of_requests))
+  if (HasCustomShares(request) && (limited || !spec.of_requests))
     return absl::InvalidArgumentError(
         "shares can be used only for a setting that applies to requests, and not together with a node or a "
         "data centre");
@@ -86,8 +92,7 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& request, c
   } else if (!spec.of_requests) {
     for (const std::string& name : DataCentres(directory)) steps.push_back({.data_centre = name});
   } else {
-    const std::vector<uint64_t> shares =
-        request.shares.empty() ? std::vector<uint64_t>{1, 10, 50} : request.shares;
+    const std::vector<uint64_t> shares = HasCustomShares(request) ? request.shares : DefaultShares();
     if (shares.size() > limits::kReleaseStepsMax || shares.front() < 1 || shares.back() > kShareMax ||
         std::ranges::adjacent_find(shares, std::greater_equal()) != shares.end())
       return absl::InvalidArgumentError(
@@ -103,7 +108,7 @@ absl::StatusOr<std::vector<ReleaseStep>> PlanSteps(const SettingWish& request, c
 absl::StatusOr<SettingChange> PlanChange(const SettingWish& request, const Directory& directory) {
   if (request.step_s < 1 || request.step_s > kStepSecondsMax)
     return absl::InvalidArgumentError("a rollout step must last from 1 second to 1 day");
-  if (request.at_once && !request.shares.empty())
+  if (request.at_once && HasCustomShares(request))
     return absl::InvalidArgumentError("shares cannot be combined with at_once");
   SettingChange change{.key = request.key,
                        .value = request.value,

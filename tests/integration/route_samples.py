@@ -133,7 +133,7 @@ class RouteSamples(unittest.TestCase):
         self.receiver = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
         threading.Thread(target=self.receiver.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(self.receiver.shutdown)
-        config = dict(config, issuers=self.issuers(), webhooks={"loopback_for_tests": True})
+        config = {"webhooks": {"loopback_for_tests": True}, **dict(config), "issuers": self.issuers()}
         self.cluster = self.enterContext(Cluster(names=("dc1",), shards=shards, extra_config=config))
         self.cluster.environment["dc1"] = dict(environment)
         self.cluster.start()

@@ -209,7 +209,7 @@ void ReadHoldItem(JsonValue value, const BodyPath& path, FollowUpRequest* out,
     ++at;
     if (NamesHold(name)) {
       ReadHoldId(fields, name, *at, &out->of);
-    } else {
+    } else if (name != "final" || (*at).kind() != JsonKind::kTrue) {  // the default, which a void accepts too
       ReadFollowUpField(fields, name, *at, out);
     }
   }

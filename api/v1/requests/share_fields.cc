@@ -78,7 +78,10 @@ void ReadRuleField(BodyFields& fields, std::string_view name, JsonValue value, c
 }
 
 void CheckRule(BodyFields& fields, JsonValue share, const ShareRule& rule) {
-  const auto has = [share](std::string_view name) { return JsonMember(share, name).has_value(); };
+  const auto has = [&](std::string_view name) {
+    // The default rounding counts as omitted.
+    return name == "round" ? rule.rounding != Rounding::kHalfUp : JsonMember(share, name).has_value();
+  };
   if (!has("of")) return fields.Wrong("of", "is missing: name the earlier leg that this is a share of");
   if (rule.is_rest) {
     for (const std::string_view name : {"less", "rate", "fixed", "min", "max", "round"}) {
