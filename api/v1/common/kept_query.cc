@@ -234,6 +234,18 @@ SearchRequest ReadSearchQuery(Call& call, std::vector<FieldError>* errors) {
   return request;
 }
 
+std::optional<HttpResponse> RejectPlaceholder(const Call& call, std::string_view object) {
+  const std::string name = absl::StrCat(ToAbsl(object), ".*");
+  const auto given = std::ranges::find(call.query, name, &QueryParameter::name);
+  if (given == call.query.end() || given->had_brackets || call.Parameter("cursor") != nullptr)
+    return std::nullopt;
+  const std::string reason = absl::StrCat(
+      "has a placeholder instead of a field name: send ", ToAbsl(object),
+      "[NAME]=VALUE, or generate your client again from /openapi.json. For a field that is named *, send ",
+      ToAbsl(object), "[*]");
+  return RenderFieldErrors({WrongParameter(name, reason)}, call.path);
+}
+
 std::string SearchCursor(const Call& call, const SearchPlace& place) {
   std::string bytes;
   ByteWriter out(&bytes);

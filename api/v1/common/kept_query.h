@@ -38,6 +38,9 @@ void RefuseBeside(const Call& call, std::string_view what, std::initializer_list
 /// A list of transfers or accounts has a filter that only the index by words answers.
 bool IsSearch(const Call& call);
 SearchRequest ReadSearchQuery(Call& call, std::vector<FieldError>* errors);
+/// Clients that were generated from the OpenAPI document of 0.10.0 send the literal names `metadata.*` and `annotations.*`. But `*` is
+/// also a valid field name, so call this only for a search that found nothing. nullopt: the query does not have `object.*`.
+std::optional<HttpResponse> RejectPlaceholder(const Call& call, std::string_view object);
 std::string SearchCursor(const Call& call, const SearchPlace& place);
 
 }  // namespace paxledger

@@ -49,8 +49,11 @@ HttpResponse RenderFoundAccounts(const Call& call, const SearchPage& page) {
 }  // namespace
 
 HttpResponse SearchProblem(const absl::Status& status, const Call& call) {
-  if (absl::IsInvalidArgument(status))
+  if (absl::IsInvalidArgument(status)) {
+    if (std::optional<HttpResponse> rejected = RejectPlaceholder(call, "metadata"))
+      return *std::move(rejected);
     return ProblemAt(ApiCode::kInvalidField, call.path, std::string(status.message()));
+  }
   if (absl::IsOutOfRange(status))
     return ProblemAt(ApiCode::kCursorExpired, call.path,
                      "the ledger's settings have changed since the first page. Start again without a cursor");

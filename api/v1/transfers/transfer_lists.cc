@@ -134,6 +134,10 @@ Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
   }
   if (by_index) page = co_await context.node.Ask(&HistoryService::Search, request, call.deadline);
   if (!page.ok()) co_return SearchProblem(page.status(), call);
+  if (page->transfers.empty() && !page->has_more) {
+    if (std::optional<HttpResponse> rejected = RejectPlaceholder(call, "annotations"))
+      co_return *std::move(rejected);
+  }
   co_return FoundPage{std::move(page->transfers), page->has_more ? SearchCursor(call, page->next) : "",
                       request, page->has_more ? page->searched_to : LogTime{}};
 }
