@@ -198,6 +198,13 @@ def check_journal_readers(tree):
                 tree.report(path, line_of(text, match.start()), "journal", f"`{match[1]}` checks no format level: use DecodedEntry")
 
 
+def check_job_starts(tree):
+    for path, text in tree.files(tops={"api"}):
+        for match in re.finditer(r"\bStartOrFind\(", text):
+            if path != "api/v1/common/errands.cc":
+                tree.report(path, line_of(text, match.start()), "job", "`StartOrFind` does not check the credential again: use StartJob")
+
+
 def check_imports(tree):
     """Python in ops/ imports nothing from tests/. It would have to name that folder: as a package, or on its search path."""
     for path, text in tree.files(("",), tops={"ops"}):
@@ -422,7 +429,8 @@ def check_readmes(tree):
 
 
 CHECKS = (check_includes, check_imports, check_rooms, check_core, check_hash_order, check_words, check_sizes, check_co_await, check_dead_files,
-          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes, check_journal_readers)
+          check_one_definition, check_marks, check_formats, check_rules, check_guards, check_readmes, check_folder_sizes, check_journal_readers,
+          check_job_starts)
 
 
 def findings(root):

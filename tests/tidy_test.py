@@ -114,6 +114,11 @@ class Tidy(unittest.TestCase):
         for decoder in ("DecodeEnvelope", "ReadJournalValue", "DecodedEntry::SkimAnyLevel"):
             self.assertEqual(self.core(f"auto entry = {decoder}(value);"), ["journal"])
 
+    def test_the_api_starts_jobs_in_one_place(self):
+        start = "auto job = context.jobs.StartOrFind(kind, id);\n"
+        self.assertIn("job", self.rules({"api/v1/audit/reports.cc": start}))
+        self.assertNotIn("job", self.rules({"api/v1/common/errands.cc": start}))
+
     def test_command_groups_share_code_through_cli(self):
         self.assertEqual(self.including("ops/ledgerctl/accounts/list.cc", "ops/ledgerctl/cli/table.h"), [])
         self.assertEqual(self.including("ops/ledgerctl/accounts/list.cc", "ops/ledgerctl/payments/writes.h"), ["include"])

@@ -35,6 +35,8 @@ bool HasLongId(const Call& call) {
 }  // namespace
 
 Task<HttpResponse> Handle(ApiContext& context, Call call) {
+  // The body can arrive long after the header that was authenticated.
+  if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
   const std::shared_ptr<const FleetView> fleet = context.node.fleet();
   if (!call.books_id.empty() && call.books_id != fleet->books)
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
@@ -56,7 +58,8 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
       co_return *std::move(refused);
   }
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
-  if (!call.ledger.empty() && !context.ledgers.IsCached(call.ledger)) {
+  const bool reads_ledger = !call.ledger.empty() && !context.ledgers.IsCached(call.ledger);
+  if (reads_ledger) {
     absl::StatusOr<bool> known = co_await context.ledgers.Exists(call.ledger, call.deadline);
     if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
     if (!*known) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
@@ -67,11 +70,19 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
     std::optional<HttpResponse> problem = co_await ReplaceTokenAhead(context, call);
     if (problem.has_value()) co_return *std::move(problem);
   }
+  if (reads_ledger || token_is_ahead) {
+    if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
+  }
+  // A read can wait for long, as a poll for events does. A write that has begun always reports its outcome.
+  const bool only_reads = call.only_reads();
+  const Permit reader = only_reads ? call.permit : Permit();
+  const std::string path = only_reads ? call.path : std::string();
   const std::optional<uint64_t> wait_s = call.preferred_wait_s;
   const Handler handler = MayBeOfSandbox(call) ? InSandbox
                           : IsSupervised(call) ? Supervise
                                                : call.spec->handler;
   HttpResponse response = co_await handler(context, std::move(call));
+  if (std::optional<HttpResponse> ended = RejectEndedCredential(reader, path)) co_return *std::move(ended);
   if (token_is_ahead && response.status == 200) AddStaleness(wanted_mode, 0, &response);
   // The deadline was set by the client's request (RFC 7240).
   if (wait_s.has_value()) response.AddHeader("Preference-Applied", absl::StrCat("wait=", *wait_s));

@@ -23,6 +23,12 @@ constexpr PeerCall<std::monostate, uint64_t> kLastChangeCall{
 
 }  // namespace
 
+AccessRefresher::AccessRefresher(NodeClient& node, AccessStore& store, Keyring& keyring,
+                                 const BooksOrigin& origin, Metrics& metrics)
+    : node_(node), store_(store), keyring_(keyring), origin_(origin), metrics_(metrics) {
+  keyring_.FollowCluster();
+}
+
 Task<int64_t> AccessRefresher::RunOnce() {
   const int64_t began_us = node_.clock().MonotonicMicros();
   if (!read_at_us_.has_value()) read_at_us_ = began_us;

@@ -19,8 +19,7 @@ class AccessRefresher : public Worker {
   static constexpr std::string_view kQuestion = "A";
 
   AccessRefresher(NodeClient& node, AccessStore& store, Keyring& keyring, const BooksOrigin& origin,
-                  Metrics& metrics)
-      : node_(node), store_(store), keyring_(keyring), origin_(origin), metrics_(metrics) {}
+                  Metrics& metrics);
 
   Task<int64_t> RunOnce() override;
   /// The reply to `kQuestion`: the number of the last change that this node has.

@@ -32,20 +32,11 @@ struct ApiKey {
   friend bool operator==(const ApiKey&, const ApiKey&) = default;
 };
 
-enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden, kUnconfirmed };
-
 /// What a client presented with a request. It borrows from that request.
 struct Credentials {
   std::string_view authorization{};                // "Bearer <token>"
   const ClientCertificate* certificate = nullptr;  // null: the client showed none
   bool from_browser = false;                       // a web page made the request
-};
-
-/// Who a proof says that its bearer is.
-struct Identity {
-  Access access = Access::kUnauthenticated;      // never kForbidden
-  std::shared_ptr<const Principal> principal{};  // also of a proof that is known and does not hold
-  std::string cause{};                           // for the client; empty: nothing is known of the proof
 };
 
 /// Who may call this node: the keys of its file, those of the cluster, and the bearers of tokens (docs/access.md).

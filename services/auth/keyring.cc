@@ -278,7 +278,8 @@ Identity Keyring::OfBearer(std::string_view token, const ClientCertificate* cert
   if (token.starts_with(kShortTokenPrefix))
     return OfShortToken(token.substr(kShortTokenPrefix.size()), clock);
   if (tokens_ != nullptr && LooksLikeJwt(token)) return OfJwt(token, certificate, clock);
-  return of_tests || token.starts_with(kLiveKeyPrefix) ? Unknown(clock) : Identity{};
+  // A client can choose its own secret, so a key of the cluster need not have a prefix.
+  return follows_cluster_ || of_tests || token.starts_with(kLiveKeyPrefix) ? Unknown(clock) : Identity{};
 }
 
 Identity Keyring::OfCertificate(const ClientCertificate& certificate, Clock* clock) const {
@@ -360,16 +361,19 @@ Identity Keyring::OfShortToken(std::string_view token, Clock* clock) const {
   return source;
 }
 
-bool Keyring::StillGives(const Principal& principal, Scope scope) const {
-  const bool ends_itself = principal.by_short_token || principal.source == Source::kIssuer;
-  if (ends_itself && HasExpired(principal, clock_)) return false;
+Identity Keyring::Recheck(const std::shared_ptr<const Principal>& principal) const {
+  const bool is_token = principal->by_short_token || principal->source == Source::kIssuer;
+  if (is_token && HasExpired(*principal, clock_))
+    return {Access::kUnauthenticated, principal, "the token has expired: request a new one"};
   const std::shared_ptr<const Known> now = known();
-  if (principal.source == Source::kIssuer)
-    return IsConfirmed(clock_) &&
-           (now->list == nullptr || !now->list->Refuses(principal.issued, WallOf(clock_)));
-  const Entry* entry = now->Of(principal.source).Find(principal.secret);
-  return entry != nullptr && Judge(*entry, clock_).access == Access::kGranted &&
-         entry->principal->scopes.Has(scope) && LedgersInclude(entry->principal->ledgers, principal.ledgers);
+  if (principal->source == Source::kIssuer) return JudgeIssued(principal, *now, clock_);
+  const Entry* entry = now->Of(principal->source).Find(principal->secret);
+  if (entry == nullptr) return {Access::kUnauthenticated, principal, "the key was removed, or was rotated"};
+  Identity key = Judge(*entry, clock_);
+  const bool has_lost = !key.principal->scopes.HasAll(principal->scopes) ||
+                        !LedgersInclude(key.principal->ledgers, principal->ledgers);
+  if (key.access == Access::kGranted && has_lost) key.access = Access::kForbidden;
+  return key;
 }
 
 std::shared_ptr<const Principal> Keyring::Recall(const Principal& reference) const {

@@ -39,6 +39,8 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   void set_door_key(const DoorKey* key);
   void set_clock(Clock* clock) { clock_ = clock; }
   Clock* clock() const { return clock_; }
+  /// From now on, any unknown secret may be a key of the cluster that this node has not read yet.
+  void FollowCluster() { follows_cluster_ = true; }
 
   /// Errors: see Authenticator::Create
   absl::Status ReplaceFileKeys(const std::vector<ApiKey>& keys);
@@ -53,8 +55,8 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   /// `clock`: null where nothing ends.
   Identity OfBearer(std::string_view token, const ClientCertificate* certificate, Clock* clock) const;
   Identity OfCertificate(const ClientCertificate& certificate, Clock* clock) const;
-  /// See Permit::stands.
-  bool StillGives(const Principal& principal, Scope scope) const;
+  /// See Permit::Recheck.
+  Identity Recheck(const std::shared_ptr<const Principal>& principal) const;
   /// See Authenticator::Recall. Null: it has ended.
   std::shared_ptr<const Principal> Recall(const Principal& reference) const;
 
@@ -94,6 +96,7 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   TokenVerifier* tokens_ = nullptr;
   Clock* clock_ = nullptr;
   std::string sealing_key_;  // empty: there is no signing secret
+  std::atomic<bool> follows_cluster_ = false;
   std::atomic<int64_t> confirmed_until_us_ = INT64_MIN;
   std::mutex changing_;  // taken first, so that no request waits while a table is made
   mutable std::mutex mutex_;

@@ -12,11 +12,11 @@ constexpr uint8_t kReferenceVersion = 1;
 
 }  // namespace
 
-bool Permit::stands() const {
-  if (principal == nullptr) return true;
-  if (!principal->scopes.Has(scope)) return false;
+Identity Permit::Recheck() const {
+  if (principal == nullptr) return {Access::kGranted};
+  if (!principal->scopes.Has(scope)) return {Access::kForbidden, principal};
   const std::shared_ptr<const Keyring> keyring = principal->keyring.lock();
-  return keyring == nullptr || keyring->StillGives(*principal, scope);
+  return keyring == nullptr ? Identity{Access::kGranted, principal} : keyring->Recheck(principal);
 }
 
 Scopes Permit::scopes() const {

@@ -53,14 +53,25 @@ struct Principal {
   std::weak_ptr<const Keyring> keyring{};  // that knows whether it still holds
 };
 
+enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden, kUnconfirmed };
+
+/// Who a proof says that its bearer is.
+struct Identity {
+  Access access = Access::kUnauthenticated;      // kForbidden only from `Permit::Recheck`
+  std::shared_ptr<const Principal> principal{};  // also of a proof that is known and does not hold
+  std::string cause{};                           // for the client; empty: nothing is known of the proof
+};
+
 /// That a client may do what it asked for, as long as its rights last.
 struct Permit {
   Scope scope = Scope::kNone;
   std::shared_ptr<const Principal> principal{};  // null where nobody was asked
   std::string key_name{};
 
-  /// False once the proof has ended, was revoked, cannot be confirmed, or lost the scope or a ledger. For whoever serves a client for long.
-  bool stands() const;
+  /// The state of the credential now: it may have expired or been revoked, or this node may be unable to verify it.
+  /// kForbidden: it has lost a scope or a ledger, and the identity has the permissions that are left.
+  Identity Recheck() const;
+  bool stands() const { return Recheck().access == Access::kGranted; }
   /// What else the client may do and read; with kAllLedgers where that is so.
   Scopes scopes() const;
   /// Where nobody was asked, all are.

@@ -173,7 +173,7 @@ void HttpConnection::WatchWrite(int64_t now_us) {
 
 void HttpConnection::Tick(int64_t now_us) {
   if (phase_ == Phase::kWrite) WatchWrite(now_us);
-  if (!permit_.stands() || NeedsNewHandshake()) EndRevoked();
+  CheckCredential();
   if (now_us < deadline_us_ || timed_out_) return;
   timed_out_ = true;
   shared_.metrics.deadlines_passed.Add();
@@ -188,8 +188,8 @@ void HttpConnection::Drain() {
   stream_.next_layer().cancel(ignored);
 }
 
-// The key is no more what it was: its streams end at once, other answers are given first.
-void HttpConnection::EndRevoked() {
+void HttpConnection::CheckCredential() {
+  if (permit_.stands() && !NeedsNewHandshake()) return;
   if (streams_ && (phase_ == Phase::kWork || phase_ == Phase::kWrite)) return Cut();
   Drain();
 }
@@ -379,7 +379,9 @@ Task<HttpResponse> HttpConnection::AnswerOf(Call call) {
   Enter(Phase::kWork, absl::InfiniteDuration());
   permit_ = call.permit;
   streams_ = false;
+  const bool only_reads = call.only_reads();
   HttpResponse response = co_await exchange_->Answer(std::move(call));
+  if (only_reads && NeedsNewHandshake()) Cut();
   streams_ = response.stream != nullptr;
   co_return response;
 }
@@ -417,6 +419,7 @@ Task<bool> HttpConnection::ServeOne() {
     co_return false;
   }
   got = co_await ReadBody();
+  if (got == Got::kAll && NeedsNewHandshake()) got = Got::kNothing;
   if (is_combined && got == Got::kAll) {
     const bool goes_on = co_await ServeCombined(std::get<Call>(admitted).permit);
     co_return goes_on;
@@ -473,6 +476,7 @@ Task<HttpResponse> HttpConnection::Gather(HttpResponse response) {
   const int64_t until_us = shared_.api.clock.MonotonicMicros() + kGatherUs;
   while (!cut_ && response.body.size() < kGatherBytesMax && shared_.api.clock.MonotonicMicros() < until_us) {
     std::optional<std::string> piece = co_await response.stream->Next();
+    CheckCredential();
     if (piece.has_value()) {
       response.body.append(*piece);
       continue;
@@ -501,6 +505,7 @@ Task<bool> HttpConnection::WriteStream(BodyStream& stream) {
   while (true) {
     Enter(Phase::kWork, absl::InfiniteDuration());
     std::optional<std::string> piece = co_await stream.Next();
+    CheckCredential();
     if (cut_) co_return false;
     const bool ends = !piece.has_value();
     if (ends && !stream.whole()) {

@@ -81,7 +81,8 @@ class HttpConnection {
   Task<void> Linger();
   void BreakTls();
 
-  void EndRevoked();
+  /// If the credential has ended, a stream is cut at once, and any other connection is closed after its response.
+  void CheckCredential();
   /// Whether the client CAs have changed in a way that affects this client's certificate.
   bool NeedsNewHandshake();
   void Enter(Phase phase, absl::Duration deadline);

@@ -341,6 +341,24 @@ const std::string* Call::Parameter(std::string_view name) const {
   return nullptr;
 }
 
+bool Call::only_reads() const {
+  constexpr Scopes kOfReaders{Scope::kLedgersRead, Scope::kAccountsRead, Scope::kTransfersRead,
+                              Scope::kEventsRead,  Scope::kAuditRead,    Scope::kClusterRead,
+                              Scope::kMetricsRead, Scope::kPersonalRead};
+  return spec->method == "GET" || dry_run || route == RouteId::kTryTransfers || kOfReaders.Has(spec->scope);
+}
+
+std::optional<HttpResponse> RejectEndedCredential(const Permit& permit, std::string_view path) {
+  const Identity now = permit.Recheck();
+  if (now.access == Access::kGranted) return std::nullopt;
+  if (now.access != Access::kForbidden) return RefuseStranger(now, path);
+  if (!now.principal->scopes.Has(permit.scope)) return RefuseScope(permit.scope, path);
+  // What is left may be enough. A retry finds out.
+  return ProblemAt(ApiCode::kAccessNotConfirmed, path,
+                   "the permissions of the API key changed while the request was open; this attempt had no "
+                   "effect. Retry the request");
+}
+
 bool Accepts(std::string_view accept, std::string_view media_type) {
   for (absl::string_view part : absl::StrSplit(ToAbsl(accept), ',')) {
     const absl::string_view type = part.substr(0, part.find(';'));

@@ -54,12 +54,21 @@ struct Call {
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;
+  /// Whether it changes nothing, so that its response can be withheld.
+  bool only_reads() const;
 };
 
 /// Judges everything but the body, before it is read. The order of checks is fixed: form of the header (400),
 /// path (404), method (405), who calls (401, 503, 403; 404 for a ledger of others), parameters (400), headers (400), media type (415).
 std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const RouteSpec> routes,
                                        const Authenticator& authenticator, Clock& clock);
+
+/// Checks the credential of an admitted call again. Returns the response if it has since expired, been revoked or lost permissions, or cannot
+/// be verified now. That response says that the call had no effect, so it must not have changed anything yet.
+std::optional<HttpResponse> RejectEndedCredential(const Permit& permit, std::string_view path);
+inline std::optional<HttpResponse> RejectEndedCredential(const Call& call) {
+  return RejectEndedCredential(call.permit, call.path);
+}
 
 inline bool TakesCombined(RouteId route) {
   return route == RouteId::kPostTransfer || route == RouteId::kPostTransaction;

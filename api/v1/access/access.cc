@@ -37,6 +37,8 @@ Task<HttpResponse> ChangeAccess(ApiContext& context, Call call,
   do {
     ListRead head = co_await context.access.Read(call.deadline);
     if (!head.ok()) co_return ReadProblem(head.status(), ApiCode::kKeyNotFound, call.path);
+    // The append fails if the list has changed since, so no change follows the revocation of its sender.
+    if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
     AccessDecision decision = decide(*head->list);
     if (!decision.record.has_value()) co_return std::move(decision.answer);
     const absl::StatusOr<bool> written =

@@ -9,6 +9,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "api/v1/audit/jobs_anywhere.h"
+#include "api/v1/common/errands.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/responses/render.h"
 #include "api/v1/responses/render_jobs.h"
@@ -116,10 +117,10 @@ Task<HttpResponse> PostAuditReport(ApiContext& context, Call call) {
   const std::optional<absl::Status> room = co_await OnDisk(context, std::move(find));
   if (!room.has_value()) co_return AbandonedProblem(call.path);
   if (!room->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(room->message()));
-  const absl::StatusOr<audit::BegunJob> job = context.jobs.StartOrFind(
-      kKind, id, meaning,
-      [replay, reports = context.reports, by = std::string(call.permit.key_name),
-       ledger = call.ledger](audit::JobRun& run) { return reports->Run(run, by, ledger, replay); });
+  const absl::StatusOr<audit::BegunJob> job =
+      StartJob(context, call, kKind, {id, meaning},
+               [replay, reports = context.reports, by = std::string(call.permit.key_name),
+                ledger = call.ledger](audit::JobRun& run) { return reports->Run(run, by, ledger, replay); });
   if (!job.ok()) co_return ProblemAt(ApiCode::kOverloaded, call.path, std::string(job.status().message()));
   co_return RenderStarted(*job, path);
 }

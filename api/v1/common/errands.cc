@@ -45,12 +45,30 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand work, Effec
 
 }  // namespace
 
+absl::StatusOr<audit::BegunJob> StartJob(ApiContext& context, const Call& call, audit::JobKind kind,
+                                         const JobIdentity& identity, audit::JobTable::Work work) {
+  return context.jobs.StartOrFind(
+      kind, identity.id, identity.request,
+      [permit = call.permit,
+       work = std::move(work)](audit::JobRun& run) mutable -> absl::StatusOr<audit::Documents> {
+        if (permit.stands()) return work(run);
+        return absl::PermissionDeniedError(
+            "the job did not run: while it waited, the credential that started it expired, was revoked, lost "
+            "permissions or could no longer be verified. Start it again with a new id");
+      });
+}
+
 Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand work) {
   return Run(context, std::move(path), std::move(work), Effect::kReads);
 }
 
-Task<HttpResponse> RunWritingErrand(ApiContext& context, std::string path, Errand work) {
-  return Run(context, std::move(path), std::move(work), Effect::kWrites);
+Task<HttpResponse> RunWritingErrand(ApiContext& context, const Call& call, Errand work) {
+  Errand checked = [permit = call.permit, path = call.path,
+                    work = std::move(work)](audit::Archive& archive) mutable -> absl::StatusOr<HttpResponse> {
+    if (std::optional<HttpResponse> ended = RejectEndedCredential(permit, path)) return *std::move(ended);
+    return work(archive);
+  };
+  return Run(context, call.path, std::move(checked), Effect::kWrites);
 }
 
 absl::StatusOr<HttpResponse> Kept(const absl::Status& status) {

@@ -149,7 +149,7 @@ Task<HttpResponse> PostToCollection(ApiContext& context, Call call) {
     const absl::Status stored = archive.Store(record, &card);
     return Kept(stored.ok() ? archive.Append(collection, card) : stored);
   };
-  HttpResponse response = co_await RunWritingErrand(context, call.path, std::move(keep));
+  HttpResponse response = co_await RunWritingErrand(context, call, std::move(keep));
   co_return response;
 }
 

@@ -154,11 +154,11 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   if (crowded && request.csv.size() > limits::kBodyBytesMax)
     co_return ProblemAt(ApiCode::kOverloaded, call.path, "too many jobs are waiting");
 
-  absl::StatusOr<audit::BegunJob> job = context.jobs.StartOrFind(
-      kKind, id, meaning,
-      [access = KeyStoreOf(context), taken = std::move(request)](audit::JobRun& run) mutable {
-        return RunReconciliation(access, std::move(taken), run);
-      });
+  absl::StatusOr<audit::BegunJob> job =
+      StartJob(context, call, kKind, {id, meaning},
+               [access = KeyStoreOf(context), taken = std::move(request)](audit::JobRun& run) mutable {
+                 return RunReconciliation(access, std::move(taken), run);
+               });
   if (absl::IsAlreadyExists(job.status())) co_return ProblemAt(ApiCode::kIdempotencyConflict, call.path);
   if (!job.ok()) co_return ProblemAt(ApiCode::kOverloaded, call.path, std::string(job.status().message()));
   // The message of a failure can quote the file.
@@ -212,7 +212,7 @@ Task<HttpResponse> PostDecisions(ApiContext& context, Call call) {
         all.LimitTo(ledger);
         return Kept(all.Decide(id, decisions));
       });
-  HttpResponse response = co_await RunWritingErrand(context, call.path, std::move(decide));
+  HttpResponse response = co_await RunWritingErrand(context, call, std::move(decide));
   co_return response;
 }
 

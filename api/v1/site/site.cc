@@ -6,8 +6,14 @@
 #include "api/v1/common/query.h"
 #include "api/v1/site/console.h"
 #include "cluster/settings.h"
+#include "services/auth/keyring.h"
 
 namespace paxledger {
+namespace {
+
+constexpr absl::Duration kReadKeysTimeout = absl::Milliseconds(300);  // well below the timeout of a probe
+
+}  // namespace
 
 Task<HttpResponse> GetMetrics(ApiContext& context, Call) {
   HttpResponse response;
@@ -74,6 +80,12 @@ Task<HttpResponse> GetReady(ApiContext& context, Call call) {
   std::optional<absl::Status> status = co_await answer;
   if (!status.has_value()) co_return AbandonedProblem(call.path);
   if (!status->ok()) co_return ProblemAt(ApiCode::kUnavailable, call.path, std::string(status->message()));
+  // A node that has just started knows no key of the cluster yet. If shard 0 is down, the keys of the file still work.
+  if (context.authenticator.keyring().list() == nullptr && context.node.IsActive(Feature::kAccess)) {
+    const absl::StatusOr<AccessStore::Head> keys =
+        co_await context.access.Read(DeadlineAfter(context.clock, kReadKeysTimeout));
+    keys.IgnoreError();
+  }
   HttpResponse response;
   response.body = R"({"status":"ready"})";
   co_return response;
