@@ -399,7 +399,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeAccount
-      x-route: {handler: PatchAccount, scope: "accounts:correct", priority: payment}
+      x-route: {handler: PatchAccount, scope: "accounts:correct", priority: payment, approval: true}
       summary: Update, freeze or close an account
       description: |
         Requires the scope `accounts:correct`. The body is a merge patch (RFC 7396): omitted fields keep their values, `metadata` is merged field by field,
@@ -777,7 +777,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     put:
       operationId: setChart
-      x-route: {handler: PutChart, scope: "ledgers:write", priority: bulk, level: 9}
+      x-route: {handler: PutChart, scope: "ledgers:write", priority: bulk, level: 9, approval: true}
       summary: Set the chart of accounts
       description: |
         Requires the scope `ledgers:write`. Stores a new version, which classifies all accounts, past and future. If the chart is the same as the current
@@ -980,7 +980,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: closePeriod
-      x-route: {handler: PostPeriod, scope: "periods:close", priority: bulk, level: 5}
+      x-route: {handler: PostPeriod, scope: "periods:close", priority: bulk, level: 5, approval: true}
       summary: Close a period
       description: |
         Requires the scope `periods:close`. Permanently closes all days up to and including `through`. Transfers dated on those days are then declined with
@@ -1286,7 +1286,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: postTransfer
-      x-route: {handler: PostTransfer, scope: "transfers:post", priority: payment, posts: true}
+      x-route: {handler: PostTransfer, scope: "transfers:post", priority: payment, posts: true, approval: true}
       summary: Create a transfer, hold or scheduled transfer
       description: |
         Requires the scope `transfers:post`.
@@ -1487,7 +1487,7 @@ paths:
       - $ref: "#/components/parameters/transferParameter"
     post: &captureHold
       operationId: captureHold
-      x-route: {handler: PostFollowUp, id: kPostHold, scope: "transfers:post", priority: follow_up, posts: true}
+      x-route: {handler: PostFollowUp, id: kPostHold, scope: "transfers:post", priority: follow_up, posts: true, approval: true}
       summary: Capture a hold
       description: |
         Requires the scope `transfers:post`. Moves the held money and returns the capture, which is a new transfer. Without a body, it captures everything
@@ -1644,7 +1644,7 @@ paths:
       - $ref: "#/components/parameters/transferParameter"
     post: &refundTransfer
       operationId: refundTransfer
-      x-route: {handler: PostFollowUp, id: kReverseTransfer, scope: "transfers:correct", priority: payment, posts: true}
+      x-route: {handler: PostFollowUp, id: kReverseTransfer, scope: "transfers:correct", priority: payment, posts: true, approval: true}
       summary: Refund a transfer
       description: |
         Requires the scope `transfers:correct`. By default, moves the whole amount from the credit account back to the debit account. The usual rules for
@@ -1714,7 +1714,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: postTransaction
-      x-route: {handler: PostTransaction, scope: "transfers:post", priority: payment, posts: true}
+      x-route: {handler: PostTransaction, scope: "transfers:post", priority: payment, posts: true, approval: true}
       summary: Create an atomic transaction
       description: |
         Requires the scope `transfers:post`. Books up to 1,000 transfers, either all or none. They are applied in order, and account limits are checked
@@ -1880,7 +1880,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: &captureTransaction
       operationId: captureTransaction
-      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, level: 8, posts: true}
+      x-route: {handler: PostFollowUp, scope: "transfers:post", priority: follow_up, level: 8, posts: true, approval: true}
       summary: Capture a transaction
       description: |
         Requires the scope `transfers:post`. Captures the holds of a transaction, all or none, and returns the capture, which is a new transaction. Without a
@@ -1957,7 +1957,7 @@ paths:
       - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/LongId"}}
     post: &refundTransaction
       operationId: refundTransaction
-      x-route: {handler: PostFollowUp, id: kReverseTransaction, scope: "transfers:correct", priority: payment, level: 5, posts: true}
+      x-route: {handler: PostFollowUp, id: kReverseTransaction, scope: "transfers:correct", priority: payment, level: 5, posts: true, approval: true}
       summary: Refund a transaction
       description: |
         Requires the scope `transfers:correct`. You must send an `id` or `Idempotency-Key`. All legs are refunded atomically, in reverse order. **A leg that
@@ -3376,7 +3376,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: makeKey
-      x-route: {handler: PostKey, id: kPostKey, scope: "access:write", priority: vital, level: 6}
+      x-route: {handler: PostKey, id: kPostKey, scope: "access:write", priority: vital, level: 6, approval: true}
       summary: Create an API key
       description: |
         Requires the scope `access:write` and every permission that you give the key. To name a certificate, you need access to all ledgers (403). You
@@ -3427,7 +3427,7 @@ paths:
       - $ref: "#/components/parameters/keyName"
     post:
       operationId: rotateKey
-      x-route: {handler: RotateKey, scope: "access:write", priority: vital, level: 6}
+      x-route: {handler: RotateKey, scope: "access:write", priority: vital, level: 6, approval: true}
       summary: Rotate an API key
       description: |
         Requires the scope `access:write` and every permission that the key has (403). Gives the key a new secret or certificate. The previous one stays
@@ -3681,7 +3681,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     put: &setApprovalRules
       operationId: setApprovalRules
-      x-route: {handler: PutFourEyes, id: kPutFourEyes, scope: "ledgers:write", priority: bulk, level: 6}
+      x-route: {handler: PutFourEyes, id: kPutFourEyes, scope: "ledgers:write", priority: bulk, level: 6, approval: true}
       summary: Set the approval rules
       description: |
         Requires the scope `ledgers:write`. Replaces the rules that say which requests need a second person's approval. `{}` removes them. Once rules exist,
@@ -7704,6 +7704,11 @@ components:
           additionalProperties: {$ref: "#/components/schemas/Amount"}
         periods: {description: Whether closing a period needs approval, type: boolean}
         chart: {description: Whether changing the chart of accounts needs approval, type: boolean}
+        platform_keys:
+          description: |
+            Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning it on needs a key
+            for all ledgers, and the same approval as a new key for all ledgers
+          type: boolean
     FourEyes:
       type: object
       required: [ledger, amounts, periods]
@@ -7714,6 +7719,7 @@ components:
         amounts: {type: object, additionalProperties: {$ref: "#/components/schemas/Total"}}
         periods: {type: boolean}
         chart: {description: Present if true, type: boolean}
+        platform_keys: {description: Present if true, type: boolean}
     ApprovalStatus:
       description: "`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or rejected"
       type: string
@@ -7807,6 +7813,7 @@ components:
           required: [body]
           properties:
             body: {type: object, additionalProperties: true}
+            partly_hidden: {description: "Present if `body` leaves out parts that belong to ledgers that you cannot access", type: boolean}
             idempotency_key: {type: string}
             if_match: {description: The versions that the request's `If-Match` accepts, type: array, items: {type: integer, format: int64}}
     ApprovalPage:

@@ -5,7 +5,7 @@
 namespace paxledger {
 
 /// All stored and sent formats share one number, the format level (docs/internals/formats.md#levels). This is the highest that this release knows.
-inline constexpr uint32_t kLevelMax = 13;
+inline constexpr uint32_t kLevelMax = 14;
 
 /// The table of features. Each has the format level from which it is active. Ask `IsActive`, and do not compare levels.
 enum class Feature : uint8_t {
@@ -56,6 +56,8 @@ enum class Feature : uint8_t {
   kAnnotations = 13,
   /// A chart can have a fiscal year and a closing code, and a class can have requirements (ADR 0072).
   kChartRules = 13,
+  /// The approval rules of one ledger can govern the API keys for several ledgers (ADR 0073).
+  kPlatformKeys = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

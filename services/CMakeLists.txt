@@ -18,7 +18,8 @@ target_link_libraries(services_auth PUBLIC base_core PRIVATE services_guard base
 # The services that keep their state in system tables, and the thread of all workers.
 paxledger_library(services_state COLD
   access_log/access_log.cc access_log/access_note.cc access_log/refusal_sums.cc approvals/approval.cc approvals/approval_finisher.cc
-  approvals/approval_policy.cc approvals/approved_amounts.cc approvals/payment_policy.cc approvals/approval_store.cc approvals/four_eyes.cc auth/access_refresher.cc auth/access_store.cc
+  approvals/approval_policy.cc approvals/approved_amounts.cc approvals/payment_policy.cc approvals/approval_store.cc approvals/four_eyes.cc
+  approvals/visible_body.cc auth/access_refresher.cc auth/access_store.cc
   auth/signing_secret_check.cc ledgers/calendars.cc ledgers/ledger_catalog.cc ledgers/shard_choice.cc ledgers/tzdata_guard.cc
   runtime/event_id.cc runtime/id_maker.cc runtime/worker_thread.cc settings/settings_saver.cc system_tables/system_rows.cc
   annotations/annotation_store.cc)

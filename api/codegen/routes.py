@@ -5,7 +5,7 @@ import re
 
 from document import Document, Node, constant, cpp_file, quoted
 
-KEYS = {"handler", "id", "scope", "priority", "level", "posts", "batch"}
+KEYS = {"handler", "id", "scope", "priority", "level", "posts", "batch", "approval"}
 
 
 def query_word(parameter: Node) -> str:
@@ -40,7 +40,7 @@ class Route:
     def row(self) -> str:
         body = self.operation.get("requestBody")
         traits = {"kPosts": self.facts.get("posts"), "kBatch": self.facts.get("batch"), "kMayLackBody": body and not body.get("required"),
-                  "kTakesFile": body and "application/octet-stream" in body["content"]}
+                  "kTakesFile": body and "application/octet-stream" in body["content"], "kMayNeedApproval": self.facts.get("approval")}
         query = " ".join(query_word(parameter) for parameter in self.operation["parameters"] if parameter["in"] == "query")
         fields = (f"RouteId::{self.id}", quoted(self.method), quoted(self.path), "Scope::" + constant(self.facts.get("scope", "none")),
                   self.facts["handler"], quoted(query), " | ".join(name for name, has in traits.items() if has) or "0", quoted(self.alias),

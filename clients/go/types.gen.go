@@ -552,6 +552,9 @@ type ApprovalPage struct {
 type ApprovalRequest struct {
 	Body map[string]any `json:"body"`
 
+	// Present if `body` leaves out parts that belong to ledgers that you cannot access.
+	PartlyHidden bool `json:"partly_hidden,omitempty"`
+
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 
 	// The versions that the request's `If-Match` accepts.
@@ -574,6 +577,9 @@ type ApprovalRules struct {
 
 	// Present if true.
 	Chart bool `json:"chart,omitempty"`
+
+	// Present if true.
+	PlatformKeys bool `json:"platform_keys,omitempty"`
 }
 
 // ApprovalRulesRequest is part of a request.
@@ -587,6 +593,10 @@ type ApprovalRulesRequest struct {
 
 	// Whether changing the chart of accounts needs approval.
 	Chart *bool `json:"chart,omitempty"`
+
+	// Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
+	// it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
+	PlatformKeys *bool `json:"platform_keys,omitempty"`
 }
 
 // ApprovalSummary is part of a response.

@@ -15,6 +15,7 @@
 #include "base/text/clipped.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
+#include "services/approvals/visible_body.h"
 
 namespace paxledger {
 namespace {
@@ -34,7 +35,7 @@ void WriteHead(ByteWriter& out, const WaitingRequest& request) {
   for (const std::string* text : {&request.method, &request.pattern, &request.ledger, &request.id,
                                   &request.idempotency_key, &request.asker.name, &request.asker.person})
     out.Bytes(*text);
-  out.U32(request.asker.scopes.bits());
+  out.U32(request.asker.scopes.Without(WaitingRequest::kLaterScopes).bits());
   out.U32(request.asker.quota.rate);
   out.U32(request.asker.quota.burst);
   out.U8(request.asker.by_short_token ? 1 : 0);
@@ -162,6 +163,7 @@ std::string Approval::Encode() const {
     AddShown(to, *this, status);
     amounts.Encode(to);
     if (reported) to.Flag("reported", true);
+    if (later_scopes != Scopes()) to.Number("later_scopes", later_scopes.bits());
     to.Text("document", document).Number("fences", fences).Number("ended_with", ending.status);
     to.TextIfAny("code", ending.code).TextIfAny("title", ending.title).TextIfAny("detail", ending.detail);
     if (at_version.has_value()) to.Number("at_version", *at_version);
@@ -198,7 +200,8 @@ std::optional<Approval> Approval::Decode(std::string_view json) {
                   0,
                   ApprovedAmounts::Decode(parsed.root()),
                   text("replaced_by"),
-                  JsonMember(parsed.root(), "reported").has_value()};
+                  JsonMember(parsed.root(), "reported").has_value(),
+                  Scopes::OfBits(static_cast<uint32_t>(ParseUint64(text("later_scopes")).value_or(0)))};
 }
 
 void Approval::AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request,
@@ -211,7 +214,9 @@ void Approval::AppendTo(std::string* out, int64_t now_us, const WaitingRequest* 
     JsonFields(to.Value("outcome")).Number("status", ending.status).TextIfAny("code", ending.code);
   if (request == nullptr) return;
   JsonFields asked_for(to.Value("request"));
-  asked_for.Json("body", request->body).TextIfAny("idempotency_key", request->idempotency_key);
+  const VisibleBody body = VisibleBodyOf(*request, reader);
+  asked_for.Json("body", body.json).TextIfAny("idempotency_key", request->idempotency_key);
+  if (body.is_partly_hidden) asked_for.Flag("partly_hidden", true);
   if (request->if_match.has_value())
     asked_for.List("if_match", *request->if_match,
                    [](uint64_t one, std::string* list) { AppendUint64(list, one); });

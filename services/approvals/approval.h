@@ -19,6 +19,10 @@ namespace paxledger {
 
 /// All that it takes to carry a call out later, on any node.
 struct WaitingRequest {
+  /// Scopes that were added after the format was fixed. They are not stored: a role that gains one would change the digests of its
+  /// pending approvals, and an earlier release would find the stored request damaged. See `Approval::later_scopes`.
+  static constexpr Scopes kLaterScopes{Scope::kTransfersAnnotate};
+
   std::string method;
   std::string pattern;  // of the route
   std::string ledger;
@@ -80,6 +84,7 @@ struct Approval {
   ApprovedAmounts amounts{};
   std::string replaced_by{};  // the approval that asks again, because the request would have moved more
   bool reported = false;      // the maker has been told how it ended, by repeating a request without an id
+  Scopes later_scopes{};  // those of `WaitingRequest::kLaterScopes` that the maker had when it was approved
   std::optional<RowEvent> event{};  // of the next write; not decoded
 
   /// Newer ones sort first.
@@ -91,7 +96,7 @@ struct Approval {
   /// Up to limits::kMetadataBytesMax.
   std::string Encode() const;
   static std::optional<Approval> Decode(std::string_view json);
-  /// `request`: null where it is not shown.
+  /// Shows only what belongs to the reader's ledgers. `request`: null where it is not shown.
   void AppendTo(std::string* out, int64_t now_us, const WaitingRequest* request,
                 const Permit& reader = {}) const;
   /// For the ledger's events. It has no reason, which can name an account's limits.

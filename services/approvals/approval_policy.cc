@@ -13,21 +13,33 @@ namespace {
 
 using Judged = absl::StatusOr<ApprovalJudgement>;
 
+/// The ledgers whose checkers approve a key for `ledgers`, sorted.
+std::vector<std::string> GoverningLedgers(const std::vector<std::string>& ledgers,
+                                          const std::vector<FourEyes>& all, const Permit& maker) {
+  const bool has_several = ledgers.empty() || std::ranges::any_of(ledgers, [&](const std::string& one) {
+                             return one.ends_with('*') || one != ledgers.front();
+                           });
+  std::vector<std::string> platform;
+  std::vector<std::string> covered;
+  for (const FourEyes& rules : all) {
+    // A tenant has no access to the platform's ledger, so its keys stay under its own rules.
+    if (!maker.Covers(rules.ledger)) continue;
+    if (has_several && rules.platform_keys) platform.push_back(rules.ledger);
+    if (LedgersCover(ledgers, rules.ledger)) covered.push_back(rules.ledger);
+  }
+  std::vector<std::string>& governing = platform.empty() ? covered : platform;
+  std::ranges::sort(governing);
+  return std::move(governing);
+}
+
 /// The holder of a key that can approve, or can make requests under another name, is a second person.
 ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& all, const Permit& permit) {
   constexpr Scopes kOfFourEyes{Scope::kApprovalsWrite, Scope::kTransfersCorrect, Scope::kAccountsCorrect,
                                Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite,
                                Scope::kTransfersForce};
   if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) return {};
-  ApprovalJudgement waiting;
-  waiting.reason = absl::StrCat("the new secret lets its holder request or approve as ", key.person);
-  for (const FourEyes& rules : all) {
-    // Nobody creates or rotates a key for a ledger that they have no access to.
-    if (LedgersCover(key.ledgers, rules.ledger) && permit.Covers(rules.ledger))
-      waiting.ledgers.push_back(rules.ledger);
-  }
-  std::ranges::sort(waiting.ledgers);
-  return waiting;
+  return {GoverningLedgers(key.ledgers, all, permit),
+          absl::StrCat("the new secret lets its holder request or approve as ", key.person)};
 }
 
 }  // namespace
@@ -53,13 +65,24 @@ Task<Judged> ApprovalPolicy::OfLimits(LedgerKey account, NewSettings change, Log
   co_return waiting;
 }
 
-Task<Judged> ApprovalPolicy::OfRules(FourEyes rules, Deadline deadline) {
-  const absl::StatusOr<KeptFourEyes> kept = co_await store_.ReadRules(rules.ledger, deadline);
+Task<Judged> ApprovalPolicy::OfRules(FourEyes rules, Requester by) {
+  const absl::StatusOr<KeptFourEyes> kept = co_await store_.ReadRules(rules.ledger, by.deadline);
   if (!kept.ok()) co_return kept.status();
-  if (!kept->rules.any() || kept->rules == rules) co_return ApprovalJudgement{.version = kept->version};
-  co_return ApprovalJudgement{{rules.ledger},
-                              rules.any() ? "it changes the approval rules" : "it removes the approval rules",
-                              kept->version};
+  ApprovalJudgement waiting{.version = kept->version};
+  const bool takes_over_keys = rules.platform_keys && !kept->rules.platform_keys;
+  if (kept->rules == rules || (takes_over_keys && !by.permit.covers_all())) co_return waiting;
+  if (kept->rules.any()) waiting.ledgers.push_back(rules.ledger);
+  waiting.reason = rules.any() ? "it changes the approval rules" : "it removes the approval rules";
+  if (!takes_over_keys) co_return waiting;
+  // Otherwise one administrator could appoint a checker in a new ledger, and so get a second identity in all others.
+  const absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(by.deadline);
+  if (!all.ok()) co_return all.status();
+  for (std::string& ledger : GoverningLedgers({}, *all, by.permit)) {
+    if (ledger != rules.ledger) waiting.ledgers.push_back(std::move(ledger));
+  }
+  waiting.reason =
+      absl::StrCat("it lets the checkers of ", rules.ledger, " approve API keys for several ledgers");
+  co_return waiting;
 }
 
 Task<Judged> ApprovalPolicy::OfPeriodClose(std::string ledger, Deadline deadline) {

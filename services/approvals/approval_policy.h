@@ -52,7 +52,7 @@ class ApprovalPolicy {
   /// Of a new transaction with forced transfers.
   Result OfForce(Transaction transaction, Requester by);
   Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);
-  Result OfRules(FourEyes rules, Deadline deadline);
+  Result OfRules(FourEyes rules, Requester by);
   Result OfPeriodClose(std::string ledger, Deadline deadline);
   /// `replaces`: the versions that the request may replace; nullopt: any.
   Result OfChart(std::string ledger, Chart chart, std::optional<std::vector<uint64_t>> replaces,

@@ -48,7 +48,8 @@ std::string EncodeFourEyes(const FourEyes& rules) {
       for (const auto& [asset, amount] : rules.amounts) amounts.Amount(asset, amount);
     }
     to.Flag("periods", rules.periods);
-    if (rules.chart) to.Flag("chart", true);  // releases before level 9 cannot read the name
+    if (rules.chart) to.Flag("chart", true);                  // releases before level 9 cannot read the name
+    if (rules.platform_keys) to.Flag("platform_keys", true);  // nor those before level 14 this one
   }
   return json;
 }
@@ -66,6 +67,8 @@ std::optional<FourEyes> DecodeFourEyes(std::string_view json) {
       rules.periods = value.raw() == "true";
     } else if (name == "chart" && value.raw() == "true") {
       rules.chart = true;
+    } else if (name == "platform_keys" && value.raw() == "true") {
+      rules.platform_keys = true;
     } else if (name == "amounts" ? !DecodeAmounts(value, &rules) : name != "ledger") {
       return std::nullopt;  // a rule of a newer release must not be ignored
     }

@@ -20,8 +20,9 @@ struct FourEyes {
   std::map<std::string, Amount, std::less<>> amounts{};  // by asset: from here on it waits
   bool periods = false;
   bool chart = false;
+  bool platform_keys = false;  // its checkers, and no others, approve the platform's keys for several ledgers
 
-  bool any() const { return periods || chart || !amounts.empty(); }
+  bool any() const { return periods || chart || platform_keys || !amounts.empty(); }
   /// nullopt: nothing of this asset waits.
   std::optional<Amount> From(std::string_view asset) const;
   friend bool operator==(const FourEyes&, const FourEyes&) = default;

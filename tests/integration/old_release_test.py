@@ -102,7 +102,7 @@ class OldRelease(Books, unittest.TestCase):
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         self.assertIn("Nothing is left to do", self.cluster.ledgerctl("cluster", "upgrade", "status").stdout)
         self.pay("dc1", "at-the-new-level")
-        until(lambda: self.format_of("dc2") == "paxledger-data 16", 10, "dc2 has heard of it")
+        until(lambda: self.format_of("dc2") == "paxledger-data 17", 10, "dc2 has heard of it")
         self.assertEqual(self.cluster.stop("dc2")[0], 0)
         before = self.files_of("dc2")
         self.cluster.releases["dc2"] = old
@@ -157,7 +157,7 @@ class OldRelease(Books, unittest.TestCase):
                 self.assertEqual((status, answer.get("code")), (409, "upgrade_unfinished"), (path, answer))
             self.cluster.ledgerctl("cluster", "upgrade", "finish")
             for name in self.cluster.names:
-                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has heard of it")
+                until(lambda: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 14, 10, f"{name} has heard of it")
                 self.old_books_answer_new_questions(name)
             told = self.old_requests("told-new-")
             self.assertEqual((answered.pop(3)[0], told.pop(3)[0]), (422, 201), "a refund can now be undone")

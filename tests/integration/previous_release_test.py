@@ -102,7 +102,7 @@ class PreviousRelease(Books, unittest.TestCase):
 
         self.cluster.ledgerctl("cluster", "upgrade", "finish")
         for name in self.cluster.names:
-            until(lambda name=name: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 13, 10, f"{name} has the new level")
+            until(lambda name=name: self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] == 14, 10, f"{name} has the new level")
         holds_by_account = MAIN + "/transfers?account=shop&limit=100"  # it lacked holds and voids
         self.assert_as_before(before, said, [path for path in PATHS + OF_LEVEL_6 if path != holds_by_account])
         self.assertLessEqual({"hold-1", "hold-2", "voided-2", "pay-1"}, set(self.ids(holds_by_account)))

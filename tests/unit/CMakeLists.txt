@@ -79,7 +79,7 @@ paxledger_test(api_test unit SOURCES
   GROUP
     api/api_nodes.cc
   GROUP
-    api/archive_unavailable_test.cc
+    api/archive_unavailable_test.cc api/ended_credential_test.cc api/tenant_approvals_test.cc
   GROUP
     api/access_test.cc api/api_contract_test.cc api/api_core_test.cc api/api_exports_test.cc api/api_fields_test.cc api/api_intake_test.cc
     api/api_jobs_test.cc api/approvals_test.cc api/disclosure_test.cc api/reconciliation_csv_test.cc api/same_request_test.cc

@@ -1,6 +1,6 @@
 # The core suites run at the newest format level. These tests run the same programs at each released level, which upgraded clusters still use
 # (txn/test_level.h). They have the label `simulator`, so the sanitizer builds leave them out.
-set(released_levels 1 6 12)
+set(released_levels 1 6 12 13)
 
 # paxledger_level_test(LEVEL NAME PROGRAM [FULL] ARGUMENTS argument...)
 function(paxledger_level_test level name program)

@@ -25,6 +25,7 @@ enum RouteTrait : uint8_t {
   kBatch = 2,        // of many independent items, each with an answer of its own
   kMayLackBody = 4,  // the path says it all: a body may add to it
   kTakesFile = 8,    // its body is a file of any type
+  kMayNeedApproval = 16,
 };
 
 /// One call: who may make it, what it knows, and what does it. It is generated from api/openapi.yaml.

@@ -92,7 +92,8 @@ bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request) 
 }
 
 Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline deadline) {
-  const absl::StatusOr<WaitingRequest> request = co_await context.approvals.LoadRequest(*approval, deadline);
+  absl::StatusOr<WaitingRequest> request = co_await context.approvals.LoadRequest(*approval, deadline);
+  if (request.ok()) request->asker.scopes.Add(approval->later_scopes);
   std::optional<Call> call = request.ok() ? CallOf(*request) : std::nullopt;
   if (!call.has_value()) co_return InDoubtAt(approval->id, approval->Url());
   // An API server that has not met the ledger yet learns here which books it has.

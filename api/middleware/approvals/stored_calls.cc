@@ -29,8 +29,7 @@ WaitingRequest WaitingRequestOf(const Call& call) {
   if (const Principal* principal = call.permit.principal.get()) {
     request.asker.person = principal->person;
     request.asker.ledgers = principal->ledgers;
-    // No request that waits needs this scope. With it, a role that gained it would get other digests than in older releases.
-    request.asker.scopes = principal->scopes.Without({Scope::kTransfersAnnotate});
+    request.asker.scopes = principal->scopes;
     request.asker.quota = principal->quota;
     request.asker.by_short_token = principal->by_short_token;
     request.asker.sandboxes_only = principal->sandboxes_only;

@@ -199,17 +199,11 @@ Task<HttpResponse> LetWait(ApiContext& context, Call call, ApprovalJudgement wai
   co_return may_be_stored ? UnknownOutcome(call.path) : ProblemAt(ApiCode::kContended, call.path);
 }
 
-bool MayWait(RouteId route) {
-  using enum RouteId;
-  return route == kReverseTransfer || route == kReverseTransaction || route == kChangeAccount ||
-         route == kClosePeriod || route == kSetChart || route == kPutFourEyes || route == kPostKey ||
-         route == kRotateKey || MayForce(route);
-}
-
 Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
   for (int i = 0; i < kTries; ++i) {
     absl::StatusOr<ApprovalJudgement> waiting =
         co_await JudgeWaiting(context, call, ApprovalPolicy::Purpose::kRequest);
+    if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
     if (!waiting.ok()) co_return JudgementProblem(waiting.status(), call);
     if (!waiting->ledgers.empty()) {
       HttpResponse response = co_await LetWait(context, std::move(call), *std::move(waiting));
@@ -259,7 +253,7 @@ Task<HttpResponse> TryUnderRules(ApiContext& context, Call call) {
 bool IsSupervised(const Call& call) {
   using enum RouteId;
   const RouteSpec& spec = *call.spec;
-  if (call.dry_run && !MayWait(call.route)) return false;
+  if (call.dry_run && !spec.Is(kMayNeedApproval)) return false;
   // Most payments are not parsed twice. The name can also be spelled with escapes.
   if (MayForce(call.route))
     return call.body.find("force") != std::string::npos || call.body.find("\\u00") != std::string::npos;
@@ -267,7 +261,7 @@ bool IsSupervised(const Call& call) {
     return call.route == kExport || call.route == kAccountPersonal || call.route == kTransferPersonal;
   constexpr Scopes kAdministers{Scope::kClusterWrite,   Scope::kAccessWrite,   Scope::kLedgersWrite,
                                 Scope::kApprovalsWrite, Scope::kWebhooksWrite, Scope::kPersonalForget};
-  return MayWait(call.route) ||
+  return spec.Is(kMayNeedApproval) ||
          (spec.scope != Scope::kNone && kAdministers.Has(spec.scope) && call.route != kPostMapping);
 }
 
@@ -286,7 +280,8 @@ Task<HttpResponse> Supervise(ApiContext& context, Call call) {
                                        : context.access_log.Record(logged, call.deadline);
     const absl::Status recorded = co_await std::move(recording);
     if (!recorded.ok()) co_return ReadProblem(recorded, ApiCode::kUnavailable, call.path);
-    if (MayWait(call.route)) handler = UnderFourEyes;
+    if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
+    if (call.spec->Is(kMayNeedApproval)) handler = UnderFourEyes;
   }
   HttpResponse response = co_await handler(context, std::move(call));
   co_return response;

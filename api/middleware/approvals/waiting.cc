@@ -82,7 +82,7 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call, Appro
     if (errors.empty()) return policy.OfPeriodClose(call.ledger, call.deadline);
   } else if (call.route == kPutFourEyes) {
     FourEyes rules = ParseFourEyes(body, call.ledger, &errors);
-    if (errors.empty()) return policy.OfRules(std::move(rules), call.deadline);
+    if (errors.empty()) return policy.OfRules(std::move(rules), by);
   } else if (call.route == kSetChart) {
     Chart chart = ParseChart(body, call.ledger, &errors);
     if (errors.empty()) return policy.OfChart(call.ledger, std::move(chart), call.if_match, call.deadline);

@@ -48,15 +48,14 @@ HttpResponse Forbidden(const Call& call, std::string_view why) {
                    absl::StrCat(ToAbsl(why), ". The approval is still pending"));
 }
 
-std::optional<HttpResponse> RefuseAsker(const ApiContext& context, const Call& call,
-                                        const WaitingRequest& request) {
-  const std::optional<Permit> now = context.authenticator.Recall(request.reference);
+/// `now`: the maker's permissions; without a principal if its credential has ended.
+std::optional<HttpResponse> RefuseAsker(const Call& call, const WaitingRequest& request, const Permit& now) {
   const Principal* approver = call.permit.principal.get();
-  const Principal* asker = now.has_value() ? now->principal.get() : nullptr;
+  const Principal* asker = now.principal.get();
   if (approver == nullptr || approver->person == request.asker.person ||
       (asker != nullptr && approver->person == asker->person))
     return Forbidden(call, "the request must be approved by a different person from the one who made it");
-  if (!now.has_value() || asker == nullptr || !now->scopes().HasAll(request.asker.scopes) ||
+  if (asker == nullptr || !now.scopes().HasAll(request.asker.scopes) ||
       !LedgersInclude(asker->ledgers, request.asker.ledgers))
     return Forbidden(call,
                      "the requester no longer has the permissions that they made the request with, so it can "
@@ -72,7 +71,10 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const auto keys =
       co_await context.access.Read(call.deadline);  // so that a key that was just revoked is known to be
   if (!keys.ok()) co_return ReadProblem(keys.status(), ApiCode::kApprovalNotFound, call.path);
-  if (std::optional<HttpResponse> refused = RefuseAsker(context, call, *request)) co_return refused;
+  if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return ended;
+  const Permit maker = context.authenticator.Recall(request->reference).value_or(Permit());
+  if (std::optional<HttpResponse> refused = RefuseAsker(call, *request, maker)) co_return refused;
+  approval->later_scopes = maker.scopes().Within(WaitingRequest::kLaterScopes);
   std::optional<Call> asked = CallOf(*request);
   if (!asked.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,

@@ -11,6 +11,16 @@
 #include "base/text/decimal.h"
 
 namespace paxledger {
+namespace {
+
+uint32_t LevelOfRules(const FourEyes& rules) {
+  if (rules.platform_keys) return LevelOf(Feature::kPlatformKeys);
+  if (rules.chart) return LevelOf(Feature::kCharts);
+  const auto has_new_asset = [](const auto& rule) { return !HasPlainCode(rule.first); };
+  return std::ranges::any_of(rules.amounts, has_new_asset) ? LevelOf(Feature::kOrders) : 1;
+}
+
+}  // namespace
 
 Task<HttpResponse> GetFourEyes(ApiContext& context, Call call) {
   const absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
@@ -26,18 +36,17 @@ Task<HttpResponse> PutFourEyes(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const FourEyes request = ParseFourEyes(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  const bool has_new_asset =
-      std::ranges::any_of(request.amounts, [](const auto& rule) { return !HasPlainCode(rule.first); });
-  if (std::optional<HttpResponse> refused = RefuseBelowLevel(request.chart   ? LevelOf(Feature::kCharts)
-                                                             : has_new_asset ? LevelOf(Feature::kOrders)
-                                                                             : 1,
-                                                             context, call))
+  if (std::optional<HttpResponse> refused = RefuseBelowLevel(LevelOfRules(request), context, call))
     co_return *std::move(refused);
   // Who comes second reads again: the first may have written the same.
-  for (bool done = call.dry_run; !done;) {
+  for (bool done = false; !done;) {
     absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
     if (!kept.ok()) co_return ReadProblem(kept.status(), ApiCode::kLedgerNotFound, call.path);
-    if (kept->rules == request) break;
+    if (request.platform_keys && !kept->rules.platform_keys && !call.permit.covers_all())
+      co_return ProblemAt(ApiCode::kForbidden, call.path,
+                          "platform_keys affects every ledger; this request changed nothing. Use an API key "
+                          "that has access to all ledgers");
+    if (call.dry_run || kept->rules == request) break;
     if (!call.if_match.has_value()) call.if_match.emplace(1U, kept->version);
     if (std::ranges::count(*call.if_match, kept->version) == 0)
       co_return ProblemAt(ApiCode::kPreconditionFailed, call.path,

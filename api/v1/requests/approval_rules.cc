@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/v1/requests/body_fields.h"
+#include "txn/write/sandbox_names.h"
 
 namespace paxledger {
 
@@ -45,12 +46,16 @@ FourEyes ParseFourEyes(JsonValue value, std::string ledger, std::vector<FieldErr
       fields.Flag(name, *at, &rules.periods);
     } else if (name == "chart") {
       fields.Flag(name, *at, &rules.chart);
+    } else if (name == "platform_keys") {
+      fields.Flag(name, *at, &rules.platform_keys);
     } else if (name != "ledger") {
       fields.Unknown(name);
     } else if (!(*at).is_string() || (*at).text() != rules.ledger) {  // what was read may be sent back
       fields.Wrong(name, kReadOnlyField);
     }
   }
+  if (rules.platform_keys && rules.ledger.starts_with(kSandboxPrefix))
+    fields.Wrong("platform_keys", "is not allowed in a sandbox, because test keys can approve its requests");
   return rules;
 }
 

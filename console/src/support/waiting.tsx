@@ -169,10 +169,11 @@ function One({ approval, zone }: { approval: Approval; zone: string }) {
           ["Comment", approval.decided?.remark && <Text>{approval.decided.remark}</Text>],
         ]}
       />
-      <details open={!refund || refund.whole}>
+      <details open={!refund || refund.whole || approval.request?.partly_hidden}>
         <summary>Original API request</summary>
         <Facts rows={[["Request", <code>{approval.method} {standardPath(approval.path)}</code>], ...Object.entries(body).map(([name, value]): [ComponentChildren, ComponentChildren] => [<Text>{name}</Text>, <code><Text>{JSON.stringify(value)}</Text></code>])]} />
         <p class="hint">Amounts here are in minor units, such as cents.</p>
+        {approval.request?.partly_hidden && <p class="hint">Parts of this request are not shown, because they belong to ledgers that you cannot access.</p>}
       </details>
       <Decision approval={approval} />
     </>

@@ -1,4 +1,6 @@
+#include <algorithm>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -60,8 +62,13 @@ void PrintApproval(const boost::json::object& approval) {
         {"replaced by", next + " (the request would have moved more than was approved; nothing was booked)"});
   table.Add({"requested by", ActInWords(JsonObject(approval, "asked"))});
   table.Add({"request", RequestInWords(approval)});
-  for (const auto& member : JsonObject(approval, "request"))
-    table.Add({std::string(member.key()), ExactJsonText(member.value())});
+  for (const auto& member : JsonObject(approval, "request")) {
+    if (member.key() == "partly_hidden") {
+      table.Add({"not shown", "the parts of the body that belong to ledgers that you cannot access"});
+    } else {
+      table.Add({std::string(member.key()), ExactJsonText(member.value())});
+    }
+  }
   if (const std::string amounts = AmountsInWords(approval); !amounts.empty()) table.Add({"amounts", amounts});
   table.Add({"reason", ReasonInWords(approval)});
   table.Add({"digest", JsonText(approval, "digest")});
@@ -131,35 +138,46 @@ ExitCode List(const Arguments& arguments, Client& client) {
                   });
 }
 
+/// A rule that is on or off.
+struct SwitchRule {
+  std::string_view word;
+  std::string_view field;
+  std::string_view meaning;
+};
+constexpr SwitchRule kSwitchRules[] = {
+    {"chart", "chart", "changing the chart of accounts needs approval"},
+    {"periods", "periods", "closing a period needs approval"},
+    {"platform-keys", "platform_keys",
+     "API keys for several ledgers need approval here, and in no other ledger"},
+};
+
 void PrintRules(const boost::json::object& rules) {
   const boost::json::object& amounts = JsonObject(rules, "amounts");
   for (const auto& member : amounts) {
     const std::string asset(member.key());
     Say("refunds and limits in %s need approval at %s or more\n", asset, JsonMoney(amounts, asset, asset));
   }
-  if (JsonTrue(rules, "chart")) Say("changing the chart of accounts needs approval\n");
-  if (JsonTrue(rules, "periods")) {
-    Say("closing a period needs approval\n");
-  } else if (amounts.empty() && !JsonTrue(rules, "chart")) {
-    Say("nothing needs approval in ledger %s\n", JsonText(rules, "ledger"));
+  bool has_rules = !amounts.empty();
+  for (const SwitchRule& rule : kSwitchRules) {
+    if (!JsonTrue(rules, rule.field)) continue;
+    Say("%s\n", std::string(rule.meaning));
+    has_rules = true;
   }
+  if (!has_rules) Say("nothing needs approval in ledger %s\n", JsonText(rules, "ledger"));
 }
 
 absl::StatusOr<std::string> RulesBody(const Words& requests) {
   if (requests == Words{"none"}) return "{}";
   boost::json::object amounts;
-  bool periods = false;
-  bool chart = false;
   for (const std::string& requested : requests) {
-    periods = periods || requested == "periods";
-    chart = chart || requested == "chart";
-    if (requested == "periods" || requested == "chart") continue;
+    if (std::ranges::count(kSwitchRules, requested, &SwitchRule::word) != 0) continue;
     const size_t equals = requested.find('=');
     const std::string asset = requested.substr(0, equals);
     if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
-      return absl::InvalidArgumentError(absl::StrCat("'", requested,
-                                                     "' must be 'periods', 'chart' or ASSET=AMOUNT, such as "
-                                                     "USD/2=1000.00, and each asset may appear only once"));
+      return absl::InvalidArgumentError(
+          absl::StrCat("'", requested,
+                       "' must be 'periods', 'chart', 'platform-keys' or ASSET=AMOUNT, such as "
+                       "USD/2=1000.00, and each asset may appear only once"));
     const absl::StatusOr<Uint128> amount = InMinorUnits(requested.substr(equals + 1), asset);
     if (!amount.ok()) return amount.status();
     amounts[asset] = FormatDecimal(*amount, 0);
@@ -167,8 +185,12 @@ absl::StatusOr<std::string> RulesBody(const Words& requests) {
   std::string body;
   {
     JsonFields to(&body);
-    to.Json("amounts", ExactJsonText(amounts)).Flag("periods", periods);
-    if (chart) to.Flag("chart", true);  // an earlier release rejects the field
+    to.Json("amounts", ExactJsonText(amounts));
+    // An earlier release rejects the newer fields, even if they are false.
+    for (const SwitchRule& rule : kSwitchRules) {
+      const bool is_on = std::ranges::count(requests, rule.word) != 0;
+      if (is_on || rule.field == "periods") to.Flag(rule.field, is_on);
+    }
   }
   return body;
 }

@@ -110,6 +110,7 @@ TEST(FourEyes, TheLargestRecordsFitTheirRows) {
                                                                    kTransferAmountMax};
   approval.amounts = ApprovedAmounts(moves, {call.ledger});
   approval.replaced_by = call.ledger;
+  approval.later_scopes = Scopes::All();
   approval.event = RowEvent{call.ledger, EventType::kApprovalFinished};
   EXPECT_LE(approval.Encode().size(), limits::kMetadataBytesMax);
   approval.event.reset();

@@ -4912,6 +4912,7 @@ class LedgerOperations(SyncCaller):
         amounts: Mapping[str, Amount] | None = None,
         periods: bool | None = None,
         chart: bool | None = None,
+        platform_keys: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.ApprovalRules:
@@ -4926,6 +4927,8 @@ class LedgerOperations(SyncCaller):
             not listed need none.
             periods: Whether closing a period needs approval.
             chart: Whether changing the chart of accounts needs approval.
+            platform_keys: Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for
+            several ledgers. Turning it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.ApprovalRules = self._call(
@@ -4938,6 +4941,7 @@ class LedgerOperations(SyncCaller):
                 "amounts": given(amounts),
                 "periods": given(periods),
                 "chart": given(chart),
+                "platform_keys": given(platform_keys),
             },
         )
         return result

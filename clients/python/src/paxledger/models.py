@@ -296,6 +296,8 @@ class ApprovalOutcome(Model):
 class ApprovalRequest(Model):
     """The original request. Present only when you read a single approval."""
     body: dict[str, Any]
+    partly_hidden: bool | None = None
+    """Present if `body` leaves out parts that belong to ledgers that you cannot access."""
     idempotency_key: str | None = None
     if_match: list[int] | None = None
     """The versions that the request's `If-Match` accepts."""
@@ -349,6 +351,8 @@ class ApprovalRules(Model):
     amounts: dict[str, Amount]
     periods: bool
     chart: bool | None = None
+    """Present if true."""
+    platform_keys: bool | None = None
     """Present if true."""
 
 

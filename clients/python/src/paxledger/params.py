@@ -62,6 +62,10 @@ class ApprovalRulesRequest(TypedDict, total=False):
     """Whether closing a period needs approval."""
     chart: bool
     """Whether changing the chart of accounts needs approval."""
+    platform_keys: bool
+    """Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
+    it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
+    """
 
 
 class ApproveRequest(TypedDict, total=False):

@@ -7,11 +7,13 @@ import java.util.Map;
 
 /**
  * The original request. Present only when you read a single approval.
+ * @param partlyHidden Present if <code>body</code> leaves out parts that belong to ledgers that you cannot access. May be null.
  * @param idempotencyKey May be null.
  * @param ifMatch The versions that the request's <code>If-Match</code> accepts. May be null.
  */
 public record ApprovalRequest(
     @JsonProperty("body") Map<String, Object> body,
+    @JsonProperty("partly_hidden") Boolean partlyHidden,
     @JsonProperty("idempotency_key") String idempotencyKey,
     @JsonProperty("if_match") List<Long> ifMatch) {
 }

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param dryRun Marks the result of a dry run. Nothing was changed. May be null.
  * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param chart Present if true. May be null.
+ * @param platformKeys Present if true. May be null.
  */
 public record ApprovalRules(
     @JsonProperty("dry_run") Boolean dryRun,
@@ -17,14 +18,16 @@ public record ApprovalRules(
     @JsonProperty("ledger") String ledger,
     @JsonProperty("amounts") Map<String, BigInteger> amounts,
     @JsonProperty("periods") boolean periods,
-    @JsonProperty("chart") Boolean chart) {
+    @JsonProperty("chart") Boolean chart,
+    @JsonProperty("platform_keys") Boolean platformKeys) {
   /** Leaves the newer fields null. */
   public ApprovalRules(
       Boolean dryRun,
       String ledger,
       Map<String, BigInteger> amounts,
       boolean periods,
-      Boolean chart) {
-    this(dryRun, null, ledger, amounts, periods, chart);
+      Boolean chart,
+      Boolean platformKeys) {
+    this(dryRun, null, ledger, amounts, periods, chart, platformKeys);
   }
 }

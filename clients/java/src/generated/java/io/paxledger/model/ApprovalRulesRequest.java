@@ -26,4 +26,13 @@ public final class ApprovalRulesRequest extends RequestObject {
     set("chart", value);
     return this;
   }
+
+  /**
+   * Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
+   * it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
+   */
+  public ApprovalRulesRequest platformKeys(boolean value) {
+    set("platform_keys", value);
+    return this;
+  }
 }
