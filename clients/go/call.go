@@ -13,16 +13,18 @@ import (
 )
 
 const (
-	pauseMin      = 10 * time.Millisecond
-	pauseMax      = time.Second
-	attemptMin    = 50 * time.Millisecond
-	attemptMax    = time.Minute // of Request-Timeout-Ms
-	grace         = time.Second // after the server's own deadline
-	pieceTimeout  = time.Minute // of an export
-	faultsMax     = 3           // after so many, it is not a node that stops, but a fault that lasts
-	rejectionsMax = 3           // at least 2: an older server shows that a decline is stored only by replaying it
-	shedPause     = 100 * time.Millisecond
-	probeShare    = 0.01 // of the requests above a cutoff are sent anyway
+	defaultTimeout = 30 * time.Second
+	uploadRate     = 64 << 10 // bytes per second: the slowest upload that a node accepts
+	pauseMin       = 10 * time.Millisecond
+	pauseMax       = time.Second
+	attemptMin     = 50 * time.Millisecond
+	attemptMax     = time.Minute // of Request-Timeout-Ms
+	grace          = time.Second // after the server's own deadline
+	pieceTimeout   = time.Minute // of an export
+	faultsMax      = 3           // after so many, it is not a node that stops, but a fault that lasts
+	rejectionsMax  = 3           // at least 2: an older server shows that a decline is stored only by replaying it
+	shedPause      = 100 * time.Millisecond
+	probeShare     = 0.01 // of the requests above a cutoff are sent anyway
 )
 
 // call takes a request through its attempts, by the rules of docs/guides/clients.md.
@@ -53,11 +55,16 @@ func newCall(ctx context.Context, c *Client, r *request, decode func([]byte) err
 		return nil, k.givenUp(ctx)
 	}
 	k.rank = rankOf(r.route.priority, e.id)
-	k.deadline = time.Now().Add(orDefault(e.timeout, c.config.Timeout) + r.waits)
+	timeout := orDefault(e.timeout, orDefault(c.config.Timeout, defaultTimeout+uploadTime(e.content)))
+	k.deadline = time.Now().Add(timeout + r.waits)
 	if deadline, ok := ctx.Deadline(); ok && deadline.Before(k.deadline) {
 		k.deadline = deadline
 	}
 	return k, nil
+}
+
+func uploadTime(content []byte) time.Duration {
+	return time.Duration(len(content)/uploadRate) * time.Second
 }
 
 func (c *Client) run(ctx context.Context, r *request, decode func([]byte) error) error {
@@ -199,10 +206,14 @@ func (k *call) admittingEndpoint(ctx context.Context) *endpoint {
 
 func (k *call) attempt(ctx context.Context, to *endpoint, method, target string) (*reply, *silence) {
 	r := k.request
-	within := longer(shorter(shorter(k.client.config.AttemptTimeout, attemptMax), time.Until(k.deadline)-r.waits), attemptMin)
+	limit := shorter(k.client.config.AttemptTimeout, attemptMax)
+	if method != http.MethodGet {
+		limit += uploadTime(k.content)
+	}
+	within := longer(shorter(limit, time.Until(k.deadline)-r.waits), attemptMin)
 	x := exchange{method: method, target: target, header: k.header.Clone(), timeout: within + r.waits + grace, sink: r.sink}
 	if x.header.Get("Request-Timeout-Ms") == "" {
-		x.header.Set("Request-Timeout-Ms", strconv.FormatInt(within.Milliseconds(), 10))
+		x.header.Set("Request-Timeout-Ms", strconv.FormatInt(shorter(within, attemptMax).Milliseconds(), 10))
 	}
 	if r.sink != nil {
 		x.timeout = pieceTimeout

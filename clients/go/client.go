@@ -63,7 +63,6 @@ func NewClient(config Config) (*Client, error) {
 	for _, origin := range known.origins() { // the nodes' own addresses would bypass a gateway
 		config.DisableDiscovery = config.DisableDiscovery || strings.Count(origin, "/") > 2
 	}
-	config.Timeout = orDefault(config.Timeout, 30*time.Second)
 	config.AttemptTimeout = orDefault(config.AttemptTimeout, 5*time.Second)
 	config.ConnectTimeout = orDefault(config.ConnectTimeout, 2*time.Second)
 	client := &Client{config: config, endpoints: known, budget: newRetryBudget(), http: &http.Transport{

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"runtime"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -130,8 +131,8 @@ func (c *Client) sendParts(origin string, outer exchange, parts []part) {
 	switch {
 	case outcome.silent != nil:
 		outcome.silent.hasWritten = false
-	case outcome.got.status == http.StatusRequestEntityTooLarge, outcome.got.status == http.StatusUnsupportedMediaType:
-		c.combiner.unsupported.Store(true) // an older server, or a proxy
+	case rejectsCombining(outcome.got):
+		c.combiner.unsupported.Store(true)
 		outcome = partOutcome{}
 	case outcome.got.status < 300:
 		readParts(bytes.NewReader(outcome.got.content), parts) // not empty if a proxy dropped Request-Id
@@ -140,6 +141,16 @@ func (c *Client) sendParts(origin string, outer exchange, parts []part) {
 	for _, one := range parts {
 		one.end(outcome)
 	}
+}
+
+// rejectsCombining reports whether an older server, a proxy or a firewall rejected the combined request, and so processed no part.
+func rejectsCombining(got *reply) bool {
+	if got.status/100 != 4 {
+		return false
+	}
+	var problem struct{ Type string }
+	isFromAPI := unmarshal(got.content, &problem) == nil && strings.HasPrefix(problem.Type, "urn:paxledger:problem:")
+	return got.status == http.StatusRequestEntityTooLarge || got.status == http.StatusUnsupportedMediaType || !isFromAPI
 }
 
 // readParts ends each part as soon as its response is complete.

@@ -27,9 +27,10 @@ type Config struct {
 	DataCentre string
 	// DisableDiscovery ignores the endpoints that the cluster lists. Set it behind a load balancer.
 	DisableDiscovery bool
-	// Timeout limits a call with all its attempts, unless its context ends sooner. The default is 30 s.
+	// Timeout limits a call with all its attempts, unless its context ends sooner.
+	// The default is 30 s, plus 1 s for each 64 KiB of the request body.
 	Timeout time.Duration
-	// AttemptTimeout limits one attempt. The default is 5 s.
+	// AttemptTimeout limits one attempt. The default is 5 s. An attempt gets 1 s more for each 64 KiB of the request body.
 	AttemptTimeout time.Duration
 	// ConnectTimeout limits opening a connection. The default is 2 s.
 	ConnectTimeout time.Duration

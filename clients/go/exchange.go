@@ -70,7 +70,7 @@ func (c *Client) send(ctx context.Context, to *endpoint, x exchange) (*reply, *s
 	x.header = header
 	got, silent := c.combinedTrip(ctx, to.origin, x)
 	c.endpoints.locked(func() {
-		to.badCertificate = silent != nil && isBadCertificate(silent.error)
+		to.badCertificate = silent != nil && !silent.sent && isBadCertificate(silent.error)
 		switch {
 		case silent != nil && ctx.Err() == nil, got != nil && got.header.Get("Door-Closing") == "true":
 			to.failed()

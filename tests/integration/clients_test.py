@@ -8,6 +8,7 @@ import http.server
 import itertools
 import json
 import os
+import pathlib
 import ssl
 import subprocess
 import threading
@@ -339,6 +340,30 @@ class ClientsTest(unittest.TestCase):
                 with self.subTest(language):
                     self.assertEqual(result.result()[:5], ["posted"] * 5)
                     self.assertIn("not_done", result.result()[5:])  # one in a hundred is sent as a probe
+
+    def test_an_intermediate_ca_is_trusted_without_its_root(self):
+        programs = examples()
+        with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(2) as pool:
+            folder = pathlib.Path(cluster.folder)
+            for name, issuer in (("root", None), ("payments-ca", "root"), ("office-ca", "root"), ("node", "payments-ca"), ("printer", "office-ca")):
+                is_ca = name not in ("node", "printer")
+                run(folder, "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}",
+                    "-addext", f"basicConstraints=critical,CA:{str(is_ca).upper()}",
+                    "-addext", "keyUsage=keyCertSign" if is_ca else "subjectAltName=IP:127.0.0.1", "-keyout", f"{name}.key", "-out", f"{name}.pem",
+                    *(["-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key"] if issuer else []))
+                if not is_ca:
+                    (folder / f"{name}.pem").write_text((folder / f"{name}.pem").read_text() + (folder / f"{issuer}.pem").read_text())
+            cluster.ca = str(folder / "payments-ca.pem")
+
+            def outcomes(example):
+                with Door([POSTED], NOT_YET, str(folder / "node"), [], []) as ours, Door([POSTED], NOT_YET, str(folder / "printer"), [], []) as other:
+                    return [self.pay_at(example, cluster, door.server_port, ["alice bob 1"], limit)[0] for door, limit in ((ours, 30), (other, 1))]
+
+            node = tuple(map(int, run(ROOT, "node", "--print", "process.versions.node").split(".")))
+            node_needs_root = not (node >= (22, 9) or (20, 18) <= node < (21,))
+            for language, result in {language: pool.submit(outcomes, example) for language, example in programs.items()}.items():
+                with self.subTest(language):
+                    self.assertEqual(result.result(), ["not_done" if language == "TypeScript" and node_needs_root else "posted", "not_done"])
 
     def test_a_door_shows_the_contract_to_anybody(self):
         with Cluster(shards=1) as cluster:

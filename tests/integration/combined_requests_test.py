@@ -19,6 +19,9 @@ from proxy_servers import nginx
 TRANSFERS = "/v1/ledgers/main/transfers"
 SANDBOX = "/v1/ledgers/sandbox-a/transfers"
 CALLS = 70  # more than an SDK puts in one request
+# What something in front of a node responds to a combined request.
+REJECTIONS = {"old": (415, b"", {}), "firewall page": (406, b"<title>Request blocked</title>", {"Content-Type": "text/html"}),
+              "firewall json": (403, b'{"type":"about:blank","code":"forbidden","detail":"rule 17"}', {"Content-Type": "application/problem+json"})}
 
 # Four threads pay at the same time, and the process cannot start another thread.
 WITHOUT_THREADS = """
@@ -149,11 +152,13 @@ class Meddling(Forwarding):
         body, mode = self.rfile.read(int(self.headers["Content-Length"])), self.server.mode
         is_combined = self.headers["Content-Type"] == "application/http"
         self.server.combined += is_combined
-        if is_combined and mode == "old":
-            return self.respond(415, b"", {})
+        if is_combined and mode in REJECTIONS:
+            return self.respond(*REJECTIONS[mode])
         ids = set(re.findall(rb"payee\d+-\d+", body))
         is_repeat = ids <= self.server.seen
         self.server.seen |= ids
+        if mode == "denied" and not is_repeat:
+            self.headers.replace_header("Authorization", "Bearer wrong")
         if mode == "lost" and is_repeat:
             return self.respond(403, b"", {})
         status, data, headers = self.forward(body)
@@ -197,6 +202,14 @@ class Sdks(ClientCase):
 
     def test_an_older_server_gets_single_requests(self):
         self.through("old", self.check_paid_once)
+
+    def test_a_firewall_gets_single_requests(self):
+        self.through("firewall page", self.check_paid_once)
+        self.through("firewall json", self.check_paid_once)
+
+    def test_a_rejection_by_the_api_ends_each_call(self):
+        """A call that was sent again would be booked."""
+        self.through("denied", lambda outcomes, balance: self.assertEqual((set(outcomes.values()), balance), ({"unauthenticated"}, 0)))
 
     def test_calls_whose_responses_were_cut_off_are_repeated(self):
         self.through("cut", self.check_paid_once)

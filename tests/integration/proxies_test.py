@@ -5,12 +5,16 @@ import contextlib
 import http.client
 import json
 import re
+import socket
+import socketserver
 import subprocess
+import threading
 import time
 import unittest
 
 from client_case import ClientCase
 from cluster import KEY, free_ports, program, until
+from lossy_proxy import Forwarding, LossyProxy
 from proxy_servers import haproxy, nginx, tinyproxy
 
 MAIN = "/v1/ledgers/main"
@@ -125,6 +129,127 @@ class Clients(ClientCase):
                     self.assertEqual(done.stdout.split()[1:], outcome, done.stderr)
                     self.assertNotIn("wrong-password", done.stderr)
         self.assertEqual(self.cluster.balance("dc1", "shop"), paid)
+
+
+class Reframing(Forwarding):
+    """Forwards each request, and sends the response in the form that the server's `form` names."""
+
+    def do_POST(self):
+        self.server.posts += 1
+        self.respond(*self.forward(self.rfile.read(int(self.headers["Content-Length"]))))
+
+    def respond(self, status, data, headers):
+        headers = headers | {"Request-Id": "1"}
+        if self.server.form == "interim":
+            for interim in (b"100 Continue", b"102 Processing", b"103 Early Hints\r\nLink: </a.css>; rel=preload"):
+                self.wfile.write(b"HTTP/1.1 " + interim + b"\r\n\r\n")
+                time.sleep(0.02)
+            return super().respond(status, data, headers)
+        self.send_response(status)
+        for name, value in (headers | {"Connection": "close"}).items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(data)
+        if self.server.form == "close_notify":
+            self.connection.setblocking(False)  # like nginx, it does not wait for the client's close_notify
+            with contextlib.suppress(OSError):
+                self.connection.unwrap()
+
+
+class NotingTimeouts(Forwarding):
+    def do_POST(self):
+        self.server.noted.append((len(self.rfile.read(int(self.headers["Content-Length"]))), int(self.headers["Request-Timeout-Ms"])))
+        self.respond(400, b"", {})
+
+
+class SlowUpload(socketserver.BaseRequestHandler):
+    """Passes TCP on to a node. It reads 90 KiB/s from the client."""
+
+    def handle(self):
+        with socket.create_connection(("127.0.0.1", self.server.node_port)) as node, contextlib.suppress(OSError):
+            threading.Thread(target=self.pass_responses, args=(node,), daemon=True).start()
+            due = time.monotonic()
+            while piece := self.request.recv(16 << 10):
+                node.sendall(piece)
+                self.server.sizes.append(len(piece))
+                due += len(piece) / (90 << 10)
+                time.sleep(max(due - time.monotonic(), 0))
+            node.shutdown(socket.SHUT_RDWR)
+
+    def pass_responses(self, node):
+        with contextlib.suppress(OSError):
+            while piece := node.recv(1 << 16):
+                self.request.sendall(piece)
+
+
+class Transport(ClientCase):
+    def setUp(self):
+        self.start()
+
+    def proxy(self, handler):
+        proxy = self.enterContext(LossyProxy(self.cluster, "dc1"))
+        proxy.RequestHandlerClass = handler
+        return proxy, f"https://127.0.0.1:{proxy.server_port}"
+
+    def check_responses(self, form):
+        proxy, endpoint = self.proxy(Reframing)
+        proxy.form, proxy.posts = form, 0
+        paid = self.pay_with_each(3, endpoints=endpoint)
+        self.assertEqual(proxy.posts, paid, "a response was not understood, and the request was repeated")
+        exported = self.cluster.call("dc1", "GET", f"{MAIN}/export?format=csv")[1].splitlines()
+        for words in [[*driver, "export"] for driver in self.sdks.values()] + [[program("ledgerctl"), "audit", "export", "--format", "csv"]]:
+            with self.subTest(form, words=words):
+                self.assertEqual(self.output(*words, endpoints=endpoint).splitlines(), exported)
+
+    def test_interim_responses_are_skipped(self):
+        self.check_responses("interim")
+
+    def test_a_body_may_end_with_the_connection(self):
+        self.check_responses("close_notify")
+
+    def test_a_payment_is_read_if_tls_ends_without_close_notify(self):
+        proxy, endpoint = self.proxy(Reframing)
+        proxy.form, proxy.posts = "abrupt", 0
+        self.assertEqual(self.pay_with_each(endpoints=endpoint), proxy.posts)
+
+    def test_a_large_batch_is_sent_once_over_a_slow_link(self):
+        """The upload takes 7 s. An attempt with a small body ends after 6 s."""
+        def send(number, driver):
+            account = f"slow-{number}"
+            self.cluster.open_account(account)
+            with socketserver.ThreadingTCPServer(("127.0.0.1", 0), SlowUpload) as link:
+                link.node_port, link.sizes, link.daemon_threads = self.cluster.https["dc1"], [], True
+                threading.Thread(target=link.serve_forever, args=(0.1,), daemon=True).start()
+                try:
+                    shown = self.output(*driver, "batch", account, "8000", "20", endpoints=f"https://127.0.0.1:{link.server_address[1]}")
+                finally:
+                    link.shutdown()
+            return set(shown.split()), self.cluster.balance("dc1", account), sum(link.sizes)
+
+        with concurrent.futures.ThreadPoolExecutor(len(self.drivers)) as pool:
+            runs = {language: pool.submit(send, number, driver) for number, (language, driver) in enumerate(self.drivers.items())}
+        for language, result in runs.items():
+            with self.subTest(language):
+                statuses, balance, size = result.result()
+                self.assertEqual((statuses, balance), ({"posted"}, 8000))
+                self.assertIn(size >> 10, range(600, 700))
+
+    def test_time_limits_grow_with_the_body(self):
+        proxy, endpoint = self.proxy(NotingTimeouts)
+
+        def attempt(*words):
+            proxy.noted = []
+            self.attempt(*words, endpoints=endpoint)
+            return proxy.noted[0]
+
+        for language, driver in self.sdks.items():
+            with self.subTest(language):
+                self.assertEqual(attempt(*driver, "preview", "65535"), (65535, 5000))
+                self.assertEqual(attempt(*driver, "preview", str(4 << 20)), (4 << 20, 60_000))  # the most that the header allows
+                size, limit_ms = attempt(*driver, "batch", "a" * 120, "8000", "0")
+                self.assertEqual(limit_ms, 5000 + 1000 * (size >> 16))
+                self.assertGreater(limit_ms, 30_000)
+                self.assertLessEqual(attempt(*driver, "batch", "shop", "8000", "9")[1], 9000)
 
 
 if __name__ == "__main__":

@@ -5,13 +5,15 @@ import glob
 import pathlib
 import tarfile
 import textwrap
+import time
 import unittest
 import urllib.request
 import zipfile
 
 from client_case import ClientCase
 from client_programs import CLIENTS, FOLDER, PYTHON
-from cluster import KEY, ROOT, program
+from cluster import KEY, ROOT, free_ports, program
+from lossy_proxy import Forwarding, LossyProxy
 from proxy_servers import nginx, serving
 
 SHOP = """
@@ -27,13 +29,76 @@ def application(request, respond):
     return [paid.id.encode()]
 """
 
+# For each kind of client, it pays twice while it handles another service's certificate error. It prints the outcomes, and the number of attempts.
+IN_AN_EXCEPT_BLOCK = """
+import asyncio, ssl, paxledger
+
+async def pay(ledger, name):
+    try:
+        raise ssl.SSLCertVerificationError("the card processor's certificate has expired")
+    except OSError:
+        try:
+            paying = ledger.post_transfer(id=name, debit_account="bank", credit_account="shop", amount=1)
+            return (await paying if asyncio.iscoroutine(paying) else paying).status
+        except paxledger.PaxLedgerError as error:
+            return type(error).__name__
+
+async def pay_twice(kind, combine):
+    attempts = []
+    client = kind.from_env(combine=combine, timeout=1, token=lambda: attempts.append(1) or "key")
+    outcomes = await asyncio.gather(*(pay(client.ledger(), name) for name in "ab"))
+    print(*set(outcomes), "retried" if len(attempts) > 3 else "once")
+
+for kind, combine in ((paxledger.Client, False), (paxledger.AsyncClient, False), (paxledger.AsyncClient, True)):
+    try:
+        raise ssl.SSLCertVerificationError("the bank's certificate has expired")
+    except OSError:  # a combined request is sent by a task of its own, which sees only this exception
+        asyncio.run(pay_twice(kind, combine))
+"""
+
+
+class HangingUp(Forwarding):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.close_connection = True
+
+
+class ReadingSlowly(Forwarding):
+    def do_POST(self):
+        while self.rfile.read(1 << 20):
+            time.sleep(0.2)
+
 
 class Safety(ClientCase):
     def setUp(self):
         self.start()
 
-    def python(self, script):
-        return self.attempt(PYTHON, "-c", textwrap.dedent(script))
+    def python(self, script, **settings):
+        return self.attempt(PYTHON, "-c", textwrap.dedent(script), **settings)
+
+    def proxy(self, handler):
+        proxy = self.enterContext(LossyProxy(self.cluster, "dc1"))
+        proxy.RequestHandlerClass = handler
+        return f"https://127.0.0.1:{proxy.server_port}"
+
+    def test_python_ignores_the_exception_that_its_caller_handles(self):
+        for settings, expected in (({"endpoints": self.proxy(HangingUp)}, "OutcomeUnknownError retried"),
+                                   ({"endpoints": f"https://127.0.0.1:{free_ports(1)[0]}"}, "NotDoneError retried"),
+                                   ({"ca": ""}, "NotDoneError once")):  # the certificate error is our own
+            with self.subTest(expected):
+                done = self.python(IN_AN_EXCEPT_BLOCK, **settings)
+                self.assertEqual(done.stdout.splitlines(), [expected] * 3, done.stderr)
+
+    def test_python_ends_a_slow_upload_at_the_timeout(self):
+        done = self.python("""
+            import asyncio, time, paxledger
+            for kind, wait in ((paxledger.Client, print), (paxledger.AsyncClient, asyncio.run)):
+                ledger, began = kind.from_env(timeout=0.5).ledger(), time.monotonic()
+                try:
+                    wait(ledger.preview_import(bytes(40 << 20)))
+                except paxledger.NotDoneError:
+                    print(time.monotonic() - began < 5)""", endpoints=self.proxy(ReadingSlowly))
+        self.assertEqual(done.stdout.split(), ["True", "True"], done.stderr)
 
     def test_forked_processes_have_their_own_connections(self):
         port, folder = self.enterContext(nginx(self.cluster, f"location /at/ {{ proxy_pass {self.node}/; }}", log="$request_method $connection"))

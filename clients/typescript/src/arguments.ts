@@ -1,5 +1,5 @@
 // Checks what the compiler cannot, because JavaScript and `any` get past it. Each check throws before anything is sent.
-import type { CallOptions } from "./calls.js";
+import type { CallOptions } from "./options.js";
 
 const OPTION_TYPES: Record<string, string> = {
   timeoutMs: "number",

@@ -5,33 +5,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseLevel, type Priority } from "./admission.js";
 import { ArgumentChecks, checkOptionTypes, expectKind } from "./arguments.js";
 import { RetryBudget } from "./budget.js";
-import type { ClientOptions } from "./client.js";
 import { Combiner } from "./combining.js";
 import { type Door, Doors } from "./doors.js";
 import { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 import { declinedId, expectedId, isOtherId } from "./ids.js";
+import type { CallOptions, ClientOptions } from "./options.js";
 import { afterUnsureAttempt, hasShape, isRecorded, isTestDouble, isWrite, type Shape, shapeOf } from "./outcomes.js";
 import { proxyAgent } from "./proxy.js";
 import type { Problem, Received } from "./types.js";
 import { VERSION } from "./version.js";
 import { type Exchange, headerOf, isApiFile, isHtml, jsonOf, type Reply, type Silence, type Sink, toJson } from "./wire.js";
 
-export interface CallOptions {
-  /** For all attempts together; the client's by default. */
-  timeoutMs?: number | undefined;
-  /** The `consistencyToken` of a write: this call is ordered after it. */
-  after?: string | undefined;
-  /** Set it when you send a write again after an unknown outcome. The call then ends with a recorded outcome, or is unknown again. */
-  unsure?: boolean | undefined;
-  /** Ends the call as its timeout would. */
-  signal?: AbortSignal | undefined;
-  /** Such as `traceparent`, `If-Match` or `Sandbox-Outcome`. */
-  headers?: Record<string, string> | undefined;
-  /** Shows what a write would do, and changes nothing. The server rejects it for a batch, and outside a ledger. */
-  dryRun?: boolean | undefined;
-  /** For a write without an `id`. By default, each call gets a new key. */
-  idempotencyKey?: string | undefined;
-}
+export type { CallOptions };
 
 export interface Request extends CallOptions {
   method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
@@ -63,6 +48,8 @@ export interface Plan extends Request {
   reads?: boolean;
   /** Whether a 202 is a result, and not an unknown outcome. By default, that follows from the shape. */
   accepts202?: boolean;
+  /** The body, if it is already encoded. */
+  json?: string;
   /** A file, as the body. */
   upload?: Uint8Array;
   sink?: Sink;
@@ -91,6 +78,8 @@ interface Call {
   door?: Door | undefined;
 }
 
+const DEFAULT_TIMEOUT_MS = 30_000;
+const UPLOAD_RATE = 64 << 10; // bytes per second: the slowest upload that a node accepts
 const PAUSE_MS_MIN = 10;
 const PAUSE_MS_MAX = 1000;
 const ATTEMPT_MS_MIN = 50;
@@ -119,6 +108,10 @@ function targetOf(request: Request): string {
   return pairs.length === 0 ? path : `${path}?${pairs.join("&")}`;
 }
 
+function uploadMs(body: Call["body"]): number {
+  return 1000 * Math.floor(Buffer.byteLength(body ?? "") / UPLOAD_RATE);
+}
+
 function problemOf(reply: Reply): Problem | undefined {
   const problem = jsonOf(reply) as Partial<Problem> | null | undefined;
   return typeof problem?.code === "string" ? (problem as Problem) : undefined;
@@ -127,7 +120,6 @@ function problemOf(reply: Reply): Problem | undefined {
 /** Takes each call through its attempts, to an answer or to one of the three errors. */
 export class Calls {
   readonly doors: Doors;
-  readonly timeoutMs: number;
   readonly checks: ArgumentChecks;
   /** Private to the class, so that printing a client does not show its token or key. */
   readonly #options: ClientOptions;
@@ -142,9 +134,10 @@ export class Calls {
     this.#options = options;
     this.checks = new ArgumentChecks(options.strict === true);
     this.doors = new Doors(options.endpoints, options.dataCentre);
-    this.timeoutMs = options.timeoutMs ?? 30_000;
     this.#budget = new RetryBudget(options.retries);
-    const pool = { keepAlive: true, timeout: IDLE_MS_MAX, ca: options.ca, cert: options.certificate, key: options.privateKey };
+    // Trusts an intermediate CA without its root. Older versions of Node ignore the option.
+    const trust = { ca: options.ca, allowPartialTrustChain: Boolean(options.ca) };
+    const pool = { keepAlive: true, timeout: IDLE_MS_MAX, ...trust, cert: options.certificate, key: options.privateKey };
     this.#agent = options.proxy ? proxyAgent(options.proxy, pool, options.connectMs ?? CONNECT_MS) : new Agent(pool);
     this.#combiner = new Combiner(this.#agent, options.combine === true);
     // The nodes' own addresses would bypass a gateway.
@@ -156,13 +149,19 @@ export class Calls {
     this.#agent.destroy();
   }
 
+  /** The time for a call with all its attempts. Only the default grows with the body. */
+  timeoutMs(options: CallOptions, body: Call["body"]): number {
+    return options.timeoutMs ?? this.#options.timeoutMs ?? DEFAULT_TIMEOUT_MS + uploadMs(body);
+  }
+
   async run<T>(plan: Plan): Promise<Answer<T>> {
     const target = targetOf(plan);
+    const body = plan.json ?? (plan.body === undefined ? plan.upload : toJson(plan.body));
     const call: Call = {
       plan,
       target,
-      body: plan.body === undefined ? plan.upload : toJson(plan.body),
-      deadline: performance.now() + (plan.timeoutMs ?? this.timeoutMs) + (plan.waitsMs ?? 0),
+      body,
+      deadline: performance.now() + this.timeoutMs(plan, body) + (plan.waitsMs ?? 0),
       met: new Set(),
       writes: plan.reads !== true && isWrite(plan.method, target),
       about: expectedId(plan.method, target, (plan.body as { id?: unknown } | null | undefined)?.id ?? plan.id),
@@ -215,9 +214,10 @@ export class Calls {
     const { plan } = call;
     const waitsMs = plan.waitsMs ?? 0;
     const leftMs = call.deadline - waitsMs - performance.now();
-    const withinMs = Math.ceil(Math.max(Math.min(this.#options.attemptMs ?? 5000, ATTEMPT_MS_MAX, leftMs), ATTEMPT_MS_MIN));
     const body = method === "GET" ? undefined : call.body;
-    const headers: Record<string, string> = { "Request-Timeout-Ms": String(withinMs) };
+    const limitMs = Math.min(this.#options.attemptMs ?? 5000, ATTEMPT_MS_MAX) + uploadMs(body);
+    const withinMs = Math.ceil(Math.max(Math.min(limitMs, leftMs), ATTEMPT_MS_MIN));
+    const headers: Record<string, string> = { "Request-Timeout-Ms": String(Math.min(withinMs, ATTEMPT_MS_MAX)) };
     if (body !== undefined) headers["Content-Type"] = typeof body === "string" ? "application/json" : "application/octet-stream";
     if (plan.id !== undefined && plan.repeats !== true && method !== "GET") headers["Idempotency-Key"] = plan.id;
     if (plan.after !== undefined) headers["Consistency-Token"] = plan.after;

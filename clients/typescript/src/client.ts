@@ -1,42 +1,11 @@
 import { readFileSync } from "node:fs";
 
-import type { BudgetOptions } from "./budget.js";
 import { type Answer, Calls, type Request } from "./calls.js";
 import { waitForJob, type WaitOptions } from "./jobs.js";
 import { Ledger } from "./ledger.js";
 import { ClientOperations } from "./operations.js";
+import type { ClientOptions } from "./options.js";
 import type { Received } from "./types.js";
-
-export interface ClientOptions {
-  /** Such as `https://db1.example:7101`; the nearest first. */
-  endpoints: readonly string[];
-  /** An API key or an access token; or what gives one, which is asked before each attempt. */
-  token?: string | (() => string | Promise<string>) | undefined;
-  /** PEM: who may sign the doors' certificates. Those that Node trusts by default. */
-  ca?: string | Buffer | undefined;
-  /** PEM: a client certificate, and its key. */
-  certificate?: string | Buffer | undefined;
-  privateKey?: string | Buffer | undefined;
-  /** Takes `endpoints` as seeds and follows the cluster's list of doors; true. False behind a load balancer. */
-  discover?: boolean | undefined;
-  /** Its nodes are used while they serve. */
-  dataCentre?: string | undefined;
-  /** Of a call with all its attempts; 30,000. The last attempt may end a second later. */
-  timeoutMs?: number | undefined;
-  /** Of one attempt, told to the server; 5,000. A silent door is left a second after it. */
-  attemptMs?: number | undefined;
-  /** With the TLS handshake; 2,000. */
-  connectMs?: number | undefined;
-  retries?: BudgetOptions | undefined;
-  /** What `ledger()` returns without a name; `main`. */
-  defaultLedger?: string | undefined;
-  /** A forward proxy, as `http://USER:PASSWORD@HOST:PORT`. */
-  proxy?: string | undefined;
-  /** Throws a TypeError for an unknown option, and if an id, a ledger's name, or the amount of a capture or refund is `undefined`. */
-  strict?: boolean | undefined;
-  /** Lets the payments of one turn of the event loop share an HTTP request. Each keeps its own result. */
-  combine?: boolean | undefined;
-}
 
 /** Keys and PEM are ASCII, so this also reads UTF-16, with or without a byte order mark. */
 function readAscii(path: string): string {

@@ -1,7 +1,7 @@
 // Lets concurrent payments share an HTTP request (docs/reference/combined-requests.md). Retries stay with each call.
 import type { Agent } from "node:https";
 
-import { type Exchange, exchange, type Reply, type Silence } from "./wire.js";
+import { type Exchange, exchange, jsonOf, type Reply, type Silence } from "./wire.js";
 
 const PARTS_MAX = 64;
 const BODY_BYTES_MAX = 8 << 10;
@@ -32,6 +32,14 @@ function responseReader(parts: readonly Part[]): (piece: Buffer) => void {
       unparsed = unparsed.subarray(end);
     }
   };
+}
+
+/** Whether an older server, a proxy or a firewall rejected the combined request, and so processed no part. */
+function rejectsCombining(reply: Reply): boolean {
+  if (reply.status < 400 || reply.status >= 500) return false;
+  const type = (jsonOf(reply) as { type?: unknown } | null | undefined)?.type;
+  const isFromApi = typeof type === "string" && type.startsWith("urn:paxledger:problem:");
+  return reply.status === 413 || reply.status === 415 || !isFromApi;
 }
 
 export class Combiner {
@@ -96,8 +104,8 @@ export class Combiner {
     }).catch(() => undefined); // Node could not send it, and will tell each call why
     if (outcome !== undefined && "why" in outcome) {
       outcome.written = false;
-    } else if (outcome?.status === 413 || outcome?.status === 415) {
-      this.#isOn = false; // an older server, or a proxy
+    } else if (outcome !== undefined && rejectsCombining(outcome)) {
+      this.#isOn = false;
       outcome = undefined;
     } else if (outcome !== undefined && outcome.status < 300) {
       sink(outcome.bytes); // not empty if a proxy dropped Request-Id

@@ -1,9 +1,10 @@
-export { Client, type ClientOptions } from "./client.js";
-export type { Answer, CallOptions, Request } from "./calls.js";
+export { Client } from "./client.js";
+export type { Answer, Request } from "./calls.js";
 export type { components, operations, paths } from "./contract.js";
 export { DeclinedError, JobError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
 export type { WaitOptions } from "./jobs.js";
 export { Ledger } from "./ledger.js";
+export type { CallOptions, ClientOptions } from "./options.js";
 export type * from "./types.js";
 export { VERSION } from "./version.js";
 export { verifyWebhook, WebhookError, type WebhookOptions } from "./webhooks.js";

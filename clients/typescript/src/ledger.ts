@@ -7,6 +7,7 @@ import { LedgerOperations } from "./operations.js";
 import { afterUnsureAttempt } from "./outcomes.js";
 import { generatedId, homeSuffix, segment } from "./perform.js";
 import type { Account, Cancelled, LedgerEvent, NewAccount, NewOrder, NewTransfer, Query, Received, Sent, Transaction, Transfer, Written } from "./types.js";
+import { toJson } from "./wire.js";
 
 type Item = Received<"PostedItem"> & { id: string };
 type FieldFilters = Record<`metadata.${string}`, string> & Record<`annotations.${string}`, string>;
@@ -232,7 +233,6 @@ export class Ledger extends LedgerOperations {
 
   async #batch(kind: "accounts" | "transfers" | "holds", items: readonly { id?: string }[], options: CallOptions): Promise<Item[]> {
     this.calls.checks.batch(items, options);
-    const deadline = performance.now() + (options.timeoutMs ?? this.calls.timeoutMs);
     const all = items.map((fields) => {
       this.calls.checks.body(`/${kind}/batch`, fields);
       const id = String(fields.id ?? generatedId(options) + homeSuffix(this.name, fields));
@@ -240,13 +240,16 @@ export class Ledger extends LedgerOperations {
       return { sent: { ...fields, id }, result };
     });
     let open = all;
+    let deadline: number | undefined;
     for (let attempts = 1; open.length > 0; ++attempts) {
+      const json = toJson({ [kind]: open.map(({ sent }) => sent) });
+      deadline ??= performance.now() + this.calls.timeoutMs(options, json);
       try {
         const { body } = await this.calls.run<{ data: Item[] }>({
           ...options,
           method: "POST",
           path: `${this.#path}/${kind}/batch`,
-          body: { [kind]: open.map(({ sent }) => sent) },
+          json,
           repeats: true,
           shape: "list",
           timeoutMs: deadline - performance.now(),

@@ -67,7 +67,7 @@ export function exchange(agent: Agent, { url, method, headers, body, connectMs, 
       clearTimeout(waiting);
       resolve(outcome);
     };
-    const fail = (error: Error) => end({ why: `${url.origin}: ${error.message || String(error)}`, sent, written, lasting: refusesCertificate() });
+    const fail = (error: Error) => end({ why: `${url.origin}: ${error.message || String(error)}`, sent, written, lasting: !sent && refusesCertificate() });
     const connected = () => {
       sent = true;
       clearTimeout(connecting);

@@ -54,7 +54,8 @@ public final class Driver {
     switch (words[0]) {
       case "batch" -> ledger.postTransfers(IntStream.range(0, Integer.parseInt(words[2]))
           .mapToObj(n -> new NewTransfer().id(words[1] + "-" + n).debitAccount("bank").creditAccount(words[1]).amount(1)).toList(),
-          new RequestOptions().timeout(Duration.ofSeconds(Long.parseLong(words[3])))).forEach(item -> System.out.println(item.status()));
+          "0".equals(words[3]) ? new RequestOptions() : new RequestOptions().timeout(Duration.ofSeconds(Long.parseLong(words[3]))))
+          .forEach(item -> System.out.println(item.status()));
       case "combine" -> combine(words[1], Integer.parseInt(words[2]));
       case "ids" -> Arrays.stream(words).skip(1).forEach(account -> ids(ledger, account));
       case "accounts" -> ledger.streamAccounts(new ListAccountsQuery().prefix(words[1]).limit(2)).forEach(one -> System.out.println(one.id()));
@@ -72,6 +73,7 @@ public final class Driver {
           ledger.readLedgerAuditReport(ledger.waitForAudit(ledger.runLedgerAudit().id(), Duration.ofMinutes(2)).result().report()).verdict());
       case "mistakes" -> mistakes(Client.builder().fromEnv().strict(true).build().ledger());
       case "print" -> System.out.println(List.of(client, ledger, Client.builder().fromEnv(), client.createToken()));
+      case "preview" -> ledger.previewImport(new byte[Integer.parseInt(words[1])]);
       case "export" -> ledger.export(System.out, new ExportQuery().format("csv"));
       default -> {
         for (String line : new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().toList()) {

@@ -200,6 +200,8 @@ func main() {
 		for _, one := range []any{client, ledger, config, &config, token, *token} {
 			fmt.Printf("%v %+v %#v\n", one, one, one)
 		}
+	case "preview":
+		must(ledger.PreviewImport(ctx, make([]byte, must(strconv.Atoi(arguments[0]))), nil))
 	case "export":
 		must(0, ledger.Export(ctx, os.Stdout, &paxledger.ExportParams{Format: "csv"}))
 	case "read":

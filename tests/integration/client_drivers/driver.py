@@ -102,7 +102,7 @@ async def run(client, command, *arguments):
     if command == "batch":
         account, count, seconds = arguments
         transfers = [{"id": f"{account}-{n}", "debit_account": "bank", "credit_account": account, "amount": 1} for n in range(int(count))]
-        for item in await result(ledger.post_transfers(transfers, options=paxledger.RequestOptions(timeout=float(seconds)))):
+        for item in await result(ledger.post_transfers(transfers, options=paxledger.RequestOptions(timeout=float(seconds) or None))):
             print(item.status)
     elif command == "combine":
         await combine(type(client).from_env(combine=True, timeout=8), arguments[0], int(arguments[1]))
@@ -139,6 +139,8 @@ async def run(client, command, *arguments):
         await mistakes(type(client).from_env(strict=True))
     elif command == "print":
         print(client, vars(client), ledger, vars(ledger), await result(client.create_token()))
+    elif command == "preview":
+        await result(ledger.preview_import(bytes(int(arguments[0]))))
     elif command == "export":
         await result(ledger.export(sys.stdout.buffer, format="csv"))
     for scope, method, *path in map(str.split, sys.stdin if command == "read" else []):

@@ -9,7 +9,7 @@ const ledger = client.ledger();
 
 if (command === "batch") {
   const transfers = Array.from({ length: Number(second) }, (_, n) => ({ id: `${first}-${n}`, debit_account: "bank", credit_account: first, amount: 1n }));
-  for (const { status } of await ledger.postTransfers(transfers, { timeoutMs: 1000 * Number(third) })) console.log(status);
+  for (const { status } of await ledger.postTransfers(transfers, { timeoutMs: 1000 * Number(third) || undefined })) console.log(status);
 } else if (command === "combine") {
   const combining = Client.fromEnv({ combine: true, timeoutMs: 8000 });
   const pay = (n: number) =>
@@ -112,6 +112,8 @@ if (command === "batch") {
 } else if (command === "print") {
   for (const one of [client, ledger]) console.dir([one, JSON.stringify(one)], { depth: 9, showHidden: true });
   console.log(await client.createToken());
+} else if (command === "preview") {
+  await ledger.previewImport(new Uint8Array(Number(first)));
 } else if (command === "export") {
   await ledger.export((piece) => process.stdout.write(piece), { format: "csv" });
 } else if (command === "read") {

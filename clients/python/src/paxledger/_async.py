@@ -1,5 +1,6 @@
 """Does what a call's steps ask for, with asyncio."""
 import asyncio
+import contextlib
 import dataclasses
 import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
@@ -10,7 +11,7 @@ import httpx
 from ._batches import run_batch
 from ._calls import Call, Session
 from ._combining import TIMED_OUT, Part
-from ._connections import HEADERS, PerProcess
+from ._connections import HEADERS, PerProcess, http_request
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
 from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
@@ -103,8 +104,8 @@ class AsyncTransport:
         now = asyncio.get_running_loop().time
         deadline, pieces, has_written = now() + send.timeout, [], False
         try:
-            async with self._http.stream(send.method, send.url, headers=send.headers, content=send.content,
-                                         timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
+            http = self._http
+            async with contextlib.aclosing(await http.send(http_request(http, send, self._connect_timeout), stream=True)) as response:
                 async for piece in response.aiter_bytes():
                     if sink := send.sink_for(response):
                         has_written = True

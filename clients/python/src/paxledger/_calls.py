@@ -9,13 +9,15 @@ from typing import Any
 
 from ._codec import Model, ResponseInfo, decoder
 from ._combining import Combiner
-from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps, is_api_file, is_html
+from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps, is_api_file, is_html, json_of
 from ._endpoints import Endpoint, Endpoints, RetryBudget, rank_of
 from ._errors import ApiError, DeclinedError, NotDoneError, OutcomeUnknownError, PaxLedgerError, RejectedError
 from ._json import loads
 from ._request import Request
 from .models import EndpointList, Problem
 
+_DEFAULT_TIMEOUT = 30.0
+_UPLOAD_RATE = 64 << 10  # bytes per second: the slowest upload that a node accepts
 _PAUSE_MIN, _PAUSE_MAX = 0.01, 1.0
 _ATTEMPT_MIN, _ATTEMPT_MAX = 0.05, 60.0  # the range of Request-Timeout-Ms
 _GRACE = 1.0  # after the server's own deadline
@@ -33,7 +35,7 @@ class Session:
 
     endpoints: Endpoints
     discover: bool
-    timeout: float
+    timeout: float | None
     attempt_timeout: float
     strict: bool
     combiner: Combiner
@@ -87,11 +89,8 @@ class Session:
             self.endpoints.end_discovery(listed, again_after)
 
 
-def _json_of(reply: Reply) -> Any:
-    try:
-        return loads(reply.content)
-    except (ValueError, RecursionError):
-        return None
+def _upload_time(content: bytes | None) -> int:
+    return len(content or b"") // _UPLOAD_RATE
 
 
 def _has_shape(document: Any, shape: str) -> bool:
@@ -106,7 +105,7 @@ def is_other_id(found: object, sent: str | None) -> bool:
 
 
 def _error_of(reply: Reply, request_id: str | None) -> ApiError:
-    document, problem = _json_of(reply), None
+    document, problem = json_of(reply), None
     if isinstance(document, dict) and isinstance(document.get("code"), str):
         with contextlib.suppress(ValueError):
             problem = decoder(Problem)(document)
@@ -132,6 +131,8 @@ class Call:
             if not re.fullmatch(r"[!-9;-~]+", name) or not re.fullmatch(r"([!-~]([ -~]*[!-~])?)?", value):
                 raise ValueError(f"the header {name!r} is not valid")
         timeout = session.timeout if request.options.timeout is None else request.options.timeout
+        if timeout is None:
+            timeout = _DEFAULT_TIMEOUT + _upload_time(self._content)
         self.deadline = time.monotonic() + timeout + request.waits if deadline is None else deadline
         self.unsure = request.options.unsure
         """An attempt may have had an effect. From then on, only a recorded outcome ends a write."""
@@ -187,9 +188,10 @@ class Call:
 
     def _attempt(self, endpoint: Endpoint, method: str, target: str) -> Steps[Reply | Silence]:
         request = self._request
-        within = max(min(self._session.attempt_timeout, _ATTEMPT_MAX, self.deadline - request.waits - time.monotonic()), _ATTEMPT_MIN)
         content = None if method == "GET" else self._content
-        headers = {"Request-Timeout-Ms": str(math.ceil(within * 1000))}
+        limit = min(self._session.attempt_timeout, _ATTEMPT_MAX) + _upload_time(content)
+        within = max(min(limit, self.deadline - request.waits - time.monotonic()), _ATTEMPT_MIN)
+        headers = {"Request-Timeout-Ms": str(math.ceil(min(within, _ATTEMPT_MAX) * 1000))}
         if content is not None:
             headers["Content-Type"] = "application/json" if request.upload is None else "application/octet-stream"
         if request.key is not None and method != "GET":
@@ -216,7 +218,7 @@ class Call:
         is_from_api = is_api_file(reply.headers) or (route.result is str and "request-id" in reply.headers)
         if route.shape == "any" and reply.status == 200 and is_from_api:
             return reply.content.decode() if route.result is str else reply.content if route.result is bytes else None
-        document = _json_of(reply)
+        document = json_of(reply)
         says_in_doubt = isinstance(document, dict) and document.get("status") == "in_doubt"
         in_doubt = self._request.writes and (says_in_doubt or (reply.status == 202 and not route.accepts_202))
         fits = route.shape != "any" and _has_shape(document, route.shape)

@@ -29,6 +29,7 @@ _EVENTS_WAIT = 10  # below the 15 s after which many proxies give up
 def _tls_context(ca_file: _Path | None, certificate_file: _Path | None, private_key_file: _Path | None) -> ssl.SSLContext:
     try:
         context = ssl.create_default_context(cafile=ca_file)
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # trusts an intermediate CA without its root
         if certificate_file is not None:
             context.load_cert_chain(certificate_file, private_key_file)
     except OSError as error:
@@ -119,7 +120,8 @@ class Client(ClientOperations):
         data_centre: Its nodes are used while they work.
         discover: Also use the endpoints that the cluster lists. Turn it off behind a load balancer.
         timeout: Seconds for a call with all its attempts. The last attempt may end a second later.
-        attempt_timeout: Seconds for one attempt.
+            By default 30, plus 1 for each 64 KiB of the request body.
+        attempt_timeout: Seconds for one attempt. It gets 1 more for each 64 KiB of the request body.
         connect_timeout: Seconds for opening a connection.
         proxy: A forward proxy, as `http://USER:PASSWORD@HOST:PORT`.
         strict: Raise ValueError if an id, a ledger's name, or the amount of a capture or refund is None.
@@ -128,8 +130,8 @@ class Client(ClientOperations):
 
     def __init__(self, endpoints: Sequence[str], *, token: str | Callable[[], str] | None = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
-                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
-                 strict: bool = False, combine: bool = False) -> None:
+                 discover: bool = True, timeout: float | None = None, attempt_timeout: float = 5, connect_timeout: float = 2,
+                 proxy: str | None = None, strict: bool = False, combine: bool = False) -> None:
         session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(SyncTransport(session, token, pool, connect_timeout), {})
@@ -173,8 +175,8 @@ class AsyncClient(AsyncClientOperations):
 
     def __init__(self, endpoints: Sequence[str], *, token: AsyncToken = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
-                 discover: bool = True, timeout: float = 30, attempt_timeout: float = 5, connect_timeout: float = 2, proxy: str | None = None,
-                 strict: bool = False, combine: bool = False) -> None:
+                 discover: bool = True, timeout: float | None = None, attempt_timeout: float = 5, connect_timeout: float = 2,
+                 proxy: str | None = None, strict: bool = False, combine: bool = False) -> None:
         session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(AsyncTransport(session, token, pool, connect_timeout), {})

@@ -9,7 +9,7 @@ from typing import Any
 
 import httpx
 
-from ._effects import Reply, Send, Silence, Steps
+from ._effects import Reply, Send, Silence, Steps, json_of
 
 _PARTS_MAX = 64
 _BODY_BYTES_MAX = 8 << 10
@@ -62,6 +62,15 @@ class _Responses(io.BytesIO):
         return len(piece)
 
 
+def _rejects_combining(reply: Reply) -> bool:
+    """Whether an older server, a proxy or a firewall rejected the combined request, and so processed no part."""
+    if not 400 <= reply.status < 500:
+        return False
+    document = json_of(reply)
+    is_from_api = isinstance(document, dict) and str(document.get("type")).startswith("urn:paxledger:problem:")
+    return reply.status in (413, 415) or not is_from_api
+
+
 class Combiner:
     def __init__(self, is_on: bool) -> None:
         self._is_on, self._lock = is_on, threading.Lock()
@@ -96,7 +105,7 @@ class Combiner:
                              max(part.send.timeout for part in parts), responses, has_token=True)
         if isinstance(outcome, Silence):
             outcome = dataclasses.replace(outcome, has_written=False)
-        elif outcome.status in (413, 415):  # an older server, or a proxy
+        elif _rejects_combining(outcome):
             self._is_on, outcome = False, None
         elif outcome.status < 300:
             responses.write(outcome.content)  # not empty if a proxy dropped Request-Id

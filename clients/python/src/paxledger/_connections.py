@@ -1,12 +1,14 @@
 """What the blocking and the asyncio transport have in common."""
 import os
 import ssl
+import time
 import urllib.parse
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable, Iterator
 from typing import Any, Generic, TypeVar
 
 import httpx
 
+from ._effects import Send
 from ._routes import VERSION
 
 T = TypeVar("T")
@@ -14,6 +16,7 @@ T = TypeVar("T")
 HEADERS = {"User-Agent": f"paxledger-python/{VERSION}"}
 # The server may close a connection that is idle for longer.
 _LIMITS = httpx.Limits(max_connections=None, max_keepalive_connections=100, keepalive_expiry=20)
+_PIECE_BYTES = 64 << 10
 
 
 def pool_settings(tls: ssl.SSLContext, proxy: str | None) -> dict[str, Any]:
@@ -26,6 +29,32 @@ def pool_settings(tls: ssl.SSLContext, proxy: str | None) -> dict[str, Any]:
     if not is_valid:  # The URL is not repeated, because it may have a password.
         raise ValueError("the proxy must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT")
     return {"verify": tls, "limits": _LIMITS, "trust_env": False, "proxy": httpx.Proxy(proxy) if proxy else None}
+
+
+class _Upload(httpx.SyncByteStream, httpx.AsyncByteStream):
+    """Sends a large body by a deadline. The timeouts of httpx cannot do that, because they start again with each write and read."""
+
+    def __init__(self, content: bytes, deadline: float, timeouts: dict[str, float]) -> None:
+        self._content, self._deadline, self._timeouts = content, deadline, timeouts
+
+    def __iter__(self) -> Iterator[bytes]:
+        for at in range(0, len(self._content), _PIECE_BYTES):
+            yield self._content[at:at + _PIECE_BYTES]
+            if (left := self._deadline - time.monotonic()) <= 0:
+                raise httpx.WriteTimeout("the request was not sent completely in time")
+            self._timeouts["read"] = left
+
+    async def __aiter__(self) -> AsyncIterator[bytes]:
+        for piece in self:
+            yield piece
+
+
+def http_request(http: httpx.Client | httpx.AsyncClient, send: Send, connect_timeout: float) -> httpx.Request:
+    request = http.build_request(send.method, send.url, headers=send.headers, content=send.content,
+                                 timeout=httpx.Timeout(send.timeout, connect=min(connect_timeout, send.timeout)))
+    if send.content is not None and len(send.content) > _PIECE_BYTES:
+        request.stream = _Upload(send.content, time.monotonic() + send.timeout, request.extensions["timeout"])
+    return request
 
 
 class PerProcess(Generic[T]):

@@ -6,7 +6,12 @@ from typing import Any, BinaryIO, TypeVar, Union
 
 import httpx
 
+from ._json import loads
+
 T = TypeVar("T")
+
+# With asyncio, older versions of httpx do not wrap a certificate error.
+_CONNECT_ERRORS = httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout, httpx.ProxyError, ssl.SSLCertVerificationError
 
 
 @dataclasses.dataclass(frozen=True)
@@ -60,6 +65,14 @@ class Silence:
     """To the sink, so that it cannot be repeated."""
 
 
+def json_of(reply: Reply) -> Any:
+    """None if the body is not JSON."""
+    try:
+        return loads(reply.content)
+    except (ValueError, RecursionError):
+        return None
+
+
 def is_html(headers: httpx.Headers) -> bool:
     return "html" in headers.get("content-type", "").lower()
 
@@ -69,12 +82,19 @@ def is_api_file(headers: httpx.Headers) -> bool:
     return "request-id" in headers and not is_html(headers)
 
 
+def _wraps_certificate_error(error: BaseException) -> bool:
+    """httpx names the wrapped error as the cause, and httpcore passes it as an argument.
+
+    `__context__` must not be used: it also leads to any unrelated exception that the caller is handling.
+    """
+    wrapped = (one for one in (error.__cause__, *error.args) if isinstance(one, BaseException))
+    return isinstance(error, ssl.SSLCertVerificationError) or any(map(_wraps_certificate_error, wrapped))
+
+
 def silence_of(url: str, error: BaseException, has_written: bool) -> Silence:
-    causes: list[BaseException] = [error]
-    while (cause := causes[-1].__cause__ or causes[-1].__context__) is not None and cause not in causes:
-        causes.append(cause)
-    is_bad_certificate = any(isinstance(one, ssl.SSLCertVerificationError) for one in causes)
-    unsent = is_bad_certificate or isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout | httpx.ProxyError)
+    # After a write to the sink, the error may be the sink's own.
+    unsent = not has_written and isinstance(error, _CONNECT_ERRORS)
+    is_bad_certificate = unsent and _wraps_certificate_error(error)
     # Not the text of a LocalProtocolError, which quotes a header such as Authorization.
     reason = "a header is not valid" if isinstance(error, httpx.LocalProtocolError) else str(error) or type(error).__name__
     reason = f"the proxy responded with {reason}" if isinstance(error, httpx.ProxyError) else reason

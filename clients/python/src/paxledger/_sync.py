@@ -1,5 +1,6 @@
 """Does what a call's steps ask for, blocking."""
 import concurrent.futures
+import contextlib
 import dataclasses
 import threading
 import time
@@ -11,7 +12,7 @@ import httpx
 from ._batches import run_batch
 from ._calls import Call, Session
 from ._combining import TIMED_OUT, Part
-from ._connections import HEADERS, PerProcess
+from ._connections import HEADERS, PerProcess, http_request
 from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
 from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
@@ -88,8 +89,8 @@ class SyncTransport:
     def _send(self, send: Send) -> Reply | Silence:
         deadline, pieces, has_written = time.monotonic() + send.timeout, [], False
         try:
-            with self._http.get().stream(send.method, send.url, headers=send.headers, content=send.content,
-                                         timeout=httpx.Timeout(send.timeout, connect=min(self._connect_timeout, send.timeout))) as response:
+            http = self._http.get()
+            with contextlib.closing(http.send(http_request(http, send, self._connect_timeout), stream=True)) as response:
                 for piece in response.iter_bytes():
                     if sink := send.sink_for(response):
                         has_written = True

@@ -17,9 +17,10 @@ final class Batch {
   static <T> List<T> run(Transport transport, Request request, String name, List<? extends RequestObject> given, Class<T> type) {
     List<Item> items = given.stream().map(one -> new Item(one, request)).toList();
     List<Item> waiting = new ArrayList<>(items);
-    long deadlineMs = new Call(transport, request).deadlineMs;
+    long deadlineMs = 0;
     for (int attempts = 1; !waiting.isEmpty(); attempts++) {
       Call call = new Call(transport, request.body(Map.of(name, waiting.stream().map(item -> item.sent).toList())));
+      deadlineMs = attempts == 1 ? call.deadlineMs : deadlineMs;
       call.deadlineMs = deadlineMs;
       JsonNode data;
       try {

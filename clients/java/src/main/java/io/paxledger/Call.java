@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,9 @@ import java.util.regex.Pattern;
 
 /** Takes a request through its attempts, by the rules of docs/guides/clients.md. */
 final class Call {
+  private static final long DEFAULT_TIMEOUT_MS = 30_000;
+  /** Bytes per second: the slowest upload that a node accepts. */
+  private static final int UPLOAD_RATE = 64 << 10;
   private static final long PAUSE_MS_MIN = 10;
   private static final long PAUSE_MS_MAX = 1000;
   private static final long ATTEMPT_MS_MIN = 50;
@@ -54,7 +58,9 @@ final class Call {
     this.transport = transport;
     this.request = request;
     RequestOptions options = request.options;
-    deadlineMs = Transport.nowMs() + (options.timeout == null ? transport.timeoutMs : options.timeout.toMillis()) + request.waits.toMillis();
+    Duration timeout = options.timeout == null ? transport.timeout : options.timeout;
+    long timeoutMs = timeout == null ? DEFAULT_TIMEOUT_MS + uploadMs(request.content) : timeout.toMillis();
+    deadlineMs = Transport.nowMs() + timeoutMs + request.waits.toMillis();
     isUnsure = options.isUnsure;
     rank = Node.rankOf(request.route.priority(), request.id);
   }
@@ -96,6 +102,10 @@ final class Call {
     long leftMs = deadlineMs - Transport.nowMs();
     long waitMs = pauseMs < leftMs ? transport.budget.take(leftMs) : -1;
     return waitMs >= 0 && sleep(Math.max(pauseMs, waitMs));
+  }
+
+  private static long uploadMs(byte[] content) {
+    return content == null ? 0 : 1000L * (content.length / UPLOAD_RATE);
   }
 
   private static long jittered(long ms) {
@@ -142,8 +152,8 @@ final class Call {
 
   private Reply attempt(Node node, String method, String target) throws Silence {
     long waitsMs = request.waits.toMillis();
-    long withinMs = Math.max(Math.min(transport.attemptTimeoutMs, deadlineMs - waitsMs - Transport.nowMs()), ATTEMPT_MS_MIN);
     byte[] content = "GET".equals(method) ? null : request.content;
+    long withinMs = Math.max(Math.min(transport.attemptTimeoutMs + uploadMs(content), deadlineMs - waitsMs - Transport.nowMs()), ATTEMPT_MS_MIN);
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.put("Request-Timeout-Ms", Long.toString(Math.min(withinMs, ATTEMPT_MS_MAX)));
     if (content != null) {

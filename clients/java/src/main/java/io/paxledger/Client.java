@@ -84,7 +84,7 @@ public final class Client extends ClientOperations implements AutoCloseable {
     boolean isStrict;
     boolean combines;
     boolean discovers = true;
-    Duration timeout = Duration.ofSeconds(30);
+    Duration timeout;
     Duration attemptTimeout = Duration.ofSeconds(5);
     Duration connectTimeout = Duration.ofSeconds(2);
 
@@ -158,13 +158,13 @@ public final class Client extends ClientOperations implements AutoCloseable {
       return this;
     }
 
-    /** For a call with all its attempts; 30 s by default. The last attempt may end a second later. */
+    /** For a call with all its attempts. By default 30 s, plus 1 s for each 64 KiB of the request body. The last attempt may end a second later. */
     public Builder timeout(Duration value) {
       timeout = value;
       return this;
     }
 
-    /** For one attempt; 5 s by default. */
+    /** For one attempt; 5 s by default. An attempt gets 1 s more for each 64 KiB of the request body. */
     public Builder attemptTimeout(Duration value) {
       attemptTimeout = value;
       return this;

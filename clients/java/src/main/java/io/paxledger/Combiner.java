@@ -2,6 +2,7 @@ package io.paxledger;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.paxledger.Transport.Exchange;
 import java.io.OutputStream;
 import java.net.http.HttpHeaders;
@@ -97,7 +98,7 @@ final class Combiner {
     Silence silence;
     try {
       Reply reply = transport.roundTrip(to, request, new Exchange("POST", "", Map.of(), null, timeoutMs, responses));
-      boolean isUnsupported = reply.status() == 413 || reply.status() == 415; // an older server, or a proxy
+      boolean isUnsupported = rejectsCombining(reply);
       if (isUnsupported) {
         isOn = false;
       }
@@ -113,6 +114,16 @@ final class Combiner {
     for (Part part : parts) {
       part.outcome().completeExceptionally(silence);
     }
+  }
+
+  /** Returns whether an older server, a proxy or a firewall rejected the combined request, and so processed no part. */
+  private static boolean rejectsCombining(Reply reply) {
+    if (reply.status() / 100 != 4) {
+      return false;
+    }
+    JsonNode document = Json.readOrNull(reply.content(), Json.TREE);
+    boolean isFromApi = document != null && document.path("type").asText().startsWith("urn:paxledger:problem:");
+    return reply.status() == 413 || reply.status() == 415 || !isFromApi;
   }
 
   /** Ends each part as soon as its response has been written here. */

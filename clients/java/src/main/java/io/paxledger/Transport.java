@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -28,7 +29,8 @@ import javax.net.ssl.SSLHandshakeException;
 final class Transport {
   final Nodes nodes;
   final RetryBudget budget = new RetryBudget();
-  final long timeoutMs;
+  /** Null for the default, which depends on the size of the request. */
+  final Duration timeout;
   final long attemptTimeoutMs;
   final boolean isStrict;
   volatile boolean isClosed;
@@ -44,7 +46,7 @@ final class Transport {
 
   Transport(Client.Builder settings) {
     nodes = new Nodes(settings.endpoints, settings.dataCentre);
-    timeoutMs = settings.timeout.toMillis();
+    timeout = settings.timeout;
     attemptTimeoutMs = settings.attemptTimeout.toMillis();
     token = settings.token;
     isStrict = settings.isStrict;
@@ -71,7 +73,7 @@ final class Transport {
     try {
       reply = combiner.roundTrip(to, request, exchange, this);
     } catch (Silence silence) {
-      to.hasBadCertificate = isCausedBy(silence, CertificateException.class);
+      to.hasBadCertificate = !silence.sent && isCausedBy(silence, CertificateException.class);
       if (!Thread.currentThread().isInterrupted()) {
         to.failed();
       }
