@@ -54,6 +54,13 @@ door_offset() {
   printf '%d\n' $((${data_centre#dc} + 10 * ($(printf '%d' "'$letter") - 97)))
 }
 
+# Prints the URLs of all nodes, separated by commas.
+all_endpoints() {
+  local node urls=""
+  for node in "${nodes[@]}"; do urls+=",https://127.0.0.1:$((https_port + $(door_offset "$node")))"; done
+  echo "${urls#,}"
+}
+
 # node_names N: of a cluster with N nodes in each data centre, as `ledgerd init` calls them.
 node_names() {
   local dc i letters=abcdefghi

@@ -2,11 +2,12 @@
 """ops/up and ops/drill in a checkout that has never been built. A script takes the place of cmake, and "builds" links to the real programs."""
 import os
 import pathlib
+import shutil
 import subprocess
 import tempfile
 import unittest
 
-from manual_pages import BIN, isolation, make_checkout
+from manual_pages import BIN, ROOT, isolation, make_checkout
 
 CMAKE = f"""#!/bin/bash
 [[ $1 == --build ]] || exit 0
@@ -63,6 +64,19 @@ class FirstStart(unittest.TestCase):
         self.assertFalse((self.checkout / "build/quick").exists())
         self.assertNotRegex(self.read("third.log"), "started|stopped|older build")
         self.assertEqual(done.stdout, "1050\n", done.stderr)
+
+    def test_the_build_group_has_what_the_examples_need(self):
+        """The tests of the manual run on a machine that has all packages, so they cannot notice that one is missing."""
+        for tool in ("dpkg-query", "apt-cache", "apt-get", "npm", "sudo"):
+            (self.checkout / "tools" / tool).write_text(f'#!/bin/sh\necho "$PWD: {tool} $*" >>{self.checkout}/calls\n')
+            (self.checkout / "tools" / tool).chmod(0o755)
+        shutil.copy(ROOT / "ops/install-packages", self.checkout / "ops")
+        for folder in ("console", "clients/typescript"):
+            (self.checkout / folder / "node_modules").mkdir(parents=True)
+            (self.checkout / folder / "package-lock.json").touch()
+        done = self.run_in_checkout("ops/install-packages", "build", path=":" + os.environ["PATH"])
+        self.assertRegex(self.read("calls"), r"apt-get .* python3-httpx python3-xxhash ", done.stderr)
+        self.assertIn("/clients/typescript: npm ci ", self.read("calls"))
 
     def test_a_drill_installs_python_and_builds_its_programs(self):
         for program in pathlib.Path("/usr/bin").iterdir():

@@ -5,11 +5,12 @@ setup_test.py follows the operating pages that need servers, kubernetes_test.py 
 
 usage: manual_test.py [Class.test...], as unittest
 """
+import itertools
 import re
 import unittest
 
 from client_programs import GO_SETTINGS, JACKSON
-from manual_pages import BIN, ROOT, run, steps_of
+from manual_pages import BIN, ROOT, RUNNERS, code_of, commands_for, new_checkout, run, steps_of
 from servers import section
 
 TUTORIALS = [ROOT / "docs/guides" / name for name in ("wallet.md", "marketplace.md", "card-payments.md")]
@@ -25,8 +26,8 @@ def only_block(page, language):
 
 
 class Manual(unittest.TestCase):
-    def follow(self, *texts):
-        output, differences = run("".join(texts))
+    def follow(self, *texts, checkout=None):
+        output, differences = run("".join(texts), checkout)
         self.assertEqual(differences, [], output)
         return output
 
@@ -41,13 +42,28 @@ class Manual(unittest.TestCase):
                 self.check(page)
 
     def test_readme(self):
-        output = self.check(ROOT / "README.md")
+        page = (ROOT / "README.md").read_text(encoding="utf-8")
+        for runner in RUNNERS.values():
+            self.assertIn(f"`{runner} FILE`", page)
+        page = re.sub(r"^```(python|ts)\n.*?^```$", lambda block: commands_for(block[0], block[1]), page, flags=re.S | re.M)
+        output = self.follow(page, checkout=self.enterContext(new_checkout(with_npm_packages=True)))
         survivor, lost = re.search(r"^dc(\d) took over from dc(\d)$", output, re.M).groups()
         self.assertNotEqual(survivor, lost)
         self.assertRegex(output, rf"https://127\.0\.0\.1:710{lost} +NO")
 
     def test_tutorials(self):
         self.check_all(TUTORIALS)
+
+    def test_python_and_typescript_of_tutorials_and_guides(self):
+        """A page's first `sh` block is for all languages. The code takes the place of the other blocks."""
+        pages = {path.name: path.read_text(encoding="utf-8") for path in sorted(ROOT.glob("docs/guides/*.md"))}
+        pages = {name: page for name, page in pages.items() if code_of(page, "python")[0]}
+        self.assertLessEqual({path.name for path in TUTORIALS}, pages.keys())
+        checkout = self.enterContext(new_checkout(with_npm_packages=True))
+        self.follow(shell("ops/up"), checkout=checkout)
+        for (name, page), language in itertools.product(pages.items(), RUNNERS):
+            with self.subTest(name, language=language):
+                self.follow(re.search(r"^```sh\n.*?^```$", page, re.S | re.M)[0], commands_for(page, language), checkout=checkout)
 
     def test_concepts(self):
         self.check_all(ROOT.glob("docs/concepts/*.md"))

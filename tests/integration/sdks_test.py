@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """What the SDKs for TypeScript, Python, Go and Java have beyond retries, which clients_test.py checks, and how they are installed."""
 import base64
+import glob
+import graphlib
 import hashlib
 import hmac
 import os
@@ -13,8 +15,9 @@ import textwrap
 import time
 import unittest
 
-from client_programs import CLIENTS, FOLDER, GO_SETTINGS, JAVA, PYTHON, TSC, copy_sdk, drivers, install, new_venv, run
+from client_programs import CLIENTS, FOLDER, GO_SETTINGS, JAVA, PACKAGE, PYTHON, TSC, copy_sdk, drivers, install, new_venv, run
 from cluster import KEY, ROOT, Cluster, until
+from manual_pages import code_of
 from marketplace_tutorial import create_accounts
 
 HUGE = 2**126 + 1
@@ -161,40 +164,58 @@ class Features(unittest.TestCase):
                                  [(line, read[-1]) for line, read in zip(lines, reads)])
 
 
+class NpmPackage(unittest.TestCase):
+    def test_it_passes_publint_and_arethetypeswrong(self):
+        install()
+        (package,) = glob.glob(f"{FOLDER}/typescript/*.tgz")
+        run(PACKAGE, "node_modules/.bin/publint", "run", "--strict", package)
+        run(PACKAGE, "node_modules/.bin/attw", "--no-definitely-typed", package)
+
+    def test_import_and_require_get_the_same_classes(self):
+        install()
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(dir=f"{FOLDER}/typescript")))
+        (folder / "library.cts").write_text('import paxledger = require("paxledger");\nexport = paxledger;\n')
+        (folder / "main.mts").write_text("""import * as imported from "paxledger";
+            import required from "./library.cjs";
+            const client: imported.Client = new required.Client({ endpoints: ["https://127.0.0.1:1"] });
+            console.log(client instanceof imported.Client, Object.keys(imported).join() === Object.keys(required).sort().join());""")
+        run(folder, *TSC, "--module", "node16", "main.mts")
+        # Newer versions of Node can require an ES module, which would hide a second copy.
+        as_node_18 = [flag for flag in ["--no-experimental-require-module"] if flag in run(folder, "node", "--help")]
+        self.assertEqual(run(folder, "node", *as_node_18, "main.mjs"), "true true\n")
+        as_bundler = ["--conditions=module", "--input-type=module", "--eval", 'console.log(typeof (await import("paxledger")).Client)']
+        self.assertEqual(run(folder, "node", *as_bundler), "function\n")
+
+    def test_its_source_has_no_import_cycle(self):
+        """Imports of types count too."""
+        imports = {path.stem: re.findall(r'"\./(\w+)\.js"', path.read_text(encoding="utf-8")) for path in pathlib.Path(PACKAGE, "src").glob("*.ts")}
+        self.assertIn("calls", imports["client"])
+        graphlib.TopologicalSorter(imports).prepare()  # raises an error that names the cycle
+
+
 def blocks(page, language):
-    """The page's code in one language, and the lines that it must print."""
-    found = re.findall(rf"^( *)```{language}\n(.*?)^\1```$", page.read_text(encoding="utf-8"), re.S | re.M)
-    code = "".join(textwrap.dedent(block) for _, block in found)
-    return code, re.findall(r"^\s*(?:#|//)> (.*)$", code, re.M)
+    return code_of(page.read_text(encoding="utf-8"), language)
 
 
 class Guides(unittest.TestCase):
     def output_of(self, *words):
-        """On a new cluster with the accounts of `ops/up`, and with those of the marketplace tutorial's first step."""
+        """On a new cluster, after the marketplace tutorial's first step."""
         with Cluster(names=("dc1",), shards=2) as cluster:
             cluster.start()
             cluster.wait_ready()
-            for account in ("hello-bank", "hello-alice", "shop"):
-                cluster.open_account(account)
-            if any("market" in str(word).lower() for word in words):
-                create_accounts(cluster.folder, settings(cluster))
+            create_accounts(cluster.folder, settings(cluster))
             return run(cluster.folder, *words, **settings(cluster)).splitlines()
 
-    def test_the_python_and_typescript_of_the_manual_run(self):
+    def test_the_typescript_of_the_manual_has_no_type_errors(self):
+        """manual_test.py runs it."""
         install()
-        pages = [page for page in (pathlib.Path(ROOT, "README.md"), *sorted(GUIDES.glob("*.md"))) if blocks(page, "python")[0]]
+        pages = [page for page in (pathlib.Path(ROOT, "README.md"), *sorted(GUIDES.glob("*.md"))) if blocks(page, "ts")[0]]
         self.assertLessEqual({"README.md", "wallet.md", "marketplace.md", "card-payments.md"}, {page.name for page in pages})
         # Below the project that has the package installed.
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(dir=f"{FOLDER}/typescript")))
         for page in pages:
             (folder / f"{page.stem}.ts").write_text(blocks(page, "ts")[0], encoding="utf-8")
-            (folder / f"{page.stem.replace('-', '_')}_page.py").write_text(blocks(page, "python")[0], encoding="utf-8")
-        run(folder, *TSC, *map(str, folder.glob("*.ts")))
-        for page in pages:
-            with self.subTest(page.name):
-                self.assertEqual(self.output_of(PYTHON, folder / f"{page.stem.replace('-', '_')}_page.py"), blocks(page, "python")[1])
-                self.assertEqual(self.output_of("node", folder / f"{page.stem}.js"), blocks(page, "ts")[1])
-                self.assertTrue(blocks(page, "ts")[1])
+        run(folder, *TSC, "--noEmit", *map(str, folder.glob("*.ts")))
 
     def test_go_and_java_run_the_marketplace_tutorial(self):
         install()
