@@ -40,4 +40,8 @@ _WITH_MARKETPLACES = {
     "Transfer": "until reserve recorded_amount settlement of_settlement name over_refund paid_for paid_for_ledger annotations annotations_version",
     "TypedEvent": "annotations annotations_version author",
 }
-ADDED_FIELDS = (_WITH_MARKETPLACES, _AFTER_RELEASE_2DB4A0E)  # the newest first
+_AFTER_RELEASE_77E3273 = {
+    "ApprovalRequest": "partly_hidden",
+    "ApprovalRules": "platform_keys",
+}
+ADDED_FIELDS = (_AFTER_RELEASE_77E3273, _WITH_MARKETPLACES, _AFTER_RELEASE_2DB4A0E)  # the newest first

@@ -94,6 +94,8 @@ paxledger_add_test(ReportPage browser FULL NEEDS report_sample
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/audit/report_page_test.py $<TARGET_FILE:report_sample>)
 paxledger_add_test(ToolsOutput unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ops/tools_output_test.py)
 paxledger_add_test(ApiCodegen unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/codegen_test.py)
+paxledger_add_test(JavaConstructors unit COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/clients/java_constructors_test.py)
+set_tests_properties(JavaConstructors PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
 set(drill_figures ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ops/drill_figures_test.py)
 paxledger_add_test(DrillFigures unit COMMAND ${drill_figures} Year Alerts)
 paxledger_add_test(AlertRules process FULL COMMAND ${drill_figures} Prometheus)

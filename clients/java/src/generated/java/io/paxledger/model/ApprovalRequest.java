@@ -16,4 +16,11 @@ public record ApprovalRequest(
     @JsonProperty("partly_hidden") Boolean partlyHidden,
     @JsonProperty("idempotency_key") String idempotencyKey,
     @JsonProperty("if_match") List<Long> ifMatch) {
+  /** Leaves the newer fields null. */
+  public ApprovalRequest(
+      Map<String, Object> body,
+      String idempotencyKey,
+      List<Long> ifMatch) {
+    this(body, null, idempotencyKey, ifMatch);
+  }
 }

@@ -23,11 +23,21 @@ public record ApprovalRules(
   /** Leaves the newer fields null. */
   public ApprovalRules(
       Boolean dryRun,
+      ApprovalNeeded approvalNeeded,
       String ledger,
       Map<String, BigInteger> amounts,
       boolean periods,
-      Boolean chart,
-      Boolean platformKeys) {
-    this(dryRun, null, ledger, amounts, periods, chart, platformKeys);
+      Boolean chart) {
+    this(dryRun, approvalNeeded, ledger, amounts, periods, chart, null);
+  }
+
+  /** Leaves the newer fields null. */
+  public ApprovalRules(
+      Boolean dryRun,
+      String ledger,
+      Map<String, BigInteger> amounts,
+      boolean periods,
+      Boolean chart) {
+    this(dryRun, null, ledger, amounts, periods, chart, null);
   }
 }
