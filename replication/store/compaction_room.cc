@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <limits>
 #include <numeric>
 #include <utility>
 
@@ -20,13 +19,6 @@ constexpr size_t kMergedAtOnce = 32;
 constexpr int64_t kTakenAtLeastUs = 10'000'000;
 
 }  // namespace
-
-void CompactionRoom::Prepare(RocksSetup& setup) {
-  for (rocksdb::ColumnFamilyDescriptor& family : setup.families) {
-    family.options.level0_stop_writes_trigger = std::numeric_limits<int>::max();
-    family.options.hard_pending_compaction_bytes_limit = 0;
-  }
-}
 
 CompactionRoom::CompactionRoom(rocksdb::DB& db, const std::vector<rocksdb::ColumnFamilyHandle*>& families,
                                std::function<uint64_t()> spare, MergesUnderWay& merges, Metrics& metrics)

@@ -13,22 +13,18 @@
 #include "base/metrics/metrics.h"
 #include "base/system_clock.h"
 #include "replication/store/merges_under_way.h"
-#include "replication/store/rocks_options.h"
 #include "rocksdb/db.h"
 
 namespace paxledger {
 
 /// Keeps compactions going where the one that RocksDB chooses does not fit on the disk. RocksDB is refused that one, chooses it again
-/// a second later, for ever, and meanwhile compacts little else; files pile up in level 0 until it stops all writes. Here
+/// a second later, for ever, and meanwhile compacts little else; files pile up in level 0 until it slows all writes. Here
 /// the column family is taken from it instead, which also ends those stalls; the smallest neighbours in level 0 are merged as
 /// far as they fit; and it is given back once there is more room.
 /// Owns:    a thread. Borrows the rest, which outlive it.
 /// Threads: any one.
 class CompactionRoom {
  public:
-  /// RocksDB may slow writes down where it falls behind, but never stop them: what it waits for might not come.
-  static void Prepare(RocksSetup& setup);
-
   /// `spare`: the bytes that a compaction may take now.
   CompactionRoom(rocksdb::DB& db, const std::vector<rocksdb::ColumnFamilyHandle*>& families,
                  std::function<uint64_t()> spare, MergesUnderWay& merges, Metrics& metrics);

@@ -166,7 +166,6 @@ class RocksEngine::State {
     }
     setup_.database.listeners.insert(setup_.database.listeners.end(), {on_error_, deletions_, merges_});
     setup_.database.sst_file_manager->SetCompactionBufferSize(kLeftByMerges);
-    CompactionRoom::Prepare(setup_);
     if (options.note_manifest_size) manifest_note_.emplace();
   }
 

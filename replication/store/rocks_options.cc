@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdarg>
 #include <cstdio>
+#include <limits>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -89,6 +90,9 @@ rocksdb::ColumnFamilyOptions FamilyOptions(const rocksdb::BlockBasedTableOptions
   family.max_write_buffer_number = 2;
   family.compression = FastCompression();
   family.force_consistency_checks = true;
+  // RocksDB may slow writes down, but never stop them: the compaction that it waits for may not fit on the disk.
+  family.level0_stop_writes_trigger = std::numeric_limits<int>::max();
+  family.hard_pending_compaction_bytes_limit = 0;
   family.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   return family;
 }
@@ -144,7 +148,6 @@ rocksdb::ColumnFamilyOptions TablesFamily(const std::shared_ptr<rocksdb::Cache>&
   // Only ingestion brings files here. To slow down writers, which are those of the other tables, would not make them fewer; where
   // merging falls behind for long it must show all the same.
   family.level0_slowdown_writes_trigger = 60;
-  family.level0_stop_writes_trigger = 120;
   return family;
 }
 

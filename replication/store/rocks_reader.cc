@@ -197,9 +197,10 @@ void RocksReader::GetAhead(Table table, std::vector<std::string> keys,
   });
 }
 
-// Indexes can add files faster than they are compacted. RocksDB would then stop all writes, including those of payments.
+// Indexes can add files faster than they are compacted. RocksDB would then slow down all writes, including those of payments.
 void RocksReader::AwaitCompaction() {
-  constexpr uint64_t kFilesMax = 20;  // writes stop at 36, and checkpoints go on adding files
+  constexpr uint64_t kFilesMax =
+      20;  // well below the slowdown trigger, because checkpoints go on adding files
   const auto number = [this](const std::string& property) {
     std::string text;
     uint64_t value = 0;

@@ -1,11 +1,13 @@
 #include "replication/store/rocks_reader.h"
 
 #include <future>
+#include <limits>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "gtest/gtest.h"
+#include "replication/store/rocks_options.h"
 #include "rocksdb/listener.h"
 #include "tests/integration/rocks_engine_fixture.h"
 
@@ -21,6 +23,13 @@ struct SlowCompaction : rocksdb::EventListener {
   std::promise<void> began;
   std::promise<void> may_continue;
 };
+
+TEST(RocksOptions, NoTableStopsWritesToWaitForCompaction) {
+  for (const rocksdb::ColumnFamilyDescriptor& family : MakeRocksSetup(64 << 20).families) {
+    EXPECT_EQ(family.options.level0_stop_writes_trigger, std::numeric_limits<int>::max()) << family.name;
+    EXPECT_EQ(family.options.hard_pending_compaction_bytes_limit, 0U) << family.name;
+  }
+}
 
 TEST_F(RocksEngineTest, IndexWorkWaitsWhileCompactionIsBehind) {
   constexpr int kFiles = 20;
