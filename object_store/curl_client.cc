@@ -13,7 +13,9 @@
 #include "absl/strings/ascii.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
+#include "absl/time/clock.h"
 #include "base/check.h"
+#include "object_store/aws_signature.h"
 
 namespace paxledger::object_store {
 namespace {
@@ -79,11 +81,6 @@ void SetOptions(CURL* curl, Exchange* exchange) {
   curl_easy_setopt(curl, CURLOPT_WRITEDATA, exchange);
   if (request.bypass_proxy) curl_easy_setopt(curl, CURLOPT_NOPROXY, "*");
   if (!request.range.empty()) curl_easy_setopt(curl, CURLOPT_RANGE, request.range.c_str());
-  if (!request.sign_for.empty()) {
-    curl_easy_setopt(curl, CURLOPT_AWS_SIGV4, absl::StrCat("aws:amz:", request.sign_for).c_str());
-    curl_easy_setopt(curl, CURLOPT_USERNAME, request.key_id.c_str());
-    curl_easy_setopt(curl, CURLOPT_PASSWORD, request.secret.c_str());
-  }
   if (request.method == "PUT") {
     curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
     curl_easy_setopt(curl, CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(request.body.size()));
@@ -155,7 +152,9 @@ absl::StatusOr<CurlResponse> CurlClient::Send(const CurlRequest& request, const 
   if (FileStamp(ca_file_) != ca_stamp_) Reconnect();
   CURL* curl = handle_;
   curl_slist* list = nullptr;
-  for (const std::string& header : request.headers) list = curl_slist_append(list, header.c_str());
+  for (const std::string& header :
+       request.sign_for.empty() ? request.headers : SignedHeaders(request, absl::Now()))
+    list = curl_slist_append(list, header.c_str());
   const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(list, curl_slist_free_all);
   Exchange exchange{request};
   char error[CURL_ERROR_SIZE] = "";

@@ -1,8 +1,10 @@
+#include <algorithm>
 #include <boost/url.hpp>
 #include <filesystem>
 #include <map>
 #include <utility>
 
+#include "absl/strings/ascii.h"
 #include "absl/strings/match.h"
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
@@ -35,6 +37,21 @@ absl::Status ReadVersionOptions(const Parameters& given, StoreUse use, S3Options
   const absl::StatusOr<int64_t> as_of_us = ParseMoment(given.at("as_of"));
   if (!as_of_us.ok()) return as_of_us.status();
   options->as_of_us = *as_of_us;
+  return absl::OkStatus();
+}
+
+absl::Status ReadEncryptionOptions(const Parameters& given, S3Options* options) {
+  options->encryption = given.at("sse");
+  options->kms_key_id = given.at("kms_key_id");
+  const bool uses_kms = options->encryption == "aws:kms" || options->encryption == "aws:kms:dsse";
+  if (!uses_kms && !options->encryption.empty() && options->encryption != "AES256")
+    return absl::InvalidArgumentError(
+        absl::StrCat("sse=", options->encryption, " must be AES256, aws:kms or aws:kms:dsse"));
+  if (!uses_kms && !options->kms_key_id.empty())
+    return absl::InvalidArgumentError("kms_key_id= needs sse=aws:kms or sse=aws:kms:dsse");
+  if (!std::ranges::all_of(options->kms_key_id, absl::ascii_isgraph))
+    return absl::InvalidArgumentError(
+        "kms_key_id= must be the id, alias or ARN of a key, without spaces or control characters");
   return absl::OkStatus();
 }
 
@@ -79,17 +96,21 @@ absl::StatusOr<std::unique_ptr<ObjectStore>> OpenS3(std::string_view text, Store
   if (!options.prefix.empty()) options.prefix += "/";
   if (bucket.empty()) return absl::InvalidArgumentError("the URL has no bucket; use s3://bucket/prefix");
   Parameters given;
-  for (const char* name : {"endpoint", "region", "ca", "addressing", "versions", "as_of"}) given[name] = "";
+  for (const char* name :
+       {"endpoint", "region", "ca", "addressing", "versions", "as_of", "sse", "kms_key_id"})
+    given[name] = "";
   for (const auto& parameter : url->params()) {
     const auto found = given.find(parameter.key);
     if (found == given.end()) {
-      return absl::InvalidArgumentError(absl::StrCat(
-          "the store's URL has the unknown parameter ", parameter.key,
-          "=; the valid parameters are endpoint, region and ca, as well as addressing, versions and as_of"));
+      return absl::InvalidArgumentError(
+          absl::StrCat("the store's URL has the unknown parameter ", parameter.key,
+                       "=; the valid parameters are endpoint, region and ca, as well as addressing, "
+                       "versions, as_of, sse and kms_key_id"));
     }
     found->second = parameter.value;
   }
   if (absl::Status read = ReadVersionOptions(given, use, &options); !read.ok()) return read;
+  if (absl::Status read = ReadEncryptionOptions(given, &options); !read.ok()) return read;
   if (absl::Status read = ReadConnectionOptions(given, bucket, use, &options); !read.ok()) return read;
   auto store = std::make_unique<S3Store>(std::move(options));
   if (absl::Status checked = store->CheckSettings(); !checked.ok()) return checked;

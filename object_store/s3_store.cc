@@ -52,7 +52,8 @@ bool RejectsCredentials(long http_status, const std::string& code) {
          code == "InvalidTokenId" || code == "TokenRefreshRequired";
 }
 
-absl::Status StatusOf(const CurlResponse& response, const std::string& code, const std::string& url) {
+absl::Status StatusOf(const CurlResponse& response, const std::string& code, const std::string& url,
+                      std::string_view method) {
   const long http = response.status;
   if (http / 100 == 2) {
     // Otherwise the maintenance page of a proxy would pass for a damaged object.
@@ -81,6 +82,18 @@ absl::Status StatusOf(const CurlResponse& response, const std::string& code, con
   if (http == 301 || http == 307 || code == "AuthorizationHeaderMalformed")
     return absl::PermissionDeniedError(
         absl::StrCat(said, ": the bucket is in another region; set region= in the store's URL"));
+  if (code.starts_with("KMS."))
+    return absl::PermissionDeniedError(
+        absl::StrCat(said, ": check that the KMS key exists in the bucket's region and is enabled"));
+  if (code == "AccessDenied" && method == "PUT")
+    return absl::PermissionDeniedError(absl::StrCat(
+        said,
+        ": the credentials lack permission for the bucket or its KMS key, or the bucket's policy requires "
+        "another kind of server-side encryption; set sse= and kms_key_id= in the store's URL to match it"));
+  if (code == "AccessDenied")
+    return absl::PermissionDeniedError(absl::StrCat(said,
+                                                    ": the credentials lack permission for the bucket or its "
+                                                    "KMS key, or the bucket's policy denies the request"));
   if (RejectsCredentials(http, code))
     return absl::PermissionDeniedError(
         absl::StrCat(said, ": the credentials are wrong or lack permission, or they have expired"));
@@ -154,20 +167,24 @@ S3Store::Reply S3Store::SendOnce(const Request& request) {
                    .response_bytes_max = request.path.empty() ? kStoreResponseBytesMax : kObjectBytesMax};
   for (const auto& [name, value] : request.query)
     absl::StrAppend(&http.url, http.url.size() == place.size() ? "?" : "&", name, "=", PercentEncoded(value));
-  // Given here, else an upload would be signed as if it were empty.
   http.headers.push_back("x-amz-content-sha256: " + Sha256(request.body).hex());
   if (!credentials->session.empty()) http.headers.push_back("x-amz-security-token: " + credentials->session);
   if (http.method == "PUT") {
     // With Object Lock, an upload must have this header or a checksum algorithm. More stores know this one.
     http.headers.push_back("Content-MD5: " + absl::Base64Escape(Md5(request.body)));
     if (conditional_puts_) http.headers.emplace_back("If-None-Match: *");
+    // S3 rejects a download that has these headers.
+    if (!options_.encryption.empty())
+      http.headers.push_back("x-amz-server-side-encryption: " + options_.encryption);
+    if (!options_.kms_key_id.empty())
+      http.headers.push_back("x-amz-server-side-encryption-aws-kms-key-id: " + options_.kms_key_id);
   }
   absl::StatusOr<CurlResponse> response = client_.Send(http, options_.bucket_url);
   if (!response.ok()) return {response.status()};
   has_responded_ = true;
   Reply reply{absl::OkStatus(), response->status};
   if (response->status / 100 != 2) reply.code = ParseErrorCode(response->body);
-  reply.status = StatusOf(*response, reply.code, place);
+  reply.status = StatusOf(*response, reply.code, place, http.method);
   if (!request.path.empty() && reply.status.ok()) reply.body = std::move(response->body);
   if (!request.path.empty() || !reply.status.ok()) return reply;
   std::optional<ListingPage> page = ParseListing(response->body);

@@ -24,6 +24,8 @@ struct S3Options {
   int attempts = 1;               // of each request
   bool original_versions = true;  // false: read the current version of each object
   std::optional<int64_t> as_of_us;  // ignore versions that were stored later
+  std::string encryption;           // for x-amz-server-side-encryption; empty: the bucket's default
+  std::string kms_key_id;           // empty: the key that AWS manages
   CredentialCache::Source credentials;
 };
 

@@ -286,6 +286,39 @@ class Errors(BackedUp):
                 release.set()
 
 
+class Encryption(BackedUp):
+    KEY = "arn:aws:kms:eu-test-1:111122223333:key/books"
+
+    def store_that_requires(self, *required):
+        """Like Amazon S3 with a bucket policy on the two headers."""
+        def check(request):
+            names = ("x-amz-server-side-encryption", "x-amz-server-side-encryption-aws-kms-key-id")
+            sent = {name: request.headers[name] for name in names if name in request.headers}
+            if request.command != "PUT":
+                return error(400, "InvalidArgument") if sent else None
+            signed = re.search("SignedHeaders=([^,]*)", request.headers["Authorization"])[1].split(";")
+            return None if tuple(sent.values()) == required and set(sent) <= set(signed) else error(403, "AccessDenied")
+
+        store = self.store()
+        store.intercept = check
+        return store
+
+    def test_uploads_ask_for_server_side_encryption(self):
+        for query, required in (("sse=AES256", ["AES256"]), ("sse=aws:kms:dsse", ["aws:kms:dsse"]),
+                                (f"sse=aws:kms&kms_key_id={self.KEY}", ["aws:kms", self.KEY])):
+            with self.subTest(query):
+                url = f"{self.store_that_requires(*required).url}&{query}"
+                self.copy(url)
+                self.assertTrue(self.status(url)["whole"])
+
+    def test_mistakes_in_server_side_encryption_are_named(self):
+        store = self.store_that_requires("aws:kms", self.KEY)
+        self.assertIn("set sse= and kms_key_id=", self.copy(store.url, code=1).stderr)
+        for query, text in (("sse=kms", "must be AES256, aws:kms or aws:kms:dsse"), ("kms_key_id=k", "needs sse=aws:kms"),
+                            ("sse=AES256&kms_key_id=k", "needs sse=aws:kms"), ("sse=aws:kms&kms_key_id=k%0D%0AX:y", "control characters")):
+            self.assertIn(text, self.copy(f"{store.url}&{query}", code=2).stderr)
+
+
 class Credentials(BackedUp):
     """The store's server also plays STS and the container's endpoint, and every test names it as the endpoint of both."""
 
