@@ -1,11 +1,9 @@
 #include "files/cells/zone.h"
 
-#include <cstdlib>
-#include <filesystem>
 #include <string>
-#include <system_error>
 #include <utility>
 
+#include "base/time_zones.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {
@@ -45,24 +43,12 @@ std::optional<absl::TimeZone> ParseOffset(std::string_view text) {
   return absl::FixedTimeZone((hours * 3600 + minutes * 60) * (behind ? -1 : 1));
 }
 
-/// Abseil remembers every name that it fails to load, so a file of made-up names must not reach it.
-std::optional<absl::TimeZone> LoadIfInstalled(std::string_view name) {
-  const char* folder = std::getenv("TZDIR");
-  std::error_code absent;
-  if (Holds(name, "//") ||
-      !std::filesystem::is_regular_file(
-          Cat(folder != nullptr && *folder != '\0' ? folder : "/usr/share/zoneinfo", "/", name), absent))
-    return std::nullopt;
-  return LoadZone(name);
-}
-
 }  // namespace
 
 std::optional<absl::TimeZone> LoadZone(std::string_view name) {
   if (name.empty() || name.find_first_of(".:") != std::string_view::npos || name.starts_with('/'))
     return std::nullopt;
-  absl::TimeZone zone;
-  return absl::LoadTimeZone(std::string(name), &zone) ? std::optional(zone) : std::nullopt;
+  return LoadInstalledZone(std::string(name));
 }
 
 std::optional<absl::TimeZone> ParseZoneCell(std::string_view text) {
@@ -78,9 +64,10 @@ std::optional<absl::TimeZone> ParseZoneCell(std::string_view text) {
   for (const auto& [rails_name, name] : kRailsZones) {
     if (text == rails_name) return LoadZone(name);
   }
-  if (Holds(text, "/")) return LoadIfInstalled(text);
+  if (Holds(text, "//")) return std::nullopt;  // Abseil would keep a copy of a zone for each spelling
+  if (Holds(text, "/")) return LoadZone(text);
   for (const char* area : {"Europe/", "Australia/", "Asia/", "America/"}) {
-    if (const std::optional<absl::TimeZone> zone = LoadIfInstalled(Cat(area, text))) return zone;
+    if (const std::optional<absl::TimeZone> zone = LoadZone(Cat(area, text))) return zone;
   }
   return std::nullopt;
 }

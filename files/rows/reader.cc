@@ -71,7 +71,8 @@ absl::Status ReadZone(File* file) {
   if (Holds(name, "{")) return BindTemplate(*file, "time-zone", &file->zone_of_row);
   const std::optional<absl::TimeZone> zone = LoadZone(name);
   if (!zone.has_value())
-    return WrongOption("time-zone", ": ", Quoted(name), " is unknown; use a name such as Europe/Berlin");
+    return WrongOption("time-zone", ": ", Quoted(name),
+                       " is unknown; use a name such as Europe/Berlin from the package tzdata");
   file->zone = *zone;
   return absl::OkStatus();
 }

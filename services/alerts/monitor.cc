@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "base/tzdata_version.h"
+#include "base/time_zones.h"
 #include "cluster/limits.h"
 #include "txn/shard/limits.h"
 

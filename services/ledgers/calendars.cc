@@ -8,6 +8,7 @@
 #include "absl/strings/ascii.h"
 #include "absl/time/civil_time.h"
 #include "base/limits.h"
+#include "base/time_zones.h"
 
 namespace paxledger {
 
@@ -40,12 +41,10 @@ std::optional<absl::TimeZone> LoadZone(const std::string& name) {
     return absl::ascii_isalnum(static_cast<unsigned char>(c)) ||
            std::string_view("/_+-").find(c) != std::string_view::npos;
   };
-  absl::TimeZone zone;
   if (name.empty() || name.size() > limits::kIdBytesMax ||
-      !absl::ascii_isupper(static_cast<unsigned char>(name.front())) || !std::ranges::all_of(name, fits) ||
-      !absl::LoadTimeZone(name, &zone))
+      !absl::ascii_isupper(static_cast<unsigned char>(name.front())) || !std::ranges::all_of(name, fits))
     return std::nullopt;
-  return zone;
+  return LoadInstalledZone(name);
 }
 
 std::optional<Calendar> MakeCalendar(const std::string& zone, uint32_t ends_minute) {

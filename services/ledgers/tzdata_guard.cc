@@ -9,7 +9,7 @@
 #include "base/json/json_fields.h"
 #include "base/json/json_member.h"
 #include "base/level.h"
-#include "base/tzdata_version.h"
+#include "base/time_zones.h"
 #include "services/ledgers/calendars.h"
 
 namespace paxledger {

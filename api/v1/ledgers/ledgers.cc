@@ -318,6 +318,16 @@ Task<absl::StatusOr<std::vector<AccountRow>>> ListKnown(ApiContext& context, con
   co_return known;
 }
 
+/// The ledger has a zone that this node lacks. No retry can fix that.
+HttpResponse RejectMissingZone(const Call& call, const std::string& zone) {
+  std::string reason = absl::StrCat(
+      "the ledger's time zone ", zone,
+      " is not installed on this node, so nothing was changed. Install or update the packages tzdata and "
+      "tzdata-legacy on every node, or send another time_zone");
+  return RenderFieldErrors({{ApiCode::kInvalidField, FieldPlace::kBody, "/time_zone", std::move(reason)}},
+                           call.path);
+}
+
 /// See TzdataGuard.
 Task<std::optional<HttpResponse>> RejectOldTzdata(ApiContext& context, const Call& call,
                                                   const LedgerRules* current, const Calendar& next) {
@@ -432,9 +442,7 @@ Task<HttpResponse> PatchLedger(ApiContext& context, Call call) {
   // It took the half of the calendar that it does not name from these rules.
   if (wish.zone.has_value() != wish.ends_minute.has_value()) request.made_of = rules->version;
   if (wish.names_days() && !request.calendar.has_value())
-    co_return ProblemAt(
-        ApiCode::kUnavailable, call.path,
-        "this node's tzdata does not include the ledger's time zone; this attempt had no effect");
+    co_return RejectMissingZone(call, rules->calendar.zone);
   if (request.calendar.has_value()) {
     std::optional<HttpResponse> outdated =
         co_await RejectOldTzdata(context, call, &*rules, *request.calendar);
