@@ -10,7 +10,6 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http.hpp>
 #include <boost/url/parse.hpp>
 #include <cstdint>
 #include <memory>
@@ -26,28 +25,14 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "base/https/response_parser.h"
+#include "base/https/tls_policy.h"
 #include "base/https/trouble.h"
-#include "base/priority.h"
-#include "base/text/fields.h"
 
 /// A connection to a node's API, for the C++ client and for ledgerd's own commands. Each includes it once: Asio and Beast compile slowly.
 namespace paxledger {
 
 struct ClientCall;
-
-struct ClientResponse {
-  int status = 0;
-  std::string body;
-  std::string location;
-  std::string retry_after;
-  bool replayed = false;
-  bool keep_alive = true;
-  std::optional<uint64_t> doors_version;
-  bool closing = false;  // its node is about to stop
-  std::optional<AdmissionLevel> level;
-  bool has_request_id = false;  // which a node adds to every response
-  bool is_html = false;
-};
 
 /// A proxy that is reached with HTTP CONNECT.
 struct ForwardProxy {
@@ -110,14 +95,14 @@ inline absl::StatusOr<ClientEndpointAddress> ParseEndpoint(const std::string& ur
   return address;
 }
 
-/// Makes `tls` accept only TLS 1.2 or later, and only servers whose certificate is signed by a CA in `ca_file`.
+/// Makes `tls` accept only `MinimumTlsVersion()` or later, and only servers whose certificate is signed by a CA in `ca_file`.
 /// Errors: kInvalidArgument  the file cannot be read
 inline absl::Status TrustOnly(const std::string& ca_file, boost::asio::ssl::context& tls) {
-  boost::system::error_code error;
-  tls.load_verify_file(ca_file, error);
-  if (error) return absl::InvalidArgumentError(absl::StrCat("CA file '", ca_file, "': ", error.message()));
-  tls.set_verify_mode(boost::asio::ssl::verify_peer, error);
-  SSL_CTX_set_min_proto_version(tls.native_handle(), TLS1_2_VERSION);
+  ERR_clear_error();
+  if (!TrustCaFile(tls.native_handle(), ca_file.c_str()))
+    return absl::InvalidArgumentError(absl::StrCat("CA file '", ca_file, "': ", TakeOpenSslError()));
+  SSL_CTX_set_verify(tls.native_handle(), SSL_VERIFY_PEER, nullptr);
+  SSL_CTX_set_min_proto_version(tls.native_handle(), MinimumTlsVersion());
   return absl::OkStatus();
 }
 
@@ -160,19 +145,14 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   void Exchange(std::string request) {
     Check(ready_ && !lost_, "an exchange needs a ready connection");
     out_ = std::move(request);
+    is_request_sent_ = false;
+    // A server may reject a request before it has read the body, and then stop reading or close. So the
+    // response is read during the upload, and it is the read that reports a broken connection.
     boost::asio::async_write(stream_, boost::asio::buffer(out_),
                              [self = shared_from_this()](boost::system::error_code error, size_t) {
-                               if (self->lost_) return;
-                               if (error) return self->Lose(ExchangeTrouble(error));
-                               self->parser_.emplace();
-                               self->parser_->eager(true);
-                               if (self->streams) {
-                                 self->parser_->body_limit(boost::none);
-                               } else {
-                                 self->parser_->body_limit(kResponseBytesMax);
-                               }
-                               self->Read();
+                               self->is_request_sent_ = !error;
                              });
+    Read();
   }
   /// Reports the loss and closes.
   void Lose(DoorTrouble why) {
@@ -204,7 +184,6 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
 
  private:
   using Tcp = boost::asio::ip::tcp;
-  static constexpr uint64_t kResponseBytesMax = 64 << 20;
   static constexpr size_t kReadBytes = 32 << 10;
 
   enum class Phase : uint8_t { kLookup, kConnect, kHandshake };
@@ -212,14 +191,11 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   void Connect(const Tcp::resolver::results_type& addresses);
   void OpenTunnel();
   void ReadTunnel();
-  bool IsHtml() const {
-    return parser_->get()[boost::beast::http::field::content_type].find("html") != std::string_view::npos;
-  }
-  bool HasRequestId() const { return parser_->get().count("Request-Id") != 0; }
   void Handshake();
   bool ExpectName();
   void Read();
   void Take(size_t bytes);
+  void TakeEnd(const boost::system::error_code& error);
   void Deliver();
 
   ClientEndpointAddress& address_;
@@ -228,9 +204,10 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   boost::asio::ssl::stream<Tcp::socket> stream_;
   std::string out_;
   boost::beast::flat_buffer in_;
-  std::optional<boost::beast::http::response_parser<boost::beast::http::string_body>> parser_;
+  ResponseParser parser_;
   Phase phase_ = Phase::kLookup;
   std::string certificate_trouble_;
+  bool is_request_sent_ = false;
   bool ready_ = false;
   bool lost_ = false;
 };
@@ -294,22 +271,28 @@ inline void ClientConnection::OpenTunnel() {
   // If it fails, so does the read.
   boost::asio::async_write(stream_.next_layer(), boost::asio::buffer(out_),
                            [self = shared_from_this()](boost::system::error_code, size_t) {
+                             self->out_.clear();
                              if (!self->lost_) self->ReadTunnel();
                            });
 }
 
-// No byte of TLS can follow the proxy's response yet, because the client speaks first.
+// Only the status counts: a 2xx to CONNECT has no body, whatever its header says (RFC 9110, 9.3.6). No byte
+// of TLS can follow it yet, because the client speaks first.
 inline void ClientConnection::ReadTunnel() {
-  out_.clear();
   boost::asio::async_read_until(
-      stream_.next_layer(), boost::asio::dynamic_buffer(out_, kReadBytes), "\r\n\r\n",
-      [self = shared_from_this()](boost::system::error_code error, size_t) {
+      stream_.next_layer(), boost::asio::dynamic_buffer(out_, ResponseParser::kHeaderBytesMax), "\r\n\r\n",
+      [self = shared_from_this()](boost::system::error_code error, size_t header_bytes) {
         if (self->lost_) return;
+        if (error == boost::asio::error::not_found)
+          return self->Lose({"the proxy's response has a header larger than 64 KiB"});
         if (error) return self->Lose({"the proxy did not respond: " + error.message()});
+        if (!self->out_.starts_with("HTTP/")) return self->Lose({"the proxy did not respond with HTTP"});
         const std::string status = self->out_.substr(self->out_.find(' ') + 1, 3);
+        self->out_.erase(0, header_bytes);
+        if (status.starts_with('1')) return self->ReadTunnel();
         if (status.starts_with('2')) return self->Handshake();
-        self->Lose({"the proxy responded with " + status,
-                    status.starts_with('4') ? Outlook::kLasting : Outlook::kMayPass});
+        const bool lasts = status.starts_with('4') && status != "408" && status != "429";
+        self->Lose({"the proxy responded with " + status, lasts ? Outlook::kLasting : Outlook::kMayPass});
       });
 }
 
@@ -355,60 +338,37 @@ inline void ClientConnection::Read() {
   stream_.async_read_some(in_.prepare(kReadBytes),
                           [self = shared_from_this()](boost::system::error_code error, size_t bytes) {
                             if (self->lost_) return;
-                            if (error) return self->Lose(ExchangeTrouble(error));
+                            if (error) return self->TakeEnd(error);
                             self->Take(bytes);
                           });
 }
 
 inline void ClientConnection::Take(size_t bytes) {
   in_.commit(bytes);
-  while (in_.size() > 0 && !parser_->is_done()) {
-    boost::system::error_code error;
-    in_.consume(parser_->put(in_.data(), error));
-    if (error == boost::beast::http::error::need_more) break;
-    if (error) return Lose({"not HTTP: " + error.message()});
+  in_.consume(parser_.Put({static_cast<const char*>(in_.data().data()), in_.size()}));
+  if (!parser_.error().empty()) return Lose({parser_.error()});
+  if (streams && parser_.has_header()) {
+    const ClientResponse& response = parser_.response();
+    if (response.status == 200 && response.has_request_id && (wants_html || !response.is_html) &&
+        !response.body.empty())
+      owner_.OnPiece(*this, parser_.TakeBody());
   }
-  if (streams && parser_->is_header_done() && parser_->get().result() == boost::beast::http::status::ok &&
-      HasRequestId() && (wants_html || !IsHtml())) {
-    std::string piece;
-    piece.swap(parser_->get().body());
-    if (!piece.empty()) owner_.OnPiece(*this, piece);
-  }
-  if (!parser_->is_done()) return Read();
+  if (!parser_.is_done()) return Read();
   Deliver();
 }
 
-inline ClientResponse ClientResponseOf(
-    boost::beast::http::response<boost::beast::http::string_body> message) {
-  ClientResponse response;
-  response.has_request_id = message.count("Request-Id") != 0;
-  response.is_html = message[boost::beast::http::field::content_type].find("html") != std::string_view::npos;
-  response.status = static_cast<int>(message.result_int());
-  response.keep_alive = message.keep_alive();
-  for (const auto& field : message) {
-    const std::string_view name(field.name_string().data(), field.name_string().size());
-    const std::string_view value(field.value().data(), field.value().size());
-    if (field.name() == boost::beast::http::field::location) {
-      response.location = value;
-    } else if (field.name() == boost::beast::http::field::retry_after) {
-      response.retry_after = value;
-    } else if (boost::beast::iequals(name, "Idempotent-Replayed")) {
-      response.replayed = value == "true";
-    } else if (boost::beast::iequals(name, "Doors-Version")) {
-      response.doors_version = ParseUint64(value);
-    } else if (boost::beast::iequals(name, "Door-Closing")) {
-      response.closing = true;
-    } else if (boost::beast::iequals(name, "Admission-Level")) {
-      response.level = ParseAdmissionLevel(value);
-    }
-  }
-  response.body = std::move(message.body());
-  return response;
+inline void ClientConnection::TakeEnd(const boost::system::error_code& error) {
+  // Asio reports `eof` only after a close_notify.
+  const auto closure = error == boost::asio::error::eof ? ResponseParser::Closure::kCloseNotify
+                                                        : ResponseParser::Closure::kAbrupt;
+  if (!parser_.IsCompleteAt(closure)) return Lose(ExchangeTrouble(error));
+  Deliver();
 }
 
 inline void ClientConnection::Deliver() {
-  ClientResponse response = ClientResponseOf(parser_->release());
-  parser_.reset();
+  ClientResponse response = parser_.Release();
+  // What is left of this exchange would be taken for a part of the next one.
+  if (!is_request_sent_ || in_.size() > 0) response.keep_alive = false;
   owner_.OnResponse(*this, std::move(response));
 }
 

@@ -19,7 +19,6 @@ namespace paxledger {
 namespace {
 
 constexpr size_t kCallCount = 3;
-// Beast limits a head to 8 KiB, and how it counts depends on where the bytes are cut.
 constexpr size_t kInputBytesMax = 4 << 10;
 
 /// The status and the body, by the position of the call.

@@ -11,6 +11,7 @@
 #include "base/limits.h"
 #include "clients/cpp/client.h"
 #include "clients/cpp/src/outcome.h"
+#include "clients/cpp/src/upload_time.h"
 
 /// Part of client.cc, as connection.h: one call, and its words on the wire.
 namespace paxledger {
@@ -79,8 +80,9 @@ inline std::string WriteRequest(const ClientCall& call, const std::string& prefi
   // No server works on for a caller who has given up. What comes in pieces has time for each.
   const int64_t left_us =
       request.on_piece ? INT64_MAX : std::max(call.deadline_us - now_us, limits::kRequestTimeoutMinUs);
-  const int64_t within_us =
-      std::min({absl::ToInt64Microseconds(request.server_deadline), left_us, kServerDeadlineUsMax});
+  // The server counts from the header, so its time includes the upload.
+  const absl::Duration limit = request.server_deadline + UploadTime(sends ? request.body.size() : 0);
+  const int64_t within_us = std::min({absl::ToInt64Microseconds(limit), left_us, kServerDeadlineUsMax});
   absl::StrAppend(&out, "Request-Timeout-Ms: ", (within_us + 999) / 1000, "\r\n");
   if (!request.accept.empty()) absl::StrAppend(&out, "Accept: ", request.accept, "\r\n");
   if (sends && !request.if_match.empty()) absl::StrAppend(&out, "If-Match: ", request.if_match, "\r\n");

@@ -16,6 +16,7 @@
 #include "clients/cpp/src/pool.h"
 #include "clients/cpp/src/requests.h"
 #include "clients/cpp/src/response_ids.h"
+#include "clients/cpp/src/upload_time.h"
 #include "clients/cpp/src/version.h"
 
 namespace paxledger {
@@ -143,7 +144,7 @@ void Client::Pool::Send(ClientRequest request, absl::AnyInvocable<void(ClientAns
   call->endpoint =
       request.only.value_or(request.prefer.has_value() ? *request.prefer : NextInTurn(std::nullopt)) %
       endpoints_.size();
-  call->hedges = options_.hedge && Hedging::Fits(request);
+  call->hedges = options_.hedge && Hedging::Fits(request) && !IsLargeUpload(request.body.size());
   call->kind = WriteKindOf(request);
   call->may_have_had_effect = request.unsure;
   request.target = EscapeDotSegments(std::move(request.target));
@@ -328,8 +329,9 @@ void Client::Pool::Begin(ClientConnection& connection, CallPtr call) {
   connection.streams = request.on_piece || call->combined != nullptr;
   connection.wants_html = connection.streams && WantsHtml(request);
   endpoints_[connection.endpoint]->watch.Sent(now_us);
-  connection.expires_us = std::min(
-      call->deadline_us, now_us + absl::ToInt64Microseconds(request.server_deadline + options_.answer_grace));
+  const absl::Duration limit = request.server_deadline + options_.answer_grace +
+                               UploadTime(connection.reads_location ? 0 : request.body.size());
+  connection.expires_us = std::min(call->deadline_us, now_us + absl::ToInt64Microseconds(limit));
   ++call->attempts;
   call->shed = false;
   const Endpoint& endpoint = *endpoints_[connection.endpoint];
@@ -546,7 +548,9 @@ void Client::Pool::TakeDown(size_t index, const DoorTrouble& why) {
 void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
   std::vector<CallPtr> moving;
   for (const auto& connection : endpoints_[index]->connections) {
-    for (CallPtr& call : CallsIn(connection->call)) {
+    const CallPtr& sent = connection->call;
+    if (sent != nullptr && !connection->reads_location && IsLargeUpload(sent->request.body.size())) continue;
+    for (CallPtr& call : CallsIn(sent)) {
       if (call->places == 1 && MayRepeat(call->request)) moving.push_back(std::move(call));
     }
   }
@@ -562,6 +566,7 @@ void Client::Pool::MoveExchanges(size_t index, const DoorTrouble& why) {
 
 void Client::Pool::Hedge(int64_t now_us) {
   while (CallPtr call = hedging_.NextLate(now_us)) {
+    if (!call->hedges) continue;                                       // it has become part of a large upload
     if (endpoints_[call->endpoint]->shedding.sheds(now_us)) continue;  // it is late for want of room
     const std::optional<size_t> other = UpEndpoint(Other(call->endpoint), now_us, call->endpoint);
     if (!other.has_value() || !endpoints_[*other]->watch.up() || !budget_.TakeIfSpare(now_us)) continue;

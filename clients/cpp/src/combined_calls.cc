@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "clients/cpp/src/pool.h"
+#include "clients/cpp/src/upload_time.h"
 
 namespace paxledger {
 
@@ -36,6 +37,9 @@ Client::Pool::CallPtr Client::Pool::TakeNext(std::deque<CallPtr>& queue) const {
     request.server_deadline = std::max(request.server_deadline, part->request.server_deadline);
     carrier->deadline_us = std::max(carrier->deadline_us, part->deadline_us);
   }
+  if (IsLargeUpload(request.body.size())) {
+    for (const CallPtr& part : carrier->combined->parts) part->hedges = false;
+  }
   return carrier;
 }
 
@@ -46,8 +50,11 @@ void Client::Pool::EndCombined(const CallPtr& carrier, const ClientConnection& f
       TakeResponse(std::move(call), from, std::move(own));
     });
   }
+  // An older server, a proxy or a firewall rejected the combined form, so no part was processed.
+  const bool needs_single_calls = response.status == 413 || response.status == 415 ||
+                                  (response.status / 100 == 4 && !IsApiProblem(response.body));
   for (CallPtr& call : CallsIn(carrier)) {
-    if (response.status == 413 || response.status == 415) {  // an older server, or a proxy
+    if (needs_single_calls) {
       options_.combine = false;
       endpoints_[from.endpoint]->queue.push_back(std::move(call));
     } else if (response.status < 300) {

@@ -2,14 +2,13 @@
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "absl/functional/function_ref.h"
-#include "base/https/connection.h"
+#include "base/https/response_parser.h"
 #include "clients/cpp/src/call.h"
 
 namespace paxledger {
@@ -31,30 +30,22 @@ class CombinedCalls {
   /// Passes on each response that `piece` completes. After anything that is not HTTP, the remaining calls stay in `parts`.
   void Feed(std::string_view piece, absl::FunctionRef<void(CallPtr, ClientResponse)> on_response) {
     std::string_view rest = unparsed_.append(piece);
-    while (!rest.empty() && !is_broken_) {
-      Parser& parser = parser_.has_value() ? *parser_ : parser_.emplace();
-      boost::system::error_code error;
-      rest.remove_prefix(parser.put(boost::asio::buffer(rest), error));
-      if (error == boost::beast::http::error::need_more) break;
-      is_broken_ = error.failed();
-      if (is_broken_ || !parser.is_done()) continue;
-      const uint64_t number = ParseUint64(parser.get()["Part"]).value_or(parts.size());
-      ClientResponse response = ClientResponseOf(parser.release());
-      parser_.reset();
+    while (true) {
+      rest.remove_prefix(parser_.Put(rest));
+      if (!parser_.is_done()) break;
+      ClientResponse response = parser_.Release();
+      const uint64_t number = response.part.value_or(parts.size());
       if (number < parts.size() && parts[number] != nullptr)
         on_response(std::move(parts[number]), std::move(response));
     }
-    unparsed_.erase(0, is_broken_ ? unparsed_.size() : unparsed_.size() - rest.size());
+    unparsed_.erase(0, parser_.error().empty() ? unparsed_.size() - rest.size() : unparsed_.size());
   }
 
   std::vector<CallPtr> parts;  // null once a call has left
 
  private:
-  using Parser = boost::beast::http::response_parser<boost::beast::http::string_body>;
-
   std::string unparsed_;
-  std::optional<Parser> parser_;
-  bool is_broken_ = false;
+  ResponseParser parser_;
 };
 
 /// The calls that wait for the request `sent`, which may be null.

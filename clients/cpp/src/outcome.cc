@@ -53,6 +53,10 @@ CallOutcome CallOutcomeOf(const ClientAnswer& answer) {
   return outcome::Rejected{std::move(code)};
 }
 
+bool IsApiProblem(std::string_view body) {
+  return !ProblemCode(body).empty() && absl::StrContains(ToAbsl(body), "\"urn:paxledger:problem:");
+}
+
 bool SaysRetryable(std::string_view body) { return HasTrueMember(body, "retryable"); }
 
 // Every successful write passes through here, so the body is scanned and not parsed.

@@ -22,6 +22,9 @@ enum class WriteKind : uint8_t {
 };
 WriteKind WriteKindOf(const ClientRequest& request);
 
+/// Whether `body` is a problem document of the API. A gateway's own JSON error may have a `code` too.
+bool IsApiProblem(std::string_view body);
+
 /// Whether a problem document has `"retryable": true`.
 bool SaysRetryable(std::string_view body);
 

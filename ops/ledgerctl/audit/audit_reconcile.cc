@@ -10,6 +10,7 @@
 #include "base/json/json_fields.h"
 #include "base/text/fields.h"
 #include "clients/cpp/src/requests.h"
+#include "clients/cpp/src/upload_time.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/audit/reconciliation_view.h"
@@ -22,7 +23,7 @@ namespace paxledger {
 namespace {
 
 constexpr std::string_view kName = "ledgerctl audit reconcile";
-constexpr absl::Duration kUpload = absl::Seconds(60);
+constexpr absl::Duration kUpload = absl::Seconds(60);  // in addition to the time for sending the file
 constexpr char kHelp[] = R"(Reconcile a bank statement with an account.
 
 Usage: ledgerctl audit reconcile FILE --account ID [flags]
@@ -134,7 +135,7 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
                         .target = files::Cat("/v1", query, "&ledger=", ledger),
                         .body = file,
                         .repeat = Repeat::kNever,
-                        .timeout = kUpload,
+                        .timeout = kUpload + UploadTime(file.size()),
                         .server_deadline = kUpload,
                         .content_type = "application/octet-stream"};
   ClientAnswer started = CallAtLiveEndpoint(client, request);
@@ -145,11 +146,13 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
   }
   if (ProblemCode(started.body) != "not_found" || arguments.Given("dry-run")) return started;
   Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
+  std::string body = JsonBody(arguments, numbers, file);
+  const absl::Duration timeout = kUpload + UploadTime(body.size());
   return client.Call({.method = HttpMethod::kPost,
                       .target = "/v1/audit/reconciliations",
-                      .body = JsonBody(arguments, numbers, file),
+                      .body = std::move(body),
                       .repeat = Repeat::kNever,
-                      .timeout = kUpload});
+                      .timeout = timeout});
 }
 
 ExitCode Run(const Arguments& arguments) {

@@ -7,6 +7,7 @@
 #include "absl/strings/str_replace.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
+#include "clients/cpp/src/upload_time.h"
 #include "ops/ledgerctl/charts/chart_file.h"
 #include "ops/ledgerctl/charts/chart_templates.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -148,6 +149,7 @@ ExitCode SetChart(const Arguments& arguments, Client& client) {
     return ReportFailure(kName,
                          absl::FailedPreconditionError(absl::StrCat(path, ", ", file.status().message())));
   request.body = file->json;
+  request.timeout += UploadTime(request.body.size());
   const ClientAnswer answer = client.Call(std::move(request));
   if (answer.failure.ok() && ComplainOfChartFields(path, *file, answer)) return ExitCode::kRefused;
   const absl::StatusOr<boost::json::object> chart = ReadObject(answer);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/status/statusor.h"
+#include "clients/cpp/src/upload_time.h"
 #include "ops/ledgerctl/cli/connection.h"
 
 namespace paxledger {
@@ -21,10 +22,12 @@ absl::Status ForEachListed(Client& client, const std::string& path_and_query,
 }
 
 absl::Status PostRecord(Client& client, std::string path, std::string json) {
-  return AnswerStatus(client.Call({.method = HttpMethod::kPost,
-                                   .target = std::move(path),
-                                   .body = std::move(json),
-                                   .server_deadline = absl::Seconds(20)}));
+  ClientRequest request{.method = HttpMethod::kPost,
+                        .target = std::move(path),
+                        .body = std::move(json),
+                        .server_deadline = absl::Seconds(20)};
+  request.timeout += UploadTime(request.body.size());
+  return AnswerStatus(client.Call(std::move(request)));
 }
 
 }  // namespace paxledger
