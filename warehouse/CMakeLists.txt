@@ -8,6 +8,6 @@ target_link_libraries(warehouse_core PUBLIC audit_proofs base_json txn_core absl
 # Files and PostgreSQL.
 paxledger_library(warehouse_io COLD
   destinations/compression.cc destinations/daily_files.cc destinations/export_files.cc destinations/file_destination.cc
-  destinations/postgres_connection.cc destinations/postgres_destination.cc destinations/postgres_rows.cc destinations/postgres_schema.cc
-  verify/verifier.cc)
+  destinations/postgres_ca_file.cc destinations/postgres_connection.cc destinations/postgres_destination.cc destinations/postgres_rows.cc
+  destinations/postgres_schema.cc verify/verifier.cc)
 target_link_libraries(warehouse_io PUBLIC object_store_io warehouse_core PRIVATE absl::str_format PostgreSQL::PostgreSQL ZLIB::ZLIB zstd)

@@ -57,6 +57,7 @@ class Target:
 
     def call(self, node: str, path: str, body: object = None) -> tuple[int, Any]:
         tls = ssl.create_default_context(cafile=self.ca)
+        tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # an intermediate CA needs no root
         connection = http.client.HTTPSConnection(urllib.parse.urlsplit(self.doors[node]).netloc, context=tls, timeout=10)
         try:
             connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body),

@@ -36,6 +36,7 @@ def answer(connection):
 class Clients:
     def __init__(self, port, authority, count, lanes):
         self.port, self.tls = port, ssl.create_default_context(cafile=authority)
+        self.tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # an intermediate CA needs no root
         self.tls.set_ecdh_curve("prime256v1")  # some machines prefer one that takes ten times as long
         self.until = time.monotonic() + COMING_S
         self.connections, self.told, self.closed, self.left_waiting, self.longest = [], 0, 0, 0, 0.0

@@ -91,6 +91,7 @@ class Cluster:
         with open(self.key_file, "w", encoding="utf-8") as file:
             file.write(KEY + "\n")
         self.tls = ssl.create_default_context(cafile=self.ca)
+        self.tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # an intermediate CA needs no root
         self.tls.set_ecdh_curve("prime256v1")  # some machines prefer one that takes ten times as long
         for name in self.names:
             self.write_config(name)

@@ -22,6 +22,7 @@ class SlowClients:
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
         self.address = ("127.0.0.1", cluster.https[name])
         self.tls = ssl.create_default_context(cafile=cluster.ca)
+        self.tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # an intermediate CA needs no root
         self.tls.set_ecdh_curve("prime256v1")  # some machines prefer one that takes ten times as long
         self.sockets = [self.tls.wrap_socket(self.connect(), server_hostname="localhost") for _ in range(count - count // 4)]
         self.count, self.bytes, self.errors = count, 0, []

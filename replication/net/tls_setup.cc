@@ -11,6 +11,7 @@
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
 #include "base/bytes.h"
+#include "base/https/tls_policy.h"
 #include "base/node_name.h"
 
 namespace paxledger {
@@ -115,8 +116,7 @@ absl::StatusOr<TlsContext> MakePeerTlsContext(const TlsFiles& files, std::string
       SSL_CTX_check_private_key(raw) != 1) {
     return Bad("private key", files.key, OpenSslError());
   }
-  if (SSL_CTX_load_verify_locations(raw, files.ca.c_str(), nullptr) != 1)
-    return Bad("CA", files.ca, OpenSslError());
+  if (!TrustCaFile(raw, files.ca.c_str())) return Bad("CA", files.ca, OpenSslError());
   SSL_CTX_set_verify(raw, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   SSL_CTX_set_session_cache_mode(raw, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(raw, 0);

@@ -7,6 +7,7 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
+#include "warehouse/destinations/postgres_ca_file.h"
 
 namespace paxledger::warehouse {
 namespace {
@@ -40,12 +41,14 @@ absl::StatusOr<PostgresConnection> PostgresConnection::Open(const std::string& u
       PQconninfoParse(url.c_str(), nullptr), PQconninfoFree);
   if (parsed == nullptr)
     return absl::InvalidArgumentError("the URL is not valid; use postgresql://USER@HOST:PORT/DATABASE");
+  const PostgresCaFile ca_file(parsed.get());
   // The URL overrides what stands before it.
-  const std::array<const char*, 8> keywords = {
-      "connect_timeout",      "tcp_user_timeout", "keepalives_idle", "application_name",
-      "target_session_attrs", "dbname",           "client_encoding", nullptr};
-  const std::array<const char*, 8> values = {"10",         "60000",     "30",   "ledgerctl export",
-                                             "read-write", url.c_str(), "UTF8", nullptr};
+  const std::array<const char*, 9> keywords = {"connect_timeout",  "tcp_user_timeout",     "keepalives_idle",
+                                               "application_name", "target_session_attrs", "dbname",
+                                               "client_encoding",  "sslrootcert",          nullptr};
+  const std::array<const char*, 9> values = {"10",         "60000",     "30",   "ledgerctl export",
+                                             "read-write", url.c_str(), "UTF8", ca_file.path().c_str(),
+                                             nullptr};
   Handle connection(PQconnectdbParams(keywords.data(), values.data(), 1), PQfinish);
   if (PQstatus(connection.get()) != CONNECTION_OK) {
     const std::string message = OneLine(PQerrorMessage(connection.get()));

@@ -32,6 +32,7 @@ class Api:
         """Returns an empty object for 404. It reads the token and the CA each time, because Kubernetes rotates them."""
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.load_verify_locations(self.account / "ca.crt")
+        tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # an intermediate CA needs no root
         token = (self.account / "token").read_text(encoding="utf-8").strip()
         host, port = os.environ["KUBERNETES_SERVICE_HOST"], int(os.environ["KUBERNETES_SERVICE_PORT"])
         connection = http.client.HTTPSConnection(host, port, context=tls, timeout=30)
