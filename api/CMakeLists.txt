@@ -87,9 +87,13 @@ target_link_libraries(api_handlers
   PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell
   PRIVATE api_embedded)
 
+# The HTTPS server's certificate and session tickets.
+paxledger_library(api_server_tls COLD http/server/server_tls.cc)
+target_link_libraries(api_server_tls PUBLIC base_core PRIVATE OpenSSL::SSL)
+
 # The HTTPS server, on Beast and Asio.
 paxledger_library(api_server
   http/server/refusals.cc http/server/api_loop.cc http/server/background.cc http/server/connection_list.cc http/server/exchange.cc
   http/server/combined_request.cc
   http/server/http_connection.cc http/server/server.cc)
-target_link_libraries(api_server PUBLIC api_handlers base_io PRIVATE base_log Boost::headers OpenSSL::SSL Threads::Threads)
+target_link_libraries(api_server PUBLIC api_handlers base_io PRIVATE api_server_tls base_log Boost::headers OpenSSL::SSL Threads::Threads)

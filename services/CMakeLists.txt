@@ -4,7 +4,7 @@ target_link_libraries(services_guard PUBLIC base_core)
 
 # Requests to other services. Only http_client/transport.cc uses libcurl.
 paxledger_library(services_http_client COLD http_client/outbound.cc http_client/resolver.cc http_client/transport.cc)
-target_link_libraries(services_http_client PUBLIC services_guard PRIVATE CURL::libcurl Threads::Threads)
+target_link_libraries(services_http_client PUBLIC services_guard PRIVATE CURL::libcurl OpenSSL::SSL Threads::Threads)
 
 # Authentication: API keys and scopes, tokens of issuers, their key sets, client certificates, and the secret that the nodes share.
 paxledger_library(services_auth

@@ -10,6 +10,7 @@
 #include "absl/strings/str_split.h"
 #include "base/check.h"
 #include "base/digest.h"
+#include "base/https/tls_policy.h"
 
 namespace paxledger {
 namespace {
@@ -79,7 +80,9 @@ class OutboundTransport::Exchange {
 
   void Trust(const std::string& guarded_ca_file) {
     const OutboundRequest& request = call_.request;
-    Set(CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
+    const long minimum =
+        MinimumTlsVersion() > TLS1_2_VERSION ? CURL_SSLVERSION_TLSv1_3 : CURL_SSLVERSION_TLSv1_2;
+    Set(CURLOPT_SSLVERSION, minimum);
     if (request.ca_file.empty() && request.reach == Reach::kGuarded && !guarded_ca_file.empty()) {
       Set(CURLOPT_CAINFO, guarded_ca_file.c_str());  // the machine's are still found in their folder
       return;

@@ -7,6 +7,9 @@ paxledger_test(network_test integration SOURCES outbound_test.cc peer_addresses_
   repeat_request_test.cc ${PROJECT_SOURCE_DIR}/ops/ledgerd/repeat_request.cc
   LIBS services_http_client base_io replication_net Boost::url OpenSSL::SSL)
 
+paxledger_test(https_test integration SOURCES client_gateway_test.cc response_parser_test.cc server_tls_test.cc
+  LIBS api_server_tls client_core Boost::headers OpenSSL::SSL)
+
 paxledger_test(server_test integration SOURCES
   api_server_test.cc api_writes_test.cc client_failover_test.cc client_outcome_test.cc client_trouble_test.cc crowded_server_test.cc
   http_forms_test.cc ledgerctl_flags_test.cc ledgerctl_test.cc ledgerctl_text_test.cc slow_readers_test.cc
@@ -117,6 +120,7 @@ paxledger_process_test(fault_drill_test.py ALONE FULL NEEDS paxledger_disk_shim 
 paxledger_process_test(files_test.py FULL)
 paxledger_process_test(fleet_test.py FULL)
 paxledger_process_test(full_disk_test.py FULL NEEDS engine_test)
+paxledger_process_test(gateway_responses_test.py SANITIZED)
 paxledger_process_test(holds_test.py FULL)
 paxledger_process_test(huge_sums_test.py FULL)
 paxledger_process_test(identity_providers_test.py FULL)
@@ -135,7 +139,7 @@ paxledger_process_test(ledgerctl_outcomes_test.py FULL)
 paxledger_process_test(ledgerctl_requests_test.py FULL)
 paxledger_process_test(lists_test.py FULL)
 paxledger_process_test(never_too_much_test.py FULL)
-paxledger_process_test(object_store_test.py FULL EXCEPT "transient|profile" SANITIZED)
+paxledger_process_test(object_store_test.py FULL EXCEPT "transient|profile|encryption" SANITIZED)
 paxledger_process_test(old_copies_test.py FULL)
 paxledger_process_test(operator_commands_test.py FULL)
 paxledger_process_test(operator_errors_test.py FULL)
@@ -162,6 +166,8 @@ paxledger_process_test(marketplace_model_test.py FULL)
 paxledger_process_test(marketplace_deployments_test.py FULL NEEDS client_driver)
 paxledger_process_test(signals_test.py FULL SANITIZED)
 paxledger_process_test(slow_disk_test.py ALONE FULL NEEDS paxledger_disk_shim)
+paxledger_process_test(time_zones_test.py SANITIZED)
+paxledger_process_test(tls_policy_test.py SANITIZED)
 paxledger_process_test(tokens_test.py FULL SANITIZED)
 paxledger_process_test(traces_test.py FULL)
 paxledger_process_test(upload_retention_test.py FULL SANITIZED)

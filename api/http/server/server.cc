@@ -1,7 +1,6 @@
 #include "api/http/server/server.h"
 
 #include <fcntl.h>
-#include <openssl/ssl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -20,6 +19,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/http/server/api_loop.h"
 #include "api/http/server/background.h"
+#include "api/http/server/server_tls.h"
 #include "base/check.h"
 #include "base/log.h"
 #include "services/access_log/refusal_sums.h"
@@ -41,52 +41,6 @@ constexpr int64_t kWarningsApartUs = 60'000'000;
 uint64_t RandomSeed() {
   std::random_device device;
   return (uint64_t{device()} << 32) | device();
-}
-
-int SelectHttp11(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
-                 unsigned in_size, void*) {
-  static constexpr unsigned char kProtocols[] = "\x08http/1.1";
-  unsigned char* chosen = nullptr;
-  const int result =
-      SSL_select_next_proto(&chosen, out_size, kProtocols, sizeof(kProtocols) - 1, in, in_size);
-  *out = chosen;
-  return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
-}
-
-absl::Status ReadCertificate(const ApiServerOptions& options, asio::ssl::context* tls) {
-  ErrorCode error;
-  // OpenSSL would ask the terminal for the pass phrase of an encrypted key, and wait.
-  tls->set_password_callback([](size_t, asio::ssl::context::password_purpose) { return std::string(); },
-                             error);
-  tls->use_certificate_chain_file(options.certificate_path, error);
-  if (error) {
-    return absl::InvalidArgumentError(
-        absl::StrCat("cannot use the certificate '", options.certificate_path, "': ", error.message()));
-  }
-  tls->use_private_key_file(options.key_path, asio::ssl::context::pem, error);
-  if (error) {
-    return absl::InvalidArgumentError(
-        absl::StrCat("cannot use the private key '", options.key_path, "': ", error.message()));
-  }
-  if (SSL_CTX_check_private_key(tls->native_handle()) != 1) {
-    return absl::InvalidArgumentError(absl::StrCat("the private key '", options.key_path,
-                                                   "' does not belong to the certificate '",
-                                                   options.certificate_path, "'"));
-  }
-  return absl::OkStatus();
-}
-
-void Harden(asio::ssl::context* tls) {
-  SSL_CTX* context = tls->native_handle();
-  SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
-  SSL_CTX_set_options(context,
-                      SSL_OP_NO_RENEGOTIATION | SSL_OP_CIPHER_SERVER_PREFERENCE | SSL_OP_NO_COMPRESSION);
-  SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20");
-  // Thousands of idle connections should not each keep 34 KB of buffers.
-  SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
-  // Tickets resume sessions without a table of them here.
-  SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_alpn_select_cb(context, SelectHttp11, nullptr);
 }
 
 /// An error of the connection that was to be accepted, not of the machine: the next one may be sound (accept(2)).
@@ -141,10 +95,8 @@ class ApiServer::State {
     authenticator_.set_tokens(options_.tokens);
     authenticator_.set_door_key(options_.door_key);
     authenticator_.set_clock(&clock_);
-    absl::Status certificate = ReadCertificate(options_, &tls_);
-    if (!certificate.ok()) return certificate;
-    Harden(&tls_);
-    SSL_CTX_set_cert_cb(tls_.native_handle(), ShowNewest, this);
+    if (absl::Status loaded = RenewCertificate(); !loaded.ok()) return loaded;
+    server_tls_.Configure(tls_.native_handle());
     if (!options_.client_ca_path.empty()) {
       absl::Status asks = AskForClientCertificates(tls_.native_handle(), options_.client_ca_path);
       if (!asks.ok()) return asks;
@@ -184,11 +136,7 @@ class ApiServer::State {
   }
 
   absl::Status RenewCertificate() {
-    auto fresh = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
-    if (absl::Status read = ReadCertificate(options_, fresh.get()); !read.ok()) return read;
-    std::lock_guard lock(renewed_mutex_);
-    renewed_ = std::move(fresh);
-    return absl::OkStatus();
+    return server_tls_.LoadCertificate({.certificate = options_.certificate_path, .key = options_.key_path});
   }
 
   absl::Status ReplaceClientAuthorities(const std::string& path) { return client_authorities_.Load(path); }
@@ -332,25 +280,7 @@ class ApiServer::State {
   RefusalSums refusals_;
   DoorRoom room_;
   ClientAuthorities client_authorities_;
-  /// Called as a handshake chooses its certificate, on any thread.
-  static int ShowNewest(SSL* connection, void* self) {
-    std::shared_ptr<asio::ssl::context> renewed;
-    {
-      auto& state = *static_cast<State*>(self);
-      std::lock_guard lock(state.renewed_mutex_);
-      renewed = state.renewed_;
-    }
-    if (renewed == nullptr) return 1;
-    SSL_CTX* from = renewed->native_handle();
-    STACK_OF(X509)* chain = nullptr;
-    SSL_CTX_get0_chain_certs(from, static_cast<void*>(&chain));
-    return SSL_use_cert_and_key(connection, SSL_CTX_get0_certificate(from), SSL_CTX_get0_privatekey(from),
-                                chain, 1);
-  }
-
-  std::mutex renewed_mutex_;
-  std::shared_ptr<asio::ssl::context>
-      renewed_;  // whose certificate is shown; null: that of `tls_`. Guarded by renewed_mutex_
+  ServerTls server_tls_{clock_};
   asio::ssl::context tls_{asio::ssl::context::tls_server};
   std::atomic<bool> draining_{false};
   std::vector<std::unique_ptr<ApiLoop>> loops_;
