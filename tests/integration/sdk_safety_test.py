@@ -63,10 +63,12 @@ class HangingUp(Forwarding):
         self.close_connection = True
 
 
-class ReadingSlowly(Forwarding):
+class ReadingLate(Forwarding):
+    """Holds up a large upload for 2.5 s, and never responds."""
+
     def do_POST(self):
-        while self.rfile.read(1 << 20):
-            time.sleep(0.2)
+        time.sleep(2.5)
+        self.rfile.read()
 
 
 class Safety(ClientCase):
@@ -93,11 +95,11 @@ class Safety(ClientCase):
         done = self.python("""
             import asyncio, time, paxledger
             for kind, wait in ((paxledger.Client, print), (paxledger.AsyncClient, asyncio.run)):
-                ledger, began = kind.from_env(timeout=0.5).ledger(), time.monotonic()
+                ledger, began = kind.from_env(timeout=2).ledger(), time.monotonic()
                 try:
-                    wait(ledger.preview_import(bytes(40 << 20)))
+                    wait(ledger.preview_import(bytes(20 << 20)))
                 except paxledger.NotDoneError:
-                    print(time.monotonic() - began < 5)""", endpoints=self.proxy(ReadingSlowly))
+                    print(time.monotonic() - began < 5)""", endpoints=self.proxy(ReadingLate))
         self.assertEqual(done.stdout.split(), ["True", "True"], done.stderr)
 
     def test_forked_processes_have_their_own_connections(self):

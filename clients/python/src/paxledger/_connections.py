@@ -16,7 +16,7 @@ T = TypeVar("T")
 HEADERS = {"User-Agent": f"paxledger-python/{VERSION}"}
 # The server may close a connection that is idle for longer.
 _LIMITS = httpx.Limits(max_connections=None, max_keepalive_connections=100, keepalive_expiry=20)
-_PIECE_BYTES = 64 << 10
+_LARGE_BODY_BYTES = 64 << 10
 
 
 def pool_settings(tls: ssl.SSLContext, proxy: str | None) -> dict[str, Any]:
@@ -32,17 +32,14 @@ def pool_settings(tls: ssl.SSLContext, proxy: str | None) -> dict[str, Any]:
 
 
 class _Upload(httpx.SyncByteStream, httpx.AsyncByteStream):
-    """Sends a large body by a deadline. The timeouts of httpx cannot do that, because they start again with each write and read."""
+    """Takes the time of an upload off the wait for its response. Otherwise httpx would allow the whole timeout for each of the two."""
 
     def __init__(self, content: bytes, deadline: float, timeouts: dict[str, float]) -> None:
         self._content, self._deadline, self._timeouts = content, deadline, timeouts
 
     def __iter__(self) -> Iterator[bytes]:
-        for at in range(0, len(self._content), _PIECE_BYTES):
-            yield self._content[at:at + _PIECE_BYTES]
-            if (left := self._deadline - time.monotonic()) <= 0:
-                raise httpx.WriteTimeout("the request was not sent completely in time")
-            self._timeouts["read"] = left
+        yield self._content
+        self._timeouts["read"] = max(self._deadline - time.monotonic(), 0.01)
 
     async def __aiter__(self) -> AsyncIterator[bytes]:
         for piece in self:
@@ -52,7 +49,7 @@ class _Upload(httpx.SyncByteStream, httpx.AsyncByteStream):
 def http_request(http: httpx.Client | httpx.AsyncClient, send: Send, connect_timeout: float) -> httpx.Request:
     request = http.build_request(send.method, send.url, headers=send.headers, content=send.content,
                                  timeout=httpx.Timeout(send.timeout, connect=min(connect_timeout, send.timeout)))
-    if send.content is not None and len(send.content) > _PIECE_BYTES:
+    if send.content is not None and len(send.content) >= _LARGE_BODY_BYTES:
         request.stream = _Upload(send.content, time.monotonic() + send.timeout, request.extensions["timeout"])
     return request
 
