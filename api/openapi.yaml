@@ -4256,7 +4256,7 @@ components:
       name: Request-Timeout-Ms
       in: header
       description: |
-        The timeout in milliseconds. When it passes, a write returns 202 and a read returns 503. Without this header, the setting `request.timeout_ms`
+        The timeout in milliseconds, from the arrival of the body. When it passes, a write returns 202 and a read returns 503. Without this header, the setting `request.timeout_ms`
         applies, which is 5000 unless an operator has changed it
       schema: {type: integer, format: int64, minimum: 50, maximum: 60000}
       example: 2000

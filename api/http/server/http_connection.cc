@@ -43,6 +43,12 @@ constexpr int kUnansweredMs = 60'000;   // after it a client that answers no pac
 constexpr size_t kGatherBytesMax = 1 << 20;
 constexpr int64_t kGatherUs = 2'000'000;
 
+/// The time of an upload does not count, or a large body on a slow link would arrive with none left.
+void ExtendTimeout(int64_t upload_us, Call* call) {
+  call->deadline.monotonic_us += upload_us;
+  if (call->unlimited_since_us.has_value()) *call->unlimited_since_us += upload_us;
+}
+
 void ResumeInTurn(std::coroutine_handle<> task) {
   const Turn turn;
   task.resume();
@@ -418,6 +424,7 @@ Task<bool> HttpConnection::ServeOne() {
     co_await Write(*std::move(refused));
     co_return false;
   }
+  const int64_t admitted_us = shared_.api.clock.MonotonicMicros();
   got = co_await ReadBody();
   if (got == Got::kAll && NeedsNewHandshake()) got = Got::kNothing;
   if (is_combined && got == Got::kAll) {
@@ -427,6 +434,7 @@ Task<bool> HttpConnection::ServeOne() {
   if (!refused.has_value() && got == Got::kAll) {
     Call& call = std::get<Call>(admitted);
     call.body = std::move(parser_.request().body);
+    ExtendTimeout(shared_.api.clock.MonotonicMicros() - admitted_us, &call);
     if (!by_head) refused = exchange_->Judge(call, call.body.size());
     if (!refused.has_value()) refused = co_await AnswerOf(std::move(call));
   }

@@ -262,11 +262,9 @@ Task<HttpResponse> PostImportPreview(ApiContext& context, Call call) {
   PreviewRequest request = ParsePreview(call, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   if (context.node.IsActive(Feature::kCorrections)) {
-    // The upload may have taken long.
-    const Deadline deadline = context.node.DefaultDeadline();
     RulesRequest read{call.ledger};
     const absl::StatusOr<LedgerRules> rules =
-        co_await context.node.Ask(&AccountingService::ChangeRules, std::move(read), deadline);
+        co_await context.node.Ask(&AccountingService::ChangeRules, std::move(read), call.deadline);
     if (!rules.ok()) co_return ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
     const Calendar& calendar = rules->calendar;
     if ((!calendar.zone.empty() && calendar.zone != "UTC") || calendar.ends_minute != 0)

@@ -192,8 +192,6 @@ Task<HttpResponse> PostReconciliation(ApiContext& context, Call call) {
 
 Task<HttpResponse> PostStatement(ApiContext& context, Call call) {
   ParsedReconciliation parsed = ParseStatement(call);
-  call.deadline = DeadlineAfter(
-      context.clock, absl::Microseconds(limits::kRequestTimeoutDefaultUs));  // the upload may have taken long
   return Begin(context, std::move(call), std::move(parsed));
 }
 
