@@ -26,7 +26,7 @@ constexpr PeerCall<std::monostate, uint64_t> kLastChangeCall{
 AccessRefresher::AccessRefresher(NodeClient& node, AccessStore& store, Keyring& keyring,
                                  const BooksOrigin& origin, Metrics& metrics)
     : node_(node), store_(store), keyring_(keyring), origin_(origin), metrics_(metrics) {
-  keyring_.FollowCluster();
+  if (node_.has_cluster()) keyring_.FollowCluster();
 }
 
 Task<int64_t> AccessRefresher::RunOnce() {

@@ -125,6 +125,7 @@ TEST_F(EndedCredential, AQueuedJobDoesNotRun) {
 }
 
 TEST_F(EndedCredential, ANodeThatHasNotReadTheKeysRejectsNoSecretAsUnknown) {
+  service_.JoinCluster();
   const Credential chosen{"a secret without a prefix"};
   ASSERT_EQ(Root("POST", "/v1/access/keys", NewKey("own", "reader", {{"sha256", DigestOf(chosen)}})).status,
             201);
