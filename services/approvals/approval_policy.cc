@@ -6,6 +6,7 @@
 
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_join.h"
 
 namespace paxledger {
 
@@ -13,12 +14,16 @@ namespace {
 
 using Judged = absl::StatusOr<ApprovalJudgement>;
 
+bool NamesSeveral(const std::vector<std::string>& ledgers) {
+  return ledgers.empty() || std::ranges::any_of(ledgers, [&](const std::string& one) {
+           return one.ends_with('*') || one != ledgers.front();
+         });
+}
+
 /// The ledgers whose checkers approve a key for `ledgers`, sorted.
 std::vector<std::string> GoverningLedgers(const std::vector<std::string>& ledgers,
                                           const std::vector<FourEyes>& all, const Permit& maker) {
-  const bool has_several = ledgers.empty() || std::ranges::any_of(ledgers, [&](const std::string& one) {
-                             return one.ends_with('*') || one != ledgers.front();
-                           });
+  const bool has_several = NamesSeveral(ledgers);
   std::vector<std::string> platform;
   std::vector<std::string> covered;
   for (const FourEyes& rules : all) {
@@ -38,8 +43,13 @@ ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& al
                                Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite,
                                Scope::kTransfersForce};
   if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) return {};
+  // The body of a rotation does not say what the key grants. The reason names no ledger, because every checker reads it.
+  const char* reach = LedgersCover(key.ledgers, "*") ? "all ledgers"
+                      : NamesSeveral(key.ledgers)    ? "several ledgers"
+                                                     : "one ledger";
   return {GoverningLedgers(key.ledgers, all, permit),
-          absl::StrCat("the new secret lets its holder request or approve as ", key.person)};
+          absl::StrCat("the key lets its holder request or approve as ", key.person, " in ", reach,
+                       ", with the scopes ", absl::StrJoin(key.scopes, ", "))};
 }
 
 }  // namespace

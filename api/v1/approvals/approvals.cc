@@ -91,8 +91,9 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   if (!waiting.ok()) co_return ReadProblem(waiting.status(), ApiCode::kNotFound, call.path);
   for (const std::string& ledger : waiting->ledgers) {
     if (!call.permit.Covers(ledger))
-      co_return Forbidden(
-          call, "the approver needs permission to approve in every ledger whose rules require this approval");
+      co_return Forbidden(call,
+                          "the approver needs permission to approve in every ledger whose rules require this "
+                          "approval. Ask a checker who has access to all of them");
   }
   approval->at_version = waiting->version;
   if (call.dry_run) co_return std::nullopt;

@@ -156,7 +156,10 @@ TEST_F(PlatformKeys, ThePlatformsCheckerApprovesAloneAndATenantsCannot) {
   EXPECT_EQ(Member(world_.Approve("of-hub", waiting), "outcome", "status"), "201");
   const HttpResponse rotation = world_.Ask("ada", "POST", "/v1/access/keys/k2/rotate",
                                            absl::StrCat(R"({"sha256":")", Sha256("next").hex(), "\"}"));
-  EXPECT_EQ(Member(world_.Approve("of-hub", rotation), "outcome", "status"), "200");
+  const HttpResponse rotated = world_.Approve("of-hub", rotation);
+  EXPECT_EQ(Member(rotated, "outcome", "status"), "200");
+  EXPECT_THAT(Member(rotated, "reason"),
+              testing::EndsWith("as k2 in all ledgers, with the scopes corrector"));
 }
 
 TEST_F(PlatformKeys, OneAdministratorCannotOptInAlone) {
