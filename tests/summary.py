@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Adds up the JUnit reports of ctest: lists what was skipped and what failed, then one last line with the sums.
+"""Adds up the JUnit reports of ctest: lists the slowest tests, what was skipped and what failed, then one last line with the sums.
 
 usage: tests/summary.py REPORT.xml...
 Exits 1 where a test failed, where none ran, or where a report is missing (ctest itself broke).
@@ -7,6 +7,8 @@ Exits 1 where a test failed, where none ran, or where a report is missing (ctest
 import os
 import sys
 import xml.etree.ElementTree as ElementTree
+
+SLOWEST = 10
 
 
 def outcome(case):
@@ -22,12 +24,17 @@ def outcome(case):
 
 def main(paths):
     names = {"passed": [], "failed": [], "skipped": []}
+    times = []
     for path in paths:
         if not os.path.exists(path):
             names["failed"].append(f"no report {path}")
             continue
         for case in ElementTree.parse(path).getroot().iter("testcase"):
             names[outcome(case)].append(case.get("name"))
+            times.append((float(case.get("time") or 0), case.get("name"), os.path.basename(os.path.dirname(path))))
+    if len(times) > SLOWEST:
+        for seconds, name, preset in sorted(times, reverse=True)[:SLOWEST]:
+            print(f"slowest: {seconds:5.0f} s  {name} ({preset})")
     for kind in ("skipped", "failed"):
         for name in names[kind]:
             print(f"{kind}: {name}")

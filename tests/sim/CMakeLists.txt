@@ -53,31 +53,35 @@ paxledger_test_tool(ledger-sim-bugs main.cc LIBS sim_world sim_core sim_scenes)
 target_sources(ledger-sim-bugs PRIVATE ${planted})
 target_compile_definitions(ledger-sim-bugs PRIVATE PAXLEDGER_PLANTED_BUGS)
 paxledger_use_jemalloc(ledger-sim-bugs)
-paxledger_add_test(PlantedBugs simulator CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
+paxledger_add_test(PlantedBugs simulator AREA simulator CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_test.py --build ${PROJECT_BINARY_DIR})
-paxledger_add_test(PlantedBugsSwitchedOff simulator FULL CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
+paxledger_add_test(PlantedBugsSwitchedOff simulator AREA simulator FULL CORES 2 TIMEOUT 1800 NEEDS ledger-sim-bugs ledgerd
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs_test.py --build ${PROJECT_BINARY_DIR} --controls)
 
-# paxledger_simulation(NAME argument...): a run of ledger-sim, as a test.
+# paxledger_simulation(NAME [AREA area] argument...): a run of ledger-sim, as a test. The default area is `simulator`.
 function(paxledger_simulation name)
-  paxledger_add_test(${name} simulator NEEDS ledger-sim COMMAND ledger-sim ${ARGN})
+  cmake_parse_arguments(ARG "" "AREA" "" ${ARGN})
+  if(NOT ARG_AREA)
+    set(ARG_AREA simulator)
+  endif()
+  paxledger_add_test(${name} simulator AREA ${ARG_AREA} NEEDS ledger-sim COMMAND ledger-sim ${ARG_UNPARSED_ARGUMENTS})
 endfunction()
 
 # Every interleaving of so many events over three real shard logs, or over two real shards and their coordinators.
-paxledger_simulation(Explorer.ConsensusFromTheEmptyLog --explore consensus --depth 13)
-paxledger_simulation(Explorer.ConsensusWithAnOwner --explore consensus --start 1 --depth 11)
-paxledger_simulation(Explorer.ConsensusWithAReader --explore consensus --start 1 --reads 1 --depth 9)
-paxledger_simulation(Explorer.ConsensusWithAHandOver --explore consensus --start 1 --hand-overs 1 --depth 9)
-paxledger_simulation(Explorer.ConsensusWithADroppedReplica --explore consensus --start 2 --depth 12)
+paxledger_simulation(Explorer.ConsensusFromTheEmptyLog AREA consensus --explore consensus --depth 13)
+paxledger_simulation(Explorer.ConsensusWithAnOwner AREA consensus --explore consensus --start 1 --depth 11)
+paxledger_simulation(Explorer.ConsensusWithAReader AREA consensus --explore consensus --start 1 --reads 1 --depth 9)
+paxledger_simulation(Explorer.ConsensusWithAHandOver AREA consensus --explore consensus --start 1 --hand-overs 1 --depth 9)
+paxledger_simulation(Explorer.ConsensusWithADroppedReplica AREA consensus --explore consensus --start 2 --depth 12)
 foreach(scenario RANGE 6)
-  paxledger_simulation(Explorer.TransactionsOfScenario${scenario} --explore txn --scenario ${scenario} --depth 16)
+  paxledger_simulation(Explorer.TransactionsOfScenario${scenario} AREA transactions --explore txn --scenario ${scenario} --depth 16)
 endforeach()
 
 # paxledger_seeds(NAME QUICK LAST argument...): ops/test runs the fixed seeds 1..QUICK, and --full those up to LAST.
 function(paxledger_seeds name quick last)
   paxledger_simulation(Simulator.SeedsOf${name} --seeds 1..${quick} ${ARGN})
   math(EXPR next "${quick} + 1")
-  paxledger_add_test(Simulator.MoreSeedsOf${name} simulator FULL NEEDS ledger-sim COMMAND ledger-sim --seeds ${next}..${last} ${ARGN})
+  paxledger_add_test(Simulator.MoreSeedsOf${name} simulator AREA simulator FULL NEEDS ledger-sim COMMAND ledger-sim --seeds ${next}..${last} ${ARGN})
 endfunction()
 
 paxledger_seeds(3DataCentres 30 120 --dcs 3)
@@ -92,24 +96,24 @@ paxledger_seeds(PausedTimers 15 60 --profile timers --seconds 15 --transfers 200
 paxledger_seeds(Batches 15 40 --profile batches --seconds 15 --transfers 150)
 paxledger_seeds(ShortDays 30 80 --profile days --seconds 8 --transfers 100)
 paxledger_seeds(SkewedClocks 15 40 --profile skew --seconds 8 --transfers 300)
-paxledger_add_test(Simulator.SeedsOfAnArchive simulator NEEDS ledger-sim COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/archive_seeds_test.py)
+paxledger_add_test(Simulator.SeedsOfAnArchive simulator AREA simulator NEEDS ledger-sim COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/archive_seeds_test.py)
 paxledger_seeds(ArchivesOfShortDays 35 80 --archive --profile days --seconds 8 --transfers 100)
 paxledger_seeds(ArchivesOfTwoNodesInEach 5 40 --archive --nodes-per-dc 2 --seconds 15 --transfers 150)
-paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame --equivalence 100)
+paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame AREA transactions --equivalence 100)
 foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing index-runs)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
-paxledger_simulation(Simulator.Scene.orders --scene orders --seeds 1..100)
-paxledger_simulation(Simulator.Scene.orders.equal_commit_times --scene orders --seeds 703460..703460)
-paxledger_simulation(Simulator.Scene.rides --scene rides --seeds 1..60)
-paxledger_simulation(Simulator.Scene.charts --scene charts --seeds 1..100)
-paxledger_simulation(Simulator.Scene.annotations --scene annotations --seeds 1..60)
-paxledger_simulation(Simulator.Scene.settlements --scene settlements --seeds 1..100)
-paxledger_add_test(Simulator.FreshSeeds simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
-paxledger_add_test(Simulator.FreshSeedsOfSharedHosts simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 30 --nodes-per-dc 2)
+paxledger_simulation(Simulator.Scene.orders AREA payments --scene orders --seeds 1..100)
+paxledger_simulation(Simulator.Scene.orders.equal_commit_times AREA payments --scene orders --seeds 703460..703460)
+paxledger_simulation(Simulator.Scene.rides AREA payments --scene rides --seeds 1..60)
+paxledger_simulation(Simulator.Scene.charts AREA accounting --scene charts --seeds 1..100)
+paxledger_simulation(Simulator.Scene.annotations AREA payments --scene annotations --seeds 1..60)
+paxledger_simulation(Simulator.Scene.settlements AREA payments --scene settlements --seeds 1..100)
+paxledger_add_test(Simulator.FreshSeeds simulator AREA simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 100)
+paxledger_add_test(Simulator.FreshSeedsOfSharedHosts simulator AREA simulator FULL NEEDS ledger-sim COMMAND ledger-sim --fresh 30 --nodes-per-dc 2)
 set(scale_test ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scale_test.py)
-paxledger_add_test(Simulator.Scale simulator NEEDS ledger-sim ledgerctl COMMAND ${scale_test} SmallClusters SharedHosts Shapes)
-paxledger_add_test(Simulator.ScaleOf96Nodes simulator FULL TIMEOUT 600 NEEDS ledger-sim ledgerctl COMMAND ${scale_test} LargeCluster)
+paxledger_add_test(Simulator.Scale simulator AREA simulator NEEDS ledger-sim ledgerctl COMMAND ${scale_test} SmallClusters SharedHosts Shapes)
+paxledger_add_test(Simulator.ScaleOf96Nodes simulator AREA simulator FULL TIMEOUT 600 NEEDS ledger-sim ledgerctl COMMAND ${scale_test} LargeCluster)
 
 # Seeds that once failed.
 # A transfer that was answered is read while the vote of its other shard is slow to come.

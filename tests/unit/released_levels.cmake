@@ -5,7 +5,7 @@ set(released_levels 1 6 12 13)
 # paxledger_level_test(LEVEL NAME PROGRAM [FULL] ARGUMENTS argument...)
 function(paxledger_level_test level name program)
   cmake_parse_arguments(ARG "" "" "ARGUMENTS" ${ARGN})
-  paxledger_add_test(Level${level}.${name} simulator ${ARG_UNPARSED_ARGUMENTS} NEEDS ${program} COMMAND ${program} ${ARG_ARGUMENTS})
+  paxledger_add_test(Level${level}.${name} simulator AREA levels ${ARG_UNPARSED_ARGUMENTS} NEEDS ${program} COMMAND ${program} ${ARG_ARGUMENTS})
   set_property(TEST Level${level}.${name} APPEND PROPERTY ENVIRONMENT PAXLEDGER_TEST_LEVEL=${level})
 endfunction()
 
