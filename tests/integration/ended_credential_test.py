@@ -77,9 +77,10 @@ class EndedCredentials(RouteSamples):
         }
 
     def ledger_state(self):
-        paths = ("/accounts?limit=1000", "/approvals?limit=1000", "/webhooks", "/periods", "/chart", "/approval-rules", "")
+        paths = ("/accounts?limit=1000", "/approvals?limit=1000", "/periods", "/chart", "/approval-rules", "")
         names = [key["name"] for key in self.do("GET", "/v1/access/keys?limit=1000")["data"]]
-        return [self.do("GET", MAIN + path) for path in paths], names
+        webhooks = [one | {"delivery": None} for one in self.do("GET", MAIN + "/webhooks")["data"]]  # its sender keeps working
+        return [self.do("GET", MAIN + path) for path in paths], names, webhooks
 
     def test_no_route_serves_a_credential_that_ended_before_the_body(self):
         self.fill()
