@@ -63,6 +63,8 @@ Task<std::optional<HttpResponse>> BindToAmounts(ApiContext& context, Approval* a
   if (std::ranges::count(now->ledgers, approval->ledger) != 0) {
     const int64_t now_us = std::max(context.clock.WallMicros(), approval->asked.at_us + 1);
     Approval replacement = NewApproval(*call, request, *now, now_us);
+    // The judgement's reason has the amount of its first ledger, which these checkers may not see.
+    if (replacement.ledger != approval->ledger) replacement.reason = "it would move more than was approved";
     replacement.ledger = approval->ledger;
     const absl::StatusOr<Approval> next =
         co_await AskAgain(context, *approval, request, std::move(replacement), call->deadline);
