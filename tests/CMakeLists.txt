@@ -39,7 +39,8 @@ function(paxledger_test name label)
     paxledger_reuse_headers(${name} precompiled_test_headers)
   endif()
   add_dependencies(paxledger_tests ${name})
-  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT 300)
+  # A printed parameter has addresses, so the name would differ in every build and --resume would not find it.
+  gtest_discover_tests(${name} NO_PRETTY_VALUES DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${label} TIMEOUT 300)
   get_target_property(sources ${name} PAXLEDGER_SOURCES)
   set_property(GLOBAL APPEND_STRING PROPERTY PAXLEDGER_TEST_PROGRAMS "${name};${label};${ARG_AREA};${sources}\n")
 endfunction()
@@ -81,7 +82,8 @@ endfunction()
 
 # paxledger_process_test(FILE AREA area [ALONE] [FULL] [EXCEPT regex] [SANITIZED] [HEAVY regex] [NEEDS target...])
 # Each method of a Python unittest file that starts our programs is a test.
-# FULL: only ops/test --full runs them, EXCEPT those whose names match. SANITIZED: --full also runs them under sanitizers.
+# FULL: only ops/test --full runs them, EXCEPT those whose names match. SANITIZED: --full also runs them under sanitizers,
+# unless runner/unsanitized.txt lists them.
 # HEAVY: the matching tests run alone under ThreadSanitizer, where one of their requests needs the whole machine to meet its deadline.
 # Files that do more at night (by_size in cluster.py) get the label `size`.
 function(paxledger_process_test file)
@@ -114,6 +116,10 @@ function(paxledger_process_test file)
         COMMAND ${Python3_EXECUTABLE} ${file} ${method})
       set_tests_properties(${module}.${method} PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
       set_property(TEST ${module}.${method} APPEND PROPERTY ENVIRONMENT PAXLEDGER_CHECK_ANSWERS=1)
+      if(ARG_SANITIZED AND CMAKE_CXX_FLAGS MATCHES "-fcoverage-mapping") # for runner/sanitizer_coverage.py
+        set_property(TEST ${module}.${method} APPEND PROPERTY ENVIRONMENT
+          LLVM_PROFILE_FILE=${PROJECT_BINARY_DIR}/profiles/${module}.${method}/%m%c.profraw)
+      endif()
       if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
         set_property(TEST ${module}.${method} APPEND PROPERTY ENVIRONMENT PAXLEDGER_SANITIZED=1)
       endif()
@@ -162,9 +168,17 @@ foreach(script ${scripts})
 endforeach()
 paxledger_add_test(ShellScripts lint AREA lint COMMAND shellcheck --external-sources --source-path=${PROJECT_SOURCE_DIR}/ops ${shell_scripts})
 
-foreach(folder files sim unit integration model properties fuzz)
+foreach(folder files sim model properties fuzz)
   add_subdirectory(${folder})
 endforeach()
+# The linker keeps the first copy of an inline function. With a test's objects last, the libraries keep their optimised copies, which halves the
+# time of the unit tests. Only mold accepts this order.
+if(CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld=mold")
+  string(REPLACE "<OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+  string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
+endif()
+add_subdirectory(unit)
+add_subdirectory(integration)
 add_subdirectory(${PROJECT_SOURCE_DIR}/console/tests console)
 
 # A stale name fails a test. An error here would also stop ops/up.

@@ -4,6 +4,8 @@
 The costs are counts, not times: rows read, bytes allocated, and bytes allocated in the largest turn of the event loop.
 """
 import collections
+import concurrent.futures
+import functools
 import os
 import statistics
 import struct
@@ -131,21 +133,29 @@ class Growth(RouteSamples):
         return {count: (before, after) for count, before, after, slack in zip(Cost._fields, small, large, SLACK)
                 if after > factor * before + slack or (count == "largest_turn" and after > TURN_BYTES_MAX)}
 
+    def ten_times(self, thing):
+        """Returns the faults, and the counts that grew."""
+        may_grow = f"{MAY_GROW[thing]} {AUDITS}"
+        large = self.costs(SIZES | {thing: 10 * SIZES[thing]}, lambda request, samples: not samples or self.excess(may_grow, request, samples))
+        faults = [f"{request} with 10 times the {thing}: {excess}" for request, samples in large.items()
+                  if (excess := self.excess(may_grow, request, samples))]
+        return faults, {count for request, samples in large.items() for count in self.excess("", request, samples)}
+
     def test_operations_grow_only_with_what_they_declare(self):
         baseline = self.costs(SIZES, lambda request, samples: len(samples) < (9 if request == IDLE else 3))
-        self.small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in baseline.items()}
-        faults, grown = [], set()
-        for thing, operations in MAY_GROW.items():
-            may_grow = f"{operations} {AUDITS}"
-
-            def needs_sample(request, samples, may_grow=may_grow):
-                return not samples or self.excess(may_grow, request, samples)
-            for request, samples in self.costs(SIZES | {thing: 10 * SIZES[thing]}, needs_sample).items():
-                grown.update(self.excess("", request, samples))
-                if excess := self.excess(may_grow, request, samples):
-                    faults.append(f"{request} with 10 times the {thing}: {excess}")
+        small = {request: Cost(*map(statistics.median, zip(*samples))) for request, samples in baseline.items()}
+        # Each size has its own node, which mostly sleeps.
+        with concurrent.futures.ProcessPoolExecutor(4) as pool:
+            results = list(pool.map(functools.partial(compare_with_ten_times, small), MAY_GROW))
+        faults, grown = [fault for found, _ in results for fault in found], set().union(*(counts for _, counts in results))
         self.assertEqual(len(faults), 0, "\n" + "\n".join(faults))
         self.assertEqual(grown, set(Cost._fields), "a count that nothing raises is not being measured")
+
+
+def compare_with_ten_times(small, thing):
+    test = Growth()
+    test.small = small
+    return test.ten_times(thing)
 
 
 if __name__ == "__main__":

@@ -16,6 +16,7 @@ from selection import Selection, areas_of_change, read_folder_table
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
+UNSANITIZED = os.path.join(HERE, "unsanitized.txt")
 
 
 def changed_paths() -> list[str]:
@@ -97,7 +98,9 @@ def main() -> None:
     options = parser.parse_args()
     registered, unbuilt = catalog.registered(options.build), catalog.unbuilt_cases(options.build)
     areas = chosen_areas(options, registered + unbuilt)
-    selection = Selection(os.path.basename(options.build), options.full, options.ci, options.names, areas)
+    with open(UNSANITIZED, encoding="utf-8") as file:
+        unsanitized = frozenset(line.strip() for line in file)
+    selection = Selection(os.path.basename(options.build), options.full, options.ci, options.names, areas, unsanitized)
     if options.action == "targets":
         print("\n".join(sorted({target for test in registered + unbuilt if selection.has(test) for target in test.targets})))
         return

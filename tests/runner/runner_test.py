@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 from catalog import Test
+from sanitizer_coverage import redundant
 from selection import Selection, areas_of_change, read_folder_table
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -32,8 +33,14 @@ class Selecting(unittest.TestCase):
                 (Selection(areas=payments, full=True), "unit quick slow fuzzer"),
                 (Selection("asan"), "unit sockets raced"), (Selection("asan", areas=payments, full=True), "unit"),
                 (Selection("tsan", full=True), "sockets raced"), (Selection("fuzz", areas=payments), "fuzzer"),
+                (Selection("tsan", unsanitized=frozenset({"raced"})), "sockets"),
                 (Selection("package", ci=True), "quick"), (Selection("coverage"), "unit sockets")):
             self.assertEqual(" ".join(test.name for test in self.TESTS if selection.has(test)), names, selection)
+
+    def test_the_sanitizers_lose_no_line(self):
+        lines = {"slow": frozenset("ab"), "twin": frozenset("ab"), "quick": frozenset("bc"), "covered": frozenset("z"), "empty": frozenset()}
+        seconds = {"slow": 9, "twin": 5, "quick": 3, "covered": 2, "empty": 1}
+        self.assertEqual(redundant(lines, seconds, always=frozenset("z")), ["slow", "covered", "empty"])
 
     def test_a_change_selects_the_areas_of_its_files(self):
         own = {"tests/integration/holds_test.py": {"payments"}}

@@ -17,6 +17,7 @@ class Selection:
     ci: bool = False
     names: str = ""  # a regular expression; it also selects tests of --full
     areas: frozenset[str] | None = None  # None: all
+    unsanitized: frozenset[str] = frozenset()  # names of tests that reach no further C++ code
 
     def has(self, test: Test) -> bool:
         if self.areas is not None and test.area not in self.areas:
@@ -27,7 +28,7 @@ class Selection:
             # A parameterised case is known without its parameter until it is built.
             return bool(re.search(self.names, test.name)) or (test.number == 0 and test.name + "/" in self.names)
         if self.preset in SANITIZED:
-            return not test.labels.isdisjoint(SANITIZED[self.preset])
+            return not test.labels.isdisjoint(SANITIZED[self.preset]) and test.name not in self.unsanitized
         if self.full:
             return True
         if self.preset == "coverage":

@@ -29,7 +29,7 @@ paxledger_released_levels(txn_core_test
   EXCEPT AccountCacheBound.* FifoQueue.* */HistoryConversion.* IdFilterTest.* IdIndexTest.* IdStoreTest.* Scaling.* Shares.*
   SLOW LedgerModel.* RandomExecute.* RandomTransactions.* Statement.IsTheList*)
 paxledger_released_levels(txn_shell_test
-  EXCEPT DayIndex.* */EventSpans.* LedgerSums.* SearchMerge.* SettlementShell.* */ShardAhead.* WordIndex.*
+  EXCEPT DayIndex.* */EventSpans.* LedgerSums.* SearchMerge.* SettlementShell.* */ShardAhead.* */WordIndex.*
   SLOW */BusyReads.* Contention.* DigestWatchTest.AJournalWithAGap* DigestWatchTest.WhoIsBehind* */TxnShell.ManyTransfers*)
 paxledger_released_levels(audit_test EXCEPT Merkle.* PageSeal.* ReportStoreTest.*)
 
