@@ -419,8 +419,7 @@ void ShardLog::RetransmitSlot(LogIndex index, Slot& slot, Effects& out) {
   constexpr uint32_t kDoublingsMax = 4;
   constexpr uint32_t kFreshRepeatsMax = 2;
   // Others' votes have decided it, but no peer has said so, and the value never arrived.
-  const bool lacks_value =
-      IsActive(Feature::kPipeline, moment_.level) && slot.decided.has_value() && peer_chosen_ <= chosen_;
+  const bool lacks_value = slot.decided.has_value() && peer_chosen_ <= chosen_;
   if ((!slot.touched() && !lacks_value) || !slot.settled()) return;
   bool active = phase_ != Phase::kIdle && index == Next(chosen_);
   // A vote that nobody seems to finish: its outcome may have been lost on the way here.

@@ -18,8 +18,11 @@ constexpr int64_t kGreetingUsMax = 10'000'000;  // from the first word to the an
 // After which a process is not heard any more whose machine went back in time; and how old what it said before may be.
 constexpr absl::Duration kLastWords = absl::Milliseconds(1'200);
 constexpr int64_t kUnderWayUs = 300'000;
+// No lineage has this incarnation, so the release of level 1 rejects a peer whose row has it.
+constexpr uint64_t kHiddenFromLevel1 = UINT64_MAX;
 
 std::string AdmittedName(ReplicaId peer) { return absl::StrCat("peer/", peer.value); }
+std::string HiddenName(ReplicaId peer) { return absl::StrCat("hidden/", peer.value); }
 std::string HeardName(ReplicaId peer) { return absl::StrCat("heard/", peer.value); }
 std::string ReplacedName(ReplicaId peer) { return absl::StrCat("replaced/", peer.value); }
 
@@ -41,6 +44,11 @@ absl::Status Peers::Recover() {
 
 absl::Status Peers::Recover(ReplicaId peer) {
   absl::StatusOr<uint64_t> seen = store_.ReadNumber(AdmittedName(peer));
+  // Without a memory, this process stands for the release of level 1.
+  if (seen.ok() && *seen == kHiddenFromLevel1 && ports_.memory != nullptr) {
+    hidden_.insert(peer);
+    seen = store_.ReadNumber(HiddenName(peer));
+  }
   if (!seen.ok()) return seen.status();
   absl::StatusOr<std::vector<Incarnation>> replaced = store_.ReadProcesses(ReplacedName(peer));
   if (!replaced.ok()) return replaced.status();
@@ -76,6 +84,7 @@ std::vector<ReplicaId> Peers::SetNodes(const std::vector<ReplicaId>& nodes, std:
     peers_.erase(node);
     admitted_.erase(node);
     replaced_.erase(node);
+    hidden_.erase(node);
   }
   return gone;
 }
@@ -161,7 +170,8 @@ void Peers::UpdateClockOffset() {
   clock_offset_us_ = DataCentreClocks::LowerMedian(offsets.Votes());
 }
 
-void Peers::Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<void(Admission)> admitted) {
+void Peers::Admit(ReplicaId peer, const Greeting& greeting, uint32_t level,
+                  absl::AnyInvocable<void(Admission)> admitted) {
   const Lineage& process = greeting.process;
   auto it = admitted_.find(peer);
   uint64_t seen = it == admitted_.end() ? 0 : it->second;
@@ -173,7 +183,9 @@ void Peers::Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<v
   std::vector<Incarnation>& replaced = replaced_[peer];
   const bool is_replaced = std::find(replaced.begin(), replaced.end(), process.incarnation) != replaced.end();
   bool asks = process.asks && !process.before.empty() && !is_replaced;
-  bool stranger = !same_process && !(newer && descends) && !asks && !Bug("consensus.emptied_disk_votes");
+  const bool is_known =
+      same_process || (newer && descends && (process.levels.max > 1 || !hidden_.contains(peer)));
+  bool stranger = !is_known && !asks && !Bug("consensus.emptied_disk_votes");
   // An emptied disk is refused for good: nothing tells its next process to ask.
   const bool next_one_asks = greeting.written != 0 && (is_replaced || !process.before.empty());
   if (it != admitted_.end() && stranger && next_one_asks) return JudgeEarlier(peer, std::move(admitted));
@@ -190,7 +202,16 @@ void Peers::Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<v
   it->second = process.incarnation.value;
   peers_[peer].levels = process.levels;
   EngineBatch batch;
-  LogStore::AddNumber(AdmittedName(peer), process.incarnation.value, batch);
+  // Rule 22: a disk that is admitted only because it asks stays unknown to the release of level 1, beside which nobody asks.
+  const bool hides = level == 1 && ports_.memory != nullptr && asks &&
+                     (!is_known || hidden_.contains(peer)) && !Bug("lineage.asker_known_to_level_1");
+  LogStore::AddNumber(AdmittedName(peer), hides ? kHiddenFromLevel1 : process.incarnation.value, batch);
+  if (hides) {
+    hidden_.insert(peer);
+    LogStore::AddNumber(HiddenName(peer), process.incarnation.value, batch);
+  } else {
+    hidden_.erase(peer);
+  }
   if (!same_process && seen != 0) {
     replaced.insert(replaced.begin(), Incarnation{seen});
     if (replaced.size() > kReplacedKept) replaced.resize(kReplacedKept);

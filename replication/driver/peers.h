@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -66,7 +67,9 @@ class Peers {
   void AddHeard(EngineBatch& batch);
   /// Rules 1 and 18: who does not descend from the process that was seen last comes from another disk than it, or is older. `admitted` is
   /// called on the strand once the answer is durable.
-  void Admit(ReplicaId peer, const Greeting& greeting, absl::AnyInvocable<void(Admission)> admitted);
+  /// `level` is the format level of the cluster.
+  void Admit(ReplicaId peer, const Greeting& greeting, uint32_t level,
+             absl::AnyInvocable<void(Admission)> admitted);
 
   /// This process stood still for so long itself: that silence was not the peers'.
   void Excuse(int64_t stall_us, int64_t now_us);
@@ -89,6 +92,7 @@ class Peers {
   ReplicaId self_;
   std::map<ReplicaId, Peer> peers_;
   std::map<ReplicaId, uint64_t> admitted_;
+  std::set<ReplicaId> hidden_;                              // from the release of level 1
   std::map<ReplicaId, std::vector<Incarnation>> replaced_;  // admitted before it, the newest first
   std::vector<ReplicaId> near_;                             // sorted; without this node
   PeerDataCentres data_centres_;

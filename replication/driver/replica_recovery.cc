@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/mark.h"
 #include "base/planted.h"
 #include "replication/driver/replica_state.h"
 
@@ -68,6 +69,7 @@ absl::Status Replica::State::RecoverShard(ShardReplica& shard, Forgotten forgott
   if (!known.ok()) return known.status();
   absl::StatusOr<uint64_t> left_at = store_.ReadNumber(LeftName(shard.id));
   if (!left_at.ok()) return left_at.status();
+  if (*left_at != 0) Mark("replica.hosts_a_shard_that_it_left");
   LogIndex chosen = std::max(*known, shard.applied());
   // The stored index lags. A floor is raised only after a later entry, its segment's record, is chosen and durable.
   if (shard.floor.through != LogIndex{}) chosen = std::max(chosen, Next(shard.floor.through));

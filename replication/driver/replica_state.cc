@@ -117,7 +117,7 @@ void Replica::State::Step(ShardReplica& shard, const ShardLogEvent& event) {
     if (write.value != nullptr) writes.rows().Need(PeekEnvelope(*write.value).level);
     rows_written_.push_back({shard.id, shard.life, event::Persisted{write.index, write.serial}});
     if (write.record.accepted.replica() == options.self && shard.proposed_at_us == 0) {
-      if (IsActive(Feature::kPipeline, lineage.levels.min)) shard.timed_index = write.index;
+      shard.timed_index = write.index;
       shard.proposed_at_us = ports.clock->MonotonicMicros();
     }
   }
@@ -290,7 +290,7 @@ void Replica::State::AdmitPeer(ReplicaId peer, const Greeting& greeting,
                                absl::AnyInvocable<void(Admission)> admitted) {
   if (ports.guard != nullptr && peers.Find(peer) != nullptr) ports.guard->Hear(peer, greeting.clock);
   resumed_.Greet(peer, greeting.clock, [this, peer, greeting, admitted = std::move(admitted)]() mutable {
-    peers.Admit(peer, greeting, std::move(admitted));
+    peers.Admit(peer, greeting, lineage.levels.min, std::move(admitted));
   });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/mark.h"
 #include "replication/core/limits.h"
 #include "replication/driver/log_row.h"
 
@@ -119,6 +120,7 @@ void CatchUp::NoteFetched(ShardReplica& shard, ReplicaId from, const FetchAnswer
   // Once a peer has pruned the entry, one that is just as far behind is no source either. Two such replicas would ask each other for ever.
   const bool lacks = answer.lacks || (answer.entries.empty() && !way.refused.empty());
   if (!lacks || answer.from != next) return;
+  if (!answer.lacks) Mark("catch_up.peer_is_as_far_behind");
   way.refused.insert(from);
   if (WantsSnapshot(shard)) return BeginInstall(shard);
   for (ReplicaId host : router_.SourcesOf(shard.id)) {

@@ -46,8 +46,10 @@ absl::StatusOr<SharedBytes> JournalRepair::Read(ShardId id, LogIndex index) cons
   } else if (!waits) {
     value = store_.ReadValue(id, index);
     // The entry is applied, so its row was lost. No caller may take that for "there is no such transfer".
-    if (absl::IsNotFound(value.status()))
+    if (absl::IsNotFound(value.status())) {
+      Mark("repair.lost_entry_read");
       value = absl::UnavailableError("the journal entry is missing on this disk");
+    }
   }
   if (value.ok()) return value;
   for (const FetchedEntry& entry : fetched_) {

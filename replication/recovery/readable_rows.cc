@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "absl/strings/str_cat.h"
+#include "base/mark.h"
 #include "base/status/cause.h"
 #include "replication/driver/log_row.h"
 #include "replication/driver/log_store.h"
@@ -100,6 +101,7 @@ class ReadableRows {
         if (absl::Status taken = sink_(Table::kLog, key, *row); !taken.ok()) return taken;
       } else if (next > chosen) {
         // Nobody knows how many records followed. Without them, the log is that of an older copy of the disk.
+        Mark("repair.last_votes_lost");
         lost_.votes = true;
         return absl::OkStatus();
       } else if (++lost_.entries > kLostEntriesMax) {

@@ -144,7 +144,10 @@ absl::StatusOr<Forgotten> DiskTrust::ForgottenOf(ShardId shard) const {
   if (!sure()) return Forgotten{Forgotten::kNotAsked, {}};
   absl::StatusOr<Forgotten> floor = ReadFloor(shard);
   // Without a memory, this process stands for the release of level 1. That release asks nobody, and so waits for nobody.
-  if (!counts() && floor.ok() && floor->through == Forgotten::kNotAsked) return Forgotten{};
+  if (!counts() && floor.ok() && floor->through == Forgotten::kNotAsked) {
+    Mark("disk.old_release_ignores_floor");
+    return Forgotten{};
+  }
   return floor;
 }
 
@@ -201,9 +204,10 @@ StartInquiry::Others DiskTrust::ToAsk() const {
   StartInquiry::Others others = host_.others();
   if (!sure()) return others;
   const std::vector<ShardId> unasked = host_.unasked();
-  std::erase_if(others, [&](const auto& shard) {
+  const size_t left_out = std::erase_if(others, [&](const auto& shard) {
     return std::find(unasked.begin(), unasked.end(), shard.first) == unasked.end();
   });
+  if (left_out > 0 && !others.empty()) Mark("disk.asks_about_some_shards");
   return others;
 }
 
@@ -274,9 +278,11 @@ void DiskTrust::HandleTaken(ReplicaId from) {
 // known to be an older copy has forgotten votes all the same, and waits.
 bool DiskTrust::MeetsOldRelease() const {
   const DiskStanding known = sure() ? healed_from_ : standing_;
-  if (known == DiskStanding::kSetBack && !Bug("lineage.old_release_vouches")) return false;
   for (ReplicaId replica : inquiry_->Unanswered()) {
-    if (ports_.transport->IsUp(replica) && peers_.LevelOf(replica) == 1u) return true;
+    if (!ports_.transport->IsUp(replica) || peers_.LevelOf(replica) != 1U) continue;
+    if (known != DiskStanding::kSetBack) return true;
+    Mark("disk.old_copy_meets_old_release");
+    return Bug("lineage.old_release_vouches");
   }
   return false;
 }
@@ -330,6 +336,8 @@ void DiskTrust::Vouch(By whom, const std::map<ShardId, Forgotten>& forgotten) {
   // This older copy may have become a member since, by an index that somebody has a record of, or nobody who was asked.
   // So may a disk that knows of no membership: it has asked nobody, so nobody could tell it that it is older.
   const bool may_be_older = standing_ == DiskStanding::kSetBack || (!sure() && forgotten.empty());
+  if (may_be_older && standing_ != DiskStanding::kSetBack && whom == By::kAll)
+    Mark("disk.knows_no_membership");
   for (ShardId shard : whom == By::kAll && may_be_older ? host_.not_of() : std::vector<ShardId>())
     AddFloor(shard, {inquiry_->HighestOf(shard).value_or(Forgotten::kNotAsked), {}}, batch);
   bool open = false;

@@ -104,7 +104,6 @@ foreach(scene overload releases two-clusters clocks overtaken-read abandoned-clo
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_simulation(Simulator.Scene.orders AREA payments --scene orders --seeds 1..100)
-paxledger_simulation(Simulator.Scene.orders.equal_commit_times AREA payments --scene orders --seeds 703460..703460)
 paxledger_simulation(Simulator.Scene.rides AREA payments --scene rides --seeds 1..60)
 paxledger_simulation(Simulator.Scene.charts AREA accounting --scene charts --seeds 1..100)
 paxledger_simulation(Simulator.Scene.annotations AREA payments --scene annotations --seeds 1..60)
@@ -114,43 +113,5 @@ paxledger_add_test(Simulator.FreshSeedsOfSharedHosts simulator AREA simulator FU
 set(scale_test ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scale_test.py)
 paxledger_add_test(Simulator.Scale simulator AREA simulator NEEDS ledger-sim ledgerctl COMMAND ${scale_test} SmallClusters SharedHosts Shapes)
 paxledger_add_test(Simulator.ScaleOf96Nodes simulator AREA simulator FULL TIMEOUT 600 NEEDS ledger-sim ledgerctl COMMAND ${scale_test} LargeCluster)
-
-# Seeds that once failed.
-# A transfer that was answered is read while the vote of its other shard is slow to come.
-paxledger_simulation(Simulator.AnAnsweredTransferIsNotReadAsInDoubt --level 5 --seed 51 --seconds 20 --transfers 300 --dcs 3 --profile absent)
-# A shard gets a member while another one is asked about: after the next start nobody is missed there.
-paxledger_simulation(Simulator.OnlyWhoWasNotAskedIsAsked --level 5 --seed 6001698 --seconds 15 --transfers 150)
-# A node leaves a shard and is admitted again before it heard of it, while another member is lost for good: it votes.
-paxledger_simulation(Simulator.AdmittedAgainBesideALostMember --level 5 --seed 3266)
-# An attempt at a scheduled transfer that has ended is declined while the last searches run: they need not find it.
-paxledger_simulation(Simulator.APlanIsTriedAfterItsEnd --level 5 --seed 8111 --seconds 6 --transfers 80 --profile days)
-# A hold is booked on a shard whose clock is ahead, and then a trial balance is read.
-paxledger_simulation(Simulator.ASnapshotIncludesAHoldAhead --level 10 --seed 1020975970000020 --seconds 5 --transfers 120 --profile skew)
-# A restore keeps the conflict that a cancellation caused, and leaves out the vote that released the attempt before it.
-paxledger_simulation(Simulator.ARestoreCutsThroughACancellation --level 10 --seed 1331953598000568 --seconds 6 --transfers 100)
-# An old disk image returns during an upgrade, while the only node that is up runs the release of level 1.
-paxledger_simulation(Simulator.TheOldReleaseRefusesAnOldImage --level 11 --seed 3506108251007009 --seconds 15 --transfers 150)
-# A disk goes back to before its node had any shard, in a machine that remembers nothing.
-paxledger_simulation(Simulator.ACopyFromBeforeAnyMembershipAsks --level 11 --seed 3506108251009543 --seconds 15 --transfers 150)
-# A checkpoint turns out to be damaged after its head was read.
-paxledger_simulation(Simulator.AHalfReadCheckpointIsNoState --level 12 --seed 27 --seconds 8 --transfers 100 --profile rot --archive)
-# The simulator lost the first response of each reader of the busy account.
-paxledger_simulation(Simulator.EveryReaderOfABusyAccountIsUnlucky --seed 1564673670000421 --seconds 8 --transfers 100)
-# A client wants to read a transaction before anybody has sent one.
-paxledger_simulation(Simulator.AReadComesBeforeAllTransactions --seed 3541997586000148 --seconds 8 --transfers 100)
-# Two nodes begin to host a shard at once, and all members have pruned its first entries.
-paxledger_simulation(Simulator.TwoNewReplicasOfAPrunedShard --level 12 --seed 273292708000616 --seconds 15 --transfers 150 --archive)
-# The last founder's disk is emptied, and the nodes that replaced the other founders wait for it after a restart.
-paxledger_simulation(Simulator.AnEmptiedFounderKnowsNobody --level 12 --seed 273292708001566 --seconds 15 --transfers 150 --archive)
-# A new node is rolled back to the release of level 1, and then joins shards that have a lost member.
-paxledger_simulation(Simulator.ANewNodeIsRolledBack --level 12 --seed 273292708002255 --seconds 15 --transfers 150 --archive)
-# A transfer is scheduled on a shard whose clock is ahead, and then a trial balance is read.
-paxledger_simulation(Simulator.ASnapshotIncludesAScheduledTransferAhead --level 12 --seed 1786302105000098 --profile days)
-# A transfer is read on a node that has lost the row of its journal entry.
-paxledger_simulation(Simulator.ALostEntryIsNotAnUnknownTransfer --level 13 --seed 734649573000036 --seconds 8 --transfers 100 --profile blocks)
-# One node loses its last votes while another is held back at the same index.
-paxledger_simulation(Simulator.ARepairedNodeHelpsToDecideWhatItLost --level 13 --seed 1424541574000114 --seconds 8 --transfers 100 --profile blocks)
-# A shard has holds from before level 7, and no entry between the upgrade and an audit.
-paxledger_simulation(Simulator.AShardIsIdleSinceAnUpgrade --level 13 --seed 48 --seconds 8 --transfers 300 --dcs 3 --profile holds)
-# A period is locked on a shard whose clock is ahead of shard 0, and a time just before that lock is restored.
-paxledger_simulation(Simulator.APeriodIsRecordedAfterItsLocks --level 13 --seed 1798842141304 --seconds 8 --transfers 100 --profile days)
+paxledger_add_test(Simulator.Regressions simulator AREA simulator NEEDS ledger-sim
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/regressions_test.py --build ${PROJECT_BINARY_DIR})

@@ -28,14 +28,13 @@ constexpr int kRounds = 4;
 // its only account with a limit is never credited.
 constexpr uint64_t kEmptyAccount = 5;
 
-bool HasSpreadConvoys() { return IsActive(Feature::kShortfall, TestLevel()); }
 bool HasRemoteConvoys() { return IsActive(Feature::kPipeline, TestLevel()); }
 
 /// The marks of all that can happen to an item of a convoy.
 std::vector<const char*> Ways() {
-  std::vector<const char*> ways = {"txn.convoy_arrived", "txn.convoy_left_for_a_vote",
-                                   "txn.convoy_left_for_the_same_body", "txn.convoy_dissolved"};
-  if (HasSpreadConvoys()) ways.insert(ways.end(), {"txn.convoy_finished", "txn.convoy_left_unfinished"});
+  std::vector<const char*> ways = {
+      "txn.convoy_arrived",   "txn.convoy_left_for_a_vote", "txn.convoy_left_for_the_same_body",
+      "txn.convoy_dissolved", "txn.convoy_finished",        "txn.convoy_left_unfinished"};
   if (HasRemoteConvoys())
     ways.insert(ways.end(), {"txn.remote_convoy_arrived", "txn.remote_convoy_left_unsent"});
   return ways;
@@ -62,7 +61,7 @@ class Play {
   Play(uint64_t seed, Form form, Hosts hosts)
       : random_(seed),
         hosts_(hosts),
-        is_spread_(seed % 2 == 0 && HasSpreadConvoys()),
+        is_spread_(seed % 2 == 0),
         is_unordered_(is_spread_ || is_remote()),
         ledger_(is_spread_ ? "main" : TogetherName("main", kShards)),
         cluster_(seed, is_remote() ? 2 : 1, ShellCluster::Founders::kAll, kShards) {

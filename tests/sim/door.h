@@ -9,6 +9,7 @@
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/clock.h"
+#include "base/mark.h"
 #include "base/random.h"
 #include "tests/sim/sim_cluster.h"
 
@@ -33,8 +34,11 @@ class Door {
   Task<absl::StatusOr<Answer>> Call(uint32_t machine, Send<Answer> send) {
     Completion<absl::StatusOr<Answer>> done(strand_);
     uint64_t call = ++calls_;
-    bool answer_lost = !calm_ && random_.Chance(plan_.answers_lost_per_thousand, 1000) &&
-                       cluster_.scheduler().now_us() >= lossless_until_us_;
+    bool answer_lost = !calm_ && random_.Chance(plan_.answers_lost_per_thousand, 1000);
+    if (answer_lost && cluster_.scheduler().now_us() < lossless_until_us_) {
+      Mark("workload.response_kept");
+      answer_lost = false;
+    }
     int64_t back_us = Delay();
     Later(Delay(), [this, machine, call, answer_lost, back_us, done, send = std::move(send)] {
       if (!cluster_.serving(machine)) {

@@ -41,6 +41,7 @@ constexpr char kUsage[] =
     "  --marks all          a coverage mark that no seed hit is a failure\n"
     "  --level N            the highest that nodes know, from 5: a seed runs as it did when that was the "
     "newest\n"
+    "  --plan-has A,B       only seeds whose plan, as a run prints it, has these words\n"
     "  --archive            every seed has an archive\n"
     "  --distant            every seed has distant data centres\n"
     "  --audit-only         nothing is a failure but what the audit finds\n"
@@ -119,6 +120,7 @@ bool ReadArgument(std::string_view name, std::string_view value, Arguments* argu
     arguments->report_path = value;
     return !value.empty();
   }
+  if (name == "--plan-has") return !(arguments->run.plan_has = absl::StrSplit(ToAbsl(value), ',')).empty();
   if (name == "--scene") return !(arguments->scene = value).empty();
   if (name == "--marks") return arguments->all_marks = value == "all";
   return false;

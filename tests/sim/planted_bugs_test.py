@@ -1,21 +1,21 @@
 #!/usr/bin/env python3
 """Plants every bug of planted_bugs.txt, one at a time, and asserts that the simulator notices, within the stated bound.
 
-usage: planted_bugs_test.py --build DIR [--jobs N] [--measure | --controls | --find SEEDS] [NAME ...]
+usage: planted_bugs_test.py --build DIR [--jobs N] [--measure | --controls] [NAME ...]
 DIR must have the target ledger-sim-bugs built. Asserts besides that the table and the `Bug` points of
 the sources name the same bugs, and that no production binary in DIR holds the name of a bug.
 --controls: asserts instead that the same drivers find nothing where no bug is switched on.
 --measure: says where each bug is caught, up to ten times its bound.
---find: for each bug that its seeds no longer catch, tries up to SEEDS further ones, and writes the first that does into the table.
 """
 import argparse
 import concurrent.futures
 import dataclasses
 import os
 import re
-import subprocess
 import sys
 import time
+
+from seed_runs import commands_of, run
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
@@ -23,7 +23,6 @@ TABLE = os.path.join(HERE, "planted_bugs.txt")
 FOLDERS = ("base", "ledger", "replication", "cluster", "txn", "audit", "api", "backup", "object_store", "services", "warehouse", "ops")
 # What a run says that only waited in vain. Good enough for a bug of liveness, and for no other.
 IN_VAIN = ("not everything was decided", "nothing is on its way", "in time", "stays in doubt", "do not converge")
-SEED_ARGUMENTS = ("--seconds", "20", "--transfers", "300")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -59,31 +58,6 @@ def names_in_sources():
     return {name for name in names if not name.startswith("files.")}  # those are for fuzz targets to find
 
 
-def run(program, arguments):
-    done = subprocess.run([program, *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace",
-                          check=False)
-    return done.returncode, done.stdout
-
-
-def commands_of(row, limit, seed=1):
-    """The runs that look for the bug, in order: each a list of arguments and the bound that it reaches."""
-    driver = row.driver.split()
-    more = driver[2:]
-    if more[:1] == ["from"]:
-        seed, more = int(more[1]), more[2:]
-    if driver[0] == "core":
-        yield ["--core", "--replicas", driver[1], *more, "--steps", str(limit), "--seed", str(seed)], limit
-    elif driver[0] == "equivalence":
-        yield ["--equivalence", str(limit)], limit
-    elif driver[0] == "scene":
-        yield ["--scene", driver[1], "--seeds", f"{seed}..{seed + limit - 1}"], limit
-    elif driver[0] == "cluster":
-        for number in range(seed, seed + limit):
-            yield ["--seed", str(number), "--dcs", driver[1], *SEED_ARGUMENTS, *more], number - seed + 1
-    else:
-        yield [f"--{driver[0]}", *driver[1:], "--depth", str(limit)], limit
-
-
 def what_it_says(output):
     said = [line for line in output.split("\n") if line.startswith(("CHECK failed", "FAILED"))]
     return said[0] if said else ""
@@ -96,7 +70,7 @@ def reached(row, output, bound):
 
 def look_for(program, row, limit):
     """(caught at, what was said); (None, ...) where it was not noticed."""
-    for arguments, bound in commands_of(row, limit):
+    for arguments, bound in commands_of(row.driver, limit):
         code, output = run(program, ["--bug", row.name, *arguments])
         if code != 0:
             return reached(row, output, bound), what_it_says(output) or f"exit code {code}: {output[-300:]}"
@@ -116,39 +90,10 @@ def verdict(program, row, measure):
     return True, line
 
 
-def from_seed(row, seed):
-    """The same row, beginning at that seed."""
-    kind, size, more = re.fullmatch(r"(\S+) (\S+)(?: from \d+)?(.*)", row.driver).groups()
-    return dataclasses.replace(row, driver=f"{kind} {size} from {seed}{more}")
-
-
-def find_seed(program, row, seeds):
-    """Returns whether the bug is caught now, a line of output, and the row that catches it."""
-    caught, line = verdict(program, row, measure=False)
-    if caught or not row.driver.startswith(("core", "cluster", "scene")):
-        return caught, line, row
-    # Larger seeds turn on more of the simulator (plan.cc), so the search goes on from the row's own.
-    first = int(given[1]) if (given := re.search(r" from (\d+)", row.driver)) else 1
-    for seed in range(first + 1, first + 1 + seeds):
-        moved = from_seed(row, seed)
-        caught, line = verdict(program, moved if row.driver.startswith("core") else dataclasses.replace(moved, within=1), measure=False)
-        if caught:
-            return True, "new seed for " + line, moved
-    return False, f"{row.name}: {row.driver}: none of {seeds} more seeds catches it", row
-
-
-def replace_driver(row, driver):
-    with open(TABLE, encoding="utf-8") as file:
-        text = file.read()
-    old = rf"^({re.escape(row.name)} *\|[^|]*\| *){re.escape(row.driver)}( *\|)"
-    with open(TABLE, "w", encoding="utf-8") as file:
-        file.write(re.sub(old, lambda match: match[1] + driver + match[2], text, flags=re.M))
-
-
 def control(program, driver, rows):
     """The same driver, as far as the bounds of its bugs reach, without a bug: a checker that cries wolf catches nothing."""
     farthest = max((row for row in rows if row.driver == driver), key=lambda row: row.within)
-    for arguments, bound in commands_of(farthest, farthest.within):
+    for arguments, bound in commands_of(driver, farthest.within):
         code, output = run(program, arguments)
         if code != 0:
             return False, f"no bug, {driver}: FAILED at {bound}: {what_it_says(output)}"
@@ -180,7 +125,6 @@ def main():
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("--measure", action="store_true")
     parser.add_argument("--controls", action="store_true")
-    parser.add_argument("--find", type=int, metavar="SEEDS")
     parser.add_argument("names", nargs="*")
     options = parser.parse_args()
     rows = read_table()
@@ -196,14 +140,10 @@ def main():
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         if options.controls:
             work = [pool.submit(control, program, driver, rows) for driver in sorted({row.driver for row in rows})]
-        elif options.find:
-            work = [pool.submit(find_seed, program, row, options.find) for row in rows]
         else:
             work = [pool.submit(verdict, program, row, options.measure) for row in rows]
-        for row, future in zip(rows, work):
-            passed, line, *found = future.result()
-            if found and found[0] != row:
-                replace_driver(row, found[0].driver)
+        for future in work:
+            passed, line = future.result()
             print(line if passed else f"FAILED {line}", flush=True)
             good &= passed
     what, success = ("drivers without a bug", "all clean") if options.controls else ("bugs", "all caught")

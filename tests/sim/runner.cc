@@ -5,12 +5,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <map>
 #include <utility>
 
+#include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
 #include "base/bytes.h"
@@ -64,8 +66,11 @@ class Runner {
   SimSummary Run() {
     uint64_t next = options_.first_seed;
     while (next <= options_.last_seed || !running_.empty()) {
-      while (next <= options_.last_seed && running_.size() < options_.jobs) Start(next++);
-      Collect();
+      while (next <= options_.last_seed && running_.size() < options_.jobs) {
+        if (HasWantedPlan(next)) Start(next);
+        ++next;
+      }
+      if (!running_.empty()) Collect();
       ShowProgress(Progress::kSometimes);
     }
     ShowProgress(Progress::kLast);
@@ -79,6 +84,13 @@ class Runner {
     SimOptions sim = options_.sim;
     sim.seed = seed;
     return sim;
+  }
+
+  bool HasWantedPlan(uint64_t seed) const {
+    Random random(seed);
+    const std::string plan = DrawPlan(OptionsOf(seed), random).Describe();
+    return std::ranges::all_of(options_.plan_has,
+                               [&](const std::string& word) { return absl::StrContains(plan, word); });
   }
 
   void Start(uint64_t seed) {

@@ -14,6 +14,7 @@ struct RunOptions {
   uint64_t first_seed = 1;
   uint64_t last_seed = 1;
   uint32_t jobs = 1;
+  std::vector<std::string> plan_has;  // seeds whose plan lacks one of these words are left out
   Verbosity verbosity = Verbosity::kQuiet;
 };
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "base/mark.h"
 #include "tests/sim/amounts.h"
 
 namespace paxledger::sim {
@@ -20,8 +21,9 @@ bool Fits(const SearchFilters& filters, const Transfer& transfer, Amount amount)
 }
 
 /// By id, whether it must be found.
-std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& request,
+std::map<std::string, bool> Scan(const JournalFold& fold, const DaysHeard::Found& found,
                                  const std::set<std::string>& refused_by_rest) {
+  const SearchRequest& request = found.request;
   const SearchFilters& filters = request.filters;
   std::map<std::string, bool> ids;
   const auto sought = [strict = fold.any_strict()](const Transfer& transfer) {
@@ -29,6 +31,8 @@ std::map<std::string, bool> Scan(const JournalFold& fold, const SearchRequest& r
   };
   if (request.collection == Collection::kRefused) {
     for (const auto& [body, known_at_home, account, voted] : fold.Refusals()) {
+      if (found.at_rest && known_at_home && !refused_by_rest.contains(body->id))
+        Mark("search.declined_during_the_last_search");
       for (size_t i = 0; i < body->transfers.size(); ++i) {
         const Transfer& transfer = body->transfers[i];
         if (sought(transfer) && Fits(filters, transfer, transfer.amount))
@@ -57,7 +61,7 @@ std::string CheckSearch(const JournalFold& fold, const DaysHeard::Found& found,
                                         ", account '", filters.account, "', follows '", filters.follows,
                                         "', amounts from ", ShowAmount(filters.amount_min.value_or(0)),
                                         filters.from.has_value() ? ", by date" : "", ")");
-  std::map<std::string, bool> due = Scan(fold, found.request, refused_by_rest);
+  std::map<std::string, bool> due = Scan(fold, found, refused_by_rest);
   for (const std::string& id : found.transfers) {
     if (due.erase(id) == 0) return absl::StrCat(name, " finds ", id, " twice, or where a scan does not");
   }

@@ -5,6 +5,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "base/mark.h"
 #include "cluster/balance/placement_planner.h"
 #include "cluster/placement.h"
 #include "replication/driver/log_store.h"
@@ -267,9 +268,12 @@ void SimCluster::TellTheTruth() {
     const bool in_vain = std::any_of(waits_for.begin(), waits_for.end(), [&](ReplicaId other) {
       if (!usable(other.value) || (lost(other.value) && !running(other.value))) return true;
       // An emptied disk knows only the founders. If all of them were replaced, it never connects to anyone, and so is never told to stop.
-      return lost(other.value) && serving(other.value) &&
-             node(other.value)->registrar().directory().Find(ReplicaId{static_cast<uint16_t>(number)}) ==
-                 nullptr;
+      const bool knows_nobody =
+          lost(other.value) && serving(other.value) &&
+          node(other.value)->registrar().directory().Find(ReplicaId{static_cast<uint16_t>(number)}) ==
+              nullptr;
+      if (knows_nobody) Mark("disk.waits_for_an_emptied_founder");
+      return knows_nobody;
     });
     if (in_vain) TellTheTruthOf(number);
   }

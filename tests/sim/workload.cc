@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/mark.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -112,8 +113,8 @@ void Workload::StartClients(uint64_t transfers, int64_t duration_us) {
 
 void Workload::StartBusyAccount(int64_t duration_us) {
   const int64_t until_us = cluster_.scheduler().now_us() + duration_us;
-  // A client that loses a response would wait out the whole scene. Recorded seeds of older levels keep their course.
-  if (IsActive(Feature::kPipeline, plan_.level)) calls_.KeepResponsesUntil(until_us);
+  // A client that loses a response would wait out the whole scene.
+  calls_.KeepResponsesUntil(until_us);
   for (uint32_t i = 0; i < kPayersWithoutPause; ++i)
     tasks_.Spawn(PayWithoutPause(1 + i % cluster_.size(), until_us));
   for (uint32_t machine = 1; machine <= cluster_.size(); ++machine)
@@ -185,7 +186,9 @@ Task<void> Workload::OneOperation(uint32_t home) {
   if (reads) {
     bool answered = co_await ReadAnAccount(home, AnyAccount());
     (void)answered;
-    if (random_.Chance(1, 4) && history_.ids() > 0) co_await ReadSomeTransaction(home);
+    const bool reads_transaction = random_.Chance(1, 4);
+    if (reads_transaction && history_.ids() == 0) Mark("workload.no_transaction_to_read");
+    if (reads_transaction && history_.ids() > 0) co_await ReadSomeTransaction(home);
   }
   if (Sometimes(plan_.overviews_per_thousand)) tasks_.Spawn(ReadAnOverview(OtherMachine(0)));
   if (random_.Chance(plan_.duplicates_per_thousand, 1000) && history_.ids() > 0) {

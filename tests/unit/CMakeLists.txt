@@ -57,7 +57,9 @@ paxledger_test(txn_shell_test unit AREA transactions SOURCES
     txn/write/remote_convoys_test.cc
   GROUP
     txn/orders/settlement_shell_test.cc
-  LIBS audit_proofs txn_shell_cluster)
+  GROUP
+    txn/rare_situations_test.cc
+  LIBS audit_core audit_proofs txn_shell_cluster)
 
 paxledger_test(audit_test unit AREA audit SOURCES
   backup/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/mark.h"
 #include "base/planted.h"
 #include "base/sha256_stream.h"
 #include "txn/days/period_report.h"
@@ -184,21 +185,21 @@ Task<absl::Status> PeriodCloser::Complete(ClosedPeriod period, LedgerRules rules
   }
   // The entry must be later than every gate, or a restore or a webhook could miss one of them.
   const ShardId of_periods = ShardOfAccount(kBookOfPeriods, "", node_.shards());
-  if ((*gates)[of_periods.value].gate_at < period.cut) shards.push_back(of_periods);
+  if ((*gates)[of_periods.value].gate_at < period.cut) {
+    Mark("period.recorded_after_a_later_lock");
+    shards.push_back(of_periods);
+  }
   if (!shards.empty()) {
     const absl::Status raised = co_await CloseShards(node_, std::move(shards), {period.cut, true}, Soon());
     if (!raised.ok()) co_return raised;
   }
-  // It needs nothing of level 13. Only simulations of older releases go without it.
-  const auto confirmation = IsActive(Feature::kOrderTerms, node_.options().level_max)
-                                ? DayBooks::Confirmation::kTwoDataCentres
-                                : DayBooks::Confirmation::kNone;
   PeriodReport report;
   Sha256Stream hash;
   hash.Add(PeriodReport::Head(period));
   DaysRequest request = PeriodReport::RequestOf(period);
   for (bool more = true; more;) {
-    const absl::StatusOr<DaysPage> page = co_await days_.ReadDays(request, Soon(), confirmation);
+    const absl::StatusOr<DaysPage> page =
+        co_await days_.ReadDays(request, Soon(), DayBooks::Confirmation::kTwoDataCentres);
     if (!page.ok()) co_return page.status();
     for (const DatedAccount& account : page->accounts) {
       co_await YieldIfDue(*node_.ports().executor);

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/mark.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/state_rows.h"
 
@@ -81,6 +82,7 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::List(AuditPageRequest request, Deadl
   // A shard that has been idle since an upgrade to level 7 has not begun its backfill.
   const ShardMachine& machine = node_.machine(shard);
   const bool awaits_backfill = machine.applied() != LogIndex{} && machine.strict_since() == LogTime{};
+  if (awaits_backfill && node_.strict()) Mark("audit.shard_idle_since_upgrade");
   const bool has_all_lookups = !awaits_backfill && machine.lookups_missing_until() == LogIndex{};
   for (const bool flag : {closed.ok(), has_all_lookups, ledgers.size() == kLedgersPerList})
     out.U8(flag ? 1 : 0);

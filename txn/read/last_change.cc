@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/async/join.h"
+#include "base/mark.h"
 
 namespace paxledger {
 namespace {
@@ -34,7 +35,10 @@ Task<absl::StatusOr<TrialBalance>> LastChangeReader::ReadHere(TrialBalanceQuesti
   const absl::StatusOr<LogTime> committed = co_await LastCommit(question, deadline);
   if (!committed.ok()) co_return committed.status();
   absl::StatusOr<TrialBalance> changed = co_await accounts_.SumHere(std::move(question), deadline);
-  if (changed.ok()) changed->at = std::max(changed->at, *committed);
+  if (changed.ok() && changed->at < *committed) {
+    Mark("snapshot.commit_without_line_ahead");
+    changed->at = *committed;
+  }
   co_return changed;
 }
 

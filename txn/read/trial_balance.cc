@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/async/join.h"
+#include "base/mark.h"
 #include "txn/read/account_slices.h"
 #include "txn/read/moments.h"
 #include "txn/shard/placement.h"
@@ -104,8 +105,10 @@ Task<absl::StatusOr<TrialBalance>> TrialBalancer::SumHere(TrialBalanceQuestion q
     if (question.wants_last_change) {
       for (const AccountRow& row : rows) {
         last_change = std::max({last_change, row.account.opened_at, row.chain.latest});
-        if (last_change < *closed && MayBeHeldOrVoidedAfter(node_.machine(shard), row.key, question.at))
+        if (last_change < *closed && MayBeHeldOrVoidedAfter(node_.machine(shard), row.key, question.at)) {
+          Mark("snapshot.hold_ahead");
           last_change = *closed;
+        }
       }
     } else {
       std::ranges::move(AddUnmoved(shard, rows, question.at, &sums), std::back_inserter(moved));

@@ -45,8 +45,7 @@ std::vector<std::string> AccountReadAhead::MissingAccounts(const Envelope& entry
 bool AccountReadAhead::Begin(std::string_view value, absl::AnyInvocable<void()> done) {
   if (!CacheIsCold()) return false;
   const absl::StatusOr<DecodedEntry> entry = DecodedEntry::View(value);
-  // The level keeps the course of simulator seeds that are pinned to an older one.
-  if (!entry.ok() || !IsActive(Feature::kHistory, entry->envelope().level)) return false;
+  if (!entry.ok()) return false;
   std::vector<std::string> missing = MissingAccounts(entry->envelope());
   if (missing.size() < accounts_min_) return false;
   auto take = [this, alive = std::weak_ptr(alive_), checkpoints = state_.accounts.checkpoints(),

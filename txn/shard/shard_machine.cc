@@ -214,6 +214,7 @@ absl::Status ShardMachine::Recover() {
   absl::Status status = state_->checkpoints.Recover();
   if (!status.ok()) {
     // What was read before the damage must not look like a state.
+    Mark("checkpoint.read_in_part");
     state_ = std::make_unique<State>(options_, state_->engine, state_->observer);
     return status;
   }

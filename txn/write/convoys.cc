@@ -130,8 +130,6 @@ bool Convoys::SendExecute(TransactionOrder& order) {
 }
 
 bool Convoys::SendPrepare(TransactionOrder& order) {
-  // No format depends on this, but the simulator's recorded seeds of older levels replay only with the older schedule.
-  if (!IsActive(Feature::kShortfall, node_.level())) return false;
   Try of = FirstTryOf(order);
   for (const ShardId shard : order.participants) {
     if (node_.Hosts(shard)) node_.machine(shard).PrefetchId(of.key);

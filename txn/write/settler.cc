@@ -226,11 +226,13 @@ Task<void> Settler::Finish(std::shared_ptr<Settlement> settlement) {
       // A refusal or a conflict lifts no clock, so the cut of a restore may keep it and leave out a vote that it rests on. That shard still
       // holds an earlier attempt, which this Finish does not end.
       if (round > 0 && tally.decision().kind != DecisionKind::kCommitted &&
-          tally.decided_try().attempt > tally.of().attempt)
+          tally.decided_try().attempt > tally.of().attempt) {
+        if (tally.decision().kind != DecisionKind::kRefused) Mark("txn.resolved_below_a_conflict");
         node_
             .Submit(shard, EncodeTxnCommand(ResolveCommand{tally.decided_try(), tally.participants()}),
                     Urgency::kNow, round)
             .IgnoreError();
+      }
       absl::Status submitted = node_.Submit(shard, encoded, Urgency::kNow, round);
       (void)submitted;  // the next round tries again
     }

@@ -263,6 +263,7 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::ReadInDoubt(LedgerKey key,
     absl::Status read = co_await node_.LearnVotes(std::move(tallies), tally.Missing(), Freshness::kBarrier,
                                                   LogTime{}, deadline);
     if (!read.ok() && tally.standing() == Tally::Standing::kOpen) co_return read;
+    if (tally.standing() != Tally::Standing::kOpen) Mark("txn.doubt_ended_by_barrier");
     learned = {tally.standing(), tally.decision()};
   }
 

@@ -6,6 +6,7 @@
 #include "absl/strings/numbers.h"
 #include "absl/strings/str_format.h"
 #include "base/json/json_member.h"
+#include "base/mark.h"
 
 namespace paxledger::sim {
 namespace {
@@ -130,7 +131,9 @@ int64_t BuyersAmount(const OrderStep& step) {
 void CheckOrder(const std::vector<const OrderStep*>& steps, const std::string& order) {
   StepsByCommit booked;
   for (const OrderStep* step : steps) {
-    if (IsBooked(*step)) booked.emplace(CommitTime(step), step);
+    if (!IsBooked(*step)) continue;
+    if (booked.contains(CommitTime(step))) Mark("order.equal_commit_times");
+    booked.emplace(CommitTime(step), step);
   }
   OrderSums sums;
   for (const auto& [at, step] : booked) {

@@ -7,6 +7,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_format.h"
+#include "base/mark.h"
 #include "tests/sim/fleet_scenes.h"
 #include "tests/sim/orders/order_history.h"
 
@@ -281,14 +282,14 @@ class OrderRaces {
   }
 
   void CheckAudit() {
-    ShellCluster& cluster = clients_.cluster();
     clients_.CheckAudit();
-    absl::PrintF(
-        "%d of %d requests booked; %d guards failed, %d expanded again, %d expiries, %d searches for "
-        "captures, %d legs reopened\n",
-        std::ranges::count_if(steps_, IsBooked), steps_.size(), cluster.Hits("order.guard_failed"),
-        cluster.Hits("order.expanded_again"), cluster.Hits("order.expired"),
-        cluster.Hits("order.captures_searched"), cluster.Hits("order.leg_reopened"));
+    absl::PrintF("%d of %d requests booked\nmarks hit:", std::ranges::count_if(steps_, IsBooked),
+                 steps_.size());
+    for (const char* mark : {"order.guard_failed", "order.expanded_again", "order.expired",
+                             "order.captures_searched", "order.leg_reopened", "order.equal_commit_times"}) {
+      if (const uint64_t hits = clients_.cluster().Hits(mark); hits > 0) absl::PrintF(" %s %d,", mark, hits);
+    }
+    absl::PrintF("\n");
   }
 
   const uint64_t seed_;

@@ -21,7 +21,6 @@ std::vector<std::string> Payments(int first, int end) {
 }
 
 void OpenAndRestart(TestShard& shard, int accounts) {
-  shard.level = LevelOf(Feature::kHistory);
   for (int i = 0; i < accounts; ++i) shard.Apply({Open(absl::StrCat("a", i), Unlimited())});
   shard.CheckpointNow();
   shard.Crash();
