@@ -30,7 +30,13 @@ class Search:
 def bug_search(program: str, row: planted_bugs_test.Row) -> Search:
     def is_caught(driver: str) -> bool:
         within = row.within if driver == row.driver or driver.startswith("core") else 1
-        return bool(planted_bugs_test.verdict(program, dataclasses.replace(row, driver=driver, within=within), measure=False)[0])
+        tried = dataclasses.replace(row, driver=driver, within=within)
+        if not planted_bugs_test.verdict(program, tried, measure=False)[0]:
+            return False
+        is_clean, said = (True, "") if driver == row.driver else planted_bugs_test.control(program, driver, [tried])
+        if not is_clean:
+            raise regressions_test.SeedFailed(said)
+        return True
     return Search(planted_bugs_test.TABLE, row.name, row.driver, is_caught, row.within)
 
 

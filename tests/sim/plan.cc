@@ -510,7 +510,6 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
     plan.cached_accounts = options.seed % 4;
   plan.converts = IsActive(Feature::kHistory, options.level) && options.seed > 1000 && options.seed % 5 < 2 &&
                   !plan.upgrade;
-  plan.network.level_1_knows_asks = !IsActive(Feature::kHistory, options.level);
   // Tests pin low seeds and older levels, whose course must not change.
   if (IsActive(Feature::kOrderChecks, options.level) && options.seed > 1000 && options.seed % 7 == 3) {
     plan.network.far_node = 1 + static_cast<uint32_t>(options.seed / 7 % plan.data_centres);

@@ -154,6 +154,17 @@ void SimCluster::CheckLevel(uint32_t number) {
     on_failure(absl::StrCat("machine ", number, " wrote a level that no entry has put in force"));
 }
 
+// Rule 22: the release before cannot respond, and that is no excuse for such a disk.
+void SimCluster::CheckOlderCopy(uint32_t number) {
+  if (!plan_.upgrade || !serving(number)) return;
+  const Replica& replica = node(number)->replica();
+  bool& must_wait = machines_[number].process->must_wait;
+  if (must_wait && replica.disk_standing() == DiskStanding::kSure)
+    on_failure(absl::StrCat("machine ", number,
+                            " trusts an older copy of its disk before all members have responded"));
+  must_wait = replica.disk_standing() == DiskStanding::kSetBack && !replica.DiskWaitsFor().empty();
+}
+
 bool SimCluster::MayReadByOldRules() {
   for (uint32_t machine = 1; plan_.upgrade && machine <= size(); ++machine) {
     if (serving(machine) && node(machine)->registrar().directory().level < LevelOf(Feature::kStrictOrder))
@@ -240,6 +251,7 @@ void SimCluster::Boot(uint32_t number) {
   on_recovered(number);
   process->strand.set_after_work([this, number] {
     CheckLevel(number);
+    CheckOlderCopy(number);
     on_work(number);
   });
 }

@@ -182,6 +182,7 @@ class SimCluster {
     std::unique_ptr<Node> node;
     std::unique_ptr<SimApi> api;
     TaskGroup probes;
+    bool must_wait = false;  // it knows that its disk is an older copy, and some member has not responded
     bool ready = false;
     bool draining = false;
     void GuardClock(ReplicaPorts* ports);
@@ -208,6 +209,7 @@ class SimCluster {
   ArchiveOptions ArchiveOf(Process& process);
   void Bury(uint32_t machine);
   void CheckLevel(uint32_t machine);
+  void CheckOlderCopy(uint32_t machine);
   void OnFailedWrite(uint32_t machine);
   void OnRejected(uint32_t machine);
   void OnGone(uint32_t machine);

@@ -296,7 +296,8 @@ Greeting SimNetwork::GreetingOf(const SimTransport& from, const SimTransport& to
   hello.to = to.id();
   hello.lineage = from.lineage_;
   hello.lineage.levels = from.levels();
-  hello.lineage.asks = from.asks() && (to.levels().max > 1 || profile_.level_1_knows_asks);
+  // The release of level 1 does not know this field, and so rejects every old disk image that it can recognise.
+  hello.lineage.asks = from.asks() && to.levels().max > 1;
   hello.process = from.lineage_.incarnation.value;
   writer_.AddHello(hello);
   Frame frame = Encode({}, from.Times());

@@ -31,9 +31,6 @@ struct NetworkProfile {
   /// Commands for this shard wait up to so long before they leave for its owner; 0: they do not.
   ShardId slow_shard{};
   int64_t slow_shard_us_max = 0;
-  /// The release of level 1 does not know `Lineage::asks`, and so refuses every old disk image. Seeds pinned below level 11 depend on a
-  /// simulated release that does know it.
-  bool level_1_knows_asks = true;
   /// Frames to and from this node take `far_us` longer; 0: no node is far.
   uint32_t far_node = 0;
   int64_t far_us = 0;
