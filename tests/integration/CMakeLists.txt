@@ -126,6 +126,8 @@ paxledger_process_test(slow_disk_test.py AREA consensus ALONE FULL NEEDS paxledg
 paxledger_process_test(console_server_test.py AREA console FULL)
 
 paxledger_process_test(growth_test.py AREA growth NEEDS paxledger_allocation_shim)
+# It runs four nodes at once, whose audits have a low CPU priority.
+set_tests_properties(growth_test.Growth.test_operations_grow_only_with_what_they_declare PROPERTIES PROCESSORS 2)
 
 paxledger_process_test(manual_test.py AREA manual FULL EXCEPT "readme|tutorials" NEEDS package_texts paxledger_client)
 

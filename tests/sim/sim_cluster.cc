@@ -244,10 +244,8 @@ void SimCluster::Boot(uint32_t number) {
     Bury(number);
     return;
   }
-  if (!recovered.ok()) {
-    on_failure(absl::StrCat("dc", number, " cannot start again: ", recovered.ToString()));
-    return;
-  }
+  if (!recovered.ok())
+    return on_failure(absl::StrCat("dc", number, " cannot start again: ", recovered.ToString()));
   on_recovered(number);
   process->strand.set_after_work([this, number] {
     CheckLevel(number);
