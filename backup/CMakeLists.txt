@@ -26,5 +26,5 @@ paxledger_library(backup_tools COLD
   resend/id_list.cc resend/recorded_request.cc resend/resend.cc verify/everything.cc verify/incremental.cc verify/replay_check.cc
   verify/restored_audit.cc verify/result.cc
   GROUP COLD
-    archive/copy.cc archive/repair.cc archive/segment_list.cc resend/change_sender.cc resend/fixed_sources.cc resend/recorded_amounts.cc resend/transaction_sender.cc)
+    archive/copy.cc archive/repair.cc archive/segment_list.cc resend/change_sender.cc resend/recorded_amounts.cc resend/transaction_sender.cc)
 target_link_libraries(backup_tools PUBLIC backup_replay client_core PRIVATE audit_scratch)

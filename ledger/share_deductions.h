@@ -35,4 +35,12 @@ ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, const DeductedFrom
 ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& rules,
                          const DeductedFrom& from);
 
+/// Of the `Transfer`s of a request that creates an order.
+ShareAmounts AmountsOfNewOrder(const auto& legs, const ShareRules& rules) {
+  std::vector<Amount> amounts;
+  amounts.reserve(legs.size());
+  for (const auto& leg : legs) amounts.push_back(leg.amount);
+  return ApplyShares(amounts, rules, FindDeductions(rules, AccountsOfLegs(legs)));
+}
+
 }  // namespace paxledger

@@ -24,7 +24,7 @@ paxledger_library(txn_core
     shard/annotation_record.cc
   GROUP PLANTED
     shard/settlement_judge.cc shard/tables/settlement_table.cc)
-target_link_libraries(txn_core PUBLIC ledger_core replication_core cluster_directory replication_models)
+target_link_libraries(txn_core PUBLIC ledger_payments replication_core cluster_directory replication_models)
 
 # The objects of the archive, and their cache.
 paxledger_library(txn_segments
@@ -70,11 +70,9 @@ paxledger_library(txn_shell
   GROUP COLD
     node_fleet.cc read/event_reader.cc read/journal_reader.cc read/moments.cc read/statement_reader.cc read/transfer_lister.cc
     read/last_change.cc read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
-    write/class_check.cc write/follow_up_bodies.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
-  GROUP PLANTED
-    orders/bulk_reader.cc orders/hold_batch.cc orders/order_bodies.cc orders/order_expander.cc orders/refund_bodies.cc
-    orders/capture_parts.cc orders/kept_legs.cc orders/refund_options.cc orders/order_reader.cc orders/order_state.cc orders/order_writer.cc
-    orders/moved_amounts.cc orders/amount_split.cc orders/set_shares.cc orders/share_payers.cc orders/share_split.cc orders/order_flow.cc orders/originals.cc orders/source_bodies.cc orders/source_draws.cc write/standby_legs.cc
+    write/class_check.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
+  GROUP
+    orders/bulk_reader.cc orders/hold_batch.cc orders/order_reader.cc orders/order_writer.cc orders/originals.cc
   GROUP
     context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
   GROUP PLANTED

@@ -4,10 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "backup/resend/fixed_sources.h"
-#include "base/json/exact_json.h"
-#include "base/json/json_fields.h"
 #include "ledger/encoding.h"
+#include "ledger/payments/stored_request.h"
 #include "ledger/transfer_type.h"
 
 namespace paxledger::backup {
@@ -55,19 +53,41 @@ std::string RequestByLeg(const RecordedTransaction& recorded) {
     }
   }
   LeaveSharesToTheirRules(recorded, &by_leg);
-  std::string text;
-  {
-    JsonFields to(&text);
-    for (const auto& member : ParseJsonObject(transaction.derived->request).value_or(boost::json::object())) {
-      const std::string_view name = member.key();
-      if (name != "amount" && name != "rest" && name != "others" && name != "keep" && name != "transfers")
-        to.Json(name, ExactJsonText(member.value()));
-    }
-    if (transaction.derived->action != TransferKind::kAdjust) to.Text("others", "none");
-    JsonFields legs(to.Value("transfers"));
-    for (const auto& [leg, amount] : by_leg) legs.Amount(leg, amount);
+  FollowUpRequest request = ReadFollowUpRequest(*transaction.derived).value_or(FollowUpRequest{});
+  request.amount = 0;
+  request.rest = false;
+  request.keep.clear();
+  request.only_named = transaction.derived->action != TransferKind::kAdjust;
+  request.amounts = std::move(by_leg);
+  return RequestText(request);
+}
+
+/// `paid` has the booked legs of these sources. Those after the last one that paid stay as they are, for later increases.
+void FixSources(const std::vector<const Transfer*>& paid, std::vector<FundingSource>* sources) {
+  size_t next = 0;
+  for (FundingSource& source : *sources) {
+    if (next == paid.size() || source.most == 0) continue;
+    const Amount amount = paid[next]->debit_account == source.account ? paid[next++]->amount : 0;
+    source.reach = SourceReach::kUnlimited;
+    if (next != paid.size()) source.most = amount;
   }
-  return text;
+}
+
+/// The request of a committed order, changed so that each source pays what it paid then, whatever the balances are now. The order keeps its
+/// names, share rules and legs of 0, which later requests need. Returns nullopt if no leg has a name.
+std::optional<std::string> RequestWithFixedSources(const Transaction& order) {
+  const OrderTerms terms = TermsOfOrder(order);
+  std::optional<SourcedRequest> request = ReadOrderRequest(*order.derived);
+  if (terms.legs_by_name.empty() || !request.has_value()) return std::nullopt;
+  for (const OrderTerms::Share& share : terms.shares) {
+    if (!share.has_sources()) continue;
+    std::vector<const Transfer*> paid;
+    for (const OrderTerms::Part& part : share.parts) {
+      if (part.leg < terms.booked) paid.push_back(&order.transfers[part.leg]);
+    }
+    FixSources(paid, &request->sources[share.position]);
+  }
+  return RequestText(*request);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/json/json_objects.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/transfer.h"
 
 namespace paxledger::backup {

@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/json/json_document.h"
 #include "base/json/json_fields.h"
 #include "base/text/url_encode.h"
 #include "ledger/formats/request_fields.h"
+#include "ledger/payments/stored_request.h"
 
 namespace paxledger::backup {
 namespace {
@@ -32,14 +32,7 @@ std::string_view ActionOf(TransferKind kind) {
 
 /// The stored request is sent, so that the client's own retry is a replay. The new cluster computes the transfers again.
 std::string AddDerived(const Derivation& derived, JsonFields& to) {
-  JsonDocument request;
-  if (request.ParseRecord(derived.request).ok()) {
-    const JsonValue body = request.root();
-    for (auto at = body.begin(); at != body.end(); ++at) {
-      const std::string_view name = (*at).text();
-      to.Json(name, (*++at).raw());
-    }
-  }
+  AddStoredFields(to, derived);
   if (derived.action == TransferKind::kMove) return "transactions";
   return absl::StrCat("transactions/", UrlEncode(derived.order), ToAbsl(ActionOf(derived.action)));
 }

@@ -8,9 +8,8 @@
 #include "backup/resend/change_sender.h"
 #include "backup/resend/recorded_request.h"
 #include "backup/resend/transaction_sender.h"
-#include "base/json/json_document.h"
-#include "base/json/json_member.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/stored_request.h"
 
 namespace paxledger::backup {
 
@@ -111,18 +110,13 @@ absl::StatusOr<Selection> SelectListed(Replayer& replayed, const std::string& le
 
 /// Only the stored request names a source that paid nothing, and the accounts of a leg of 0.
 void AddSourceAccounts(const Transaction& transaction, std::set<std::string>* accounts) {
-  JsonDocument request;
-  // The transaction's metadata is stored in each leg, two levels deeper than it was sent.
-  if (!HasSources(transaction) || !request.ParseRecord(transaction.derived->request).ok()) return;
-  const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
-  if (!legs.has_value()) return;
-  for (const JsonValue leg : *legs) {
-    if (!JsonMember(leg, "debit_ledger").has_value()) accounts->emplace(JsonMemberText(leg, "debit_account"));
-    if (!JsonMember(leg, "credit_ledger").has_value())
-      accounts->emplace(JsonMemberText(leg, "credit_account"));
-    if (const std::optional<JsonValue> sources = JsonMember(leg, "sources")) {
-      for (const JsonValue source : *sources) accounts->emplace(JsonMemberText(source, "account"));
-    }
+  const SourcedRequest request = ReadOrderRequest(*transaction.derived).value_or(SourcedRequest{});
+  for (const Transfer& leg : request.transaction.transfers) {
+    if (leg.debit_ledger.empty()) accounts->insert(leg.debit_account);
+    if (leg.credit_ledger.empty()) accounts->insert(leg.credit_account);
+  }
+  for (const std::vector<FundingSource>& sources : request.sources) {
+    for (const FundingSource& source : sources) accounts->insert(source.account);
   }
 }
 

@@ -22,7 +22,7 @@ paxledger_program(ledgerd
 target_sources(ledgerd PRIVATE config_help.cc ${CMAKE_CURRENT_BINARY_DIR}/server_steps.cc)
 # The linker keeps the first copy of an inline function, so fully optimised libraries come before those with COLD groups.
 target_link_libraries(ledgerd PRIVATE
-  base_core base_io base_log ledger_core replication_core replication_store replication_driver replication_codec replication_net txn_core
+  base_core base_io base_log ledger_core ledger_payments replication_core replication_store replication_driver replication_codec replication_net txn_core
   api_core api_server audit_core audit_reconcile audit_text files_core txn_shell
   backup_replay version cluster_core cluster_proto Boost::url OpenSSL::SSL)
 target_include_directories(ledgerd PRIVATE ${PROJECT_BINARY_DIR}/gen)

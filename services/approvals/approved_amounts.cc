@@ -8,7 +8,7 @@
 #include "base/digest.h"
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
-#include "txn/orders/moved_amounts.h"
+#include "ledger/payments/moved_amounts.h"
 
 namespace paxledger {
 namespace {

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "ledger/payments/moved_amounts.h"
 #include "services/approvals/approval_policy.h"
 #include "services/auth/foreign_accounts.h"
-#include "txn/orders/moved_amounts.h"
 
 namespace paxledger {
 namespace {

@@ -10,7 +10,7 @@
 #include "base/boxed.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
-#include "txn/context/try_times.h"
+#include "ledger/payments/try_times.h"
 
 namespace paxledger {
 

@@ -19,8 +19,10 @@
 #include "base/check.h"
 #include "base/json/json_document.h"
 #include "base/limits.h"
-#include "ledger/order_terms.h"
-#include "txn/orders/source_bodies.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/plan.h"
+#include "ledger/payments/source_bodies.h"
+#include "ledger/payments/stored_request.h"
 #include "txn/shard/command.h"
 #include "txn/write/follow_ups.h"
 
@@ -66,6 +68,9 @@ Transaction ExpandedOrder(const ParsedTransaction& parsed) {
   }
   Expansion order = ExpandSources({parsed.transaction, parsed.sources, false, parsed.rules}, balances,
                                   ShardId{0}, kLevelMax);
+  const std::optional<SourcedRequest> stored = ReadOrderRequest(*order.transaction.derived);
+  Check(stored.has_value() && RequestText(*stored) == order.transaction.derived->request,
+        "a stored request is written as it was read");
   const OrderTerms terms = TermsOfOrder(order.transaction);
   if (!order.decline.any() && parsed.transaction.transfers.front().extras->as_one) {
     for (size_t i = 0; i < parsed.rules.size(); ++i)

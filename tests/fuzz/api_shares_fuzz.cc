@@ -10,8 +10,8 @@
 #include "base/check.h"
 #include "base/json/json_fields.h"
 #include "base/json/json_member.h"
-#include "ledger/order_terms.h"
-#include "txn/orders/source_bodies.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/source_bodies.h"
 
 namespace paxledger {
 namespace {

@@ -8,7 +8,8 @@
 
 #include "absl/status/statusor.h"
 #include "base/check.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/stored_request.h"
 #include "txn/shard/command.h"
 #include "txn/shard/notice.h"
 
@@ -29,6 +30,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   size_t parts = 0;
   for (const OrderTerms::Share& share : terms.shares) parts += share.parts.size();
   Check(parts == terms.booked + terms.standby.size(), "each leg belongs to one share");
+  if (const std::optional<FollowUpRequest> refund =
+          ReadFollowUpRequest({TransferKind::kReverse, "order", std::string(bytes), {}}))
+    Check(refund->of == "order", "any text can be read as the stored request of a refund");
   if (const std::optional<RowEvent> event = RowEventIn(bytes))
     Check(IsAboutApproval(event->type), "a row has no other events");
   return 0;

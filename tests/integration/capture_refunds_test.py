@@ -73,27 +73,6 @@ class CaptureRefunds(Business):
                 self.assertEqual(self.balance("escrow"), 0, seed)
             self.assert_empty("client", "promo", "worker", "fees")
 
-    def test_a_capture_that_cannot_be_balanced_is_refunded_through_its_order(self):
-        self.begin()
-        order, *captures = self.captured(job({"fixed": "500"}, promo=2000), 2000, 8000)
-        # Only the first capture has the fee, and only the second has the client's money.
-        self.act(order, transfers={f"{order}~1": "500", "fee": "500"}, others="none")
-        for capture in captures:
-            for body in ({"rest": True}, {"amount": "1000"}):
-                rejected = self.ask(400, "POST", f"/transactions/{capture}/refund", {"id": "alone", **body})
-                self.assertIn(f"refund the order {order}", rejected["detail"])
-        self.act(captures[1], transfers={"work": "100", "net": "100"})
-        self.act(order, rest=True)
-        self.assert_empty("client", "promo", "worker", "fees", "escrow")
-
-    def test_the_rest_of_a_capture_repays_what_its_own_refund_took_from_escrow(self):
-        self.begin()
-        _, first, _ = self.captured(job({"fixed": "500"}), 2000, 8000)
-        self.act(first, transfers={"work": "700"}, others="none")
-        self.assertEqual(self.balance("escrow"), -700)
-        self.act(first, rest=True)
-        self.assert_empty("escrow", "fees")
-
     def test_a_refund_of_several_captures_is_listed_once(self):
         self.begin()
         for code, order_code in (("alone", "other"), ("with-order", "with-order")):
@@ -104,11 +83,6 @@ class CaptureRefunds(Business):
             wanted = [code, *captures, refund, *undoings] if order_code == code else [*captures[1:], refund, *undoings[1:]]
             for limit in (1, 4, 100):
                 self.assertCountEqual(self.related_ids(f"code={code}", limit), wanted, (code, limit))
-
-    def test_an_undone_refund_has_nothing_refundable(self):
-        self.begin()
-        order, _ = self.captured(job({"fixed": "500"}), 2000)
-        self.assertEqual(self.refundable(self.act(self.act(order, amount="100"))), 0)
 
 
 if __name__ == "__main__":

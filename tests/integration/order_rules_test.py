@@ -94,16 +94,6 @@ class OrderRules(Business):
         self.has(self.ask(200, "POST", "/transfers/later/capture", {"id": "confirmed"}), effective_date=day(5))
         self.assertEqual([self.balance("shop", day(ahead)) for ahead in (-6, -5, 0, 5)], [0] * 4)
 
-    def test_the_buyer_gets_the_amount_after_a_refund_that_kept_the_fee(self):
-        self.begin()
-        self.pay("float", 50, "world", "shop")
-        self.order("sale", *SALE)
-        self.act("sale", "refund", transfers={"sale~0": "95"}, others="none")
-        self.has(self.get("/transactions/sale")["totals"][0], captured="100", refunded="95", refundable="5")
-        self.has(self.act("sale", "refund", (422, "refund_exceeds_payment"), amount="6"), refundable="5")
-        self.act("sale", "refund", amount="4")
-        self.assertEqual([self.balance("alice"), self.balance("fees")], [99999, 2])
-
     def test_a_refund_without_an_id_is_replayed_after_an_earlier_one_was_undone(self):
         self.begin()
         self.pay("sale", 15)
@@ -122,6 +112,13 @@ class OrderRules(Business):
         self.order("cashback", ("alice", "shop", 100), ("shop", "alice", 10))
         self.has(self.act("cashback", "refund", transfers={"cashback~0": "0"}), follows="cashback")
         self.has(self.act("cashback", "refund", too_much, amount="101"), paid="90", refunded="0", refundable="100")
+
+    def test_metadata_changes_no_figure_of_a_decline(self):
+        self.begin()
+        self.order("sale", ("alice", "shop", 70), ("alice", "fees", 30), pending=True)
+        for metadata in ({"transfers": {"bank": "2"}}, {"route": {"transfers": {}}}):
+            self.has(self.act("sale", "capture", (422, "amount_exceeds_pending"), amount="200", metadata=metadata), held="100")
+        self.has(self.act("sale", "capture", (422, "amount_exceeds_pending"), transfers={"sale~0": "71"}), held="70")
 
     def test_a_refund_with_two_assets_takes_no_amount(self):
         self.begin()

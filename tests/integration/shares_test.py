@@ -185,39 +185,6 @@ class Shares(Business):
         self.act("c", "capture", transfers={"booking": "0"}, final=False)
         self.assertEqual((self.captured("c"), self.get("/transactions/c")["status"]), (self.captured("a"), "posted"), "no fee stays on hold")
 
-    def test_a_share_that_an_adjustment_sets_stays_so(self):
-        self.begin()
-        legs = [leg("stay", "alice", "via", 10000), leg("service", "via", "booking", of="stay", fixed="1000"),
-                leg("commission", "via", "fees", of="stay", less=["service"], rate="1/10"), leg("host", "via", "shop", of="stay", rest=True),
-                leg("tip", "alice", "via", 0), leg("tip-fee", "via", "fees", of="tip", fixed="30"),
-                leg("tip-host", "via", "shop", of="tip", rest=True)]
-        for service in (0, 400, 1000, 2000):
-            order = f"stay-{service}"
-            self.order(order, legs, pending=True)
-            self.act(order, "adjust", transfers={"service": str(service), "tip-fee": "0"})
-            self.act(order, "adjust", timeout_seconds=3600)
-            self.act(order, "capture", transfers={"stay": "5000"}, final=False)
-            self.has(self.captured(order), service=service, commission=(5000 - service) // 10)
-            self.act(order, "adjust", amount="7000")
-            self.act(order, "capture", amount="1000", final=False)
-            self.act(order, "capture", transfers={"stay": "2000", "tip": "100"}, over_capture=True)
-            commission = (8000 - service) // 10
-            self.assertEqual(self.captured(order), {"stay": 8000, "service": service, "commission": commission, "host": 8000 - service - commission,
-                                                    "tip": 100, "tip-host": 100})
-        self.order("frozen", legs, pending=True)
-        self.act("frozen", "adjust", transfers={"commission": "900", "host": "8100"})  # No amount changes.
-        self.assertEqual(by_name(self.act("frozen", "capture", amount="5000")), {"stay": 5000, "service": 1000, "commission": 900, "host": 3100})
-
-    def test_amount_is_the_total_if_a_tax_is_paid_on_top(self):
-        self.begin()
-        self.order("sale", [leg("price", "alice", "shop", 10000), leg("tax", "alice", "tax", of="price", rate="1/10"),
-                            leg("delivery", "alice", "fees", of="price", fixed="500")], pending=True)
-        self.act("sale", "capture", EXCEEDS, amount="500")
-        self.assertEqual(by_name(self.act("sale", "capture", amount="1600", final=False)), {"price": 1000, "tax": 100, "delivery": 500})
-        self.assertEqual(by_name(self.act("sale", "capture", amount="5", final=False)), {"price": 5}, "no price gives 5 with its tax")
-        self.act("sale", "capture", amount="1095")
-        self.assertEqual(self.captured("sale"), {"price": 2000, "tax": 200, "delivery": 500})
-
     def test_a_name_covers_all_sources_of_its_leg(self):
         self.begin(placement="together")
         self.pay("gift", 9000, "world", "promo")

@@ -37,7 +37,7 @@ paxledger_test(txn_core_test unit AREA transactions SOURCES
   txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/shortfall_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/share_rules_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
-  txn/shard/packed_changes_test.cc txn/orders/source_bodies_test.cc txn/orders/kept_legs_test.cc txn/shard/journal_test.cc
+  txn/shard/packed_changes_test.cc txn/shard/journal_test.cc
   GROUP ledger/settlement_test.cc
   LIBS audit_core txn_core txn_shell)
 
@@ -60,6 +60,12 @@ paxledger_test(txn_shell_test unit AREA transactions SOURCES
   GROUP
     txn/rare_situations_test.cc
   LIBS audit_core audit_proofs txn_shell_cluster)
+
+paxledger_test(payments_test unit AREA payments SOURCES
+  GROUP payments/kept_legs_test.cc payments/source_bodies_test.cc payments/stored_request_test.cc
+  GROUP payments/scenario_file.cc payments/scenarios_test.cc
+  LIBS audit_core txn_shell_cluster)
+target_compile_definitions(payments_test PRIVATE PAXLEDGER_SCENARIOS="${PROJECT_SOURCE_DIR}/tests/scenarios")
 
 paxledger_test(audit_test unit AREA audit SOURCES
   backup/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc

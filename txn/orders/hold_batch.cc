@@ -6,17 +6,18 @@
 #include <vector>
 
 #include "base/async/join.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "txn/shard/limits.h"
+#include "txn/shard/placement.h"
 
 namespace paxledger {
 namespace {
 
-absl::StatusOr<FollowUpBody> ComposeItem(const FollowUpRequest& item,
-                                         const absl::StatusOr<TransferRead>& hold, uint32_t shards) {
+absl::StatusOr<Expansion> ComposeItem(const FollowUpRequest& item, const absl::StatusOr<TransferRead>& hold,
+                                      uint32_t shards) {
   if (!hold.ok()) return hold.status();
   if (absl::Status decided = CheckDecided(*hold); !decided.ok()) return decided;
-  return ComposeFollowUp(item, *hold, RefundDating{}, shards);
+  return ComposeFollowUp(item, *hold, RefundDating{}, ShardsOfAccounts(shards));
 }
 
 bool HasSeveralLegs(const Transaction& order, uint32_t level) {
@@ -49,7 +50,7 @@ Task<absl::StatusOr<HoldBatchResult>> HoldBatch::Run(HoldBatchRequest request, L
     FollowUpRequest& item = request.items[i];
     item.of_transaction = hold.ok() && item.of == keys[i].id && HasSeveralLegs(hold->transaction, item.level);
     const bool is_order = item.of_transaction || (hold.ok() && HasSources(hold->transaction));
-    absl::StatusOr<FollowUpBody> body = is_order ? FollowUpBody{} : ComposeItem(item, hold, node_.shards());
+    absl::StatusOr<Expansion> body = is_order ? Expansion{} : ComposeItem(item, hold, node_.shards());
     if (body.ok() && request.own_ledger_only && CrossesLedgers(hold->transaction))
       body = absl::PermissionDeniedError("the hold has an account in another ledger");
     if (!body.ok()) {

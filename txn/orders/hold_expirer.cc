@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "absl/strings/str_cat.h"
 #include "base/mark.h"
-#include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -13,30 +11,6 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kExpiryTimeUs = 5'000'000;
-
-/// The transaction that ends a hold whose time is over: the same whoever makes it, under an id that no client can name.
-Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, uint32_t shards) {
-  const LedgerKey debit = SplitLedgerKey(follow_up.debit_account);
-  const LedgerKey credit = SplitLedgerKey(follow_up.credit_account);
-  Transaction transaction{
-      hold.ledger,
-      PlacedTransactionId(absl::StrCat("!", hold.id), ShardOfAccount(debit.ledger, debit.id, shards)),
-      {}};
-  Transfer& expiry = transaction.transfers.emplace_back();
-  expiry.id = transaction.id;
-  expiry.kind = TransferKind::kExpire;
-  expiry.of = hold.id;
-  expiry.debit_account = debit.id;
-  expiry.credit_account = credit.id;
-  if (debit.ledger != hold.ledger) expiry.debit_ledger = debit.ledger;
-  if (credit.ledger != hold.ledger) expiry.credit_ledger = credit.ledger;
-  if (!follow_up.payment.empty()) {
-    expiry.extras.Edit().payment = follow_up.payment;
-    expiry.extras.Edit().payment_amount = follow_up.payment_amount;
-    if (follow_up.paid_for.any()) expiry.extras.Edit().paid_for = *follow_up.paid_for;
-  }
-  return transaction;
-}
 
 }  // namespace
 
@@ -98,7 +72,7 @@ void HoldExpirer::Send(ShardId shard, const std::vector<std::string>& holds) {
       if (orders_in_flight_.insert(order).second) node_.tasks().Spawn(ExpireOrder(std::move(order)));
     } else if (holds_in_flight_.insert(hold).second) {
       Mark("txn.hold_expired");
-      expiries.push_back(ExpiryOf(hold, row, node_.shards()));
+      expiries.push_back(ExpiryOf(hold, row, ShardsOfAccounts(node_.shards())));
       sent.push_back(std::move(hold));
     }
   }

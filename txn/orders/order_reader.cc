@@ -9,12 +9,12 @@
 #include "absl/strings/str_cat.h"
 #include "base/mark.h"
 #include "base/status/cause.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/share_payers.h"
+#include "ledger/payments/standby_legs.h"
 #include "ledger/transfer_type.h"
-#include "txn/orders/share_payers.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
-#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -62,31 +62,6 @@ absl::Status TooManyRelated() {
   return absl::InvalidArgumentError(absl::StrCat(
       "this request would read more than ", limits::kRelatedMax,
       " captures, voids, adjustments and refunds. In a list, use a smaller limit, or leave out related"));
-}
-
-/// Replaces the totals of a follow-up by what the payers of its order pay or get back.
-void RestateTotals(const Payers& of_order, TransferRead* read) {
-  const OrderFlow flow(*read);
-  const Payers payers = PayersOfFollowUp(read->transaction, flow.legs(), of_order);
-  std::vector<Amount> held, captured, refunded, refundable;
-  for (const LegTotals& leg : read->leg_totals) {
-    const size_t i = held.size();
-    const FollowUp* row = RowOfTransfer(*read, i);
-    const bool is_hold = read->transaction.transfers[i].kind == TransferKind::kHold;
-    held.push_back(!is_hold ? 0 : (row == nullptr ? flow.legs()[i].amount : row->remaining));
-    captured.push_back(leg.captured);
-    refunded.push_back(leg.refunded);
-    refundable.push_back(leg.refundable());
-  }
-  for (OrderTotals& totals : read->totals) {
-    const auto sum = [&](const std::vector<Amount>& amounts) {
-      return TotalOf(flow.With(amounts), totals.asset, payers);
-    };
-    totals = {totals.asset,  TotalOf(flow.legs(), totals.asset, payers),
-              sum(held),     sum(captured),
-              sum(refunded), sum(refundable)};
-  }
-  CapRefundable(read);
 }
 
 }  // namespace
@@ -148,13 +123,13 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
 Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, Deadline deadline) {
   absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, deadline);
   if (state.ok()) {
-    AddTotals(&*state);
     if (NeedsPayersOfOrder(state->order)) {
       const absl::StatusOr<std::optional<Payers>> payers =
           co_await ReadPayersOfShares(&state->order, deadline);
       if (!payers.ok()) co_return payers.status();
-      if (const std::optional<Payers>& of_order = *payers) RestateTotals(*of_order, &state->order);
+      state->payers_of_shares = *payers;
     }
+    AddTotals(&*state);
   } else if (absl::IsFailedPrecondition(state.status())) {
     state = co_await ReadHolds(std::move(key), deadline);
   }

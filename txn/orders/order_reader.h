@@ -6,9 +6,9 @@
 
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
+#include "ledger/payments/order_state.h"
 #include "ledger/scaling.h"
 #include "txn/index/searcher.h"
-#include "txn/orders/order_state.h"
 #include "txn/write/follow_ups.h"
 
 namespace paxledger {

@@ -9,14 +9,14 @@
 #include "base/mark.h"
 #include "base/status/cause.h"
 #include "ledger/checks.h"
+#include "ledger/payments/holds/set_shares.h"
+#include "ledger/payments/holds/source_draws.h"
+#include "ledger/payments/moved_amounts.h"
+#include "ledger/payments/refunds/capture_parts.h"
+#include "ledger/payments/refunds/refund_options.h"
+#include "ledger/payments/source_bodies.h"
+#include "ledger/payments/stored_request.h"
 #include "ledger/transfer_type.h"
-#include "txn/orders/capture_parts.h"
-#include "txn/orders/moved_amounts.h"
-#include "txn/orders/order_bodies.h"
-#include "txn/orders/refund_options.h"
-#include "txn/orders/set_shares.h"
-#include "txn/orders/source_bodies.h"
-#include "txn/orders/source_draws.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
@@ -33,58 +33,6 @@ Derivation Describe(const FollowUpRequest& request) {
 }
 Derivation Describe(const SourcedRequest& request) {
   return {TransferKind::kMove, {}, RequestText(request), {}};
-}
-
-/// Whether the request is expanded from the state of `target`, which it names.
-bool Derives(const FollowUpRequest& request, const TransferRead& target) {
-  if (request.needs_derivation()) return true;
-  if (!request.of_transaction || !IsActive(Feature::kOrders, request.level)) return false;
-  const std::vector<Transfer>& legs = target.transaction.transfers;
-  if (std::ranges::any_of(legs, [](const Transfer& leg) { return !leg.extras->name.empty(); })) return true;
-  // Before level 13, a retry can reach a node that refunds posted legs without a derivation. No node can do that with a leg of 0.
-  return IsHeldOrCaptured(target) ||
-         (legs.size() > 1 && (IsActive(Feature::kOrderTerms, request.level) ||
-                              std::ranges::count(legs, 0U, &Transfer::amount) != 0));
-}
-
-absl::Status CheckReadable(const TransferRead& order) {
-  if (absl::Status decided = CheckDecided(order); !decided.ok()) return decided;
-  if (order.transaction.transfers.empty()) return absl::NotFoundError("the transaction has no transfers");
-  const std::vector<FlowLeg> flow = FlowOf(order, std::vector<Amount>(order.transaction.transfers.size()));
-  if (order.result.state == TransactionState::kCommitted &&
-      std::ranges::any_of(flow, &std::string::empty, &FlowLeg::asset))
-    return absl::UnavailableError("the assets of the transaction could not be read");
-  return absl::OkStatus();
-}
-
-/// Sets the amounts that a body without a derivation leaves to the shards. False: they would decline it.
-bool SetOpenAmounts(const TransferRead& target, Transaction* body) {
-  const auto is_as_one = [](const Transfer& transfer) { return transfer.extras->as_one; };
-  const bool is_held_as_one = std::ranges::any_of(target.transaction.transfers, is_as_one);
-  std::map<std::string, Amount, std::less<>> left;
-  for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
-    const FollowUp* row = RowOfTransfer(target, i);
-    left[LegId(target.transaction, i)] = row == nullptr ? AmountOf(target, i) : row->remaining;
-  }
-  for (Transfer& transfer : body->transfers) {
-    if (is_held_as_one && transfer.kind == TransferKind::kPost && !is_as_one(transfer)) return false;
-    const Amount rest = left[std::string(FollowedId(transfer))];
-    if (transfer.amount == 0) transfer.amount = rest;
-    if (rest == 0 || (transfer.amount > rest && !transfer.extras->over_capture)) return false;
-  }
-  return true;
-}
-
-void DescribePayment(const TransferRead& order, FollowUpPreview* preview) {
-  std::vector<Amount> paid(order.transaction.transfers.size());
-  for (size_t i = 0; i < paid.size(); ++i) {
-    const FollowUp* hold =
-        order.transaction.transfers[i].kind == TransferKind::kHold ? RowOfTransfer(order, i) : nullptr;
-    paid[i] = hold == nullptr ? AmountOf(order, i) : CappedAmount(WideAmount(hold->posted) + hold->remaining);
-    if (hold != nullptr && hold->remaining != 0) preview->is_open = true;
-  }
-  preview->order = order.transaction.id;
-  preview->paid = AmountsMovedBy(FlowOf(order, paid), order.transaction.ledger, Netting::kByLeg);
 }
 
 bool NamesOtherLedger(const Transaction& transaction) {
@@ -121,7 +69,7 @@ Task<absl::StatusOr<FollowUpResult>> OrderWriter::Run(FollowUpRequest request, E
         co_await parts_.transactions.Read({request.ledger, request.of}, {}, deadline);
     if (!order.ok()) co_return order.status();
     if (const absl::Status decided = CheckDecided(*order); !decided.ok()) co_return decided;
-    derives = Derives(request, *order);
+    derives = FormOf(request, *order) == BodyForm::kDerived;
   }
   absl::StatusOr<FollowUpResult> done;
   if (derives) {
@@ -166,7 +114,7 @@ Task<absl::StatusOr<FollowUpPreview>> OrderWriter::Preview(FollowUpRequest reque
 
 Task<absl::StatusOr<Transaction>> OrderWriter::ExpandOnly(FollowUpRequest request, const TransferRead* target,
                                                           Deadline deadline) {
-  if (!Derives(request, *target)) {
+  if (FormOf(request, *target) == BodyForm::kStated) {
     absl::StatusOr<Transaction> body = co_await parts_.follow_ups.Preview(request, deadline);
     if (body.ok() && !SetOpenAmounts(*target, &*body)) body->transfers.clear();
     co_return body;
@@ -224,8 +172,11 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
       co_await parts_.orders.ReadPayersOfShares(&state->order, deadline);
   if (!payers.ok()) co_return BeforeSending(payers.status());
   if (!request.paid_by.empty()) {
-    const absl::Status allowed = co_await CheckPayingAccounts(node_, request, deadline);
-    if (!allowed.ok()) co_return BeforeSending(allowed);
+    const RulesQuestion question{ShardOfRules(request.ledger, node_.shards()), request.ledger};
+    const absl::StatusOr<KeptRules> kept = co_await AskShard(node_, question.shard, question, deadline);
+    if (!kept.ok()) co_return BeforeSending(kept.status());
+    if (const absl::Status allowed = CheckPayingAccounts(request, kept->rules.chart); !allowed.ok())
+      co_return allowed;
   }
   Transaction payments = state->order.transaction;
   LogTime committed_at = state->order.result.committed_at;
@@ -243,14 +194,16 @@ Task<absl::StatusOr<Expansion>> OrderWriter::ExpandFollowUp(FollowUpRequest requ
   const absl::StatusOr<RefundDating> dating =
       co_await parts_.follow_ups.ReadDating(request, std::move(payments), committed_at, deadline);
   if (!dating.ok()) co_return BeforeSending(dating.status());
-  absl::StatusOr<Expansion> expansion = ExpandOrder(request, *state, *dating, node_.shards(), *payers);
+  state->payers_of_shares = *payers;
+  state->dating = *dating;
+  absl::StatusOr<Expansion> expansion =
+      Plan(*state, request, BodyForm::kDerived, ShardsOfAccounts(node_.shards()));
   // Freeing thousands of legs takes milliseconds.
   while (!state->captures.empty()) {
     co_await YieldIfDue(*node_.ports().executor);
     state->captures.pop_back();
   }
   if (!expansion.ok()) co_return expansion;
-  if (const absl::Status fits = CheckSize(expansion->transaction, node_.level()); !fits.ok()) co_return fits;
   if (request.kind == TransferKind::kReverse && request.amounts.empty() && !expansion->decline.any()) {
     const absl::Status allowed =
         co_await CheckRefundOfCapture(parts_.orders, &*state, &expansion->transaction, deadline);

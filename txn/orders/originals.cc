@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/text/fields.h"
-#include "txn/write/standby_legs.h"
+#include "ledger/payments/standby_legs.h"
 
 namespace paxledger {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/text/fields.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "txn/context/ledger_lookup.h"
 #include "txn/shard/placement.h"
 

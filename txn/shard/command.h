@@ -12,6 +12,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
+#include "ledger/payments/decline.h"
 #include "ledger/refusal.h"
 #include "ledger/rules.h"
 #include "ledger/transfer.h"
@@ -39,15 +40,6 @@ struct Decision {
       0;  // where committed: what was moved, if the body does not say it (rules 12 and 15); else 0
   Boxed<RefusalFigures> figures{};  // where refused, and the vote had them
   friend bool operator==(const Decision&, const Decision&) = default;
-};
-
-/// A decline that follows from the transfer that the body captures, voids or refunds, which only the coordinator has read. Each participant
-/// votes it, unless it knows the id already (transactions.md rule 21). Outside the digest. From level 7 on.
-struct Decline {
-  Outcome reason = Outcome::kCommitted;  // kCommitted: there is none
-  uint32_t transfer = 0;
-  bool any() const { return reason != Outcome::kCommitted; }
-  friend bool operator==(const Decline&, const Decline&) = default;
 };
 
 /// The try that cancels an id: no body has its digest, and no coordinator reaches its attempt (rule 22). It is recorded by a Resolve at the

@@ -10,7 +10,7 @@
 #include "base/mark.h"
 #include "base/planted.h"
 #include "ledger/checks.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/body_judge.h"
 

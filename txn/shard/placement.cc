@@ -16,14 +16,9 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kShardDigits = 4;
-constexpr uint32_t kDigitBase = 36;
-constexpr char kHomeMark = '@';  // in a transaction's id
 constexpr std::string_view kSpreadEntry = "LEDGER/0";
 constexpr std::string_view kTogetherEntry = "LEDGER/1";
 constexpr std::string_view kEntryWithShard = "LEDGER.";
-constexpr char kTogetherMark = '!';  // in a ledger's name
-constexpr char kDigits[] = "0123456789abcdefghijklmnopqrstuvwxyz";
 
 uint64_t KeyHash(KeyKind kind, std::string_view ledger, std::string_view id) {
   // What was validated fits; anything else is still placed, only slower.
@@ -45,37 +40,6 @@ uint64_t KeyHash(KeyKind kind, std::string_view ledger, std::string_view id) {
 ShardId HashedShard(KeyKind kind, std::string_view ledger, std::string_view id, uint32_t shards) {
   Check(shards > 0, "a cluster has shards");
   return ShardId{static_cast<uint32_t>(KeyHash(kind, ledger, id) % shards)};
-}
-
-/// The shard that stands at the end of a name, behind `mark`.
-[[gnu::always_inline]] inline std::optional<uint32_t> NamedShard(std::string_view name, char mark) {
-  if (name.size() < kShardDigits + 1 || name[name.size() - kShardDigits - 1] != mark) return std::nullopt;
-  uint32_t shard = 0;
-  for (char c : name.substr(name.size() - kShardDigits)) {
-    uint32_t digit;
-    if (c >= '0' && c <= '9') {
-      digit = static_cast<uint32_t>(c - '0');
-    } else if (c >= 'a' && c <= 'z') {
-      digit = static_cast<uint32_t>(c - 'a') + 10;
-    } else {
-      return std::nullopt;
-    }
-    shard = shard * kDigitBase + digit;
-  }
-  if (shard >= limits::kShardsMax) return std::nullopt;
-  return shard;
-}
-
-std::string WithShard(std::string_view name, char mark, ShardId shard) {
-  Check(shard.value < limits::kShardsMax, "a name names a shard");
-  std::string named;
-  named.reserve(name.size() + 1 + kShardDigits);
-  named.append(name).push_back(mark);
-  named.append(kShardDigits, '0');
-  uint32_t rest = shard.value;
-  for (size_t i = 0; i < kShardDigits; ++i, rest /= kDigitBase)
-    named[named.size() - 1 - i] = kDigits[rest % kDigitBase];
-  return named;
 }
 
 }  // namespace
@@ -122,12 +86,6 @@ std::string TogetherName(std::string_view ledger, uint32_t shards) {
   return NameOnShard(ledger, HashedShardOfLedger(ledger, shards));
 }
 
-std::string_view ClientsName(std::string_view ledger) {
-  if (!NamedShard(ledger, kTogetherMark).has_value()) return ledger;
-  // Between the name of a sandbox and its shard stands its generation.
-  return ledger.substr(0, ledger.find(kTogetherMark, 1));
-}
-
 ShardId ShardOfAccount(std::string_view ledger, std::string_view id, uint32_t shards) {
   if (std::optional<uint32_t> shard = NamedShard(ledger, kTogetherMark)) return ShardId{*shard % shards};
   return HashedShard(KeyKind::kAccount, ledger, id, shards);
@@ -138,10 +96,6 @@ ShardId ShardOfTransaction(std::string_view ledger, std::string_view id, uint32_
   if (std::optional<uint32_t> shard = NamedShard(ledger, kTogetherMark)) return ShardId{*shard % shards};
   if (std::optional<uint32_t> home = NamedShard(id, kHomeMark)) return ShardId{*home % shards};
   return HashedShard(KeyKind::kTransaction, ledger, id, shards);
-}
-
-std::string PlacedTransactionId(std::string_view stem, ShardId home) {
-  return WithShard(stem, kHomeMark, home);
 }
 
 bool IsTogetherName(std::string_view ledger) { return NamedShard(ledger, kTogetherMark).has_value(); }

@@ -7,6 +7,7 @@
 
 #include "base/strong_id.h"
 #include "ledger/account.h"
+#include "ledger/formats/shard_names.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -30,8 +31,6 @@ LedgerPlacement PlacementOf(const AccountSpec& entry);
 /// The name under which the books keep a ledger that stays together: "{ledger}!" and its shard in four digits of base 36. No client can
 /// give such a name. A ledger that is spread has one name.
 std::string TogetherName(std::string_view ledger, uint32_t shards);
-/// What clients call a ledger, of the name that the books have.
-std::string_view ClientsName(std::string_view ledger);
 
 /// The shard of a key of a ledger that stays together: what the ledger's name says. Of any other: XXH64, seed 0, over {kind byte,
 /// ledger, zero byte, id}. Modulo the number of shards; fixed for ever and golden-tested (transactions.md, Words).
@@ -41,13 +40,15 @@ std::string_view ClientsName(std::string_view ledger);
 ShardId ShardOfAccount(std::string_view ledger, std::string_view id, uint32_t shards);
 ShardId ShardOfTransaction(std::string_view ledger, std::string_view id, uint32_t shards);
 
+/// ShardOfAccount as a function of the account alone.
+inline auto ShardsOfAccounts(uint32_t shards) {
+  return [shards](const LedgerKey& account) { return ShardOfAccount(account.ledger, account.id, shards); };
+}
+
 /// The one that gives out the versions of a ledger's rules.
 inline ShardId ShardOfRules(std::string_view ledger, uint32_t shards) {
   return ShardOfAccount(ledger, "", shards);
 }
-
-/// `stem` with the suffix that makes `home` the shard of the id, whatever the number of shards is.
-std::string PlacedTransactionId(std::string_view stem, ShardId home);
 
 /// Whether the name is that of a ledger that stays on one shard.
 bool IsTogetherName(std::string_view ledger);

@@ -8,10 +8,10 @@
 #include "base/async/join.h"
 #include "base/status/cause.h"
 #include "ledger/limits.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/standby_legs.h"
 #include "txn/shard/placement.h"
 #include "txn/write/follow_ups.h"
-#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 

@@ -4,13 +4,10 @@
 #include <optional>
 #include <utility>
 
-#include "absl/strings/str_cat.h"
 #include "base/status/cause.h"
-#include "ledger/encoding.h"
-#include "ledger/limits.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/standby_legs.h"
 #include "txn/shard/placement.h"
-#include "txn/write/standby_legs.h"
 
 namespace paxledger {
 namespace {
@@ -46,39 +43,6 @@ bool IsLasting(Outcome reason) {
          reason == Outcome::kPendingExpired || reason == Outcome::kHeldAsOne;
 }
 
-absl::Status CheckDecided(const TransferRead& original) {
-  if (original.result.state == TransactionState::kInDoubt)
-    return absl::UnavailableError("the outcome of the transfer is not known yet");
-  // Its id is free for another attempt, so no refusal could stand.
-  if (original.result.state == TransactionState::kContended)
-    return absl::NotFoundError("the transfer was aborted and had no effect");
-  if (original.result.state == TransactionState::kCancelled)
-    return absl::NotFoundError("the id was cancelled, so no transfer is booked under it");
-  return absl::OkStatus();
-}
-
-absl::Status CheckSize(const Transaction& follow_up, uint32_t level) {
-  const bool is_of_order = !follow_up.derived->order.empty() && IsActive(Feature::kTenants, level);
-  const size_t transfers_max =
-      is_of_order ? limits::kDerivedTransfersMax : limits::kTransfersPerTransactionMax;
-  const bool refunds = follow_up.derived->action == TransferKind::kReverse;
-  const char* advice =
-      refunds ? "refund a smaller amount first, or refund each capture by its own id" : "split it";
-  if (follow_up.transfers.size() > transfers_max)
-    return InvalidField("transfers",
-                        absl::StrCat("the request would book ", follow_up.transfers.size(),
-                                     " transfers, which is more than ", transfers_max, ": ", advice));
-  std::string bytes;
-  ByteWriter out(&bytes);
-  WriteTransaction(out, follow_up);
-  if (bytes.size() <= (is_of_order ? limits::kDerivedBytesMax : limits::kTransactionBytesMax))
-    return absl::OkStatus();
-  const auto has_notes = [](const Transfer& leg) { return !leg.reference.empty() || !leg.metadata.empty(); };
-  if (std::ranges::any_of(follow_up.transfers, has_notes))
-    advice = "each leg repeats the reference and metadata, so shorten them";
-  return InvalidField("transfers", absl::StrCat("the request is too large for one transaction: ", advice));
-}
-
 Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request, Transaction original,
                                                          LogTime committed_at, Deadline deadline) {
   RefundDating dating;
@@ -105,7 +69,7 @@ Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request
   co_return dating;
 }
 
-Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
+Task<absl::StatusOr<Expansion>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
   const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
   absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
   if (!original.ok()) co_return original.status();
@@ -114,10 +78,10 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   const absl::StatusOr<RefundDating> dating =
       co_await ReadDating(request, original->transaction, original->result.committed_at, deadline);
   if (!dating.ok()) co_return dating.status();
-  absl::StatusOr<FollowUpBody> body = ComposeFollowUp(request, *original, *dating, node_.shards());
+  const OrderState state{.order = *std::move(original), .captures = {}, .dating = *dating};
+  absl::StatusOr<Expansion> body = Plan(state, request, BodyForm::kStated, ShardsOfAccounts(node_.shards()));
   if (!body.ok()) co_return body;
-  absl::Status sound =
-      request.of_transaction ? CheckSize(body->transaction, node_.level()) : absl::OkStatus();
+  absl::Status sound;
   const Transfer& first = body->transaction.transfers.front();
   if (first.kind == TransferKind::kReverse && !IsPart(first) && !body->decline.any() &&
       dating->undoes_refunds)
@@ -126,7 +90,7 @@ Task<absl::StatusOr<FollowUpBody>> FollowUps::Compose(FollowUpRequest request, D
   co_return body;
 }
 
-Task<absl::Status> FollowUps::MakePartIfRestored(FollowUpBody* body, Deadline deadline) {
+Task<absl::Status> FollowUps::MakePartIfRestored(Expansion* body, Deadline deadline) {
   const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body->transaction, deadline);
   if (!read.ok()) co_return AsUnavailable(read.status());
   const FollowUp row = read->value_or(FollowUp{});
@@ -157,16 +121,14 @@ Task<absl::StatusOr<std::optional<FollowUp>>> FollowUps::ReadFollowed(Transactio
 
 Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Effect effect, LogTime after,
                                                     Deadline deadline) {
-  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
+  absl::StatusOr<Expansion> body = co_await Compose(request, deadline);
   if (!body.ok()) co_return body.status();
   // First, so that a replay records no decline under the id that was made for it.
   absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
   if (!same.ok()) co_return same.status();
   if (std::optional<FollowUpResult>& replay = *same) co_return *std::move(replay);
   absl::StatusOr<TransactionResult> result = co_await Send(*body, effect, after, deadline);
-  const auto is_dated = [](const FollowUpBody::PaymentDate& date) {
-    return date != FollowUpBody::PaymentDate{};
-  };
+  const auto is_dated = [](const Expansion::PaymentDate& date) { return date != Expansion::PaymentDate{}; };
   if (result.ok() && result->state == TransactionState::kConflict &&
       std::ranges::any_of(body->payment_dates, is_dated))
     result = co_await SendWithOtherDates(&*body, *std::move(result), effect, after, deadline);
@@ -190,7 +152,7 @@ Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Eff
 }
 
 Task<absl::StatusOr<Transaction>> FollowUps::Preview(FollowUpRequest request, Deadline deadline) {
-  absl::StatusOr<FollowUpBody> body = co_await Compose(request, deadline);
+  absl::StatusOr<Expansion> body = co_await Compose(request, deadline);
   if (!body.ok()) co_return body.status();
   const absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
   if (!same.ok()) co_return same.status();
@@ -198,7 +160,7 @@ Task<absl::StatusOr<Transaction>> FollowUps::Preview(FollowUpRequest request, De
   co_return std::move(body->transaction);
 }
 
-Task<absl::StatusOr<TransactionResult>> FollowUps::Send(FollowUpBody body, Effect effect, LogTime after,
+Task<absl::StatusOr<TransactionResult>> FollowUps::Send(Expansion body, Effect effect, LogTime after,
                                                         Deadline deadline) {
   absl::StatusOr<TransactionResult> result;
   if (body.decline.any() && !node_.strict()) {
@@ -214,7 +176,7 @@ Task<absl::StatusOr<TransactionResult>> FollowUps::Send(FollowUpBody body, Effec
   co_return result;
 }
 
-Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(FollowUpBody* body,
+Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(Expansion* body,
                                                                       TransactionResult conflict,
                                                                       Effect effect, LogTime after,
                                                                       Deadline deadline) {
@@ -233,7 +195,7 @@ Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(FollowUpBo
   co_return result;
 }
 
-Task<absl::StatusOr<TransactionResult>> FollowUps::DeclineUnrecorded(FollowUpBody body, Deadline deadline) {
+Task<absl::StatusOr<TransactionResult>> FollowUps::DeclineUnrecorded(Expansion body, Deadline deadline) {
   TransactionResult result;
   // Only a date can have been right before: what else is declined here always was.
   if (body.decline.reason == Outcome::kDatedBeforePayment) {
@@ -251,8 +213,7 @@ Task<absl::StatusOr<TransactionResult>> FollowUps::DeclineUnrecorded(FollowUpBod
 }
 
 Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUpRequest request,
-                                                                        FollowUpBody body,
-                                                                        Deadline deadline) {
+                                                                        Expansion body, Deadline deadline) {
   if (!request.id.empty() || (body.decline.any() && body.decline.reason != Outcome::kDatedBeforePayment))
     co_return std::nullopt;
   // To go on without knowing would deny what an earlier attempt has done.

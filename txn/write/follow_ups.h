@@ -8,11 +8,12 @@
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/clock.h"
+#include "ledger/payments/follow_up_bodies.h"
+#include "ledger/payments/plan.h"
 #include "txn/context/node_context.h"
 #include "txn/context/write_requests.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
-#include "txn/write/follow_up_bodies.h"
 #include "txn/write/settler.h"
 #include "txn/write/transaction_reader.h"
 
@@ -50,19 +51,19 @@ class FollowUps {
 
  private:
   /// A full refund of a payment whose earlier refunds were all given back must be a part, which the shards of both accounts count.
-  Task<absl::Status> MakePartIfRestored(FollowUpBody* body, Deadline deadline);
-  Task<absl::StatusOr<FollowUpBody>> Compose(FollowUpRequest request, Deadline deadline);
-  Task<absl::StatusOr<TransactionResult>> Send(FollowUpBody body, Effect effect, LogTime after,
+  Task<absl::Status> MakePartIfRestored(Expansion* body, Deadline deadline);
+  Task<absl::StatusOr<Expansion>> Compose(FollowUpRequest request, Deadline deadline);
+  Task<absl::StatusOr<TransactionResult>> Send(Expansion body, Effect effect, LogTime after,
                                                Deadline deadline);
   /// Before level 7 no shard can record a decline. The id may have an outcome all the same, and that comes first.
-  Task<absl::StatusOr<TransactionResult>> DeclineUnrecorded(FollowUpBody body, Deadline deadline);
+  Task<absl::StatusOr<TransactionResult>> DeclineUnrecorded(Expansion body, Deadline deadline);
   /// How what the only transfer of `transaction` follows up stands now.
   Task<absl::StatusOr<std::optional<FollowUp>>> ReadFollowed(Transaction transaction, Deadline deadline);
   /// Of a request without an id: the outcome of an equal one that has taken effect, if there is one.
-  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindSame(FollowUpRequest request, FollowUpBody body,
+  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindSame(FollowUpRequest request, Expansion body,
                                                                Deadline deadline);
   /// Of a refund that met a conflict: the same request may hold the id with the dates that it got at another time.
-  Task<absl::StatusOr<TransactionResult>> SendWithOtherDates(FollowUpBody* body, TransactionResult conflict,
+  Task<absl::StatusOr<TransactionResult>> SendWithOtherDates(Expansion* body, TransactionResult conflict,
                                                              Effect effect, LogTime after, Deadline deadline);
   /// A row names the transaction that refunded its payment; this names the transfer in it.
   Task<absl::Status> NameRefunds(TransferRead* read, Deadline deadline);
@@ -75,12 +76,7 @@ class FollowUps {
   DryRun& dry_run_;
 };
 
-/// Errors: kUnavailable  the outcome of the original is not known yet
-///         kNotFound     nothing is booked or declined under its id
-absl::Status CheckDecided(const TransferRead& original);
 /// Whether what is declined for this reason can never be booked, under any id.
 bool IsLasting(Outcome reason);
-/// Errors: kInvalidArgument  the transaction is too large
-absl::Status CheckSize(const Transaction& follow_up, uint32_t level);
 
 }  // namespace paxledger

@@ -11,6 +11,7 @@
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "base/digest.h"
+#include "ledger/payments/expansion.h"
 #include "ledger/transfer.h"
 #include "txn/context/write_requests.h"
 #include "txn/shard/command.h"
@@ -40,12 +41,6 @@ struct AnswerPlace {
   size_t item = 0;
 };
 
-/// The body of one attempt.
-struct Expansion {
-  Transaction transaction;
-  Decline decline;  // where what was asked for cannot be done
-  LogTime after;    // it is to be committed later than this
-};
 /// Computes a derived transaction from the current state (orders.md rule 4). kAborted ends the request without a further attempt.
 using Expander = std::function<Task<absl::StatusOr<Expansion>>()>;
 

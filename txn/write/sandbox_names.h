@@ -41,8 +41,6 @@ inline bool IsOfGeneration(std::string_view stored, uint64_t generation) {
   return stored.substr(ClientsName(stored).size()).starts_with("!" + std::to_string(generation) + "!");
 }
 
-/// Stands before the name of another ledger in a transfer of a sandbox. No account is there, so the transfer is refused.
-inline constexpr std::string_view kOutOfReach = "!!";
 inline constexpr std::string_view kRefusedAs = "!refused";
 
 /// Has the books refuse `transaction` and keep `refusal` with it: its first debit account is looked for in a ledger that is named

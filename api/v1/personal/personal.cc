@@ -13,7 +13,7 @@
 #include "base/text/fields.h"
 #include "cluster/limits.h"
 #include "ledger/encoding.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "services/privacy/key_coordinator.h"
 #include "services/runtime/gather.h"
 

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "base/status/cause.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/follow_up_bodies.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/limits.h"
-#include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
 namespace {

@@ -1,7 +1,6 @@
 #include "api/v1/requests/same_request.h"
 
 #include <algorithm>
-#include <set>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -12,7 +11,7 @@
 #include "base/bytes.h"
 #include "base/json/canonical_json.h"
 #include "base/json/json_document.h"
-#include "base/json/json_member.h"
+#include "ledger/payments/stored_request.h"
 #include "ledger/settings.h"
 #include "ledger/settlement.h"
 
@@ -110,23 +109,11 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
 
 /// Never empty: the digests differ, and the requests are in a fixed spelling.
 std::vector<std::string> DifferencesOf(const Derivation& recorded, const Derivation& asked) {
-  JsonDocument before;
-  JsonDocument now;
-  if (recorded.action != asked.action || recorded.order != asked.order ||
-      !before.ParseRecord(recorded.request).ok() || !now.ParseRecord(asked.request).ok())
-    return {""};
-  std::set<std::string> pointers;
-  for (const auto& [one, other] :
-       {std::pair(before.root(), now.root()), std::pair(now.root(), before.root())}) {
-    for (auto at = one.begin(); at != one.end(); ++at) {
-      const std::string_view name = (*at).text();
-      const std::optional<JsonValue> same = JsonMember(other, name);
-      if (const JsonValue value = *++at; !same.has_value() || same->raw() != value.raw())
-        pointers.insert(absl::StrCat("/", ToAbsl(name)));
-    }
-  }
+  if (recorded.action != asked.action || recorded.order != asked.order) return {""};
+  std::vector<std::string> pointers = DifferingFields(recorded, asked);
+  for (std::string& pointer : pointers) pointer.insert(0, "/");
   if (pointers.empty()) return {""};
-  return {pointers.begin(), pointers.end()};
+  return pointers;
 }
 
 // --- accounts -------------------------------------------------------------------------------------------------------

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "api/v1/responses/render.h"
+#include "ledger/payments/order_state.h"
 #include "ledger/transfer_type.h"
-#include "txn/orders/order_state.h"
 
 namespace paxledger {
 namespace {

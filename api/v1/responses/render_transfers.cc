@@ -3,7 +3,7 @@
 #include "base/check.h"
 #include "ledger/formats/request_fields.h"
 #include "ledger/formats/settlement_json.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/transfer_type.h"
 #include "txn/shard/placement.h"
 

@@ -9,7 +9,8 @@
 #include "api/v1/common/missing_transfer.h"
 #include "base/json/json_fields.h"
 #include "ledger/formats/refund_details.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/stored_request.h"
 
 namespace paxledger {
 namespace {
@@ -55,7 +56,7 @@ std::optional<Amount> HeldAtDecline(const TransferRead& record) {
   // A name can cover several legs, so the coordinator has recorded their sum.
   const bool by_leg = record.result.refusal == Outcome::kAmountExceedsPending &&
                       record.transaction.transfers[record.result.transfer].extras->name.empty() &&
-                      derived.request.find(R"("transfers":{)") != std::string::npos;
+                      !ReadFollowUpRequest(derived).value_or(FollowUpRequest{}).amounts.empty();
   if (by_leg && guard != derived.guards.end()) return guard->left;
   return derived.total == 0 && derived.left == ~Amount{0} ? std::nullopt : std::optional(derived.left);
 }

@@ -9,8 +9,8 @@
 #include "base/json/canonical_json.h"
 #include "base/json/json_member.h"
 #include "base/status/cause.h"
+#include "ledger/payments/follow_up_bodies.h"
 #include "services/tracing/trace.h"
-#include "txn/write/follow_up_bodies.h"
 
 namespace paxledger {
 namespace {

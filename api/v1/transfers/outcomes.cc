@@ -7,7 +7,7 @@
 #include "api/v1/common/missing_transfer.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/status/cause.h"
-#include "txn/write/follow_up_bodies.h"
+#include "ledger/payments/follow_up_bodies.h"
 
 namespace paxledger {
 

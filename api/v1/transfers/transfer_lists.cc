@@ -19,7 +19,7 @@
 #include "api/v1/responses/render_orders.h"
 #include "api/v1/transfers/annotations.h"
 #include "base/text/fields.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/transfer_type.h"
 #include "services/runtime/gather.h"
 #include "txn/shard/limits.h"

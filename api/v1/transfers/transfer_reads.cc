@@ -16,8 +16,8 @@
 #include "base/level.h"
 #include "base/status/cause.h"
 #include "base/text/fields.h"
+#include "ledger/payments/share_payers.h"
 #include "ledger/transfer_type.h"
-#include "txn/orders/share_payers.h"
 
 namespace paxledger {
 

@@ -7,7 +7,7 @@
 #include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "base/json/json_member.h"
-#include "tests/unit/audit/audit_books.h"
+#include "tests/unit/audit/shell_audit.h"
 
 namespace paxledger::sim {
 namespace {
@@ -132,19 +132,7 @@ HttpResponse OrderClients::Call(std::string path, std::string body) {
 }
 
 void OrderClients::CheckAudit() {
-  Check(cluster_.RunUntil([&] { return cluster_.Settled(); }), "everything is decided in time");
-  AuditedBooks books;
-  for (ShardId shard{0}; shard.value < ShellCluster::kShards; ++shard.value) {
-    Node& node = cluster_.node(cluster_.HostIn(1, shard));
-    std::vector<std::string> journal;
-    for (LogIndex index{1}; index <= node.machine(shard).applied(); index = Next(index)) {
-      const absl::StatusOr<SharedBytes> entry = node.replica().ReadEntry(shard, index);
-      Check(entry.ok(), "a replica has its whole journal");
-      journal.push_back(**entry);
-    }
-    books.Add(node.machine(shard), journal);
-  }
-  const audit::AuditReport report = books.Audit();
+  const audit::AuditReport report = AuditOf(cluster_);
   for (const audit::Finding& finding : report.findings)
     Check(false, ("the audit passes, but it found: " + finding.text).c_str());
   Check(report.not_checked.empty(), "the audit passes");

@@ -7,7 +7,7 @@
 
 #include "audit/fold/payments/share_rules.h"
 #include "base/level.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "tests/unit/audit/audit_world.h"
 #include "tests/unit/ledger/random_shares.h"
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "ledger/encoding.h"
-#include "ledger/order_terms.h"
+#include "ledger/payments/order_terms.h"
 #include "txn/read/transfer_lister.h"
 
 namespace paxledger {

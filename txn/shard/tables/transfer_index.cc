@@ -8,8 +8,8 @@
 
 #include "absl/status/status.h"
 #include "base/check.h"
-#include "base/json/json_member.h"
 #include "ledger/limits.h"
+#include "ledger/payments/stored_request.h"
 #include "replication/store/packed_rows.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/placement.h"
@@ -49,20 +49,12 @@ void AddWords(const TransferView& transfer, uint32_t number, std::string_view le
 void AddUnbookedReferences(const TransactionView& body, std::vector<Lookup>* lookups) {
   if (!body.derived.any() || body.transfers.empty() || body.transfers.front().kind != TransferKind::kHold)
     return;
-  const std::string& stored = body.derived->request;
-  const auto mentions = [&stored](std::string_view key) { return stored.find(key) != std::string::npos; };
-  if (!mentions(R"("reference")") || (!mentions(R"("name")") && !mentions(R"("share")"))) return;
-  JsonDocument request;
-  if (!request.ParseRecord(stored).ok()) return;
-  const std::optional<JsonValue> legs = JsonMember(request.root(), "transfers");
-  if (!legs.has_value() || !legs->is_array()) return;
+  const std::vector<std::string> references = ReferencesOfComputedLegs(*body.derived);
+  if (references.empty()) return;
   std::set<std::string_view> indexed;
   for (const TransferView& booked : body.transfers) indexed.insert(booked.reference);
-  for (const JsonValue leg : *legs) {
-    if (!JsonMember(leg, "name").has_value() && !JsonMember(leg, "share").has_value()) continue;
-    const std::string_view reference = JsonMemberText(leg, "reference");
-    if (!reference.empty() && indexed.insert(reference).second)
-      lookups->push_back({LookupKind::kReference, std::string(reference)});
+  for (const std::string& reference : references) {
+    if (indexed.insert(reference).second) lookups->push_back({LookupKind::kReference, reference});
   }
 }
 

@@ -1,0 +1,114 @@
+#include "ledger/payments/moved_amounts.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+
+#include "ledger/formats/shard_names.h"
+#include "ledger/payments/order_flow.h"
+#include "ledger/payments/order_state.h"
+#include "ledger/payments/share_payers.h"
+#include "ledger/transfer_type.h"
+
+namespace paxledger {
+namespace {
+
+std::set<std::string_view> LedgersCounting(const FlowLeg& leg, std::string_view owner) {
+  return {ClientsName(owner), ClientsName(leg.debit.ledger), ClientsName(leg.credit.ledger)};
+}
+
+}  // namespace
+
+MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting) {
+  std::map<MovedAmounts::key_type, std::vector<FlowLeg>> groups;
+  for (const FlowLeg& leg : legs) {
+    if (leg.amount == 0) continue;
+    for (const std::string_view ledger : LedgersCounting(leg, owner))
+      groups[{std::string(ledger), leg.asset}].push_back(leg);
+  }
+  MovedAmounts amounts;
+  for (const auto& [key, group] : groups) {
+    WideAmount gross;
+    for (const FlowLeg& leg : group) gross.Add(leg.amount);
+    const WideAmount net = netting == Netting::kNone ? gross : TotalOf(group, key.second);
+    amounts[key] = {CappedAmount(net),
+                    CappedAmount(netting == Netting::kByLeg ? HighestTotalOf(group) : net)};
+  }
+  return amounts;
+}
+
+MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order,
+                            const std::optional<Payers>& payers_of_shares) {
+  std::map<LedgerKey, std::string> assets;
+  for (const FlowLeg& leg : FlowOf(order, std::vector<Amount>(order.transaction.transfers.size())))
+    assets.insert({{leg.debit, leg.asset}, {leg.credit, leg.asset}});
+  std::vector<FlowLeg> legs;
+  legs.reserve(follow_up.transfers.size());
+  for (const Transfer& transfer : follow_up.transfers) {
+    const LedgerKey credit = CreditKey(follow_up, transfer);
+    legs.push_back({DebitKey(follow_up, transfer), credit, assets[credit], transfer.amount});
+  }
+  const bool is_pending = TypeOfTransaction(follow_up.transfers) == TransferType::kHold;
+  MovedAmounts amounts =
+      AmountsMovedBy(legs, follow_up.ledger, is_pending ? Netting::kByLeg : Netting::kTogether);
+
+  // The owner sees the whole follow-up, whose total does not depend on who pays in place of another account.
+  std::map<std::string, WideAmount> paid_for_others;
+  for (size_t i = 0; i < legs.size(); ++i) {
+    if (follow_up.transfers[i].extras->paid_for.has_value())
+      paid_for_others[legs[i].asset].Add(legs[i].amount);
+    RestoreReplacedAccount(follow_up, follow_up.transfers[i], &legs[i]);
+  }
+  if (paid_for_others.empty() && !payers_of_shares.has_value()) return amounts;
+  const Payers payers =
+      payers_of_shares.has_value() ? PayersOfFollowUp(follow_up, legs, *payers_of_shares) : PayersOf(legs);
+  for (auto& [key, moved] : amounts) {
+    const auto& [ledger, asset] = key;
+    if (ledger != ClientsName(follow_up.ledger)) continue;
+    moved.net = CappedAmount(TotalOf(legs, asset, payers));
+    moved.max = std::max({is_pending ? moved.max : 0, CappedAmount(TotalOf(legs, asset)),
+                          CappedAmount(paid_for_others[asset])});
+  }
+  return amounts;
+}
+
+bool SetOpenAmounts(const TransferRead& target, Transaction* body) {
+  const auto is_as_one = [](const Transfer& transfer) { return transfer.extras->as_one; };
+  const bool is_held_as_one = std::ranges::any_of(target.transaction.transfers, is_as_one);
+  std::map<std::string, Amount, std::less<>> left;
+  for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
+    const FollowUp* row = RowOfTransfer(target, i);
+    left[LegId(target.transaction, i)] = row == nullptr ? AmountOf(target, i) : row->remaining;
+  }
+  for (Transfer& transfer : body->transfers) {
+    if (is_held_as_one && transfer.kind == TransferKind::kPost && !is_as_one(transfer)) return false;
+    const Amount rest = left[std::string(FollowedId(transfer))];
+    if (transfer.amount == 0) transfer.amount = rest;
+    if (rest == 0 || (transfer.amount > rest && !transfer.extras->over_capture)) return false;
+  }
+  return true;
+}
+
+void DescribePayment(const TransferRead& order, FollowUpPreview* preview) {
+  std::vector<Amount> paid(order.transaction.transfers.size());
+  for (size_t i = 0; i < paid.size(); ++i) {
+    const FollowUp* hold =
+        order.transaction.transfers[i].kind == TransferKind::kHold ? RowOfTransfer(order, i) : nullptr;
+    paid[i] = hold == nullptr ? AmountOf(order, i) : CappedAmount(WideAmount(hold->posted) + hold->remaining);
+    if (hold != nullptr && hold->remaining != 0) preview->is_open = true;
+  }
+  preview->order = order.transaction.id;
+  preview->paid = AmountsMovedBy(FlowOf(order, paid), order.transaction.ledger, Netting::kByLeg);
+}
+
+bool IsWithin(const MovedAmounts& amounts, const MovedAmounts& ceiling) {
+  return std::ranges::all_of(amounts, [&ceiling](const auto& one) {
+    const auto limit = ceiling.find(one.first);
+    return limit != ceiling.end() && one.second.net <= limit->second.net &&
+           one.second.max <= limit->second.max;
+  });
+}
+
+}  // namespace paxledger

@@ -1,0 +1,105 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/level.h"
+#include "ledger/share_rules.h"
+#include "ledger/transfer.h"
+
+/// The requests that create an order, and those that capture, void, adjust or refund one.
+namespace paxledger {
+
+/// How much some transfers move in one ledger and asset (orders.md rule 12).
+struct MovedAmount {
+  Amount net = 0;  // the sum of the accounts' net outflows
+  Amount max = 0;  // the same, or more if a later request by leg could make it more
+  friend bool operator==(const MovedAmount&, const MovedAmount&) = default;
+};
+using MovedAmounts = std::map<std::pair<std::string, std::string>,
+                              MovedAmount>;  // by the clients' name of the ledger, and asset
+
+/// Posts, voids or adjusts a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
+struct FollowUpRequest {
+  std::string ledger;
+  std::string of;                           // a transfer's id: "{transaction}", or "{transaction}~{n}"
+  TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse, kAdjust
+  std::string
+      id;  // of the new transaction; empty: one is made of `stem`, and doing the same again is a replay
+  std::string stem;   // unique, where `id` is empty
+  Amount amount = 0;  // kPost, where 0 is all that is held; kReverse: a part
+  std::string code;
+  std::string reference;
+  std::string metadata;
+  bool keeps_rest = false;  // kPost, with an amount
+  bool rest = false;        // kReverse: what the parts before have left
+  /// `of` is a transaction, and all its transfers are followed up as one. Those that `amounts` names by so much; by 0: not at all.
+  /// `amount` is then a part of its total.
+  bool of_transaction = false;
+  bool only_named = false;  // the transfers that `amounts` does not name are left alone
+  bool force = false;
+  bool over_capture = false;
+  bool pending = false;  // kReverse: the refund is a hold
+  std::map<std::string, Amount> amounts{};
+  int64_t effective_at_us = 0;  // kPost, kReverse
+  std::optional<Date> effective_on{};
+  std::optional<Date> concerns{};
+  /// Whether two texts of metadata mean the same; null: only equal bytes do.
+  bool (*same_metadata)(std::string_view, std::string_view) = nullptr;
+  std::optional<int64_t> timeout_us{};  // of a pending refund, or the new one of a kAdjust
+  std::optional<Amount> expected{};     // kAdjust
+  Author author{};
+  std::optional<MovedAmounts> ceiling{};  // it has no effect while it would move more than this
+  uint32_t level = kLevelMax;             // the cluster's format level; the node sets it
+  bool timers_paused = false;             // likewise
+  // Of the refund of a transaction. Legs are given by name or id.
+  bool over_refund = false;  // it may exceed what is refundable
+  std::set<std::string> keep{};
+  std::map<std::string, std::string> paid_by{};  // the account that pays in place of the leg's credit account
+
+  bool has_refund_options() const { return !keep.empty() || !paid_by.empty() || over_refund; }
+
+  /// It needs an id of its own: done again it would be another one.
+  bool refunds_in_part() const {
+    return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction || pending);
+  }
+  /// It needs an id for the same reason, or because it can follow an equal request.
+  bool needs_id() const { return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust; }
+  /// Only a derived transaction can carry it out.
+  bool needs_derivation() const {
+    if (has_refund_options()) return true;
+    return of_transaction && (kind != TransferKind::kReverse || amount != 0 || rest || only_named || pending);
+  }
+};
+
+/// What a capture or refund would book now, if the balances allowed it.
+struct FollowUpPreview {
+  MovedAmounts moves;  // empty: it would be declined or replayed
+  std::string order;  // of a refund: the transaction that began the payment, which is not one of its captures
+  MovedAmounts paid;  // by that transaction, with what it still holds
+  bool is_open = false;  // it holds something, so it can still be raised
+};
+
+/// An account that a transfer draws from.
+struct FundingSource {
+  std::string account;  // in the transaction's ledger
+  Amount most = kTransferAmountMax;
+  SourceReach reach = SourceReach::kBalance;
+};
+
+/// A transaction in which some legs have a name, a share rule in place of an amount, or sources in place of a debit account.
+struct SourcedRequest {
+  Transaction transaction;
+  std::vector<std::vector<FundingSource>>
+      sources;  // one list for each transfer; empty: it names its debit account
+  bool dry_run = false;
+  ShareRules rules{};  // empty, or one for each transfer; the amount of a transfer with a rule is not used
+};
+
+}  // namespace paxledger
