@@ -73,6 +73,19 @@ class CaptureRefunds(Business):
                 self.assertEqual(self.balance("escrow"), 0, seed)
             self.assert_empty("client", "promo", "worker", "fees")
 
+    def test_a_capture_that_cannot_be_balanced_is_refunded_through_its_order(self):
+        self.begin()
+        order, *captures = self.captured(job({"fixed": "500"}, promo=2000), 2000, 8000)
+        # Only the first capture has the fee, and only the second has the client's money.
+        self.act(order, transfers={f"{order}~1": "500", "fee": "500"}, others="none")
+        for capture in captures:
+            for body in ({"rest": True}, {"amount": "1000"}):
+                rejected = self.ask(400, "POST", f"/transactions/{capture}/refund", {"id": "alone", **body})
+                self.assertIn(f"refund the order {order}", rejected["detail"])
+        self.act(captures[1], transfers={"work": "100", "net": "100"})
+        self.act(order, rest=True)
+        self.assert_empty("client", "promo", "worker", "fees", "escrow")
+
     def test_a_refund_of_several_captures_is_listed_once(self):
         self.begin()
         for code, order_code in (("alone", "other"), ("with-order", "with-order")):

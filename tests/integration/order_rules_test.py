@@ -94,6 +94,16 @@ class OrderRules(Business):
         self.has(self.ask(200, "POST", "/transfers/later/capture", {"id": "confirmed"}), effective_date=day(5))
         self.assertEqual([self.balance("shop", day(ahead)) for ahead in (-6, -5, 0, 5)], [0] * 4)
 
+    def test_the_buyer_gets_the_amount_after_a_refund_that_kept_the_fee(self):
+        self.begin()
+        self.pay("float", 50, "world", "shop")
+        self.order("sale", *SALE)
+        self.act("sale", "refund", transfers={"sale~0": "95"}, others="none")
+        self.has(self.get("/transactions/sale")["totals"][0], captured="100", refunded="95", refundable="5")
+        self.has(self.act("sale", "refund", (422, "refund_exceeds_payment"), amount="6"), refundable="5")
+        self.act("sale", "refund", amount="4")
+        self.assertEqual([self.balance("alice"), self.balance("fees")], [99999, 2])
+
     def test_a_refund_without_an_id_is_replayed_after_an_earlier_one_was_undone(self):
         self.begin()
         self.pay("sale", 15)

@@ -245,6 +245,23 @@ class RefundOptions(Business):
         self.pay("payout", 500, "alice", "world", amount_mode="settle", until=self.get("/transfers/fund")["committed_at"])
         self.rejected("over_refund", "settlement", "payout", **CHARGEBACK)
 
+    def test_a_partly_won_chargeback_lets_no_refund_pass_the_payment(self):
+        """The undoing frees a part of the kept leg, while the other legs stay beyond their payments."""
+        self.begin()
+        self.ask(201, "POST", "/transactions", {"id": "meal", "transfers": [
+            {"name": name, "debit_account": "alice", "credit_account": name, "amount": amount}
+            for name, amount in (("fees", "900"), ("driver", "100"))]})
+        self.act("meal", "refund", "food", rest=True, keep=["driver"])
+        self.act("meal", "refund", "dispute", amount="1100", **CHARGEBACK)
+        self.act("dispute", "refund", "half-won", amount="550", force=True)
+        self.assertEqual(self.refunded("meal"), (1450, 0))
+        self.act("dispute", "refund", "mostly-won", amount="495", force=True)
+        self.assertEqual(self.refunded("meal"), (955, 45))
+        for n, body in enumerate(({"rest": True}, {"amount": "46"}, {"transfers": {"driver": "46"}, "others": "none"})):
+            self.has(self.act("meal", "refund", f"more-{n}", (422, "refund_exceeds_payment"), **body), paid="1000", refunded="955", refundable="45")
+        self.act("meal", "refund", "last", amount="45")
+        self.assertEqual(self.refunded("meal"), (1000, 0))
+
     def test_a_checker_sees_what_would_move(self):
         self.begin()
         checker = {"name": "checker", "sha256": hashlib.sha256(b"checker").hexdigest(), "scopes": ["corrector", "transfers:force", "payer"]}
