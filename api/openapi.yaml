@@ -74,6 +74,7 @@ x-limits:
   long_id_bytes_max: {value: 128, description: Length of the id of an account or a transaction (400)}
   sources_max: {value: 16, description: Sources of one leg (400)}
   share_deductions_max: {value: 16, description: Names in the `less` of one share (400)}
+  share_bases_max: {value: 10000, description: Names in the `of` of all shares of one order (400)}
   reserve_days_max: {value: 3660, description: Days of a settlement's reserve (400)}
   failed_settlements_max: {value: 20, description: Entries in a settlement's `failed`}
   related_max: {value: 10000, description: Captures and refunds that one request can read with an order (400)}
@@ -4546,6 +4547,10 @@ components:
               description: You cannot reuse an id with a different body. Use a new id for a new payment
               value: {type: "urn:paxledger:problem:idempotency_conflict", title: The id was already used for a different request; this one changed nothing, status: 409,
                       detail: The id was already used for a different request; this one changed nothing, instance: /v1/ledgers/main/transfers, code: idempotency_conflict, retryable: false, errors: []}
+            order_declared:
+              description: Send the request to the order, and choose its items with `only`
+              value: {type: "urn:paxledger:problem:order_declared", title: A declared order changes only as a whole, status: 409,
+                      detail: A declared order changes only as a whole, instance: /v1/ledgers/main/transfers/cart-7~0/refund, code: order_declared, retryable: false, errors: []}
             cluster_change_refused:
               description: "`detail` says what prevents the change"
               value: {type: "urn:paxledger:problem:cluster_change_refused", title: The cluster cannot be changed in this way, status: 409,
@@ -6027,6 +6032,9 @@ components:
               enum: [exact, up_to, settle]
             until: {description: "The cut-off of a settlement, which covers the lines committed up to this time. Required with `settle`, and must be in the past", type: string, format: date-time}
             reserve: {$ref: "#/components/schemas/Reserve"}
+            min_amount: {description: "If a settlement would pay less than this after its fee, it pays 0 and carries everything forward", $ref: "#/components/schemas/AmountOrZero"}
+            fee: {$ref: "#/components/schemas/PayoutFee"}
+            recorded_fee: {description: The fee that goes with `recorded_amount`, $ref: "#/components/schemas/AmountOrZero"}
             recorded_amount:
               description: Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward. Not compared in a retry
               $ref: "#/components/schemas/AmountOrZero"
@@ -6041,10 +6049,26 @@ components:
       properties:
         rate: {description: "A fraction from 0 to 1, such as `10/100`", type: string, pattern: "^(0|[1-9][0-9]{0,18})/[1-9][0-9]{0,18}$"}
         days: {description: Days of 24 hours, type: integer, format: int64, minimum: 1, maximum: 3660}
+        of: {description: "With `net`, the debits of those days are subtracted from the credits first. Defaults to `credits`", type: string, enum: [credits, net]}
       additionalProperties: false
+
+    PayoutFee:
+      description: |
+        A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a transaction of two
+        legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless the refund keeps `fee`.
+      type: object
+      required: [credit_account]
+      additionalProperties: false
+      properties:
+        credit_account: {description: Receives the fee. It is in the ledger of the settled account, $ref: "#/components/schemas/LongId"}
+        rate: {description: "A fraction from 0 to 1, such as `1/100`", type: string, pattern: "^(0|[1-9][0-9]{0,38})/[1-9][0-9]{0,38}$"}
+        fixed: {$ref: "#/components/schemas/AmountOrZero"}
+        min: {$ref: "#/components/schemas/AmountOrZero"}
+        max: {$ref: "#/components/schemas/AmountOrZero"}
+        round: {description: How the result of `rate` is rounded. Defaults to `half_up`, type: string, enum: [half_up, half_even, down, up]}
     Settlement:
       description: |
-        How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `carried_forward`.
+        How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `fee` - `carried_forward`.
         You see it only in the ledger of the settled account, and with the scope `accounts:read` or `transfers:read`.
       type: object
       required: [previous, after, until, brought_forward, credits, debits, reserved, carried_forward, failed]
@@ -6061,6 +6085,7 @@ components:
           description: The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`
           type: array
           items: {$ref: "#/components/schemas/FailedSettlement"}
+        fee: {description: What the settlement's `fee` took, $ref: "#/components/schemas/Total"}
     FailedSettlement:
       type: object
       required: [id, amount]
@@ -6132,7 +6157,11 @@ components:
       required: [of]
       additionalProperties: false
       properties:
-        of: {description: The name of an earlier leg, $ref: "#/components/schemas/LegName"}
+        of:
+          description: The name of an earlier leg. In an order with `customer` it can list several, and then means their sum
+          oneOf:
+            - {$ref: "#/components/schemas/LegName"}
+            - {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/LegName"}}
         less: {description: Earlier legs that are subtracted before `rate` applies, type: array, maxItems: 16, items: {$ref: "#/components/schemas/LegName"}}
         rate: {description: "A fraction from 0 to 1, such as `29/1000` for 2.9%", type: string, pattern: "^(0|[1-9][0-9]{0,38})/[1-9][0-9]{0,38}$"}
         fixed: {description: "Charged once, however many captures there are", $ref: "#/components/schemas/AmountOrZero"}
@@ -6140,6 +6169,9 @@ components:
         max: {$ref: "#/components/schemas/AmountOrZero"}
         round: {description: How the result of `rate` is rounded. Defaults to `half_up`, type: string, enum: [half_up, half_even, down, up]}
         rest: {description: "If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`", type: boolean}
+        amount:
+          description: A figure that you computed, such as a coupon. It stays in proportion to `of`. It needs `customer`, and takes no field but `of`
+          $ref: "#/components/schemas/AmountOrZero"
       examples:
         - {of: charge, less: [tax], rate: 25/100, min: "100"}
     Original:
@@ -6172,6 +6204,17 @@ components:
       properties:
         gte: {description: The inclusive minimum, $ref: "#/components/schemas/AmountOrZero"}
         lte: {description: The inclusive maximum, $ref: "#/components/schemas/AmountOrZero"}
+    Customer:
+      description: |
+        Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then exactly the customer's net, and a
+        refund applies the share rules. A leg with an `amount` is an item, and must be in `pays`. Every other leg must be a share.
+      type: object
+      required: [pays]
+      additionalProperties: false
+      properties:
+        pays: {description: "The items, and the shares that the customer pays on top", type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/LegName"}}
+        receives: {description: "Shares that go to the customer, such as a coupon", type: array, maxItems: 1000, items: {$ref: "#/components/schemas/LegName"}}
+
     NewTransaction:
       type: object
       required: [transfers]
@@ -6187,6 +6230,7 @@ components:
         effective_date: {$ref: "#/components/schemas/DateOrNull"}
         concerns: {description: "For a correction, the day that it corrects. That day can be closed", $ref: "#/components/schemas/DateOrNull"}
         pending: {description: Holds all legs as one, type: boolean}
+        customer: {$ref: "#/components/schemas/Customer"}
         timeout_seconds: {description: Seconds until its holds expire, type: integer, format: int64, minimum: 0, maximum: 316224000}
         transfers:
           type: array
@@ -6265,12 +6309,21 @@ components:
             with `amount`
           type: object
           additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
-        others: {description: "What the legs that `transfers` does not list get. Defaults to `all`", type: string, enum: [all, none]}
+        others:
+          description: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`
+          type: string
+          enum: [all, none]
+        only:
+          description: The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items: {type: string}
     RefundOptions:
       type: object
       properties:
         keep:
-          description: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`
+          description: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with `customer` takes it together with `transfers`
           type: array
           minItems: 1
           maxItems: 1000
@@ -6285,6 +6338,9 @@ components:
           additionalProperties: {$ref: "#/components/schemas/LongId"}
         over_refund:
           description: Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`
+          type: boolean
+        recorded:
+          description: Books the amounts in `transfers` without the order's share rules and guards, as after a restore. Requires the scope `transfers:force`
           type: boolean
     Reversal:
       allOf:
@@ -6416,6 +6472,9 @@ components:
         until: {description: The cut-off of a settlement, type: string, format: date-time}
         reserve: {$ref: "#/components/schemas/Reserve"}
         recorded_amount: {$ref: "#/components/schemas/Total"}
+        min_amount: {$ref: "#/components/schemas/Total"}
+        fee: {$ref: "#/components/schemas/PayoutFee"}
+        recorded_fee: {$ref: "#/components/schemas/Total"}
         settlement: {$ref: "#/components/schemas/Settlement"}
         of_settlement: {description: "The settlement that this capture, void or refund belongs to", type: string}
         conditions: {description: One entry for each bound, type: array, items: {$ref: "#/components/schemas/Condition"}}
@@ -6448,6 +6507,9 @@ components:
         over_refund: {type: boolean}
         paid_for: {description: "The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund", type: string}
         paid_for_ledger: {description: "The ledger of `paid_for`, if it is another one", type: string}
+        received_for: {description: "The account that would have received this refund without `paid_by`", type: string}
+        received_for_ledger: {description: "The ledger of `received_for`, if it is another one", type: string}
+        customer: {description: "Present on the legs of an order with `customer`, and on what follows them", type: string, enum: [pays, receives, none]}
         min_balance: {$ref: "#/components/schemas/Total"}
         expected_amount: {$ref: "#/components/schemas/Total"}
         expires_at: {description: When the hold expires. Present when you read a hold, type: [string, "null"], format: date-time}
@@ -6499,6 +6561,7 @@ components:
         annotations: {description: Present if you ask with `with_annotations`, $ref: "#/components/schemas/Annotations"}
         annotations_version: {$ref: "#/components/schemas/AnnotationsVersion"}
         follows: {description: "The transaction that this one captures, voids, adjusts or refunds", type: string}
+        item_names: {description: "What `only` can list. Present when you read an order with `customer`", type: array, items: {type: string}}
         totals:
           description: One entry for each asset. Present when you read or list a transaction that moves or holds money
           type: array
@@ -6538,6 +6601,10 @@ components:
         committed_at: {type: string, format: date-time}
         amount: {description: "Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own total", $ref: "#/components/schemas/Sum"}
         asset: {type: string}
+        warning:
+          description: It was booked although it breaks a guard of its order, so it may have moved the wrong money. Present when you read the order itself
+          type: string
+          enum: [exceeds_amount, exceeds_payment, paid_by_gain, keep_changed_other_item]
     Refusal:
       description: |
         The reason for a decline. It is the first rule, in the order listed, that the first failing transfer breaks. The exceptions are:
@@ -6688,6 +6755,7 @@ components:
         - door_busy
         - not_a_sandbox
         - sources_on_several_shards
+        - order_declared
         - same_account
         - debit_account_not_found
         - credit_account_not_found

@@ -8,7 +8,7 @@ paxledger_library(audit_core
   fold/payments/holds.cc fold/in_flight.cc fold/journal_format.cc fold/payments/orders.cc fold/payments/share_rules.cc fold/periods.cc fold/payments/plans.cc fold/post.cc fold/payments/reversals.cc fold/rules.cc
   fold/saved.cc fold/spending.cc fold/state/row_store.cc fold/annotations.cc
   fold/indexes/auditor_indexes.cc fold/indexes/index_check.cc fold/indexes/index_pages.cc fold/indexes/index_sums.cc fold/indexes/search_words.cc
-  GROUP fold/chart_rules.cc fold/payments/line_history.cc fold/payments/settlements.cc)
+  GROUP fold/chart_rules.cc fold/payments/declared_orders.cc fold/payments/line_history.cc fold/payments/settlements.cc)
 target_link_libraries(audit_core PUBLIC audit_report absl::statusor absl::strings absl::time PRIVATE absl::str_format base_json icuuc)
 
 # Where the auditor keeps the ids that it has seen, and its position.

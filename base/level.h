@@ -58,6 +58,10 @@ enum class Feature : uint8_t {
   kChartRules = 13,
   /// The approval rules of one ledger can govern the API keys for several ledgers (ADR 0073).
   kPlatformKeys = 14,
+  /// An order can declare its customer's legs, and the limit of its refunds is guarded on every route (ADR 0075).
+  kDeclaredOrders = 14,
+  /// A settlement can have a minimum, a fee, and a reserve on net earnings (ADR 0075).
+  kPayouts = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

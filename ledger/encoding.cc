@@ -602,6 +602,7 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
   const uint8_t version = in.U8();
   if (version != kTransactionVersion && version != kDerivedVersion) in.Fail();
   size_t before = in.remaining();
+  const std::string_view input = ByteReader(in).Raw(before);
   view->ledger = ReadLedger(in);
   view->id = ReadTransactionId(in);
   view->derived = version == kDerivedVersion ? Boxed(ReadDerivation(in)) : Boxed<Derivation>();
@@ -622,6 +623,12 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
     if (!view->transfers.back().extras->settlement.any()) continue;
     if (count > 1 || view->derived.any()) in.Fail();
     ReadSettlementResult(in, &view->transfers.back());
+    if (in.ok()) AppendFeeLeg(view->id, &view->transfers);
+    if (view->transfers.size() == count) continue;
+    if (!view->transfers.front().id.empty()) in.Fail();
+    // Callers keep an account's name after they reuse the view, so it must point into the input like all others.
+    std::string_view& account = view->transfers.back().credit_account;
+    account = input.substr(input.find(account), account.size());
   }
   if (before - in.remaining() >
           (view->derived.any() ? limits::kDerivedBytesMax : limits::kTransactionBytesMax) ||

@@ -45,7 +45,7 @@ struct PlanTries {
   friend bool operator==(const PlanTries&, const PlanTries&) = default;
 };
 
-/// A refund of a payment was undone. The days before that still have the refund (corrections.md rule 5).
+/// A refund of a payment was undone. The days before that still have the refund (orders.md rule 18).
 struct UndoneRefund {
   LogTime at;       // in the latest business day on which one was undone; 0: none was
   Amount room = 0;  // what refunds with an earlier date may still take

@@ -12,6 +12,7 @@ inline constexpr size_t kTransactionBytesMax = 256 << 10;
 inline constexpr size_t kDerivedTransfersMax = 4000;
 inline constexpr size_t kDerivedBytesMax = 832 << 10;
 inline constexpr size_t kConditionsPerTransferMax = 16;
+inline constexpr size_t kShareBasesMax = 10'000;   // names in all `of` lists of one order
 inline constexpr size_t kShareDeductionsMax = 16;  // names in the `less` of one share
 inline constexpr int64_t kHoldTimeoutMaxUs = int64_t{10} * 366 * 86'400 * 1'000'000;
 inline constexpr size_t kLedgerBytesMax =

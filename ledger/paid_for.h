@@ -8,15 +8,22 @@
 
 namespace paxledger {
 
-/// The account that would have paid a refund, if the request had not named another one in `paid_by` (orders.md rule 5).
+/// The accounts of a payment whose refund has other accounts, because the request had `paid_by` (orders.md rule 5).
 /// Format:  docs/internals/formats.md#canonical-encoding
 struct PaidFor {
-  std::string account;
-  std::string ledger;  // empty: that of the transaction
+  std::string account;  // that the payment credited, and that would have paid the refund
+  std::string ledger;   // empty: that of the transaction
   /// The amount of the pending refund that the transfer is or changes; otherwise 0. The account's shard has no row of that hold.
   Amount held = 0;
+  // From level 14 on.
+  bool is_replaced = true;  // false: `account` pays the refund itself, and only the recipient is replaced
+  std::string recipient{};  // that would have received the refund; empty: it is not replaced
+  std::string recipient_ledger{};
 
   std::string_view LedgerOr(std::string_view own) const { return ledger.empty() ? own : ledger; }
+  std::string_view RecipientLedgerOr(std::string_view own) const {
+    return recipient_ledger.empty() ? own : recipient_ledger;
+  }
   friend bool operator==(const PaidFor&, const PaidFor&) = default;
 };
 

@@ -8,6 +8,7 @@
 #include "base/strong_id.h"
 #include "base/wide_amount.h"
 #include "ledger/account.h"
+#include "ledger/share_rules.h"
 
 /// What a settlement and its follow-ups store (docs/internals/settlements.md).
 namespace paxledger {
@@ -17,8 +18,17 @@ struct ReserveRule {
   uint64_t numerator = 0;
   uint64_t denominator = 0;  // 0: there is no reserve
   int64_t window_us = 0;
+  bool of_net = false;  // it withholds a fraction of the credits less the debits
   bool any() const { return denominator != 0; }
   friend bool operator==(const ReserveRule&, const ReserveRule&) = default;
+};
+
+/// A share of what a settlement can pay, which goes to another account of its ledger.
+struct PayoutFee {
+  std::string credit_account{};  // empty: there is no fee
+  ShareRule rule{};
+  bool any() const { return !credit_account.empty(); }
+  friend bool operator==(const PayoutFee&, const PayoutFee&) = default;
 };
 
 /// A settlement that was voided or refunded, and how much of it came back.
@@ -37,6 +47,7 @@ struct SettlementFigures {
   Amount debits = 0;
   Amount reserved = 0;
   std::vector<FailedSettlement> failed;  // since `previous`
+  Amount fee = 0;
   friend bool operator==(const SettlementFigures&, const SettlementFigures&) = default;
 };
 
@@ -49,6 +60,12 @@ struct SettlementTerms {
   // These two are outside the digest.
   std::optional<Amount> recorded_amount{};     // it pays this much, whatever is due
   std::optional<SettlementFigures> figures{};  // nullopt: not calculated yet, or hidden from the reader
+  // From level 14 on.
+  Amount min_amount = 0;  // after the fee; it pays nothing rather than less
+  PayoutFee fee{};
+  Amount recorded_fee = 0;  // goes with `recorded_amount`
+
+  bool has_payout_rules() const { return min_amount != 0 || fee.any() || reserve.of_net; }
   friend bool operator==(const SettlementTerms&, const SettlementTerms&) = default;
 };
 

@@ -24,10 +24,21 @@ std::vector<LegAccounts> AccountsOfLegs(const auto& legs) {
   return accounts;
 }
 
-/// For each leg, the nearest leg in its chain of `of` that credits its debit account. nullopt: it has an amount, or is paid on top.
-/// The VAT on a fee can so be deducted from the price, although it is a share of the fee.
-using DeductedFrom = std::vector<std::optional<size_t>>;
-/// `rules` may be empty. Time: quadratic in the length of the longest chain.
+/// A share is deducted from the nearest legs in its chain of `of` that credit its debit account. The VAT on a fee can so be deducted from
+/// the price, although it is a share of the fee. Legs that have a deducted share in common form a *pool*, which is named by its first leg.
+struct DeductedFrom {
+  std::vector<std::optional<size_t>>
+      pool_of_share;                       // for each leg; nullopt: it has an amount, or is paid on top
+  std::vector<std::vector<size_t>> pools;  // for each leg that names a pool, its legs, ascending
+
+  const std::optional<size_t>& operator[](size_t share) const { return pool_of_share[share]; }
+  /// The legs that a share is deducted from, or paid on top of.
+  const std::vector<size_t>& BasesOf(size_t share, const ShareRule& rule) const {
+    const std::optional<size_t>& pool = pool_of_share[share];
+    return pool.has_value() ? pools[*pool] : rule.of;
+  }
+};
+/// `rules` may be empty. Time: the number of shares times the length of all `of` lists, at worst.
 DeductedFrom FindDeductions(const ShareRules& rules, const std::vector<LegAccounts>& legs);
 
 /// As in share_rules.h, where a share can be deducted only from its own `of`.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 #include <utility>
 
 #include "base/text/fields.h"
@@ -12,6 +13,13 @@ namespace paxledger {
 namespace {
 
 constexpr std::array<std::string_view, 4> kRoundingNames = {"half_up", "half_even", "down", "up"};
+
+/// Of `figure(leg)`. It does not wrap around.
+Amount SumOver(const std::vector<size_t>& legs, const auto& figure) {
+  WideAmount sum;
+  for (const size_t leg : legs) sum.Add(figure(leg));
+  return std::min(sum, WideAmount(~Amount{0})).low;
+}
 
 /// `sum - less`, or 0 if that is negative.
 Amount Remainder(Amount sum, const WideAmount& less) { return WideAmount(sum) > less ? sum - less.low : 0; }
@@ -37,7 +45,7 @@ std::pair<Amount, Amount> Divide(Amount amount, const Rate& rate) {
   return {quotient, remainder};
 }
 
-/// The shares that are deducted from one leg.
+/// The shares that are deducted from one pool.
 struct Deductions {
   WideAmount captured;
   WideAmount given;           // what the request states for some of them
@@ -46,6 +54,7 @@ struct Deductions {
   WideAmount needed;          // by those that follow their rule, except the rest
   bool has_given = false;
   bool has_rest = false;
+  bool has_begun = false;
   Amount unassigned = 0;       // of the leg's total, after the rounded targets so far
   Amount unassigned_down = 0;  // the same if they were rounded down
   Amount left = 0;             // of this request
@@ -65,23 +74,31 @@ class ShareCalculator {
   ShareAmounts Run() && {
     for (size_t i = 0; i < legs_.size(); ++i) Count(legs_[i], from_[i]);
     for (size_t i = 0; i < legs_.size(); ++i) {
-      if (const std::optional<Amount>& given = legs_[i].amount) {
-        result_.amounts[i] = *given;
-        targets_[i] = TotalOf(i);
-      } else {
-        FollowRule(i);
-      }
-      BeginDeductions(i);
+      result_.amounts[i] = legs_[i].amount.value_or(0);
+      targets_[i] = TotalOf(i);
     }
-    if (const std::optional<size_t> leg = result_.exceeded) {
-      const Deductions& from = deductions_[*leg];
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      if (!legs_[i].amount.has_value()) FollowRule(i);
+    }
+    if (const std::optional<size_t> pool = result_.exceeded) {
+      const Deductions& from = deductions_[*pool];
+      const std::vector<size_t>& legs = from_.pools[*pool];
       result_.needed = std::min(from.needed + from.given + from.given_captured, WideAmount(~Amount{0})).low;
+      result_.available = TotalOf(legs);
+      result_.exceeded =
+          *std::ranges::find_if(legs, [this](size_t leg) { return result_.amounts[leg] != 0; });
     }
     return std::move(result_);
   }
 
  private:
   Amount TotalOf(size_t i) const { return legs_[i].captured + result_.amounts[i]; }
+  Amount TotalOf(const std::vector<size_t>& legs) const {
+    return SumOver(legs, [this](size_t i) { return TotalOf(i); });
+  }
+  Amount AmountOf(const std::vector<size_t>& legs) const {
+    return SumOver(legs, [this](size_t i) { return result_.amounts[i]; });
+  }
 
   void Count(const ShareInput& leg, std::optional<size_t> deducted_from) {
     if (!deducted_from.has_value()) return;
@@ -94,12 +111,14 @@ class ShareCalculator {
     from.given_captured.Add(leg.captured);
   }
 
-  void BeginDeductions(size_t i) {
-    Deductions& from = deductions_[i];
-    from.unassigned = from.unassigned_down = Remainder(TotalOf(i), from.given + from.given_captured);
-    from.left = Remainder(TotalOf(i), from.captured + from.given);
+  void BeginDeductions(size_t pool) {
+    Deductions& from = deductions_[pool];
+    if (std::exchange(from.has_begun, true)) return;
+    const std::vector<size_t>& legs = from_.pools[pool];
+    from.unassigned = from.unassigned_down = Remainder(TotalOf(legs), from.given + from.given_captured);
+    from.left = Remainder(TotalOf(legs), from.captured + from.given);
     // Without a rest, the account has kept what earlier captures left, and may have spent it.
-    if (!from.has_rest) from.left = std::min(from.left, Remainder(result_.amounts[i], from.given));
+    if (!from.has_rest) from.left = std::min(from.left, Remainder(AmountOf(legs), from.given));
   }
 
   void NoteExceeded(size_t leg) { result_.exceeded = std::min(leg, result_.exceeded.value_or(leg)); }
@@ -111,17 +130,17 @@ class ShareCalculator {
   WideAmount EvaluateOn(Amount base, const ShareRule& rule, Rounding rounding) const {
     WideAmount less;
     for (const size_t leg : rule.less) less.Add(targets_[leg]);
-    const WideAmount sum = WideAmount(ApplyRate(Remainder(base, less), rule.rate, rounding)) + rule.fixed;
-    return std::clamp(sum, WideAmount(rule.min), WideAmount(rule.max));
+    return ShareOf(Remainder(base, less), rule, rounding);
   }
 
-  /// What the share `i`, which is deducted from `leg`, should have after this request.
+  /// What the share `i`, which is deducted from the pool `leg`, should have after this request.
   Amount TargetOf(size_t i, size_t leg) {
     const ShareRule& rule = *legs_[i].rule;
+    BeginDeductions(leg);
     Deductions& from = deductions_[leg];
-    if (from.given + from.given_captured > WideAmount(TotalOf(leg))) NoteExceeded(leg);
+    if (from.given + from.given_captured > WideAmount(TotalOf(from_.pools[leg]))) NoteExceeded(leg);
     if (rule.is_rest) return std::exchange(from.unassigned, 0);
-    if (const Amount base = std::max(TotalOf(rule.of), needs_[rule.of]); base != 0)
+    if (const Amount base = SumOver(rule.of, [this](size_t of) { return std::max(TotalOf(of), needs_[of]); }))
       needs_[i] = EvaluateOn(base, rule, rule.rounding).low;
     from.needed.Add(needs_[i]);
     if (TotalOf(rule.of) == 0) return 0;
@@ -138,26 +157,30 @@ class ShareCalculator {
   void FollowRule(size_t i) {
     const ShareInput& leg = legs_[i];
     const ShareRule& rule = *leg.rule;
-    // All shares that are deducted from one leg move with that leg, whatever they are computed from.
-    const size_t base_leg = from_[i].value_or(rule.of);
-    const Amount base = result_.amounts[base_leg];
-    const bool replaces_hold = !options_.keeps_rest || result_.replaces_hold[base_leg] ||
-                               (base != 0 && base >= legs_[base_leg].held);
+    // All shares that are deducted from one pool move with that pool, whatever they are computed from.
+    const std::vector<size_t>& bases = from_.BasesOf(i, rule);
+    const Amount base = AmountOf(bases);
+    const auto ends_hold = [&](size_t one) {
+      return result_.replaces_hold[one] || (base != 0 && result_.amounts[one] >= legs_[one].held);
+    };
+    const bool replaces_hold = !options_.keeps_rest || std::ranges::all_of(bases, ends_hold);
     result_.replaces_hold[i] = replaces_hold;
     Amount& amount = result_.amounts[i];
     if (base == 0) {
-      amount = options_.takes_leftovers && legs_[base_leg].held == 0 ? leg.held : 0;
+      const auto holds = [this](size_t one) { return legs_[one].held != 0; };
+      amount = options_.takes_leftovers && std::ranges::none_of(bases, holds) ? leg.held : 0;
       targets_[i] = TotalOf(i);
       return;
     }
-    targets_[i] = from_[i].has_value() ? TargetOf(i, base_leg) : Evaluate(rule, rule.rounding).low;
+    const std::optional<size_t> pool = from_[i];
+    targets_[i] = pool.has_value() ? TargetOf(i, *pool) : Evaluate(rule, rule.rounding).low;
     amount = Remainder(targets_[i], leg.captured);
     if (!replaces_hold) amount = std::min(amount, leg.held);
-    if (!from_[i].has_value()) {
+    if (!pool.has_value()) {
       amount = std::min(amount, leg.ceiling);
       return;
     }
-    Deductions& from = deductions_[base_leg];
+    Deductions& from = deductions_[*pool];
     from.held_later = from.held_later - leg.held;
     // What stays on hold must still add up, so this share takes what the later ones do not hold.
     if (!replaces_hold && from.has_rest && !from.has_given)
@@ -188,6 +211,50 @@ std::vector<ShareInput> NewLegs(const std::vector<Amount>& amounts, const ShareR
   return legs;
 }
 
+/// The nearest legs in the share's chain of `of` that credit its debit account. Empty if some branch of the chain has none.
+std::vector<size_t> LegsThatFund(size_t share, const ShareRules& rules,
+                                 const std::vector<LegAccounts>& legs) {
+  std::vector<size_t> funding;
+  std::vector<bool> is_seen(share);
+  for (std::vector<size_t> open = {share}; !open.empty();) {
+    const std::optional<ShareRule>& rule = rules[open.back()];
+    open.pop_back();
+    if (!rule.has_value()) return {};
+    for (const size_t leg : rule->of) {
+      if (is_seen[leg]) continue;
+      is_seen[leg] = true;
+      (legs[leg].credit == legs[share].debit ? funding : open).push_back(leg);
+    }
+  }
+  return funding;
+}
+
+/// `bases` has, for each leg, the legs that it is deducted from.
+DeductedFrom MakePools(const std::vector<std::vector<size_t>>& bases) {
+  std::vector<size_t> first(bases.size());
+  std::iota(first.begin(), first.end(), 0);
+  const auto pool_of = [&first](size_t leg) {
+    while (first[leg] != leg) leg = first[leg] = first[first[leg]];
+    return leg;
+  };
+  std::vector<bool> is_base(bases.size());
+  for (const std::vector<size_t>& legs : bases) {
+    for (const size_t leg : legs) {
+      const size_t one = pool_of(leg);
+      const size_t other = pool_of(legs.front());
+      first[std::max(one, other)] = std::min(one, other);
+      is_base[leg] = true;
+    }
+  }
+  DeductedFrom from{std::vector<std::optional<size_t>>(bases.size()),
+                    std::vector<std::vector<size_t>>(bases.size())};
+  for (size_t i = 0; i < bases.size(); ++i) {
+    if (is_base[i]) from.pools[pool_of(i)].push_back(i);
+    if (!bases[i].empty()) from.pool_of_share[i] = pool_of(bases[i].front());
+  }
+  return from;
+}
+
 }  // namespace
 
 std::optional<Rate> ParseRate(std::string_view text) {
@@ -216,6 +283,12 @@ std::optional<Rounding> ParseRounding(std::string_view name) {
 std::string_view RoundingName(Rounding rounding) { return kRoundingNames[static_cast<size_t>(rounding)]; }
 
 Amount ApplyRate(Amount amount, const Rate& rate, Rounding rounding) {
+  if (rate.numerator > rate.denominator) {
+    const Amount times = rate.numerator / rate.denominator;
+    if (amount > kTransferAmountMax / times) return kTransferAmountMax;
+    const Amount part = ApplyRate(amount, {rate.numerator % rate.denominator, rate.denominator}, rounding);
+    return std::min(amount * times + part, kTransferAmountMax);
+  }
   const auto [quotient, remainder] = Divide(amount, rate);
   const Amount lacking = rate.denominator - remainder;
   switch (rounding) {
@@ -231,19 +304,26 @@ Amount ApplyRate(Amount amount, const Rate& rate, Rounding rounding) {
   return quotient;
 }
 
+Amount ShareOf(Amount base, const ShareRule& rule, Rounding rounding) {
+  if (rule.amount.has_value() && rule.rate.numerator == 0) return *rule.amount;
+  const WideAmount sum = WideAmount(ApplyRate(base, rule.rate, rounding)) + rule.fixed;
+  return std::clamp(sum, WideAmount(rule.min), WideAmount(rule.max)).low;
+}
+
+void SetProportions(const std::vector<Amount>& amounts, ShareRules* rules) {
+  for (std::optional<ShareRule>& rule : *rules) {
+    if (!rule.has_value() || !rule->amount.has_value()) continue;
+    const Amount base = SumOver(rule->of, [&amounts](size_t leg) { return amounts[leg]; });
+    if (base != 0) rule->rate = {*rule->amount, std::min(base, kTransferAmountMax)};
+  }
+}
+
 Amount FixedPartOf(const ShareRule& rule) { return std::clamp(rule.fixed, rule.min, rule.max); }
 
 DeductedFrom FindDeductions(const ShareRules& rules, const std::vector<LegAccounts>& legs) {
-  DeductedFrom from(legs.size());
-  for (size_t i = 0; i < rules.size(); ++i) {
-    for (size_t leg = i; !from[i].has_value();) {
-      const std::optional<ShareRule>& rule = rules[leg];
-      if (!rule.has_value()) break;
-      leg = rule->of;
-      if (legs[leg].credit == legs[i].debit) from[i] = leg;
-    }
-  }
-  return from;
+  std::vector<std::vector<size_t>> bases(legs.size());
+  for (size_t i = 0; i < rules.size(); ++i) bases[i] = LegsThatFund(i, rules, legs);
+  return MakePools(bases);
 }
 
 ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, const DeductedFrom& from,
@@ -257,11 +337,11 @@ ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& r
 }
 
 ShareAmounts ApplyShares(const std::vector<ShareInput>& legs, ShareOptions options) {
-  DeductedFrom from(legs.size());
+  std::vector<std::vector<size_t>> bases(legs.size());
   for (size_t i = 0; i < legs.size(); ++i) {
-    if (legs[i].rule != nullptr && legs[i].rule->is_deducted) from[i] = legs[i].rule->of;
+    if (legs[i].rule != nullptr && legs[i].rule->is_deducted) bases[i] = legs[i].rule->of;
   }
-  return ApplyShares(legs, from, options);
+  return ApplyShares(legs, MakePools(bases), options);
 }
 
 ShareAmounts ApplyShares(const std::vector<Amount>& amounts, const ShareRules& rules) {

@@ -76,6 +76,14 @@ enum class SourceReach : uint8_t {
   kUnlimited = 2,  // whatever the account's own limit allows
 };
 
+/// How a leg of a declared order counts in the customer's net (orders.md rule 14). Recorded in the log.
+enum class CustomerRole : uint8_t {
+  kUndeclared = 0,
+  kPays = 1,
+  kReceives = 2,
+  kNone = 3,  // the order is declared, but the leg is between other parties
+};
+
 /// What few transfers have.
 struct TransferExtras {
   Amount paid = 0;                   // of a kReverse that is a part: what the original moved
@@ -112,6 +120,8 @@ struct TransferExtras {
   std::optional<PaidFor> paid_for;    // of a refund that another account pays, and of what follows it
   Boxed<SettlementTerms> settlement;  // of kSettle
   Boxed<SettlementLink> of_settlement;
+  // From level 14 on.
+  CustomerRole customer = CustomerRole::kUndeclared;  // of a leg of an order, and of all that follows it
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
@@ -228,10 +238,15 @@ inline std::string_view FollowedId(const auto& transfer) {
   return transfer.of;
 }
 
-/// Of a `Transaction` or a view of one.
+/// Of a `Transaction` or a view of one. A second transfer is the settlement's fee.
 inline bool IsSettlement(const auto& transaction) {
-  return transaction.transfers.size() == 1 &&
-         transaction.transfers.front().amount_mode == AmountMode::kSettle;
+  return !transaction.transfers.empty() && transaction.transfers.front().amount_mode == AmountMode::kSettle;
+}
+
+/// It is a declared order, or follows one.
+inline bool IsDeclared(const Transaction& transaction) {
+  return !transaction.transfers.empty() &&
+         transaction.transfers.front().extras->customer != CustomerRole::kUndeclared;
 }
 
 /// Of a `Transfer` or a view of one: it only moves the account's cut-off.

@@ -72,9 +72,10 @@ paxledger_library(txn_shell
     read/last_change.cc read/tree_reader.cc read/trial_balance.cc shard_host.cc write/account_opener.cc write/body_reader.cc write/dry_run.cc write/fences.cc
     write/class_check.cc write/follow_ups.cc write/open_plans.cc write/rules_keeper.cc write/settler.cc write/transaction_reader.cc
   GROUP
-    orders/bulk_reader.cc orders/hold_batch.cc orders/order_reader.cc orders/order_writer.cc orders/originals.cc
+    orders/bulk_reader.cc orders/hold_batch.cc orders/order_reader.cc orders/order_state_reader.cc orders/order_writer.cc orders/originals.cc
+    orders/replay_finder.cc
   GROUP
-    context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc write/follow_up_reads.cc
+    context/ledger_lookup.cc orders/hold_expirer.cc read/account_slices.cc read/change_reader.cc read/feed_watch.cc write/due_scan.cc
   GROUP PLANTED
     balances/account_scan.cc balances/balances_reader.cc balances/class_totals_builder.cc balances/shard_balances.cc index/class_days.cc
     index/index_audit.cc index/index_probes.cc index/posted_lines.cc

@@ -199,9 +199,13 @@ struct LedgerNames::ToClientNames {
   void operator()(RelatedPage& page) const {
     Each(page.transactions);
     if (!page.payers.has_value()) return;
-    Payers payers;
-    for (const LedgerKey& payer : *page.payers)
-      payers.insert({std::string(ClientsName(payer.ledger)), payer.id});
+    const auto named = [](const LedgerKey& account) {
+      return LedgerKey{std::string(ClientsName(account.ledger)), account.id};
+    };
+    SharePayers payers;
+    for (const LedgerKey& payer : page.payers->accounts) payers.accounts.insert(named(payer));
+    for (const auto& [source, party] : page.payers->parties)
+      payers.parties.emplace(named(source), named(party));
     page.payers = std::move(payers);
   }
   void operator()(AccountRow& row) const { Each(row.key.ledger); }
@@ -383,6 +387,10 @@ void LedgerNames::ReadTransaction(LedgerKey key, std::string recovery_token, Dea
                                   DoneOr<TransferRead> done) {
   Forward(&PaymentService::ReadTransaction, LookupError::kAsItIs, deadline, std::move(done), std::move(key),
           std::move(recovery_token));
+}
+
+void LedgerNames::ReadBody(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  Forward(&PaymentService::ReadBody, LookupError::kAsItIs, deadline, std::move(done), std::move(key));
 }
 
 void LedgerNames::ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit,

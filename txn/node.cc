@@ -62,7 +62,7 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       statement_reader_(node_, reader_),
       event_reader_(node_, settler_),
       dry_run_(node_, settler_),
-      follow_ups_(node_, settler_, coordinator_, transaction_reader_, dry_run_),
+      follow_ups_(node_, settler_, transaction_reader_),
       lister_(node_, settler_, follow_ups_, statement_reader_),
       trial_balancer_(node_, reader_),
       last_change_(node_, settler_, trial_balancer_),
@@ -80,9 +80,8 @@ Node::Node(NodeOptions options, ReplicaPorts ports)
       searcher_(node_, {settler_, follow_ups_, reader_, rules_, indexer_}),
       bulk_reader_(node_, transaction_reader_),
       originals_(bulk_reader_),
-      order_reader_(node_, follow_ups_, searcher_),
-      order_writer_(node_,
-                    {coordinator_, dry_run_, transaction_reader_, follow_ups_, reader_, order_reader_}),
+      order_reader_(node_, {transaction_reader_, follow_ups_, reader_, searcher_}),
+      order_writer_(node_, {coordinator_, dry_run_, transaction_reader_, order_reader_}),
       settlement_writer_(node_, coordinator_, dry_run_, transaction_reader_),
       hold_batch_(node_, bulk_reader_, coordinator_, order_writer_),
       expirer_(node_, settler_, coordinator_, order_writer_),
@@ -362,6 +361,10 @@ void Node::ReadTransaction(LedgerKey key, std::string recovery_token, Deadline d
   Run(originals_.With(follow_ups_.ReadTransaction(std::move(key), std::move(recovery_token), deadline),
                       deadline),
       std::move(done));
+}
+
+void Node::ReadBody(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+  Run(transaction_reader_.Read(std::move(key), {}, deadline), std::move(done));
 }
 
 void Node::ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit,

@@ -103,6 +103,7 @@ class Node : public LedgerService {
                     DoneOr<ChangeAccountResult> done) override;
   void ReadAccount(LedgerKey key, ReadMode mode, LogTime after, Deadline deadline,
                    DoneOr<AccountRead> done) override;
+  void ReadBody(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) override;
   void ReadTransaction(LedgerKey key, std::string recovery_token, Deadline deadline,
                        DoneOr<TransferRead> done) override;
   void ListAccounts(std::string ledger, std::string prefix, std::string after, size_t limit, ReadMode mode,

@@ -162,11 +162,15 @@ void ShardHost::OnQuestion(ReplicaId from, Question question) {
 
 Task<void> ShardHost::Serve(ReplicaId from, Question question) {
   const MethodPolicy::Rank rank = PolicyOf(question.body).rank;
-  absl::StatusOr<AnswerBody> answer =
-      co_await AnswerHere(std::move(question.body), Deadline{node_.now_us() + question.within_us});
+  ReadScope scope = node_.NewScope(Deadline{node_.now_us() + question.within_us});
+  scope.known_shard = question.read_shard;
+  scope.known_index = question.read_index;
+  absl::StatusOr<AnswerBody> answer = co_await AnswerHere(std::move(question.body), scope);
   --running_;
   --running_of_[rank];
-  node_.mail().Send(from, NodeReply{question.call, std::move(answer)});
+  const LogIndex reached =
+      scope.known_shard.value < node_.shards() ? node_.Reached(scope.known_shard, scope) : LogIndex{};
+  node_.mail().Send(from, NodeReply{question.call, std::move(answer), reached});
 }
 
 // --- handlers -------------------------------------------------------------------------------------------------------
@@ -183,8 +187,8 @@ VotesAnswer VotesNow(NodeContext& node, const VotesQuestion& question) {
 
 Task<absl::StatusOr<VotesAnswer>> Handle(NodeParts& to, VotesQuestion question, Deadline deadline) {
   if (question.freshness == Freshness::kBarrier) {
-    absl::StatusOr<LogIndex> barrier = co_await to.node.replica().ReadBarrier(question.shard, deadline);
-    if (!barrier.ok()) co_return barrier.status();
+    const absl::Status reached = co_await to.node.Reach(question.shard, deadline);
+    if (!reached.ok()) co_return reached;
   }
   if (!to.node.Hosts(question.shard)) co_return NotHosted();
   VotesAnswer votes = VotesNow(to.node, question);
@@ -212,8 +216,8 @@ Task<absl::StatusOr<AssetsAnswer>> Handle(NodeParts& to, AssetsQuestion question
   bool all_known = std::none_of(assets.assets.begin(), assets.assets.end(),
                                 [](const std::string& asset) { return asset.empty(); });
   if (all_known || question.freshness == Freshness::kApplied) co_return assets;
-  absl::StatusOr<LogIndex> barrier = co_await to.node.replica().ReadBarrier(question.shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await to.node.Reach(question.shard, deadline);
+  if (!reached.ok()) co_return reached;
   co_return AssetsNow(to.node, question);
 }
 
@@ -239,7 +243,7 @@ auto Handle(NodeParts& to, SegmentQuestion q, Deadline until) {
 
 auto Handle(NodeParts& to, SegmentListQuestion q, Deadline until) { return to.scrubber.List(q, until); }
 auto Handle(NodeParts& to, SegmentRepairQuestion q, Deadline) { return to.scrubber.Repair(std::move(q)); }
-auto Handle(NodeParts& to, AccountQuestion q, Deadline until) {
+auto Handle(NodeParts& to, AccountQuestion q, ReadScope until) {
   return to.reader.ReadAccount(std::move(q.key), q.mode, q.after, until);
 }
 auto Handle(NodeParts& to, TransactionQuestion q, Deadline until) {
@@ -264,16 +268,16 @@ absl::StatusOr<HostChangesAnswer> Handle(NodeParts& to, const HostChangesQuestio
 auto Handle(NodeParts& to, ChangeAccountRequest q, Deadline until) {
   return to.changer.Change(std::move(q), until);
 }
-auto Handle(NodeParts& to, FollowUpsQuestion q, Deadline until) {
+auto Handle(NodeParts& to, FollowUpsQuestion q, ReadScope until) {
   return to.follow_ups.ReadHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, SettlementsQuestion q, Deadline until) {
   return ReadSettlementBases(&to.node, &to.reader, std::move(q), until);
 }
-auto Handle(NodeParts& to, TryOutQuestion q, Deadline until) {
+auto Handle(NodeParts& to, TryOutQuestion q, ReadScope until) {
   return to.dry_run.VoteHere(std::move(q), until);
 }
-auto Handle(NodeParts& to, LookupQuestion q, Deadline until) {
+auto Handle(NodeParts& to, LookupQuestion q, ReadScope until) {
   return to.lister.FindHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, TrialBalanceQuestion q, Deadline until) {
@@ -288,7 +292,7 @@ auto Handle(NodeParts& to, AuditPageRequest q, Deadline until) {
 auto Handle(NodeParts& to, TreeRequest q, Deadline until) {
   return to.tree_reader.ReadHere(std::move(q), until);
 }
-auto Handle(NodeParts& to, RulesQuestion q, Deadline until) {
+auto Handle(NodeParts& to, RulesQuestion q, ReadScope until) {
   return to.rules.AnswerHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, ChartQuestion q, Deadline until) {
@@ -326,7 +330,7 @@ Task<absl::StatusOr<AnswerBody>> Any(absl::StatusOr<Response> answer) {
 
 }  // namespace
 
-Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, Deadline until) {
+Task<absl::StatusOr<AnswerBody>> ShardHost::AnswerHere(QuestionBody question, ReadScope until) {
   return std::visit(
       [&]<class Request>(Request& q) { return Any<AnswerTo<Request>>(Handle(parts_, std::move(q), until)); },
       question);

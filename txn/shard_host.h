@@ -81,7 +81,7 @@ class ShardHost : public VoteRelay, public ShardAnswerer {
   size_t running() const { return running_; }
 
   // ShardAnswerer
-  Task<absl::StatusOr<AnswerBody>> AnswerHere(QuestionBody question, Deadline deadline) override;
+  Task<absl::StatusOr<AnswerBody>> AnswerHere(QuestionBody question, ReadScope until) override;
 
   // VoteRelay
   void OnVote(ShardId shard, const Vote& vote) override;

@@ -19,7 +19,7 @@ std::string PayersKey(std::string_view ledger, ShardId shard) {
 
 /// Whether it is a refund with `paid_by`. A later capture, void or undo keeps the paying account, whatever the chart says by then.
 bool ChoosesPayer(const BodyTransfer& transfer) {
-  if (transfer.paid_for_account.empty()) return false;
+  if (!transfer.is_payer_replaced) return false;
   return transfer.kind == TransferKind::kHold ||
          (transfer.kind == TransferKind::kReverse && transfer.payment.empty());
 }

@@ -18,6 +18,7 @@
 #include "audit/fold/ids.h"
 #include "audit/fold/indexes/index_check.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/payments/declared_orders.h"
 #include "audit/fold/payments/holds.h"
 #include "audit/fold/payments/orders.h"
 #include "audit/fold/payments/plans.h"
@@ -188,9 +189,9 @@ class Fold {
   void CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook::Movement& flow, Amount posted);
   /// In the shard of the account that is credited, which the payment debited. `moved` is what the transfer itself did.
   void FollowPayment(const Effect& effect, const BodyTransfer& transfer, const Movement& moved);
-  /// Follows what a transfer does to the refundable amount of payments, on the side `here` of it.
-  void FollowRefunds(const Effect& effect, const BodyTransfer& transfer, Side here, const Movement& accounts,
-                     const Moved& moved);
+  /// Follows what a transfer does to the refundable amount of payments, as far as this shard has their debit accounts.
+  void FollowRefunds(const Shard& shard, const Effect& effect, const BodyTransfer& transfer,
+                     const Movement& accounts, const Moved& moved);
   /// In the shard of the debit account.
   void FollowPlan(const Effect& effect, const BodyTransfer& transfer, const Movement& wished);
   void CheckClaim(const Effect& effect, uint32_t number, Side side, const Moved& moved,
@@ -206,6 +207,7 @@ class Fold {
   TableCache cache_;
   StoredTable<LedgerFacts> ledger_facts_;  // by the name that clients use
   ChartRules chart_rules_;
+  DeclaredOrders declared_orders_{findings_, cache_};
   std::vector<std::unique_ptr<Shard>> shards_;
   uint64_t transfers_ = 0;
   size_t tries_bytes_ = 0;

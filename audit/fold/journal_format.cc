@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "audit/fold/payments/fee_leg.h"
+
 namespace paxledger::audit {
 namespace {
 
@@ -116,11 +118,39 @@ void ReadSettled(ByteReader& in, BodyTransfer* t) {
     const std::string_view id = in.Bytes();
     figures.failed.emplace_back(id, ReadAmount(in));
   }
+  if (terms.fee_account.empty()) return;
+  figures.fee = ReadAmount(in);
+  if (terms.recorded_amount.has_value()) terms.recorded_fee = ReadAmount(in);
+}
+
+void ReadPayoutRules(ByteReader& in, BodySettlement* terms) {
+  constexpr std::string_view kRoundings[] = {"half_up", "half_even", "down", "up"};
+  terms->reserves_net = in.U8() != 0;
+  terms->min_amount = ReadAmount(in);
+  if (in.U8() == 0) return;
+  terms->fee_account = in.Bytes();
+  BodyRate& fee = terms->fee;
+  for (Amount* amount : {&fee.numerator, &fee.denominator, &fee.fixed, &fee.min, &fee.max})
+    *amount = ReadAmount(in);
+  const uint8_t rounding = in.U8();
+  if (rounding >= std::size(kRoundings) || fee.denominator == 0 || fee.denominator >> 127 != 0)
+    return in.Fail();
+  fee.round = kRoundings[rounding];
+}
+
+void ReadReplacedAccounts(ByteReader& in, BodyTransfer* t) {
+  t->paid_for_account = in.Bytes();
+  const unsigned flags = in.U8();
+  if (flags & 1) t->paid_for_ledger = in.Bytes();
+  t->paid_for_held = ReadAmount(in);
+  if (flags & 2) t->received_for_account = in.Bytes();
+  if (flags & 4) t->received_for_ledger = in.Bytes();
+  t->is_payer_replaced = (flags & 8) == 0;
 }
 
 void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 1 << 24) in.Fail();
+  if (has == 0 || has >= 1 << 26) in.Fail();
   if (has & 1) t->paid = ReadAmount(in);
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
@@ -148,11 +178,7 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     in.Bytes();  // the leg that it is drawn for
   }
   if (has & 1 << 16) ReadAmount(in);  // the source's maximum, which the auditor takes from the order
-  if (has & 1 << 17) {
-    t->paid_for_account = in.Bytes();
-    if (in.U8() != 0) t->paid_for_ledger = in.Bytes();
-    ReadAmount(in);  // what the pending refund holds, which the auditor takes from the hold
-  }
+  if (has & 1 << 17) ReadReplacedAccounts(in, t);
   t->over_refund = (has & 1 << 18) != 0;
   if (has & 1 << 19) t->name = in.Bytes();
   if (has & 1 << 21) in.U8();  // how far the source may be drawn, which the auditor takes from the order
@@ -161,6 +187,12 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     t->of_settlement = in.Bytes();
     t->settled_side = in.U8() == 0 ? Side::kDebit : Side::kCredit;
   }
+  if (has & 1 << 24) {
+    const uint8_t role = in.U8();
+    t->is_declared = true;
+    t->customer_sign = role == 1 ? 1 : (role == 2 ? -1 : 0);
+  }
+  if (has & 1 << 25) ReadPayoutRules(in, &t->settlement.Edit());
 }
 
 /// What the digest of a derived transaction covers, after its ledger and id.
@@ -175,8 +207,9 @@ void ReadGuards(ByteReader& in, Body* body) {
   ReadAmount(in);
   for (uint64_t guards = in.Varint(); guards > 0 && in.ok(); --guards) {
     const uint8_t kind = in.U8();
-    in.Varint();
+    const uint64_t shard = in.Varint();
     RowGuard guard{in.Bytes()};
+    guard.shard = shard;
     in.U8();
     guard.held = ReadAmount(in);
     guard.captured = ReadAmount(in);
@@ -636,6 +669,7 @@ bool ReadBody(std::string_view bytes, Body* body) {
   if (in.ok() && body->transfers.back().settlement.any()) {
     body->digested.remove_suffix(in.remaining());
     ReadSettled(in, &body->transfers.back());
+    AddFeeLeg(body);
   }
   return in.AtEnd();
 }

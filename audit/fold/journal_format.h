@@ -165,7 +165,19 @@ struct SettledFigures {
   Amount debits = 0;
   Amount reserved = 0;
   FailedSettlements failed;
+  Amount fee = 0;
   friend bool operator==(const SettledFigures&, const SettledFigures&) = default;
+};
+
+/// How an amount follows from another one.
+struct BodyRate {
+  Amount numerator = 0;
+  Amount denominator = 1;
+  Amount fixed = 0;
+  Amount min = 0;
+  Amount max = 0;
+  std::string round;
+  friend bool operator==(const BodyRate&, const BodyRate&) = default;
 };
 
 struct BodySettlement {
@@ -176,6 +188,11 @@ struct BodySettlement {
   Amount max_amount = 0;  // of the request. The transfer has the amount that is paid
   std::optional<Amount> recorded_amount;
   SettledFigures figures;
+  bool reserves_net = false;
+  Amount min_amount = 0;
+  std::string_view fee_account{};  // empty: there is no fee
+  BodyRate fee{};
+  Amount recorded_fee = 0;
   friend bool operator==(const BodySettlement&, const BodySettlement&) = default;
 };
 
@@ -217,6 +234,12 @@ struct BodyTransfer {
       reopens_until_us{};               // it raises a leg that holds nothing, which then expires at this time
   std::string_view paid_for_account{};  // that would have paid the refund which this is or follows
   std::string_view paid_for_ledger{};   // empty: that of the transaction
+  Amount paid_for_held = 0;             // by the pending refund
+  bool is_payer_replaced = false;       // false: `paid_for_account` pays the refund itself
+  std::string_view received_for_account{};  // that would have received the refund
+  std::string_view received_for_ledger{};
+  bool is_declared = false;  // it is a leg of an order that declares its customer, or follows one
+  int customer_sign = 0;     // 1: the customer pays that leg; -1: the customer receives it
   Boxed<BodySettlement> settlement{};
   std::string_view of_settlement{};  // that it follows
 
@@ -230,6 +253,7 @@ struct RowGuard {
   std::string_view id;
   Amount held = 0;
   Amount captured = 0;
+  uint64_t shard = 0;
 };
 
 struct Body {

@@ -21,6 +21,15 @@ std::string LineText(uint64_t transfer, Side side, Amount amount) {
                       AmountText(amount));
 }
 
+/// What a transfer of a refund with `paid_by` does, for a shard that has neither of its accounts, and so no hold.
+Moved MovedElsewhere(const BodyTransfer& transfer) {
+  if (transfer.kind == TransferKind::kReverse) return {transfer.amount, 0, 0};
+  if (transfer.kind == TransferKind::kHold) return {0, transfer.amount, 0};
+  if (transfer.kind == TransferKind::kAdjust) return {};
+  const Amount captured = transfer.amount == 0 ? transfer.paid_for_held : transfer.amount;
+  return {transfer.kind == TransferKind::kPost ? captured : 0, 0, transfer.paid_for_held};
+}
+
 }  // namespace
 
 IndexSums::Committed Fold::Effect::ForIndexes() const {
@@ -68,6 +77,10 @@ void Fold::Post(Shard& shard, const Effect& effect) {
     indexed.decided = row_.postings[effect.claim->first_posting].amount;
   shard.sums.AddTransaction(indexed);
   shard.orders.Follow(place_, effect.key, effect.body, shard.holds, shard.books);
+  declared_orders_.Add(place_, effect.key, effect.body, [&](uint64_t other) {
+    return other == shard.shard.value ||
+           (other < shards_.size() && shards_[other]->tries.contains(effect.digest));
+  });
   if (effect.claim != nullptr && claimed != effect.claim->postings_end) {
     findings_.Add(
         Check::kTransactionsBalance, place_, effect.key,
@@ -129,7 +142,11 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   const ShardId credit_shard = ShardOfAccount(credit, shards);
   const bool debit_here = debit_shard == shard.shard;
   const bool credit_here = credit_shard == shard.shard;
-  if (!debit_here && !credit_here) return;
+  if (!debit_here && !credit_here) {
+    if (!transfer.received_for_account.empty())
+      FollowRefunds(shard, effect, transfer, {debit, credit, 0}, MovedElsewhere(transfer));
+    return;
+  }
   const FoldedAccount* known = shard.books.Find(debit_here ? debit : credit);
   const OpenHolds::Here here{debit_here,
                              effect.voted_at_us,
@@ -163,8 +180,7 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   };
   if (debit_here) post(Side::kDebit, debit, credit_shard);
   if (credit_here) post(Side::kCredit, credit, debit_shard);
-  if (credit_here) FollowRefunds(effect, transfer, Side::kCredit, {debit, credit, 0}, moved);
-  if (debit_here) FollowRefunds(effect, transfer, Side::kDebit, {debit, credit, 0}, moved);
+  FollowRefunds(shard, effect, transfer, {debit, credit, 0}, moved);
   if (!debit_here || effect.body.ledger == kNotesLedger) return;
   FollowPlan(effect, transfer, {debit, credit, transfer.amount});
   const FlowBook::Movement flow{
@@ -193,22 +209,28 @@ void Fold::CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook:
 }
 
 // A payment is followed in the shard of the account that it debited.
-void Fold::FollowRefunds(const Effect& effect, const BodyTransfer& transfer, Side here,
+void Fold::FollowRefunds(const Shard& shard, const Effect& effect, const BodyTransfer& transfer,
                          const Movement& accounts, const Moved& moved) {
   const bool reverses = transfer.kind == TransferKind::kReverse;
+  if (!reverses && transfer.payment.empty()) return;
   const bool undoes = reverses && !transfer.payment.empty();
-  // The payment credited this account, also if another one pays its refund.
-  std::string_view payee = undoes ? accounts.credit : accounts.debit;
-  std::string paid_for;
-  if (!transfer.paid_for_account.empty()) {
-    const std::string_view ledger = transfer.paid_for_ledger;
-    payee = paid_for = KeyOf(ledger.empty() ? effect.body.ledger : ledger, transfer.paid_for_account);
-  }
-  if (reverses && here == Side::kCredit)
-    FollowPayment(effect, transfer, {undoes ? accounts.debit : payee, accounts.credit, moved.posted});
-  if (transfer.payment.empty() || (here == Side::kDebit) != reverses) return;
+  const auto is_here = [&](std::string_view account) {
+    return ShardOfAccount(account, static_cast<uint32_t>(shards_.size())) == shard.shard;
+  };
+  const auto replaced = [&](std::string_view ledger, std::string_view account, std::string_view own) {
+    return account.empty() ? std::string(own) : KeyOf(ledger.empty() ? effect.body.ledger : ledger, account);
+  };
+  // The payment had these accounts, also if its refund has others.
+  const std::string payer = replaced(transfer.received_for_ledger, transfer.received_for_account,
+                                     undoes ? accounts.debit : accounts.credit);
+  const std::string payee = replaced(transfer.paid_for_ledger, transfer.paid_for_account,
+                                     undoes ? accounts.credit : accounts.debit);
+  if (undoes && is_here(accounts.credit))
+    FollowPayment(effect, transfer, {accounts.debit, accounts.credit, moved.posted});
+  if (!is_here(payer)) return;
+  if (reverses && !undoes) return FollowPayment(effect, transfer, {payee, payer, moved.posted});
   const std::string key = KeyOf(effect.body.ledger, transfer.payment);
-  const Movement payment{reverses ? accounts.debit : accounts.credit, payee, transfer.payment_amount};
+  const Movement payment{payer, payee, transfer.payment_amount};
   if (transfer.kind == TransferKind::kHold)
     return reversals_.Refunded(place_, effect.key, key, {payment, moved.held});
   const Amount restored = reverses ? moved.posted : moved.released - std::min(moved.released, moved.posted);

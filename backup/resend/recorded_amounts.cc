@@ -40,7 +40,7 @@ void LeaveSharesToTheirRules(const RecordedTransaction& recorded, std::map<std::
   }
 }
 
-std::string RequestByLeg(const RecordedTransaction& recorded) {
+std::string RequestByLeg(const RecordedTransaction& recorded, Guards guards) {
   const Transaction& transaction = recorded.transaction;
   std::map<std::string, Amount> by_leg;
   for (size_t i = 0; i < recorded.legs.size(); ++i)
@@ -57,9 +57,33 @@ std::string RequestByLeg(const RecordedTransaction& recorded) {
   request.amount = 0;
   request.rest = false;
   request.keep.clear();
+  request.only.clear();
+  request.takes_others = false;
+  request.recorded = guards == Guards::kSkip && request.kind == TransferKind::kReverse;
   request.only_named = transaction.derived->action != TransferKind::kAdjust;
   request.amounts = std::move(by_leg);
   return RequestText(request);
+}
+
+/// The request on a whole transaction that does what a refund without a derivation did.
+Derivation RefundOfTransaction(const RecordedTransaction& recorded) {
+  const std::vector<Transfer>& refunds = recorded.transaction.transfers;
+  const Transfer& first = refunds.front();
+  FollowUpRequest request;
+  request.kind = TransferKind::kReverse;
+  request.code = first.code;
+  request.reference = first.reference;
+  request.metadata = first.metadata;
+  request.effective_at_us = first.effective_at_us;
+  request.effective_on = first.extras->effective_on;
+  request.concerns = first.extras->concerns;
+  request.force = first.extras->force;
+  request.pending = IsPendingRefund(first);
+  if (first.timeout_us != 0) request.timeout_us = first.timeout_us;
+  request.recorded = request.only_named = true;
+  for (size_t i = 0; i < refunds.size(); ++i)
+    request.amounts[std::string(FollowedId(refunds[i]))] = recorded.amounts[i];
+  return {TransferKind::kReverse, std::string(TransactionPart(FollowedId(first))), RequestText(request), {}};
 }
 
 /// `paid` has the booked legs of these sources. Those after the last one that paid stay as they are, for later increases.
@@ -96,7 +120,8 @@ bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::jso
   const Transaction& transaction = recorded.transaction;
   if (!transaction.derived.any() && !LeavesAmountOpen(transaction.transfers.front())) return false;
   std::map<std::pair<std::string, std::string>, Amount> differences;  // by accounts; they may wrap around
-  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+  // The response to a settlement is its first transfer.
+  for (size_t i = 0; i < (IsSettlement(transaction) ? 1 : transaction.transfers.size()); ++i) {
     const Transfer& transfer = transaction.transfers[i];
     differences[{transfer.debit_account, transfer.credit_account}] += recorded.amounts[i];
   }
@@ -109,16 +134,22 @@ bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::jso
          std::ranges::any_of(differences, [](const auto& pair) { return pair.second != 0; });
 }
 
-Transaction WithRecordedAmounts(const RecordedTransaction& recorded) {
+Transaction WithRecordedAmounts(const RecordedTransaction& recorded, Guards guards) {
   Transaction exact = recorded.transaction;
   if (!HasAmount(TypeOfTransaction(exact.transfers))) return exact;
   // It stays a settlement, so that it moves the cut-off and no later one pays the same lines.
   if (IsSettlement(exact)) {
-    exact.transfers.front().extras.Edit().settlement.Edit().recorded_amount = exact.transfers.front().amount;
+    SettlementTerms& terms = exact.transfers.front().extras.Edit().settlement.Edit();
+    terms.recorded_amount = exact.transfers.front().amount;
+    terms.recorded_fee = terms.figures.value_or(SettlementFigures{}).fee;
+    return exact;
+  }
+  if (guards == Guards::kSkip && !exact.derived.any()) {
+    exact.derived = Boxed(RefundOfTransaction(recorded));
     return exact;
   }
   if (!exact.derived->order.empty()) {
-    exact.derived.Edit().request = RequestByLeg(recorded);
+    exact.derived.Edit().request = RequestByLeg(recorded, guards);
     return exact;
   }
   if (std::optional<std::string> request = RequestWithFixedSources(exact)) {

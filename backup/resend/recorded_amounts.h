@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,9 @@ struct RecordedTransaction {
 /// Whether the request's amounts depend on the state, as with `up_to`, `settle`, `rest` or sources, and the response shows other amounts than the recorded ones.
 bool WouldMoveOtherAmounts(const RecordedTransaction& recorded, const boost::json::object& dry_run);
 
+/// kSkip is only for a refund: it is booked without the share rules and guards of its order, which needs the scope transfers:force.
+enum class Guards : uint8_t { kApply, kSkip };
 /// The same transaction with a request that states the recorded amounts.
-Transaction WithRecordedAmounts(const RecordedTransaction& recorded);
+Transaction WithRecordedAmounts(const RecordedTransaction& recorded, Guards guards = Guards::kApply);
 
 }  // namespace paxledger::backup

@@ -65,7 +65,7 @@ std::string AddTransaction(const Transaction& transaction, const std::vector<std
     return absl::StrCat("transactions/", UrlEncode(refunded), "/reverse");
   }
   if (!FollowedId(first).empty()) return AddFollowUp(first, to);
-  if (transaction.transfers.size() == 1) {
+  if (transaction.transfers.size() == 1 || IsSettlement(transaction)) {
     AddTransferRequest(to, first);
     return "transfers";
   }

@@ -1,6 +1,8 @@
 #include "backup/resend/transaction_sender.h"
 
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include "absl/strings/escaping.h"
 #include "absl/time/clock.h"
@@ -137,11 +139,25 @@ absl::Status TransactionSender::Book(const RecordedTransaction& recorded) {
   Transaction transaction =
       IsSettlement(recorded.transaction) ? WithRecordedAmounts(recorded) : recorded.transaction;
   ClientAnswer answer = DryRun(recorded.original, &transaction);
-  const bool states_amounts = differs(answer);
+  const auto is_unusable = [&differs](const ClientAnswer& tried) {
+    return differs(tried) || tried.http_status == 400;
+  };
+  const Transfer& first = transfers.front();
+  const bool is_refund = first.kind == TransferKind::kReverse || IsPendingRefund(first);
+  // A guard can reject a refund or capture that an earlier release booked.
+  const bool states_amounts =
+      differs(answer) ||
+      (answer.http_status == 400 && (is_refund || !recorded.transaction.derived->order.empty()));
   if (states_amounts || ProblemCode(answer.body) == "idempotency_conflict") {
     transaction = WithRecordedAmounts(recorded);
     answer = DryRun(recorded.original, &transaction);
-    if (differs(answer) || answer.http_status == 400) {
+    if (is_refund && (is_unusable(answer) || ProblemCode(answer.body) == "idempotency_conflict")) {
+      Transaction unguarded = WithRecordedAmounts(recorded, Guards::kSkip);
+      ClientAnswer tried = DryRun(recorded.original, &unguarded);
+      if (AnswerStatus(tried).ok())
+        std::tie(transaction, answer) = std::pair(std::move(unguarded), std::move(tried));
+    }
+    if (is_unusable(answer)) {
       tally_.refused.push_back(transaction.id + ": it can no longer move the amounts that it moved before");
       return absl::OkStatus();
     }

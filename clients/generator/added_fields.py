@@ -43,5 +43,11 @@ _WITH_MARKETPLACES = {
 _AFTER_RELEASE_77E3273 = {
     "ApprovalRequest": "partly_hidden",
     "ApprovalRules": "platform_keys",
+    "ProposedTransfer": "min_amount fee recorded_fee",
+    "RelatedTransaction": "warning",
+    "Reserve": "of",
+    "Settlement": "fee",
+    "Transaction": "item_names",
+    "Transfer": "min_amount fee recorded_fee received_for received_for_ledger customer",
 }
 ADDED_FIELDS = (_AFTER_RELEASE_77E3273, _WITH_MARKETPLACES, _AFTER_RELEASE_2DB4A0E)  # the newest first

@@ -25,6 +25,7 @@ class Type:
     item: "Type | None" = None  # of a list or map
     values: tuple[str, ...] = ()  # of a string that is an enum
     nullable: bool = False
+    or_list: bool = False  # a request may also have a list of them
 
     @property
     def inner(self) -> "Type":
@@ -201,6 +202,8 @@ class Api:
             only = self._type(choices[0], hint)
             return dataclasses.replace(only, nullable=nullable or only.nullable)
         types = [self._type(choice, hint + "Other") for choice in choices]
+        if [one.kind for one in types] == ["string", "list"]:
+            return dataclasses.replace(types[0], or_list=True)
         if any(one.kind != "struct" for one in types):
             return Type("any")
         structs = [self.structs[one.name] for one in types]

@@ -38,6 +38,15 @@ def _field_lines(field: Field, type_name: str, tag: str) -> list[str]:
     return [*wrapped(doc.strip(), "\t// "), f"\t{exported(field.name)} {type_name} `{tag}`", ""]
 
 
+def _list_alternative(struct: Struct, field: Field) -> list[str]:
+    """Ends a struct whose `field` is one name or a list of them."""
+    one, many = exported(field.name), exported(field.name) + "All"
+    return [f"\t// {many} is sent in place of {one}, unless it is empty.", f'\t{many} []string `json:"-"`', "}", "",
+            "// MarshalJSON implements json.Marshaler.", f"func (v {struct.name}) MarshalJSON() ([]byte, error) {{", f"\ttype plain {struct.name}",
+            f"\tif len(v.{many}) == 0 {{", "\t\treturn json.Marshal(plain(v))", "\t}", "\treturn json.Marshal(struct {", "\t\tplain", "",
+            f'\t\t{one} []string `json:"{field.name}"`', f"\t}}{{plain(v), v.{many}}})", "}"]
+
+
 def _struct(struct: Struct, is_sent: bool, can_clear: bool) -> list[str]:
     lines = ["", f"// {struct.name} is {'part of a request' if is_sent else 'part of a response'}.", *wrapped(struct.doc, "// "),
              f"type {struct.name} struct {{"]
@@ -48,6 +57,8 @@ def _struct(struct: Struct, is_sent: bool, can_clear: bool) -> list[str]:
     if any(field.is_secret for field in struct.fields):
         return [*lines[:-1], "}", "", "// Format leaves out the fields, because one is a secret.",
                 f'func ({struct.name}) Format(to fmt.State, _ rune) {{ fmt.Fprint(to, "{struct.name}{{...}}") }}']
+    if either := next((field for field in struct.fields if field.type.or_list), None):
+        return [*lines, *_list_alternative(struct, either)]
     if not can_clear:
         return [*lines[:-1], "}"]
     return [*lines, '\t// NullFields names the JSON fields to send as null, which removes their values.', '\tNullFields []string `json:"-"`', "}", "",
@@ -109,7 +120,8 @@ def _methods(api: Api, operation: Operation) -> list[str]:
 
 def _file(lines: list[str]) -> str:
     code = "\n".join(line for line in lines if not line.lstrip().startswith("//"))
-    imports = [f'\t"{package}"' for package in ("context", "fmt", "io", "time") if re.search(rf"\b{package}\.[A-Z]", code)]
+    packages = ("context", "encoding/json", "fmt", "io", "time")
+    imports = [f'\t"{package}"' for package in packages if re.search(rf"\b{package.split('/')[-1]}\.[A-Z]", code)]
     return "\n".join([f"// {NOTICE}", "", "package paxledger", "", "import (", *imports, ")", *lines, ""])
 
 

@@ -78,6 +78,7 @@ def _request_class(api: Api, name: str, doc: str, fields: tuple[Field, ...]) -> 
         declared = _type(field.type, api)
         overloads = [(declared if field.type.nullable else _unboxed(declared), "value")]
         overloads += [("long", "BigInteger.valueOf(value)")] * (field.type.kind == "amount")
+        overloads += [(f"List<{declared}>", "value")] * field.type.or_list
         setter = "setJson" if field.type.kind in ("json", "any") else "set"
         for parameter, value in overloads:
             lines += [*_javadoc([" ".join(filter(None, notes))], "  "), f"  public {name} {_name(field.name)}({parameter} value) {{",

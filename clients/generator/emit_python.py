@@ -33,6 +33,8 @@ def _request_type(api: Api, one: Type, module: str = "") -> str:
         # A method also takes what a response had.
         is_shared = module and api.request_name(one.name) != one.name
         return module + api.request_name(one.name) + f" | models.{one.name}" * bool(is_shared)
+    if one.or_list:
+        return "Text | Sequence[Text]"
     return {"json": "Mapping[str, Any]", "string": "Text"}.get(one.kind) or _PLAIN[one.kind]
 
 

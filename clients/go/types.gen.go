@@ -3,6 +3,7 @@
 package paxledger
 
 import (
+	"encoding/json"
 	"fmt"
 	"time"
 )
@@ -1287,6 +1288,18 @@ type CreateLedgerRequest struct {
 	Search *SearchRules `json:"search,omitempty"`
 }
 
+// Customer is part of a request.
+// Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then exactly the
+// customer's net, and a refund applies the share rules. A leg with an `amount` is an item, and must be in `pays`. Every other leg
+// must be a share.
+type Customer struct {
+	// The items, and the shares that the customer pays on top.
+	Pays []string `json:"pays"`
+
+	// Shares that go to the customer, such as a coupon.
+	Receives []string `json:"receives,omitempty"`
+}
+
 // DeadLetter is part of a response.
 type DeadLetter struct {
 	// The dead letter's id.
@@ -2507,6 +2520,11 @@ type NewTransaction struct {
 	// Holds all legs as one.
 	Pending *bool `json:"pending,omitempty"`
 
+	// Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then exactly the
+	// customer's net, and a refund applies the share rules. A leg with an `amount` is an item, and must be in `pays`. Every other
+	// leg must be a share.
+	Customer *Customer `json:"customer,omitempty"`
+
 	// Seconds until its holds expire.
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
@@ -2586,6 +2604,17 @@ type NewTransfer struct {
 	// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
 	// do not count.
 	Reserve *Reserve `json:"reserve,omitempty"`
+
+	// If a settlement would pay less than this after its fee, it pays 0 and carries everything forward.
+	MinAmount *Amount `json:"min_amount,omitempty"`
+
+	// A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+	// transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+	// the refund keeps `fee`.
+	Fee *PayoutFee `json:"fee,omitempty"`
+
+	// The fee that goes with `recorded_amount`.
+	RecordedFee *Amount `json:"recorded_fee,omitempty"`
 
 	// Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
 	// Not compared in a retry.
@@ -2823,6 +2852,30 @@ type OurLine struct {
 
 	// A whole number of minor units from 0 to 2^128-1.
 	Amount *Amount `json:"amount"`
+}
+
+// PayoutFee is part of a request.
+// A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+// transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+// the refund keeps `fee`.
+type PayoutFee struct {
+	// Receives the fee. It is in the ledger of the settled account.
+	CreditAccount string `json:"credit_account"`
+
+	// A fraction from 0 to 1, such as `1/100`.
+	Rate string `json:"rate,omitempty"`
+
+	// An `Amount`, or 0.
+	Fixed *Amount `json:"fixed,omitempty"`
+
+	// An `Amount`, or 0.
+	Min *Amount `json:"min,omitempty"`
+
+	// An `Amount`, or 0.
+	Max *Amount `json:"max,omitempty"`
+
+	// How the result of `rate` is rounded. Defaults to `half_up`. One of: half_up, half_even, down, up.
+	Round string `json:"round,omitempty"`
 }
 
 // Period is part of a response.
@@ -3133,6 +3186,17 @@ type ProposedTransfer struct {
 	// A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
 	// do not count.
 	Reserve *Reserve `json:"reserve,omitempty"`
+
+	// If a settlement would pay less than this after its fee, it pays 0 and carries everything forward.
+	MinAmount *Amount `json:"min_amount,omitempty"`
+
+	// A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+	// transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+	// the refund keeps `fee`.
+	Fee *PayoutFee `json:"fee,omitempty"`
+
+	// The fee that goes with `recorded_amount`.
+	RecordedFee *Amount `json:"recorded_fee,omitempty"`
 
 	// Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
 	// Not compared in a retry.
@@ -3514,6 +3578,10 @@ type RelatedTransaction struct {
 	Amount *Amount `json:"amount,omitempty"`
 
 	Asset string `json:"asset,omitempty"`
+
+	// It was booked although it breaks a guard of its order, so it may have moved the wrong money. Present when you read the order
+	// itself. One of: exceeds_amount, exceeds_payment, paid_by_gain, keep_changed_other_item.
+	Warning string `json:"warning,omitempty"`
 }
 
 // RepairArchiveSegmentResult is part of a response.
@@ -3586,6 +3654,9 @@ type Reserve struct {
 
 	// Days of 24 hours.
 	Days int64 `json:"days"`
+
+	// With `net`, the debits of those days are subtracted from the credits first. Defaults to `credits`. One of: credits, net.
+	Of string `json:"of,omitempty"`
 }
 
 // ResolveHoldsRequest is part of a request.
@@ -3797,7 +3868,7 @@ type SettingValue struct {
 }
 
 // Settlement is part of a response.
-// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `fee` -
 // `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
 // `transfers:read`.
 type Settlement struct {
@@ -3826,6 +3897,9 @@ type Settlement struct {
 
 	// The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`.
 	Failed []FailedSettlement `json:"failed"`
+
+	// What the settlement's `fee` took.
+	Fee *Amount `json:"fee,omitempty"`
 }
 
 // ShardArchive is part of a response.
@@ -3980,7 +4054,7 @@ type ShardStatus struct {
 // within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
 // everything that is captured so far.
 type Share struct {
-	// The name of an earlier leg.
+	// The name of an earlier leg. In an order with `customer` it can list several, and then means their sum.
 	Of string `json:"of"`
 
 	// Earlier legs that are subtracted before `rate` applies.
@@ -4003,6 +4077,26 @@ type Share struct {
 
 	// If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`.
 	Rest *bool `json:"rest,omitempty"`
+
+	// A figure that you computed, such as a coupon. It stays in proportion to `of`. It needs `customer`, and takes no field but
+	// `of`.
+	Amount *Amount `json:"amount,omitempty"`
+
+	// OfAll is sent in place of Of, unless it is empty.
+	OfAll []string `json:"-"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v Share) MarshalJSON() ([]byte, error) {
+	type plain Share
+	if len(v.OfAll) == 0 {
+		return json.Marshal(plain(v))
+	}
+	return json.Marshal(struct {
+		plain
+
+		Of []string `json:"of"`
+	}{plain(v), v.OfAll})
 }
 
 // ShortToken is part of a response.
@@ -4296,6 +4390,9 @@ type Transaction struct {
 	// The transaction that this one captures, voids, adjusts or refunds.
 	Follows string `json:"follows,omitempty"`
 
+	// What `only` can list. Present when you read an order with `customer`.
+	ItemNames []string `json:"item_names,omitempty"`
+
 	// One entry for each asset. Present when you read or list a transaction that moves or holds money.
 	Totals []TransactionTotals `json:"totals,omitempty"`
 
@@ -4369,8 +4466,12 @@ type TransactionCapture struct {
 	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
+	// What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`.
+	// One of: all, none.
 	Others string `json:"others,omitempty"`
+
+	// The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`.
+	Only []string `json:"only,omitempty"`
 }
 
 // TransactionPage is part of a response.
@@ -4425,10 +4526,15 @@ type TransactionRefund struct {
 	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. Defaults to `all`. One of: all, none.
+	// What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`.
+	// One of: all, none.
 	Others string `json:"others,omitempty"`
 
-	// The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`.
+	// The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`.
+	Only []string `json:"only,omitempty"`
+
+	// The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with `customer` takes it
+	// together with `transfers`.
 	Keep []string `json:"keep,omitempty"`
 
 	// By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
@@ -4437,6 +4543,10 @@ type TransactionRefund struct {
 
 	// Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`.
 	OverRefund *bool `json:"over_refund,omitempty"`
+
+	// Books the amounts in `transfers` without the order's share rules and guards, as after a restore. Requires the scope
+	// `transfers:force`.
+	Recorded *bool `json:"recorded,omitempty"`
 }
 
 // TransactionTotals is part of a response.
@@ -4506,7 +4616,18 @@ type Transfer struct {
 	// A whole number of minor units from 0 to 2^128-1.
 	RecordedAmount *Amount `json:"recorded_amount,omitempty"`
 
-	// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+	// A whole number of minor units from 0 to 2^128-1.
+	MinAmount *Amount `json:"min_amount,omitempty"`
+
+	// A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+	// transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+	// the refund keeps `fee`.
+	Fee *PayoutFee `json:"fee,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	RecordedFee *Amount `json:"recorded_fee,omitempty"`
+
+	// How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `fee` -
 	// `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
 	// `transfers:read`.
 	Settlement *Settlement `json:"settlement,omitempty"`
@@ -4580,6 +4701,15 @@ type Transfer struct {
 
 	// The ledger of `paid_for`, if it is another one.
 	PaidForLedger string `json:"paid_for_ledger,omitempty"`
+
+	// The account that would have received this refund without `paid_by`.
+	ReceivedFor string `json:"received_for,omitempty"`
+
+	// The ledger of `received_for`, if it is another one.
+	ReceivedForLedger string `json:"received_for_ledger,omitempty"`
+
+	// Present on the legs of an order with `customer`, and on what follows them. One of: pays, receives, none.
+	Customer string `json:"customer,omitempty"`
 
 	// A whole number of minor units from 0 to 2^128-1.
 	MinBalance *Amount `json:"min_balance,omitempty"`

@@ -35,6 +35,9 @@ constexpr uint64_t kIsUnbooked = 1 << 20;
 constexpr uint64_t kHasSourceReach = 1 << 21;
 constexpr uint64_t kSettles = 1 << 22;
 constexpr uint64_t kFollowsSettlement = 1 << 23;
+// From level 14 on.
+constexpr uint64_t kHasCustomerRole = 1 << 24;
+constexpr uint64_t kHasPayoutRules = 1 << 25;
 constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
                                &TransferExtras::execute_on, &TransferExtras::retry_until};
 // Of an account four amounts come first.
@@ -68,6 +71,12 @@ Reopening ReadReopening(ByteReader& in) {
   Reopening reopening{LogTime{in.I64()}, std::string(in.Bytes())};
   if (reopening.expires_at.value < 0 || reopening.drawn_for.size() > limits::kTransferIdBytesMax) in.Fail();
   return reopening;
+}
+
+CustomerRole ReadCustomerRole(ByteReader& in) {
+  const uint8_t role = in.U8();
+  if (role == 0 || role > static_cast<uint8_t>(CustomerRole::kNone)) in.Fail();
+  return in.ok() ? static_cast<CustomerRole>(role) : CustomerRole::kUndeclared;
 }
 
 uint64_t ShareFlags(const TransferExtras& extras) {
@@ -129,7 +138,9 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
                  (extras.notice_us != 0 ? kHasNotice : 0) |
                  (extras.personal.subject.empty() ? 0 : kHasPersonal) | OrderFlags(extras) |
                  (extras.settlement.any() ? kSettles : 0) |
-                 (extras.of_settlement.any() ? kFollowsSettlement : 0);
+                 (extras.of_settlement.any() ? kFollowsSettlement : 0) |
+                 (extras.customer == CustomerRole::kUndeclared ? 0 : kHasCustomerRole) |
+                 (extras.settlement->has_payout_rules() ? kHasPayoutRules : 0);
   for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
   out.Varint(has);
   if (has & kHasPaid) WriteAmount(out, extras.paid);
@@ -153,12 +164,14 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
   if (has & kHasSourceReach) out.U8(static_cast<uint8_t>(extras.source_reach));
   if (has & kSettles) WriteSettlementTerms(out, *extras.settlement);
   if (has & kFollowsSettlement) WriteSettlementLink(out, *extras.of_settlement);
+  if (has & kHasCustomerRole) out.U8(static_cast<uint8_t>(extras.customer));
+  if (has & kHasPayoutRules) WritePayoutRules(out, *extras.settlement);
 }
 
 TransferExtras ReadTransferExtras(ByteReader& in) {
   TransferExtras extras;
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 2 * kFollowsSettlement) in.Fail();
+  if (has == 0 || has >= 2 * kHasPayoutRules) in.Fail();
   if (has & kHasPaid) {
     extras.paid = ReadBoundedAmount(in);
     if (extras.paid == 0) in.Fail();
@@ -186,6 +199,9 @@ TransferExtras ReadTransferExtras(ByteReader& in) {
   ReadShareFields(in, has, &extras);
   if (has & kSettles) extras.settlement = Boxed(ReadSettlementTerms(in));
   if (has & kFollowsSettlement) extras.of_settlement = Boxed(ReadSettlementLink(in));
+  if (has & kHasCustomerRole) extras.customer = ReadCustomerRole(in);
+  if ((has & kHasPayoutRules) != 0 && (has & kSettles) == 0) in.Fail();
+  if (has & kHasPayoutRules) ReadPayoutRules(in, &extras.settlement.Edit());
   return extras;
 }
 

@@ -33,7 +33,7 @@ inline void RecordRefunded(Amount refunded, Derivation* derived) {
 
 /// `figures` have the bound kRefund, and are those of the decline of `refund`.
 inline RefundDetails DetailsOfRefund(const RefusalFigures& figures, const Transaction& refund) {
-  if (!refund.derived.any() && figures.left > figures.limit) return {figures.limit, figures.left, 0};
+  if (refund.derived->total == 0 && figures.left > figures.limit) return {figures.limit, figures.left, 0};
   const auto& guards = refund.derived->guards;
   const auto recorded = std::ranges::find(guards, Guard::Of::kSetShare, &Guard::of);
   return {figures.limit,

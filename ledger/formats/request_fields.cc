@@ -3,6 +3,7 @@
 #include "absl/strings/str_cat.h"
 #include "base/json/json_time.h"
 #include "ledger/formats/settlement_json.h"
+#include "ledger/formats/shard_names.h"
 #include "ledger/settlement.h"
 
 namespace paxledger {
@@ -30,6 +31,26 @@ void AddTransferRequest(JsonFields& to, const Transfer& transfer, std::string_vi
   if (transfer.amount_mode == AmountMode::kSettle) AddSettlementTerms(to, *transfer.extras->settlement);
   if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
   AddRequestNotes(to, transfer);
+}
+
+void AddRateAndBounds(JsonFields& to, const ShareRule& rule) {
+  to.Text("rate", RateText(rule.rate));
+  if (rule.fixed != 0) to.Amount("fixed", rule.fixed);
+  if (rule.min != 0) to.Amount("min", rule.min);
+  if (rule.max != kTransferAmountMax) to.Amount("max", rule.max);
+  if (rule.rounding != Rounding::kHalfUp) to.Text("round", RoundingName(rule.rounding));
+}
+
+void AddReplacedAccounts(JsonFields& to, const PaidFor& replaced) {
+  if (replaced.is_replaced)
+    to.Text("paid_for", replaced.account).TextIfAny("paid_for_ledger", ClientsName(replaced.ledger));
+  to.TextIfAny("received_for", replaced.recipient)
+      .TextIfAny("received_for_ledger", ClientsName(replaced.recipient_ledger));
+}
+
+std::string_view NameOfCustomerRole(CustomerRole role) {
+  constexpr std::string_view kNames[] = {"", "pays", "receives", "none"};
+  return kNames[static_cast<size_t>(role)];
 }
 
 void AppendCondition(const Condition& condition, std::string* out) {

@@ -38,6 +38,13 @@ void AddTransferRequest(JsonFields& to, const Transfer& transfer, std::string_vi
 /// `{"account":"alice","available":{"gte":"100"}}`.
 void AppendCondition(const Condition& condition, std::string* out);
 
+/// Of a share that has neither `rest` nor `amount`, or of a settlement's fee.
+void AddRateAndBounds(JsonFields& to, const ShareRule& rule);
+/// As responses and the warehouse show them.
+void AddReplacedAccounts(JsonFields& to, const PaidFor& replaced);
+
+/// Empty for a leg of an order that is not declared.
+std::string_view NameOfCustomerRole(CustomerRole role);
 std::string_view NameOfAmountMode(AmountMode mode);
 std::string_view NameOfLimitRule(LimitRule limit);
 std::string_view NameOfSide(Side side);

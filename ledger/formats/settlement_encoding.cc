@@ -45,19 +45,54 @@ SettlementTerms ReadSettlementTerms(ByteReader& in) {
   return terms;
 }
 
+void WritePayoutRules(ByteWriter& out, const SettlementTerms& terms) {
+  out.U8(terms.reserve.of_net ? 1 : 0);
+  WriteAmount(out, terms.min_amount);
+  out.U8(terms.fee.any() ? 1 : 0);
+  if (!terms.fee.any()) return;
+  const ShareRule& rule = terms.fee.rule;
+  out.Bytes(terms.fee.credit_account);
+  for (const Amount amount : {rule.rate.numerator, rule.rate.denominator, rule.fixed, rule.min, rule.max})
+    WriteAmount(out, amount);
+  out.U8(static_cast<uint8_t>(rule.rounding));
+}
+
+void ReadPayoutRules(ByteReader& in, SettlementTerms* terms) {
+  terms->reserve.of_net = ReadFlag(in);
+  terms->min_amount = ReadAmount(in);
+  if (ReadFlag(in)) {
+    ShareRule& rule = terms->fee.rule;
+    terms->fee.credit_account = ReadId(in);
+    for (Amount* amount : {&rule.rate.numerator, &rule.rate.denominator, &rule.fixed, &rule.min, &rule.max}) {
+      *amount = ReadAmount(in);
+      if (*amount > kTransferAmountMax) in.Fail();
+    }
+    const uint8_t rounding = in.U8();
+    if (rule.rate.denominator == 0 || rule.rate.numerator > rule.rate.denominator || rule.min > rule.max ||
+        rounding > static_cast<uint8_t>(Rounding::kUp))
+      return in.Fail();
+    rule.rounding = static_cast<Rounding>(rounding);
+  }
+  if (!terms->has_payout_rules() || (terms->reserve.of_net && !terms->reserve.any())) in.Fail();
+}
+
 void WriteSettlementResult(ByteWriter& out, const Transfer& settlement) {
   const SettlementTerms& terms = *settlement.extras->settlement;
   WriteAmount(out, settlement.amount);
   out.U8(terms.recorded_amount.has_value() ? 1 : 0);
   if (terms.recorded_amount.has_value()) WriteAmount(out, *terms.recorded_amount);
-  WriteSettlementFigures(out, terms.figures.value_or(SettlementFigures{}));
+  const SettlementFigures figures = terms.figures.value_or(SettlementFigures{});
+  WriteSettlementFigures(out, figures);
+  if (!terms.fee.any()) return;
+  WriteAmount(out, figures.fee);
+  if (terms.recorded_amount.has_value()) WriteAmount(out, terms.recorded_fee);
 }
 
 void ReadSettlementResult(ByteReader& in, TransferView* settlement) {
   TransferExtras& extras = settlement->extras.Edit();
   if (settlement->kind > TransferKind::kHold || settlement->amount_mode != AmountMode::kExact ||
       settlement->timeout_us != 0 || extras.force || extras.as_one || !extras.payment.empty() ||
-      !extras.plan.empty())
+      !extras.plan.empty() || extras.customer != CustomerRole::kUndeclared)
     in.Fail();
   settlement->amount_mode = AmountMode::kSettle;
   SettlementTerms& terms = extras.settlement.Edit();
@@ -67,7 +102,15 @@ void ReadSettlementResult(ByteReader& in, TransferView* settlement) {
   if (ReadFlag(in)) terms.recorded_amount = ReadAmount(in);
   if (settlement->amount > terms.max_amount || terms.recorded_amount.value_or(0) > terms.max_amount)
     in.Fail();
-  terms.figures = ReadSettlementFigures(in);
+  SettlementFigures& figures = terms.figures.emplace(ReadSettlementFigures(in));
+  if (!terms.fee.any()) return;
+  figures.fee = ReadAmount(in);
+  if (terms.recorded_amount.has_value()) terms.recorded_fee = ReadAmount(in);
+  const auto fits = [&terms](Amount amount, Amount fee) {
+    return fee == 0 || (amount != 0 && fee <= terms.max_amount - amount);
+  };
+  if (!fits(settlement->amount, figures.fee) || !fits(terms.recorded_amount.value_or(0), terms.recorded_fee))
+    in.Fail();
 }
 
 void WriteSettlementLink(ByteWriter& out, const SettlementLink& link) {

@@ -12,6 +12,9 @@ namespace paxledger {
 /// The cut-off and the reserve. They are among the extras of the requested transfer, and so in the digest.
 void WriteSettlementTerms(ByteWriter& out, const SettlementTerms& terms);
 SettlementTerms ReadSettlementTerms(ByteReader& in);
+/// The terms that came with format level 14.
+void WritePayoutRules(ByteWriter& out, const SettlementTerms& terms);
+void ReadPayoutRules(ByteReader& in, SettlementTerms* terms);
 
 /// The amount and the figures, which follow the requested transfer and are outside the digest.
 void WriteSettlementResult(ByteWriter& out, const Transfer& settlement);

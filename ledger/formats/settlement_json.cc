@@ -4,6 +4,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "base/json/json_time.h"
+#include "ledger/formats/request_fields.h"
 #include "ledger/settlement.h"
 
 namespace paxledger {
@@ -24,8 +25,15 @@ void AddSettlementTerms(JsonFields& to, const SettlementTerms& terms) {
   if (const ReserveRule& reserve = terms.reserve; reserve.any()) {
     JsonFields(to.Value("reserve"))
         .Text("rate", absl::StrCat(reserve.numerator, "/", reserve.denominator))
-        .Number("days", reserve.window_us / kDayUs);
+        .Number("days", reserve.window_us / kDayUs)
+        .TextIfAny("of", reserve.of_net ? "net" : "");
   }
+  if (terms.min_amount != 0) to.Amount("min_amount", terms.min_amount);
+  if (terms.fee.any()) {
+    JsonFields fee(to.Value("fee"));
+    AddRateAndBounds(fee.Text("credit_account", terms.fee.credit_account), terms.fee.rule);
+  }
+  if (terms.recorded_fee != 0) to.Amount("recorded_fee", terms.recorded_fee);
   if (terms.recorded_amount.has_value()) to.Amount("recorded_amount", *terms.recorded_amount);
 }
 
@@ -40,6 +48,7 @@ void AddSettlementFigures(JsonFields& to, const Transfer& settlement) {
       .Amount("credits", figures.credits)
       .Amount("debits", figures.debits)
       .Amount("reserved", figures.reserved)
+      .Amount("fee", figures.fee)
       .Text("carried_forward", SignedText(CarriedForward(figures, settlement.amount)))
       .List("failed", figures.failed, AppendFailed);
 }

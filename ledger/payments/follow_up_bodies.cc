@@ -47,8 +47,8 @@ void Undo(const Transfer& refund, Amount paid, Transfer* next) {
   extras.payment_amount = captured         ? refund.extras->payment_amount
                           : IsPart(refund) ? refund.extras->paid
                                            : refund.amount;
-  if (const std::optional<PaidFor>& payee = refund.extras->paid_for)
-    extras.paid_for = PaidFor{payee->account, payee->ledger, 0};
+  extras.paid_for = refund.extras->paid_for;
+  if (extras.paid_for.has_value()) extras.paid_for->held = 0;
 }
 
 void HoldRefund(const FollowUpRequest& request, Transfer* refund) {
@@ -62,6 +62,8 @@ void HoldRefund(const FollowUpRequest& request, Transfer* refund) {
 /// What a transfer keeps of the order's leg that it follows.
 void NameAfter(const Transfer& followed, Transfer* next) {
   if (!followed.extras->name.empty()) next->extras.Edit().name = followed.extras->name;
+  if (followed.extras->customer != CustomerRole::kUndeclared)
+    next->extras.Edit().customer = followed.extras->customer;
   if (!followed.extras->unbooked) return;
   next->extras.Edit().unbooked = true;
   if (next->code.empty()) next->code = followed.code;
@@ -185,6 +187,10 @@ absl::Status CheckWholeSettlement(const FollowUpRequest& request, const Transfer
   if (request.kind != TransferKind::kPost) return absl::OkStatus();
   if (request.keeps_rest) return InvalidField("final", kWhole);
   if (request.over_capture) return InvalidField("over_capture", kWhole);
+  if (hold.extras->as_one && (request.amount != 0 || !request.amounts.empty()))
+    return InvalidField(
+        request.amount != 0 ? "amount" : "transfers",
+        "cannot be used for a settlement with a fee, which is captured in full: leave it out");
   if (request.amount != 0 && request.amount != hold.amount) return InvalidField("amount", kAll);
   for (const auto& [leg, amount] : request.amounts) {
     if (amount != hold.amount) return InvalidField("transfers", kAll);
@@ -338,13 +344,20 @@ void NumberTransfers(HeldAs held, Transaction* transaction) {
 }
 
 Amount AmountOf(const TransferRead& read, size_t number) {
-  return read.result.moved != 0 ? read.result.moved : read.transaction.transfers[number].amount;
+  const std::vector<Transfer>& transfers = read.transaction.transfers;
+  return read.result.moved != 0 && transfers.size() == 1 ? read.result.moved : transfers[number].amount;
 }
 
 absl::Status InvalidField(std::string_view field, std::string_view reason) {
   absl::Status invalid = absl::InvalidArgumentError(ToAbsl(reason));
   invalid.SetPayload(kFieldPayload, absl::Cord(ToAbsl(field)));
   return invalid;
+}
+
+absl::Status BreaksGuard(std::string_view field, std::string_view reason) {
+  return InvalidField(
+      field, std::string(reason).append(". Nothing was changed. Give each leg's amount in transfers, and "
+                                        "declare the customer of new orders with the field customer"));
 }
 
 std::string FieldOf(const absl::Status& invalid) {

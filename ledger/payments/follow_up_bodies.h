@@ -15,7 +15,7 @@
 
 namespace paxledger {
 
-/// What the date of a refund is held against (corrections.md rule 5).
+/// What the date of a refund is held against (orders.md rule 18).
 struct RefundDating {
   std::map<std::string, Calendar> calendars;  // of the ledgers that `DatingLedgers` names
   /// That of UTC where there is none.
@@ -34,7 +34,7 @@ bool CapturesRefund(const FollowUpRequest& request, const Transaction& original)
 /// The ledgers whose calendars `ComposeFollowUp` needs.
 std::set<std::string> DatingLedgers(const FollowUpRequest& request, const Transaction& original);
 
-/// Of the request and of what can never change, so the same on every node (corrections.md rules 2 and 3), but for the date that a refund
+/// Of the request and of what can never change, so the same on every node (orders.md rules 16 and 17), but for the date that a refund
 /// takes from its payment. `original` is decided.
 /// Errors: kNotFound         the transaction has no such transfer
 ///         kInvalidArgument  nothing of it is to be refunded, or a field does not fit the transfer
@@ -60,6 +60,8 @@ Amount AmountOf(const TransferRead& read, size_t number);
 
 /// An error about one field of a request, which `FieldOf` names again: "amount".
 absl::Status InvalidField(std::string_view field, std::string_view reason);
+/// The same for a request that breaks a guard of an order without a declaration (orders.md rule 15).
+absl::Status BreaksGuard(std::string_view field, std::string_view reason);
 std::string FieldOf(const absl::Status& invalid);
 
 /// Gives the body the dates of `recorded` if the same request could have got those at another time. False: nothing changed.

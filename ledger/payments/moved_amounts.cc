@@ -40,35 +40,40 @@ MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view o
 }
 
 MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order,
-                            const std::optional<Payers>& payers_of_shares) {
+                            const std::optional<SharePayers>& payers_of_shares) {
+  if (follow_up.transfers.empty()) return {};
   std::map<LedgerKey, std::string> assets;
-  for (const FlowLeg& leg : FlowOf(order, std::vector<Amount>(order.transaction.transfers.size())))
-    assets.insert({{leg.debit, leg.asset}, {leg.credit, leg.asset}});
-  std::vector<FlowLeg> legs;
-  legs.reserve(follow_up.transfers.size());
-  for (const Transfer& transfer : follow_up.transfers) {
-    const LedgerKey credit = CreditKey(follow_up, transfer);
-    legs.push_back({DebitKey(follow_up, transfer), credit, assets[credit], transfer.amount});
+  std::vector<FlowLeg> of_order = FlowOf(order, std::vector<Amount>(order.transaction.transfers.size()));
+  for (size_t i = 0; i < of_order.size(); ++i) {
+    RestoreReplacedAccounts(order.transaction, order.transaction.transfers[i], &of_order[i]);
+    assets.insert({{of_order[i].debit, of_order[i].asset}, {of_order[i].credit, of_order[i].asset}});
+  }
+  TransferRead read{follow_up, {}, {}};
+  std::vector<Amount> asked;
+  std::vector<FlowLeg> legs;      // as they are booked
+  std::vector<FlowLeg> restored;  // as they would be without `paid_by`
+  std::map<std::string, WideAmount> paid_for_others;
+  for (Transfer& transfer : read.transaction.transfers) {
+    FlowLeg& leg = legs.emplace_back(
+        FlowLeg{DebitKey(follow_up, transfer), CreditKey(follow_up, transfer), {}, transfer.amount});
+    RestoreReplacedAccounts(follow_up, transfer, &restored.emplace_back(leg));
+    transfer.asset = leg.asset = restored.back().asset = assets[restored.back().credit];
+    asked.push_back(transfer.amount);
+    if (const std::optional<PaidFor>& replaced = transfer.extras->paid_for)
+      paid_for_others[leg.asset].Add(replaced->is_replaced ? leg.amount : 0);
   }
   const bool is_pending = TypeOfTransaction(follow_up.transfers) == TransferType::kHold;
   MovedAmounts amounts =
       AmountsMovedBy(legs, follow_up.ledger, is_pending ? Netting::kByLeg : Netting::kTogether);
+  if (paid_for_others.empty() && !payers_of_shares.has_value() && !IsDeclared(follow_up)) return amounts;
 
   // The owner sees the whole follow-up, whose total does not depend on who pays in place of another account.
-  std::map<std::string, WideAmount> paid_for_others;
-  for (size_t i = 0; i < legs.size(); ++i) {
-    if (follow_up.transfers[i].extras->paid_for.has_value())
-      paid_for_others[legs[i].asset].Add(legs[i].amount);
-    RestoreReplacedAccount(follow_up, follow_up.transfers[i], &legs[i]);
-  }
-  if (paid_for_others.empty() && !payers_of_shares.has_value()) return amounts;
-  const Payers payers =
-      payers_of_shares.has_value() ? PayersOfFollowUp(follow_up, legs, *payers_of_shares) : PayersOf(legs);
+  const OrderFlow flow(read, payers_of_shares);
   for (auto& [key, moved] : amounts) {
     const auto& [ledger, asset] = key;
     if (ledger != ClientsName(follow_up.ledger)) continue;
-    moved.net = CappedAmount(TotalOf(legs, asset, payers));
-    moved.max = std::max({is_pending ? moved.max : 0, CappedAmount(TotalOf(legs, asset)),
+    moved.net = CappedAmount(flow.Reported(asked, flow.payers(), asset));
+    moved.max = std::max({is_pending ? moved.max : 0, moved.net, CappedAmount(TotalOf(restored, asset)),
                           CappedAmount(paid_for_others[asset])});
   }
   return amounts;
@@ -101,6 +106,11 @@ void DescribePayment(const TransferRead& order, FollowUpPreview* preview) {
   }
   preview->order = order.transaction.id;
   preview->paid = AmountsMovedBy(FlowOf(order, paid), order.transaction.ledger, Netting::kByLeg);
+  if (!IsDeclared(order.transaction)) return;
+  const OrderFlow flow(order);
+  const auto own =
+      preview->paid.find({std::string(ClientsName(order.transaction.ledger)), flow.legs().front().asset});
+  if (own != preview->paid.end()) own->second.net = CappedAmount(flow.Total(paid, flow.payers()));
 }
 
 bool IsWithin(const MovedAmounts& amounts, const MovedAmounts& ceiling) {

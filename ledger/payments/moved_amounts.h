@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "ledger/payments/requests.h"
+#include "ledger/payments/share_payers.h"
 #include "ledger/payments/transaction_read.h"
 #include "ledger/scaling.h"
 
@@ -22,9 +23,9 @@ enum class Netting : uint8_t {
 MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting);
 
 /// Of transfers that follow up `order` or its captures, and that state their amounts. `net` is the total that the follow-up shows.
-/// `max` also covers what other accounts pay each other, and what the accounts in `paid_by` pay. See OrderState for the last argument.
+/// `max` also covers what other accounts pay each other, and what the accounts in `paid_by` pay. The last argument has the payers of the order with shares that `order` is or follows.
 MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& order,
-                            const std::optional<Payers>& payers_of_shares);
+                            const std::optional<SharePayers>& payers_of_shares);
 
 /// Sets the amounts that a body without a derivation leaves to the shards. False: they would decline it.
 bool SetOpenAmounts(const TransferRead& target, Transaction* body);

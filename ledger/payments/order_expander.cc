@@ -10,6 +10,29 @@
 
 namespace paxledger {
 
+void AddShardsOf(const Transaction& transaction, ShardOf shard_of, std::vector<ShardId>* shards) {
+  std::set<ShardId> touched(shards->begin(), shards->end());
+  for (const Transfer& transfer : transaction.transfers) {
+    FlowLeg leg{DebitKey(transaction, transfer), CreditKey(transaction, transfer), {}};
+    touched.insert({shard_of(leg.debit), shard_of(leg.credit)});
+    if (!transfer.extras->paid_for.has_value()) continue;
+    RestoreReplacedAccounts(transaction, transfer, &leg);
+    touched.insert({shard_of(leg.debit), shard_of(leg.credit)});
+  }
+  shards->assign(touched.begin(), touched.end());
+}
+
+Guard GuardOfRow(const TransferRead& read, size_t number, ShardOf shard_of) {
+  const Transfer& transfer = read.transaction.transfers[number];
+  Guard guard{Guard::Of::kTransfer, shard_of(DebitKey(read.transaction, transfer)), transfer.id, 0, 0, 0};
+  if (const FollowUp* row = RowOfTransfer(read, number)) {
+    guard.status = static_cast<uint8_t>(row->status);
+    guard.left = row->remaining;
+    guard.used = row->posted;
+  }
+  return guard;
+}
+
 OrderExpander::OrderExpander(const FollowUpRequest& request, const OrderState& state, ShardOf shard_of)
     : request_(request),
       state_(state),
@@ -27,25 +50,35 @@ OrderExpander::OrderExpander(const FollowUpRequest& request, const OrderState& s
   derived_.action = request.kind;
   derived_.order = order_.transaction.id;
   derived_.request = RequestText(request);
-  std::set<ShardId> touched;
-  for (const Transfer& leg : legs_) {
-    for (const LedgerKey& account : {DebitKey(order_.transaction, leg), CreditKey(order_.transaction, leg)})
-      touched.insert(shard_of(account));
-    if (const std::optional<PaidFor>& payee = leg.extras->paid_for)
-      touched.insert(shard_of({std::string(payee->LedgerOr(order_.transaction.ledger)), payee->account}));
+  AddShardsOf(order_.transaction, shard_of, &derived_.shards);
+}
+
+OrderFlow OrderExpander::MakeFlow() const {
+  OrderFlow flow(order_, state_.payers_of_shares);
+  if (!IsDeclared(order_.transaction) || state_.first_order == nullptr) return flow;
+  // A part of a refund must leave each pool of the order balanced, or the last cent of an item could not be refunded.
+  const OrderTerms terms = TermsOfOrder(state_.first_order->order.transaction);
+  std::vector<std::optional<size_t>> pool_of_line(terms.lines.size());
+  for (size_t pool = 0; pool < terms.deducted_from.pools.size(); ++pool) {
+    for (const size_t line : terms.deducted_from.pools[pool]) pool_of_line[line] = pool;
   }
-  derived_.shards.assign(touched.begin(), touched.end());
+  const std::vector<size_t> numbers = LegsInFirstOrder(state_);
+  for (size_t i = 0; i < numbers.size(); ++i) {
+    const size_t line = terms.line_of_leg[numbers[i]];
+    if (const std::optional<size_t> pool = pool_of_line[line])
+      flow.AddToPool(i, OrderFlow::PoolSide::kPaysIn, *pool);
+    if (const std::optional<size_t> pool = terms.deducted_from[line])
+      flow.AddToPool(i, OrderFlow::PoolSide::kIsDeducted, *pool);
+  }
+  return flow;
 }
 
 absl::StatusOr<Expansion> OrderExpander::Run() {
-  const std::optional<Payers>& payers_of_shares = state_.payers_of_shares;
   if (absl::Status fits = CheckRequest(); !fits.ok()) return fits;
-  if (payers_of_shares.has_value() && !HasSources(order_.transaction))
-    inherited_payers_ = PayersOfFollowUp(order_.transaction, OrderFlow(order_).legs(), *payers_of_shares);
   const Outcome not_booked =
       request_.kind == TransferKind::kReverse ? Outcome::kNotPosted : Outcome::kNotPending;
   absl::Status expanded = order_.result.state == TransactionState::kCommitted
-                              ? Expand(OrderFlow(order_))
+                              ? Expand(MakeFlow())
                               : Declined(not_booked, order_, 0);
   if (!expanded.ok()) return expanded;
   NumberTransfers(request_.pending && !body_.decline.any() ? HeldAs::kOne : HeldAs::kTheyAre,
@@ -55,6 +88,10 @@ absl::StatusOr<Expansion> OrderExpander::Run() {
 }
 
 absl::Status OrderExpander::CheckRequest() const {
+  if (!request_.keep.empty() && !request_.amounts.empty() &&
+      (request_.recorded || !IsDeclared(order_.transaction)))
+    return InvalidField("keep",
+                        "cannot be given together with transfers: give the kept legs the amount 0 there");
   for (size_t number = 0; number < legs_.size(); ++number) {
     if (absl::Status fits = CheckFields(request_, order_, number); !fits.ok()) return fits;
   }
@@ -94,15 +131,7 @@ absl::Status OrderExpander::CheckListedLegs() const {
 }
 
 void OrderExpander::AddGuard(const TransferRead& read, size_t number) {
-  const Transfer& transfer = read.transaction.transfers[number];
-  const LedgerKey debit = DebitKey(read.transaction, transfer);
-  Guard guard{Guard::Of::kTransfer, shard_of_(debit), transfer.id, 0, 0, 0};
-  if (const FollowUp* row = RowOfTransfer(read, number)) {
-    guard.status = static_cast<uint8_t>(row->status);
-    guard.left = row->remaining;
-    guard.used = row->posted;
-  }
-  derived_.guards.push_back(std::move(guard));
+  derived_.guards.push_back(GuardOfRow(read, number, shard_of_));
 }
 
 void OrderExpander::Append(TransferKind kind, const TransferRead& read, size_t number, Amount amount) {
@@ -127,6 +156,35 @@ absl::Status OrderExpander::CannotScale() {
   return InvalidField("amount",
                       "cannot be reached by scaling the legs of this transaction, for example because its "
                       "payers pay nothing or the amounts are too large: give each leg's amount in transfers");
+}
+
+absl::Status OrderExpander::CheckAmount(const WideAmount& highest_net) const {
+  if (request_.amount == 0 || highest_net <= WideAmount(request_.amount)) return absl::OkStatus();
+  return BreaksGuard(
+      "amount",
+      "cannot be split so that no payer moves more than it: one of them would move " + highest_net.Text());
+}
+
+absl::StatusOr<std::vector<bool>> OrderExpander::SelectedLegs(const OrderTerms& terms) const {
+  std::vector<bool> selected(legs_.size(), request_.only.empty());
+  std::set<std::string_view> found;
+  for (const OrderTerms::Line& line : terms.lines) {
+    if (line.rule.has_value()) continue;
+    const bool is_named = request_.only.contains(line.name);
+    if (is_named) found.insert(line.name);
+    for (const size_t leg : line.legs) {
+      const bool has_id = request_.only.contains(legs_[leg].id);
+      if (has_id) found.insert(legs_[leg].id);
+      if (is_named || has_id) selected[leg] = true;
+    }
+  }
+  for (const std::string& key : request_.only) {
+    if (!found.contains(key))
+      return InvalidField("only", "lists " + key +
+                                      ", which is not an item of the order: an item is a leg with an amount, "
+                                      "and its shares follow it");
+  }
+  return selected;
 }
 
 std::optional<Amount> OrderExpander::AmountByName(const Transfer& leg) const {

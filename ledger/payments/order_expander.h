@@ -12,6 +12,11 @@
 
 namespace paxledger {
 
+/// Adds the shards of the transaction's accounts, also of replaced ones, to the ascending `shards`.
+void AddShardsOf(const Transaction& transaction, ShardOf shard_of, std::vector<ShardId>* shards);
+/// Holds while nothing has followed up the transfer since it was read.
+Guard GuardOfRow(const TransferRead& read, size_t number, ShardOf shard_of);
+
 /// What the expansions of all requests on a whole transaction have in common (orders.md rule 4). It borrows its arguments, and runs once.
 class OrderExpander {
  public:
@@ -31,6 +36,10 @@ class OrderExpander {
   /// Makes the body one transfer that stands for the request, and is declined.
   absl::Status Declined(Outcome reason, const TransferRead& read, size_t number);
   static absl::Status CannotScale();
+  /// Errors: kInvalidArgument  one payer would pay or get back more than the request's amount
+  absl::Status CheckAmount(const WideAmount& highest_net) const;
+  /// For each leg, whether `only` lists it. Errors: kInvalidArgument  it lists something that is no item
+  absl::StatusOr<std::vector<bool>> SelectedLegs(const OrderTerms& terms) const;
   /// What a request without `amount` asks of each leg. `full` is what a leg gets that the request does not list. The
   /// amount of a name is divided among its legs in their order, each up to `full`, and the last one that has any gets the excess.
   std::vector<Amount> AskedByLeg(std::vector<Amount> full) const;
@@ -49,12 +58,11 @@ class OrderExpander {
   FollowUpRequest of_leg_;  // the request, without what is about the whole
   Expansion body_;
   Derivation derived_;
-  /// If `order_` follows an order with shares, these replace its net payers.
-  std::optional<Payers> inherited_payers_;
 
  private:
   absl::Status CheckRequest() const;
   absl::Status CheckListedLegs() const;
+  OrderFlow MakeFlow() const;
 };
 
 }  // namespace paxledger

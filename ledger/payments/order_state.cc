@@ -19,30 +19,6 @@ LegPayment PaymentAt(const TransferRead& read, size_t number) {
           row->held == 0 ? paid : row->posted};  // a full refund leaves a row without amounts
 }
 
-/// Replaces the totals of a follow-up by what the payers of its order pay or get back.
-void RestateTotals(const Payers& of_order, TransferRead* read) {
-  const OrderFlow flow(*read);
-  const Payers payers = PayersOfFollowUp(read->transaction, flow.legs(), of_order);
-  std::vector<Amount> held, captured, refunded, refundable;
-  for (const LegTotals& leg : read->leg_totals) {
-    const size_t i = held.size();
-    const FollowUp* row = RowOfTransfer(*read, i);
-    const bool is_hold = read->transaction.transfers[i].kind == TransferKind::kHold;
-    held.push_back(!is_hold ? 0 : (row == nullptr ? flow.legs()[i].amount : row->remaining));
-    captured.push_back(leg.captured);
-    refunded.push_back(leg.refunded);
-    refundable.push_back(leg.refundable());
-  }
-  for (OrderTotals& totals : read->totals) {
-    const auto sum = [&](const std::vector<Amount>& amounts) {
-      return TotalOf(flow.With(amounts), totals.asset, payers);
-    };
-    totals = {totals.asset,  TotalOf(flow.legs(), totals.asset, payers),
-              sum(held),     sum(captured),
-              sum(refunded), sum(refundable)};
-  }
-}
-
 /// Applies RefundCap to the totals of `order`. The undoing of a refund has nothing refundable.
 void CapRefundable(TransferRead* order) {
   const bool is_final = TypeOfTransaction(order->transaction.transfers) == TransferType::kRefundReversal;
@@ -97,6 +73,28 @@ std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state) {
   return payments;
 }
 
+std::vector<size_t> LegsInFirstOrder(const OrderState& state) {
+  const OrderState* first = state.FirstOrder();
+  if (first == nullptr) return {};
+  const std::vector<Transfer>& legs = first->order.transaction.transfers;
+  std::map<std::string_view, size_t> by_id;
+  for (size_t i = 0; i < legs.size(); ++i) by_id.emplace(legs[i].id, i);
+  for (const TransferRead& capture : first->captures) {
+    for (const Transfer& transfer : capture.transaction.transfers) {
+      if (const auto leg = by_id.find(transfer.of); leg != by_id.end())
+        by_id.emplace(transfer.id, leg->second);
+    }
+  }
+  std::vector<size_t> numbers;
+  for (const Transfer& transfer : state.order.transaction.transfers) {
+    const std::string& payment = transfer.extras->payment.empty() ? transfer.of : transfer.extras->payment;
+    const auto leg = by_id.find(first == &state ? transfer.id : payment);
+    if (leg == by_id.end()) return {};
+    numbers.push_back(leg->second);
+  }
+  return numbers;
+}
+
 LegTotals TotalsOfLeg(const std::vector<LegPayment>& payments) {
   LegTotals totals;
   for (const LegPayment& payment : payments) {
@@ -120,14 +118,11 @@ bool HasAllCaptures(const OrderState& state) {
 
 std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
                                                                 const std::vector<TransferRead>& related,
-                                                                const std::optional<Payers>& inherited) {
+                                                                const std::optional<SharePayers>& inherited) {
   AddStandbyLegs(&order);
-  const OrderFlow flow(order);
+  const OrderFlow flow(order, inherited);
   std::map<std::string_view, size_t> leg_of;
   for (const Transfer& leg : order.transaction.transfers) leg_of.emplace(leg.id, leg_of.size());
-  const Payers payers =
-      inherited.has_value() ? PayersOfFollowUp(order.transaction, flow.legs(), *inherited) : flow.payers();
-  const Payers& hold_payers = inherited.has_value() ? payers : flow.hold_payers();
   std::vector<std::pair<WideAmount, std::string>> totals;
   for (const TransferRead& read : related) {
     std::vector<Amount> own;
@@ -141,8 +136,9 @@ std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead ord
     }
     const Transfer& first = read.transaction.transfers.front();
     const bool changes_hold = ChangesHold(first.kind) && first.extras->payment.empty();
-    totals.emplace_back(flow.Total(by_leg, changes_hold ? hold_payers : payers), flow.legs().front().asset);
-    if (totals.back().first != WideAmount{}) continue;
+    totals.emplace_back(flow.Reported(by_leg, changes_hold ? flow.hold_payers() : flow.payers()),
+                        flow.legs().front().asset);
+    if (totals.back().first != WideAmount{} || IsDeclared(order.transaction)) continue;
     const std::vector<FlowLeg> legs = FlowOf(read, own);
     const bool is_reversed = first.kind == TransferKind::kReverse || IsPendingRefund(first);
     const std::string& asset = (is_reversed ? legs.back() : legs.front()).asset;
@@ -158,28 +154,27 @@ void AddTotals(OrderState* state) {
     return;
   const std::vector<std::vector<LegPayment>> payments = PaymentsOf(*state);
   const std::vector<Amount> zeros(legs.size());
-  std::vector<Amount> held = zeros, captured = zeros, refunded = zeros, refundable = zeros;
+  std::vector<Amount> created = zeros, held = zeros, captured = zeros, refunded = zeros, refundable = zeros;
   for (size_t i = 0; i < legs.size(); ++i) {
     const LegTotals& totals = order.leg_totals.emplace_back(TotalsOfLeg(payments[i]));
+    created[i] = AmountOf(order, i);
     captured[i] = totals.captured;
     refunded[i] = totals.refunded;
     refundable[i] = totals.refundable();
     const FollowUp* row = RowOfTransfer(order, i);
     if (legs[i].kind == TransferKind::kHold) held[i] = row == nullptr ? AmountOf(order, i) : row->remaining;
   }
-  const OrderFlow flow(order);
+  const OrderFlow flow(order, state->payers_of_shares);
   const Payers refunded_to = flow.RefundedTo(captured, held);
   for (const FlowLeg& leg : flow.legs()) {
     if (std::ranges::find(order.totals, leg.asset, &OrderTotals::asset) != order.totals.end()) continue;
     const auto paid = [&](const std::vector<Amount>& amounts) {
-      return TotalOf(flow.With(amounts), leg.asset, refunded_to);
+      return flow.Reported(amounts, refunded_to, leg.asset);
     };
-    order.totals.push_back({leg.asset, TotalOf(flow.legs(), leg.asset, flow.payers()),
-                            TotalOf(flow.With(held), leg.asset, flow.hold_payers()), paid(captured),
+    order.totals.push_back({leg.asset, flow.Reported(created, flow.payers(), leg.asset),
+                            flow.Reported(held, flow.hold_payers(), leg.asset), paid(captured),
                             paid(refunded), paid(refundable)});
   }
-  if (state->payers_of_shares.has_value() && NeedsPayersOfOrder(order))
-    RestateTotals(*state->payers_of_shares, &order);
   CapRefundable(&order);
 }
 

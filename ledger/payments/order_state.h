@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "ledger/payments/requests.h"
 #include "ledger/payments/source_bodies.h"
 #include "ledger/payments/transaction_read.h"
+#include "ledger/transfer_type.h"
 
 namespace paxledger {
 
@@ -20,9 +22,17 @@ struct OrderState {
   std::vector<TransferRead> captures;       // transactions that captured holds of the order, oldest first
   SourceBalances sources{};                 // only for a request that depends on them
   std::vector<Guard> last_change_guards{};  // likewise; see set_shares.h
-  /// Of the order with shares that `order` is or follows; see share_payers.h.
-  std::optional<Payers> payers_of_shares{};
+  /// Of the order with shares that `order` follows, if it needs them; see share_payers.h.
+  std::optional<SharePayers> payers_of_shares{};
   RefundDating dating{};
+  /// The order that `order` follows, with its captures, if the request needs it (NeedsFirstOrder in plan.h).
+  std::shared_ptr<const OrderState> first_order{};
+  absl::Status first_order_unread{};  // why it is missing although it is needed
+
+  /// The order that began the payment; null: it was not read.
+  const OrderState* FirstOrder() const {
+    return FollowedTransaction(order.transaction).empty() ? this : first_order.get();
+  }
 };
 
 /// A transfer that moved money for a leg of an order: the leg itself, or a capture of it. Points into an OrderState.
@@ -44,6 +54,9 @@ bool CanReopen(const TransferRead& order, size_t leg, uint32_t level);
 /// For each leg of the order, its payments, oldest first.
 std::vector<std::vector<LegPayment>> PaymentsOf(const OrderState& state);
 
+/// For each leg of `state.order`, the leg of its first order that it is or follows. Empty: that order was not read.
+std::vector<size_t> LegsInFirstOrder(const OrderState& state);
+
 LegTotals TotalsOfLeg(const std::vector<LegPayment>& payments);
 
 /// Whether the captures account for all that the order's holds say was captured.
@@ -63,7 +76,7 @@ std::optional<WideAmount> RefundCap(const std::vector<LegTotals>& legs, const Wi
 /// needs them (share_payers.h).
 std::vector<std::pair<WideAmount, std::string>> TotalsOfRelated(TransferRead order,
                                                                 const std::vector<TransferRead>& related,
-                                                                const std::optional<Payers>& inherited);
+                                                                const std::optional<SharePayers>& inherited);
 
 /// It has holds, or it acts on legs that are held as one. Every request on it as a whole is derived.
 bool IsHeldOrCaptured(const TransferRead& read);

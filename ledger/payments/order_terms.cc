@@ -26,9 +26,18 @@ class TermsReader {
       if (std::optional<SourcedRequest> request = ReadOrderRequest(*order_.derived))
         ReadLegs(*std::move(request));
     }
-    while (next_ < terms_.booked) AddPlain();
+    while (next_ < terms_.booked) {
+      const TransferExtras& extras = *order_.transfers[next_].extras;
+      AddPlain();
+      terms_.shares.back().position = terms_.lines.size();
+      terms_.lines.push_back({extras.name, std::nullopt, extras.customer});
+    }
+    terms_.deducted_from.pool_of_share.resize(terms_.lines.size());
+    terms_.line_of_leg.resize(terms_.booked + terms_.standby.size());
     for (const OrderTerms::Share& share : terms_.shares) {
       for (const OrderTerms::Part& part : share.parts) {
+        terms_.lines[share.position].legs.push_back(part.leg);
+        terms_.line_of_leg[part.leg] = share.position;
         const Transfer& leg =
             part.leg < terms_.booked ? order_.transfers[part.leg] : terms_.standby[part.leg - terms_.booked];
         if (!leg.extras->name.empty()) terms_.legs_by_name[leg.extras->name].push_back(part.leg);
@@ -43,8 +52,11 @@ class TermsReader {
     ShareRules& rules = request.rules;
     const bool is_held = legs.front().extras->as_one;
     const std::vector<Amount> amounts = AmountsOfNewOrder(legs, rules).amounts;
+    SetProportions(amounts, &rules);
+    terms_.deducted_from = FindDeductions(rules, AccountsOfLegs(legs));
     for (size_t i = 0; i < legs.size(); ++i) {
       const std::string& name = legs[i].extras->name;
+      terms_.lines.push_back({name, rules[i], legs[i].extras->customer});
       if (!name.empty()) terms_.legs_by_name.try_emplace(name);
       const size_t known = terms_.shares.size();
       if (amounts[i] == 0 && (rules[i].has_value() || !name.empty())) {
@@ -113,6 +125,8 @@ class TermsReader {
     OrderTerms::Share share{{}, terms_.booked + terms_.standby.size()};
     model.timeout_us = order_.transfers.front().timeout_us;
     model.extras.Edit().unbooked = true;
+    if (model.asset.empty() && SignOf(model.extras->customer) != 0)
+      model.asset = order_.transfers.front().asset;
     model.extras.Edit().as_one = order_.transfers.front().extras->as_one;
     if (!sources.empty()) {
       AddSources(sources, model, 0, &share);

@@ -62,6 +62,12 @@ struct FollowUpRequest {
   bool over_refund = false;  // it may exceed what is refundable
   std::set<std::string> keep{};
   std::map<std::string, std::string> paid_by{};  // the account that pays in place of the leg's credit account
+  // Of a request on a transaction, from level 14 on.
+  std::set<std::string> only{};  // the items of a declared order that it acts on; empty: all
+  bool takes_others =
+      false;  // it says so; without that, `amounts` leaves the other items of a declared order alone
+  bool recorded = false;  // a refund books `amounts` as they are, without share rules and guards
+  int64_t began_us = 0;   // when the client's request arrived, by the node's monotonic clock; 0: not known
 
   bool has_refund_options() const { return !keep.empty() || !paid_by.empty() || over_refund; }
 
@@ -73,7 +79,7 @@ struct FollowUpRequest {
   bool needs_id() const { return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust; }
   /// Only a derived transaction can carry it out.
   bool needs_derivation() const {
-    if (has_refund_options()) return true;
+    if (has_refund_options() || !only.empty() || (recorded && of_transaction)) return true;
     return of_transaction && (kind != TransferKind::kReverse || amount != 0 || rest || only_named || pending);
   }
 };

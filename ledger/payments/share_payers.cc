@@ -44,7 +44,7 @@ Payers RequestedPayers(const SourcedRequest& request) {
     const std::optional<ShareRule>& rule = rules[i];
     if (request.sources[i].empty()) debited[i].insert(accounts[i].debit);
     for (const FundingSource& source : request.sources[i]) debited[i].insert({"", source.account});
-    roots.push_back(rule.has_value() ? roots[rule->of] : i);
+    roots.push_back(rule.has_value() ? roots[rule->of.front()] : i);
     const std::set<LedgerKey>& buyers = debited[roots[i]];
     for (const LedgerKey& account : debited[i])
       spent[account].Add(buyers.contains(account) && !from[i].has_value() ? amounts[i] : 0);
@@ -59,42 +59,70 @@ Payers RequestedPayers(const SourcedRequest& request) {
   return payers;
 }
 
-bool ReturnsMoney(const Transaction& follow_up) {
-  const Transfer& first = follow_up.transfers.front();
+}  // namespace
+
+LedgerKey PartyOf(const Parties& parties, LedgerKey account) {
+  for (auto into = parties.find(account); into != parties.end(); into = parties.find(account))
+    account = into->second;
+  return account;
+}
+
+Parties PartiesOfSources(const OrderTerms& terms, const std::vector<FlowLeg>& legs) {
+  Parties parties;
+  for (const OrderTerms::Share& share : terms.shares) {
+    if (share.booked_leg >= terms.booked) continue;
+    for (const OrderTerms::Part& part : share.parts) {
+      if (part.leg >= legs.size()) continue;
+      LedgerKey source = PartyOf(parties, legs[part.leg].debit);
+      LedgerKey first = PartyOf(parties, legs[share.booked_leg].debit);
+      if (source != first) parties.emplace(std::move(source), std::move(first));
+    }
+  }
+  return parties;
+}
+
+bool ReturnsMoney(const Transaction& transaction) {
+  const Transfer& first = transaction.transfers.front();
   return (first.kind == TransferKind::kReverse) == first.extras->payment.empty();
 }
 
-}  // namespace
-
-std::optional<Payers> PayersOfShares(const Transaction& order) {
+std::optional<SharePayers> PayersOfShares(const Transaction& order) {
   const std::optional<SourcedRequest> request =
-      HasSources(order) ? ReadOrderRequest(*order.derived) : std::nullopt;
+      HasSources(order) && !IsDeclared(order) ? ReadOrderRequest(*order.derived) : std::nullopt;
   if (!request.has_value() ||
       std::ranges::none_of(request->rules, [](const auto& rule) { return rule.has_value(); }))
     return std::nullopt;
   const Payers requested = RequestedPayers(*request);
   Payers payers;
+  std::vector<FlowLeg> legs;
   for (const Transfer& leg : order.transfers) {
+    legs.push_back({DebitKey(order, leg), CreditKey(order, leg), leg.asset});
     if (requested.contains({std::string(ClientsName(leg.debit_ledger)), leg.debit_account}))
       payers.insert(DebitKey(order, leg));
     if (requested.contains({std::string(ClientsName(leg.credit_ledger)), leg.credit_account}))
       payers.insert(CreditKey(order, leg));
   }
-  return payers;
+  const bool has_sources = !std::ranges::all_of(request->sources, &std::vector<FundingSource>::empty);
+  return SharePayers{std::move(payers),
+                     has_sources ? PartiesOfSources(TermsOfOrder(order), legs) : Parties{}};
 }
 
-void RestoreReplacedAccount(const Transaction& transaction, const Transfer& transfer, FlowLeg* leg) {
+void RestoreReplacedAccounts(const Transaction& transaction, const Transfer& transfer, FlowLeg* leg) {
   const std::optional<PaidFor>& replaced = transfer.extras->paid_for;
   if (!replaced.has_value()) return;
-  LedgerKey& account = TypeOfTransfer(transfer) == TransferType::kRefundReversal ? leg->credit : leg->debit;
-  account = {std::string(replaced->LedgerOr(transaction.ledger)), replaced->account};
+  const bool undoes = TypeOfTransfer(transfer) == TransferType::kRefundReversal;
+  (undoes ? leg->credit : leg->debit) = {std::string(replaced->LedgerOr(transaction.ledger)),
+                                         replaced->account};
+  if (replaced->recipient.empty()) return;
+  (undoes ? leg->debit : leg->credit) = {std::string(replaced->RecipientLedgerOr(transaction.ledger)),
+                                         replaced->recipient};
 }
 
 bool NeedsPayersOfOrder(const TransferRead& follow_up) {
   const Transaction& body = follow_up.transaction;
   const auto has_name = [](const Transfer& leg) { return !leg.extras->name.empty(); };
   if (follow_up.result.state != TransactionState::kCommitted || body.derived->order.empty() ||
-      std::ranges::none_of(body.transfers, has_name) ||
+      IsDeclared(body) || std::ranges::none_of(body.transfers, has_name) ||
       TypeOfTransaction(body.transfers) > TransferType::kHold)
     return false;
   std::vector<FlowLeg> legs = OrderFlow(follow_up).legs();

@@ -8,6 +8,7 @@
 #include "base/level.h"
 #include "base/wide_amount.h"
 #include "ledger/payments/follow_up_bodies.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/payments/stored_request.h"
 #include "ledger/share_deductions.h"
 
@@ -112,6 +113,13 @@ Guard GuardOfSource(const SourceBalances::value_type& source, ShardId shard, Amo
           wanted};
 }
 
+void RequireCustomerAsset(const std::optional<std::string>& asset, Expansion* order) {
+  if (!asset.has_value() && !order->decline.any()) order->decline = {Outcome::kDebitAccountNotFound, 0};
+  for (Transfer& leg : order->transaction.transfers) {
+    if (leg.asset.empty() && SignOf(leg.extras->customer) != 0) leg.asset = asset.value_or("");
+  }
+}
+
 Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard,
                         uint32_t level) {
   const Transaction& asked = request.transaction;
@@ -133,7 +141,7 @@ Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& bal
     if (leg.amount == 0) continue;
     if (shares.exceeded == i && !expansion.decline.any()) {
       expansion.transaction.derived.Edit().total = shares.needed;
-      expansion.transaction.derived.Edit().left = leg.amount;
+      expansion.transaction.derived.Edit().left = shares.available;
       expansion.decline = {Outcome::kSharesExceedAmount,
                            static_cast<uint32_t>(expansion.transaction.transfers.size())};
     }

@@ -49,4 +49,8 @@ Guard GuardOfOverdraft(const std::string& account, const SourceBalance& balance,
 Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& balances, ShardId shard,
                         uint32_t level);
 
+/// Makes the shards decline a declared order unless all legs of its customer have one asset. `asset` is that of the first transfer;
+/// nullopt: its debit account does not exist.
+void RequireCustomerAsset(const std::optional<std::string>& asset, Expansion* order);
+
 }  // namespace paxledger

@@ -7,6 +7,7 @@
 
 #include "base/json/canonical_json.h"
 #include "base/json/json_member.h"
+#include "base/planted.h"
 #include "base/text/fields.h"
 #include "ledger/formats/request_fields.h"
 #include "ledger/formats/shard_names.h"
@@ -25,19 +26,33 @@ std::string CanonicalMetadata(const std::string& metadata) {
 
 void AppendShareRule(const ShareRule& rule, const std::vector<Transfer>& legs, std::string* out) {
   JsonFields to(out);
-  to.Text("of", legs[rule.of].extras->name);
+  const auto append_name = [&legs](size_t leg, std::string* name) {
+    AppendJsonString(name, legs[leg].extras->name);
+  };
+  if (rule.of.size() == 1) {
+    to.Text("of", legs[rule.of.front()].extras->name);
+  } else {
+    to.List("of", rule.of, append_name);
+  }
   if (rule.is_rest) {
     to.Flag("rest", true);
-    return;
+  } else if (rule.amount.has_value()) {
+    to.Amount("amount", *rule.amount);
+  } else {
+    if (!rule.less.empty()) to.List("less", rule.less, append_name);
+    AddRateAndBounds(to, rule);
   }
-  if (!rule.less.empty())
-    to.List("less", rule.less,
-            [&legs](size_t leg, std::string* name) { AppendJsonString(name, legs[leg].extras->name); });
-  to.Text("rate", RateText(rule.rate));
-  if (rule.fixed != 0) to.Amount("fixed", rule.fixed);
-  if (rule.min != 0) to.Amount("min", rule.min);
-  if (rule.max != kTransferAmountMax) to.Amount("max", rule.max);
-  if (rule.rounding != Rounding::kHalfUp) to.Text("round", RoundingName(rule.rounding));
+}
+
+void AppendCustomer(const std::vector<Transfer>& legs, std::string* out) {
+  JsonFields to(out);
+  for (const CustomerRole role : {CustomerRole::kPays, CustomerRole::kReceives}) {
+    std::vector<std::string> names;
+    for (const Transfer& leg : legs) {
+      if (leg.extras->customer == role) names.push_back(leg.extras->name);
+    }
+    if (!names.empty()) to.TextList(NameOfCustomerRole(role), names);
+  }
 }
 
 void AppendSource(const FundingSource& source, std::string* out) {
@@ -53,6 +68,7 @@ void AppendRequest(const SourcedRequest& request, std::string* text) {
   JsonFields whole(text);
   if (first.extras->as_one)
     whole.Flag("pending", true).Number("timeout_seconds", first.timeout_us / 1'000'000);
+  if (IsDeclared(request.transaction)) AppendCustomer(request.transaction.transfers, whole.Value("customer"));
   size_t next = 0;
   whole.List("transfers", request.transaction.transfers, [&](Transfer leg, std::string* out) {
     leg.metadata = CanonicalMetadata(leg.metadata);
@@ -75,6 +91,9 @@ void AddRefundOptions(JsonFields& to, const FollowUpRequest& request) {
   if (!request.keep.empty())
     to.TextList("keep", std::vector<std::string>(request.keep.begin(), request.keep.end()));
   if (request.over_refund) to.Flag("over_refund", true);
+  if (!request.only.empty())
+    to.TextList("only", std::vector<std::string>(request.only.begin(), request.only.end()));
+  if (request.recorded) to.Flag("recorded", true);
   if (request.paid_by.empty()) return;
   JsonFields accounts(to.Value("paid_by"));
   for (const auto& [leg, account] : request.paid_by) accounts.Text(leg, account);
@@ -166,25 +185,41 @@ FundingSource ReadSource(JsonValue text) {
 
 using Positions = std::map<std::string_view, size_t>;
 
+/// `names` is one name or a list of them. False: one of them is not known.
+bool ReadPositions(const std::optional<JsonValue>& names, const Positions& known, std::vector<size_t>* out) {
+  bool knows_all = true;
+  const auto add = [&](JsonValue name) {
+    const auto leg = known.find(TextOf(name));
+    knows_all = knows_all && leg != known.end();
+    if (leg != known.end()) out->push_back(leg->second);
+  };
+  names.has_value() && names->is_string() ? add(*names) : ForEachItem(names, add);
+  return knows_all;
+}
+
 /// nullopt: it names no earlier leg.
 std::optional<ShareRule> ReadRule(JsonValue share, const Positions& earlier) {
-  const auto of = earlier.find(JsonMemberText(share, "of"));
-  if (of == earlier.end()) return std::nullopt;
-  ShareRule rule{of->second};
-  if (const std::optional<JsonValue> less = JsonMember(share, "less"); less.has_value() && less->is_array()) {
-    for (const JsonValue name : *less) {
-      const auto leg = earlier.find(name.text());
-      if (leg == earlier.end()) return std::nullopt;
-      rule.less.push_back(leg->second);
-    }
-  }
+  ShareRule rule{.of = {}};
+  if (!ReadPositions(JsonMember(share, "of"), earlier, &rule.of) || rule.of.empty() ||
+      !ReadPositions(JsonMember(share, "less"), earlier, &rule.less))
+    return std::nullopt;
   rule.rate = ParseRate(JsonMemberText(share, "rate")).value_or(Rate{});
   rule.fixed = ParseAmount(JsonMemberText(share, "fixed")).value_or(0);
   rule.max = ParseAmount(JsonMemberText(share, "max")).value_or(kTransferAmountMax);
   rule.min = std::min(rule.max, ParseAmount(JsonMemberText(share, "min")).value_or(0));
   rule.rounding = ParseRounding(JsonMemberText(share, "round")).value_or(Rounding::kHalfUp);
   rule.is_rest = JsonMember(share, "rest").has_value();
+  rule.amount = ParseAmount(JsonMemberText(share, "amount"));
   return rule;
+}
+
+void ReadCustomer(JsonValue customer, const Positions& positions, std::vector<Transfer>* legs) {
+  for (Transfer& leg : *legs) leg.extras.Edit().customer = CustomerRole::kNone;
+  for (const CustomerRole role : {CustomerRole::kPays, CustomerRole::kReceives}) {
+    std::vector<size_t> listed;
+    ReadPositions(JsonMember(customer, NameOfCustomerRole(role)), positions, &listed);
+    for (const size_t leg : listed) (*legs)[leg].extras.Edit().customer = role;
+  }
 }
 
 }  // namespace
@@ -215,7 +250,7 @@ std::string RequestText(const FollowUpRequest& request) {
     if (request.pending) to.Flag("pending", true);
     if (request.timeout_us.has_value()) to.Number("timeout_seconds", *request.timeout_us / 1'000'000);
     if (request.expected.has_value()) to.Amount("expected_amount", *request.expected);
-    if (request.only_named) to.Text("others", "none");
+    if (request.only_named || request.takes_others) to.Text("others", request.only_named ? "none" : "all");
     AddRefundOptions(to, request);
     if (!request.amounts.empty()) {
       JsonFields amounts(to.Value("transfers"));
@@ -250,12 +285,11 @@ std::optional<SourcedRequest> ReadOrderRequest(const Derivation& derived) {
     const std::optional<JsonValue> share = JsonMember(text, "share");
     std::optional<ShareRule>& rule =
         request.rules.emplace_back(share.has_value() ? ReadRule(*share, earlier) : std::nullopt);
-    if (rule.has_value())
-      rule->is_deducted = leg.debit_account == legs[rule->of].credit_account &&
-                          leg.debit_ledger == legs[rule->of].credit_ledger;
     if (const std::string_view name = JsonMemberText(text, "name"); !name.empty())
       earlier.emplace(name, legs.size() - 1);
   });
+  if (const std::optional<JsonValue> customer = JsonMember(document.root(), "customer"))
+    ReadCustomer(*customer, earlier, &legs);
   return legs.empty() ? std::nullopt : std::optional(std::move(request));
 }
 
@@ -276,17 +310,21 @@ std::optional<FollowUpRequest> ReadFollowUpRequest(const Derivation& derived) {
     if (name == "pending") request.pending = true;
     if (name == "timeout_seconds") ReadValue(value, &request.timeout_us.emplace());
     if (name == "expected_amount") ReadValue(value, &request.expected);
-    if (name == "others") request.only_named = true;
+    if (name == "others") (TextOf(value) == "all" ? request.takes_others : request.only_named) = true;
+    if (name == "recorded") request.recorded = true;
+    if (name == "only") ForEachItem(value, [&](JsonValue leg) { request.only.emplace(TextOf(leg)); });
     if (name == "over_refund") request.over_refund = true;
     if (name == "keep") ForEachItem(value, [&](JsonValue leg) { request.keep.emplace(TextOf(leg)); });
     if (name == "paid_by")
       ForEachMember(value, [&](std::string_view leg, JsonValue account) {
         request.paid_by.emplace(leg, TextOf(account));
       });
-    if (name == "transfers")
-      ForEachMember(value, [&](std::string_view leg, JsonValue amount) {
-        request.amounts.emplace(leg, ParseAmount(TextOf(amount)).value_or(0));
-      });
+    const bool misreads = name == "metadata" && Bug("order.request_searched_as_text");
+    if (name == "transfers" || misreads)
+      ForEachMember(misreads ? JsonMember(value, "transfers").value_or(value) : value,
+                    [&](std::string_view leg, JsonValue amount) {
+                      request.amounts.emplace(leg, ParseAmount(TextOf(amount)).value_or(0));
+                    });
     ReadNote(name, value, &notes);
   });
   request.code = std::move(notes.code);

@@ -34,7 +34,7 @@ paxledger_library(ledgerctl_commands
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
     payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/payment_views.cc
     payments/transaction_command.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
-    payments/annotations_command.cc payments/leg_words.cc payments/order_legs.cc accounts/totals_command.cc
+    payments/annotations_command.cc payments/leg_words.cc payments/order_check.cc payments/order_legs.cc accounts/totals_command.cc
     help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
   GROUP COLD
     warehouse/export_command.cc warehouse/https_source.cc)

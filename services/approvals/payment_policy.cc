@@ -159,7 +159,7 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
   if (!*any_rules) co_return ApprovalJudgement{};
   const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
   const absl::StatusOr<TransferRead> original =
-      co_await node_.Ask(&PaymentService::ReadTransaction, key, "", by.deadline);
+      co_await node_.Ask(&PaymentService::ReadBody, key, by.deadline);
   if (!original.ok()) co_return original.status();
   const TransactionState state = original->result.state;
   if (state == TransactionState::kRefused) co_return ApprovalJudgement{};
@@ -178,7 +178,8 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
   if (*use == IdUse::kDecided) co_return ApprovalJudgement{};
   const absl::StatusOr<FollowUpPreview> preview =
       co_await node_.Ask(&PaymentService::PreviewFollowUp, request, by.deadline);
-  if (absl::IsInvalidArgument(preview.status()) || absl::IsNotFound(preview.status()))
+  if (absl::IsInvalidArgument(preview.status()) || absl::IsAlreadyExists(preview.status()) ||
+      absl::IsNotFound(preview.status()))
     co_return ApprovalJudgement{.moves = MovedAmounts{}};
   if (!preview.ok()) co_return preview.status();
   absl::StatusOr<ApprovalJudgement> judged;

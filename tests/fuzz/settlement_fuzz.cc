@@ -37,14 +37,15 @@ void CheckRequest(const std::string& members, std::string_view state) {
   ParsedTransaction parsed = ParseTransfer(json.root(), "main");
   if (!parsed.errors.empty() || !IsSettlement(parsed.transaction)) return;
   ByteReader in(state);
-  SettlementBasis basis{ReadSettlementFigures(in), ReadAmount(in), ReadAmount(in)};
+  SettlementBasis basis{ReadSettlementFigures(in), ReadAmount(in), ReadAmount(in), ReadAmount(in)};
   if (!in.ok()) basis = {};
   Transaction& settlement = parsed.transaction;
   const Try of{{settlement.ledger, settlement.id}, TransactionDigest(settlement), 1};
-  Transfer& transfer = settlement.transfers.front();
-  const Amount cap = transfer.amount;
-  CalculateSettlement(std::move(basis), &transfer);
-  Check(transfer.amount <= cap, "a settlement pays no more than the requested amount");
+  const Amount cap = settlement.transfers.front().amount;
+  CalculateSettlement(std::move(basis), &settlement);
+  WideAmount paid;
+  for (const Transfer& leg : settlement.transfers) paid.Add(leg.amount);
+  Check(paid <= WideAmount(cap), "a settlement pays no more than the requested amount");
   Check(TransactionDigest(settlement) == of.digest, "the result is outside the digest");
   Check(DecodeTxnCommand(EncodeTxnCommand(ExecuteCommand{of, settlement, {}})).ok(),
         "a shard reads the settlement that a node calculated");

@@ -159,6 +159,7 @@ paxledger_process_test(refund_options_test.py AREA payments FULL EXCEPT "restore
 paxledger_process_test(related_limit_test.py AREA payments FULL)
 paxledger_process_test(replays_test.py AREA payments FULL)
 paxledger_process_test(serializability_test.py AREA payments)
+paxledger_process_test(declared_orders_test.py AREA payments FULL EXCEPT "together")
 paxledger_process_test(settlements_test.py AREA payments)
 paxledger_process_test(share_totals_test.py AREA payments FULL EXCEPT "generated")
 paxledger_process_test(shares_test.py AREA payments FULL EXCEPT "restore|generated")

@@ -92,7 +92,7 @@ class Features(unittest.TestCase):
                 order = f"order-{number}"
                 self.cluster.open_account(order, limit="debits_must_not_exceed_credits", overdraft="100")
                 self.assertEqual(self.drive(language, "order", order), ["precondition_failed", "sale 100 120", "sale 1400 1680", "fee 400 480",
-                                                                        "2 case", order, "EUR/2 0.5"])
+                                                                        "2 case", order, "EUR/2 0.5", "receives 40", "pays 400"])
 
     def test_python_is_strict_about_values_and_takes_back_what_it_read(self):
         self.cluster.open_account("a", limit="debits_must_not_exceed_credits", overdraft="50", spending={"day": "9"})
@@ -220,7 +220,7 @@ class Guides(unittest.TestCase):
     def test_go_and_java_run_the_marketplace_tutorial(self):
         install()
         expected = blocks(GUIDES / "marketplace.md", "python")[1]
-        self.assertEqual(expected[-1], "156")
+        self.assertEqual(expected[-1], "131")
         self.assertEqual(self.output_of(f"{FOLDER}/go/marketplace"), expected)
         self.assertEqual(self.output_of(*JAVA, "Marketplace"), expected)
 

@@ -40,7 +40,9 @@ paxledger_library(sim_scenes
   batch_equivalence.cc clock_scene.cc closing_scene.cc overload_scene.cc overtaken_read_scene.cc release_scene.cc two_clusters_scene.cc
   GROUP
     orders/order_clients.cc orders/order_history.cc orders/order_scene.cc orders/ride_scene.cc charts/chart_scene.cc charts/sum_check.cc annotation_scene.cc index_run_scene.cc
-    settlements/settlement_history.cc settlements/settlement_scene.cc)
+    settlements/settlement_history.cc settlements/settlement_scene.cc
+  GROUP
+    orders/plan_scene.cc orders/shop_history.cc orders/shop_orders.cc orders/shop_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -105,6 +107,10 @@ foreach(scene overload releases two-clusters clocks overtaken-read abandoned-clo
 endforeach()
 paxledger_simulation(Simulator.Scene.orders AREA payments --scene orders --seeds 1..100)
 paxledger_simulation(Simulator.Scene.rides AREA payments --scene rides --seeds 1..60)
+paxledger_simulation(Simulator.Scene.shops AREA payments --scene shops --seeds 1..60)
+# Each seed is 1,000 histories.
+paxledger_simulation(Simulator.Scene.plans AREA payments --scene plans --seeds 1..3)
+paxledger_add_test(Simulator.MorePlans simulator AREA payments FULL TIMEOUT 1800 NEEDS ledger-sim COMMAND ledger-sim --scene plans --seeds 4..100)
 paxledger_simulation(Simulator.Scene.charts AREA accounting --scene charts --seeds 1..100)
 paxledger_simulation(Simulator.Scene.annotations AREA payments --scene annotations --seeds 1..60)
 paxledger_simulation(Simulator.Scene.settlements AREA payments --scene settlements --seeds 1..100)

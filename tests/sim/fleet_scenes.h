@@ -23,6 +23,10 @@ void PlayAbandonedClosing(uint64_t seed);
 void PlayOrders(uint64_t seed);
 /// Likewise for orders with shares, whose refunds keep a fee, are paid by another account or exceed the payment.
 void PlayRides(uint64_t seed);
+/// Orders of several sellers, with and without a declared customer, keep their promises through the API and under faults.
+void PlayShops(uint64_t seed);
+/// The same for 1,000 orders on the pure function Plan.
+void PlayPlans(uint64_t seed);
 /// First credits open accounts and the chart changes, while sums and reports are read, and nodes die and are cut off.
 void PlayCharts(uint64_t seed);
 /// Settlements of one account race with earnings and failed payouts, while a data centre dies or is cut off.
@@ -40,6 +44,8 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"clocks", PlayClocks},
                                                                  {"orders", PlayOrders},
                                                                  {"rides", PlayRides},
+                                                                 {"shops", PlayShops},
+                                                                 {"plans", PlayPlans},
                                                                  {"charts", PlayCharts},
                                                                  {"annotations", PlayAnnotations},
                                                                  {"settlements", PlaySettlements},

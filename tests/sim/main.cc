@@ -50,7 +50,7 @@ constexpr char kUsage[] =
     "alone\n"
     "ledger-sim --scene "
     "overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders|charts|index-runs|"
-    "annotations "
+    "annotations|rides|shops|plans|settlements "
     "--seeds "
     "A..B  see fleet_scenes.h\n"
     "ledger-sim --scale [--nodes-per-dc 32] [--shards 1024] [--dcs 3] [--seed N] [--report FILE]  counts "

@@ -10,7 +10,7 @@
 
 namespace paxledger::sim {
 
-/// What was given back of each payment, as the shard of each of its accounts tells it (corrections.md rule 2): never more than
+/// What was given back of each payment, as the shard of each of its accounts tells it (orders.md rule 16): never more than
 /// was paid, and the rest is all that the parts before have left.
 class RefundFold {
  public:

@@ -56,7 +56,7 @@ paxledger_test(txn_shell_test unit AREA transactions SOURCES
     txn/tenants/many_shards_test.cc
     txn/write/remote_convoys_test.cc
   GROUP
-    txn/orders/settlement_shell_test.cc
+    txn/orders/round_trips_test.cc txn/orders/settlement_shell_test.cc
   GROUP
     txn/rare_situations_test.cc
   LIBS audit_core audit_proofs txn_shell_cluster)

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "ledger/payments/share_payers.h"
 #include "ledger/rules.h"
 #include "ledger/scaling.h"
 #include "txn/context/read_requests.h"
@@ -175,7 +176,7 @@ struct RelatedPage {
   std::vector<TransferRead> transactions;  // in the order of their commits; without expiries
   std::set<std::string> matches{};         // the ids of their transfers that the query finds itself
   /// The payers of the order with shares that `payers_of` is or follows. An empty page has none.
-  std::optional<Payers> payers{};
+  std::optional<SharePayers> payers{};
 };
 
 struct HoldsRequest {

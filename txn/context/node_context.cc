@@ -57,7 +57,8 @@ NodeContext::NodeContext(NodeOptions options, ReplicaPorts ports)
                               .level_max = options_.level_max,
                               .stop_note_us = options_.stop_note_us},
                ports),
-      mail_(replica_, *ports.executor, *ports.metrics) {
+      mail_(replica_, *ports.executor, *ports.metrics),
+      passed_(options_.shards) {
   if (options_.accounts_memory_bytes > 0) {
     state_memory_ = std::make_shared<StateMemory>(options_.accounts_memory_bytes,
                                                   options_.id_filters_memory_bytes, *ports.metrics);
@@ -171,14 +172,59 @@ int64_t NodeContext::PatienceMicros() {
   return std::max(5 * absl::ToInt64Microseconds(replica_.TypicalCommit()), kPatienceMinUs);
 }
 
-Task<absl::Status> NodeContext::Barrier(ShardId shard, Deadline deadline) {
-  absl::StatusOr<LogIndex> index = co_await replica_.ReadBarrier(shard, deadline);
-  co_return index.status();
+ReadScope NodeContext::NewScope(Deadline deadline, int64_t began_us) const {
+  ReadScope scope(deadline);
+  scope.first_barrier = barriers_begun_ + 1;
+  if (began_us != 0) scope.began_us = began_us;
+  return scope;
+}
+
+LogIndex NodeContext::Reached(ShardId shard, const ReadScope& scope) const {
+  const PassedBarrier& passed = passed_[shard.value];
+  return passed.Serves(scope) ? passed.index : LogIndex{};
+}
+
+void NodeContext::NotePassed(ShardId shard, const PassedBarrier& barrier) {
+  if (barrier.number > passed_[shard.value].number) passed_[shard.value] = barrier;
+}
+
+Task<absl::Status> NodeContext::Reach(ShardId shard, ReadScope scope) {
+  const auto is_applied = [&](LogIndex index) { return Hosts(shard) && machine(shard).applied() >= index; };
+  const PassedBarrier& passed = passed_[shard.value];
+  if ((passed.Serves(scope) && is_applied(passed.index)) ||
+      (scope.known_shard == shard && scope.known_index != LogIndex{} && is_applied(scope.known_index)))
+    co_return absl::OkStatus();
+  PassedBarrier barrier = BeginBarrier();
+  const absl::StatusOr<LogIndex> index = co_await replica_.ReadBarrier(shard, scope);
+  if (!index.ok()) co_return index.status();
+  barrier.index = *index;
+  NotePassed(shard, barrier);
+  co_return absl::OkStatus();
+}
+
+Task<absl::Status> NodeContext::ReachAtHost(ShardId shard, ReadScope scope) {
+  const absl::StatusOr<FollowUpsAnswer> none =
+      co_await remote_.Ask(shard, FollowUpsQuestion{shard, {}}, scope);
+  co_return none.status();
+}
+
+Task<absl::Status> NodeContext::ReachAll(std::set<ShardId> shards, ReadScope scope) {
+  if (shards.size() < 2) co_return absl::OkStatus();  // its first read does the same
+  JoinAll all(tasks_, *ports_.executor);
+  for (const ShardId shard : shards) {
+    if (Hosts(shard)) {
+      all.Spawn(Reach(shard, scope));
+    } else if (!passed_[shard.value].Serves(scope)) {
+      all.Spawn(ReachAtHost(shard, scope));
+    }
+  }
+  absl::Status failure = co_await all.Done();
+  co_return failure;
 }
 
 Task<absl::Status> NodeContext::BarrierAll(std::vector<ShardId> shards, Deadline deadline) {
   JoinAll all(tasks_, *ports_.executor);
-  for (ShardId shard : shards) all.Spawn(Barrier(shard, deadline));
+  for (ShardId shard : shards) all.Spawn(Reach(shard, deadline));
   absl::Status failure = co_await all.Done();
   co_return failure;
 }
@@ -189,7 +235,7 @@ Task<absl::Status> NodeContext::LearnVotes(std::vector<Tally*> tallies, std::vec
   std::erase_if(elsewhere, [this](ShardId shard) { return Hosts(shard); });
   std::erase_if(shards, [&](ShardId shard) { return freshness == Freshness::kApplied || !Hosts(shard); });
   JoinAll all(tasks_, *ports_.executor);
-  for (ShardId shard : shards) all.Spawn(Barrier(shard, deadline));
+  for (ShardId shard : shards) all.Spawn(Reach(shard, deadline));
   all.Spawn(remote_.LearnVotes(tallies, std::move(elsewhere), freshness, raise_to, deadline));
   absl::Status failure = co_await all.Done();
   for (Tally* tally : tallies) AskMachines(*this, *tally);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@
 #include "replication/driver/replica.h"
 #include "txn/context/history_reader.h"
 #include "txn/context/node_mail.h"
+#include "txn/context/read_scope.h"
 #include "txn/context/remote_shards.h"
 #include "txn/context/vote_board.h"
 #include "txn/context/wakeup.h"
@@ -61,7 +63,7 @@ struct NodeOptions {
 class ShardAnswerer {
  public:
   virtual ~ShardAnswerer() = default;
-  virtual Task<absl::StatusOr<AnswerBody>> AnswerHere(QuestionBody question, Deadline deadline) = 0;
+  virtual Task<absl::StatusOr<AnswerBody>> AnswerHere(QuestionBody question, ReadScope scope) = 0;
 };
 
 /// What the tasks of a node share: its replica, the machines of the shards that are hosted here, the way to those that are
@@ -110,9 +112,9 @@ class NodeContext {
   std::vector<ShardId> HostedShards() const;
   void set_answerer(ShardAnswerer* answerer) { answerer_ = answerer; }
   /// Asks a shard, wherever it is hosted: see AskShard.
-  Task<absl::StatusOr<AnswerBody>> Ask(ShardId shard, QuestionBody question, Deadline deadline) {
-    return Hosts(shard) ? answerer_->AnswerHere(std::move(question), deadline)
-                        : remote_.AskAny(shard, std::move(question), deadline);
+  Task<absl::StatusOr<AnswerBody>> Ask(ShardId shard, QuestionBody question, ReadScope scope) {
+    return Hosts(shard) ? answerer_->AnswerHere(std::move(question), scope)
+                        : remote_.AskAny(shard, std::move(question), scope);
   }
   RemoteShards& remote() { return remote_; }
   const RemoteShards& remote() const { return remote_; }
@@ -152,6 +154,19 @@ class NodeContext {
     if (absl::Status valid = CheckTxnCommand(encoded); !valid.ok()) return valid;
     return replica_.Submit(shard, MachineId::kTxn, encoded, urgency, attempt);
   }
+  /// A scope that begins now, or at the monotonic time `began_us` if that is not 0.
+  ReadScope NewScope(Deadline deadline, int64_t began_us = 0) const;
+  /// A read barrier of a hosted shard, unless the scope has passed one.
+  /// Errors: as Replica::ReadBarrier
+  Task<absl::Status> Reach(ShardId shard, ReadScope scope);
+  /// Runs the barriers of several shards at once, wherever they are hosted, so that the reads that follow do not wait for one each.
+  /// Those reads still call Reach.
+  Task<absl::Status> ReachAll(std::set<ShardId> shards, ReadScope scope);
+  /// What a barrier that serves the scope has returned, here or at a host; 0: none has.
+  LogIndex Reached(ShardId shard, const ReadScope& scope) const;
+  /// Numbers a barrier that begins now. NotePassed gets it back, with its index.
+  PassedBarrier BeginBarrier() { return {++barriers_begun_, now_us()}; }
+  void NotePassed(ShardId shard, const PassedBarrier& barrier);
   /// Read barriers of several hosted shards beside each other; ok when all are.
   /// Errors: as Replica::ReadBarrier.
   Task<absl::Status> BarrierAll(std::vector<ShardId> shards, Deadline deadline);
@@ -167,7 +182,7 @@ class NodeContext {
 
  private:
   void AskAnew();
-  Task<absl::Status> Barrier(ShardId shard, Deadline deadline);
+  Task<absl::Status> ReachAtHost(ShardId shard, ReadScope scope);
   std::unique_ptr<ShardMachine> MakeMachine(ShardId shard);
   ShardMachine& MachineFor(ShardId shard);
 
@@ -186,6 +201,8 @@ class NodeContext {
   Replica replica_;
   NodeMail mail_;
   TaskGroup tasks_;
+  std::vector<PassedBarrier> passed_;  // by shard
+  uint64_t barriers_begun_ = 0;
   uint64_t peer_losses_ = 0;
   bool recovered_ = false;
   bool was_distrusted_ = false;
@@ -195,16 +212,16 @@ class NodeContext {
 /// Errors: as RemoteShards::Ask
 template <class Kind>
 Task<absl::StatusOr<AnswerTo<Kind>>> AskShard(NodeContext& node, ShardId shard, Kind question,
-                                              Deadline deadline) {
-  absl::StatusOr<AnswerBody> answer = co_await node.Ask(shard, std::move(question), deadline);
+                                              ReadScope scope) {
+  absl::StatusOr<AnswerBody> answer = co_await node.Ask(shard, std::move(question), scope);
   if (!answer.ok()) co_return answer.status();
   co_return std::get<AnswerTo<Kind>>(*std::move(answer));
 }
 /// The same for JoinAll. `answer` must stand until then.
 template <class Kind>
-Task<absl::Status> AskShard(NodeContext& node, ShardId shard, Kind question, Deadline deadline,
+Task<absl::Status> AskShard(NodeContext& node, ShardId shard, Kind question, ReadScope scope,
                             AnswerTo<Kind>* answer) {
-  absl::StatusOr<AnswerTo<Kind>> told = co_await AskShard(node, shard, std::move(question), deadline);
+  absl::StatusOr<AnswerTo<Kind>> told = co_await AskShard(node, shard, std::move(question), scope);
   if (!told.ok()) co_return told.status();
   *answer = *std::move(told);
   co_return absl::OkStatus();

@@ -440,12 +440,13 @@ struct Messages {
 
   static bool Both(Wire<wire::Question>& w, Of<Question>& m) {
     return FIELD(call, m.call) && FIELD(within_us, m.within_us) && FIELD(sent_us, m.sent_us) &&
-           m.sent_us >= 0 && Body(w, m.body) && m.within_us >= 0 &&
-           m.within_us <= limits::kRequestTimeoutMaxUs;
+           FIELD(read_shard, m.read_shard.value) && FIELD(read_index, m.read_index.value) && m.sent_us >= 0 &&
+           Body(w, m.body) && m.within_us >= 0 && m.within_us <= limits::kRequestTimeoutMaxUs;
   }
 
   static bool Both(Wire<wire::Answer>& w, Of<NodeReply>& m) {
     FIELD(call, m.call);
+    FIELD(barrier_index, m.barrier_index.value);
     if constexpr (kWrites) {
       if (m.body.ok()) return Body(w, *m.body);
       WriteFailure(m.body.status(), &w);

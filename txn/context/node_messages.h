@@ -77,6 +77,8 @@ struct Question {
   int64_t within_us = 0;
   QuestionBody body;
   int64_t sent_us = 0;  // by the gateway's wall clock; 0: not known
+  ShardId read_shard{};
+  LogIndex read_index{};  // that an earlier barrier of the same request returned for that shard; 0: none
 };
 
 /// As the services in node.proto have it.
@@ -85,6 +87,7 @@ const MethodPolicy& PolicyOf(const QuestionBody& question);
 struct NodeReply {
   uint64_t call = 0;
   absl::StatusOr<AnswerBody> body;
+  LogIndex barrier_index{};  // of a barrier of `read_shard` that began after the question arrived; 0: none
 };
 
 using NodeMessage = std::variant<WatchTry, EndWatch, ToldVote, Question, NodeReply, WatchTries, ToldVotes>;

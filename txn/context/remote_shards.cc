@@ -68,6 +68,9 @@ struct RemoteShards::Inquiry {
   const MethodPolicy& policy;
   CallMeter& meter;
   Deadline deadline;
+  ShardId read_shard;  // see Question
+  LogIndex read_index;
+  LogIndex barrier_index;  // see NodeReply
   std::vector<Sent> open;
   std::optional<absl::StatusOr<AnswerBody>> answer;
   absl::Status failure = absl::UnavailableError("no node that hosts the shard is up");
@@ -241,7 +244,8 @@ void RemoteShards::SendQuestion(Inquiry& inquiry, ReplicaId host) {
   int64_t within_us =
       std::clamp<int64_t>(left_us - std::min(heard_us_, left_us) / 2, 0, inquiry.policy.within_us);
   if (Bug("retry.deadline_not_passed")) within_us = inquiry.policy.within_us;
-  node_.mail().Send(host, Question{call, within_us, inquiry.body, node_.wall_us()});
+  node_.mail().Send(
+      host, Question{call, within_us, inquiry.body, node_.wall_us(), inquiry.read_shard, inquiry.read_index});
 }
 
 void RemoteShards::CloseLost(Inquiry& inquiry) {
@@ -275,6 +279,7 @@ void RemoteShards::OnAnswer(ReplicaId from, NodeReply answer) {
   } else if (!inquiry.answer.has_value()) {
     budget_.OnAnswer();
     inquiry.answer = std::move(answer.body);
+    inquiry.barrier_index = answer.barrier_index;
   }
   inquiry.wakeup.Set();
 }
@@ -291,12 +296,14 @@ Task<void> RemoteShards::AwaitAnswer(Inquiry& inquiry, int64_t patience_us) {
   CloseLost(inquiry);
 }
 
-Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAny(ShardId shard, QuestionBody question,
-                                                      Deadline deadline) {
-  Inquiry inquiry(*this, node_.wakes(), std::move(question), deadline);
+Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAny(ShardId shard, QuestionBody question, ReadScope scope) {
+  Inquiry inquiry(*this, node_.wakes(), std::move(question), scope);
+  inquiry.read_shard = shard;
+  inquiry.read_index = node_.Reached(shard, scope);
+  PassedBarrier barrier = node_.BeginBarrier();
   std::vector<ReplicaId> asked;
   uint32_t rounds = 0;
-  while (!deadline.Passed(node_.now_us())) {
+  while (!scope.Passed(node_.now_us())) {
     std::vector<ReplicaId> hosts = HostsOf(shard);
     auto next = std::find_if(hosts.begin(), hosts.end(), [&](ReplicaId host) {
       return std::find(asked.begin(), asked.end(), host) == asked.end();
@@ -315,7 +322,10 @@ Task<absl::StatusOr<AnswerBody>> RemoteShards::AskAny(ShardId shard, QuestionBod
     // Up to an eighth later, so that calls that began together do not come again together.
     const int64_t patience_us = inquiry.meter.hedge_us() << rounds;
     co_await AwaitAnswer(inquiry, patience_us + patience_us * static_cast<int64_t>(next_id_ % 16) / 128);
-    if (inquiry.answer.has_value()) co_return *std::move(inquiry.answer);
+    if (!inquiry.answer.has_value()) continue;
+    barrier.index = inquiry.barrier_index;
+    if (barrier.index != LogIndex{}) node_.NotePassed(shard, barrier);
+    co_return *std::move(inquiry.answer);
   }
   co_return absl::DeadlineExceededError("no node that hosts the shard responded in time");
 }

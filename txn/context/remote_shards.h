@@ -18,6 +18,7 @@
 #include "txn/context/call_meter.h"
 #include "txn/context/node_mail.h"
 #include "txn/context/node_messages.h"
+#include "txn/context/read_scope.h"
 #include "txn/context/vote_board.h"
 #include "txn/context/wakeup.h"
 #include "txn/shard/tally.h"
@@ -54,10 +55,10 @@ class RemoteShards : public VoteSource {
   std::vector<ReplicaId> HostsOf(ShardId shard) const;
   /// Asks hosts of `shard` until one answers, as far as the method's policy and the budget for repeats allow. The answer is of the question's kind.
   /// Errors: kUnavailable, kResourceExhausted, kDeadlineExceeded  no host answered; and what the answer says
-  Task<absl::StatusOr<AnswerBody>> AskAny(ShardId shard, QuestionBody question, Deadline deadline);
+  Task<absl::StatusOr<AnswerBody>> AskAny(ShardId shard, QuestionBody question, ReadScope scope);
   template <class Kind>
-  Task<absl::StatusOr<AnswerTo<Kind>>> Ask(ShardId shard, Kind question, Deadline deadline) {
-    return AnswerOf<Kind>(AskAny(shard, std::move(question), deadline));
+  Task<absl::StatusOr<AnswerTo<Kind>>> Ask(ShardId shard, Kind question, ReadScope scope) {
+    return AnswerOf<Kind>(AskAny(shard, std::move(question), scope));
   }
   /// Asks this host alone, for a bounded time.
   /// Errors: kDeadlineExceeded  it did not answer, and may have done anything; and what the answer says

@@ -11,6 +11,7 @@ struct SettlementCut {
   LedgerKey account;
   LogTime until;
   LogTime reserve_after;  // the reserve is a part of the credits after this time; `until` if there is none
+  bool of_net = false;    // it also needs the debits after that time
 };
 
 /// What settlements need to know of accounts of one shard (settlements.md rule 4).

@@ -60,8 +60,7 @@ struct OpenAccountResult {
 /// Turns the request for a settlement into what `result` says was booked. Leaves other transactions alone.
 inline void ShowSettled(const TransactionResult& result, Transaction* transaction) {
   if (!result.settlement.any() || !IsSettlement(*transaction)) return;
-  transaction->transfers.front().extras.Edit().settlement = result.settlement;
-  SetSettledAmount(result.moved, &transaction->transfers.front());
+  SetSettled(result.settlement, result.moved, transaction);
 }
 
 /// An approved request without an id is booked under this prefix and the approval's id.

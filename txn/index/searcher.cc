@@ -208,8 +208,8 @@ Task<absl::StatusOr<size_t>> Searcher::ReadAnnotated(const SearchRequest* reques
 
 Task<absl::StatusOr<SearchAnswer>> Searcher::FindHere(SearchQuestion question, Deadline deadline) {
   const ShardId shard = question.shard;
-  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await node_.Reach(shard, deadline);
+  if (!reached.ok()) co_return reached;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   // What was acknowledged has its votes, and is indexed once it is finished.
   absl::Status finished = co_await parts_.settler.FinishDecided(

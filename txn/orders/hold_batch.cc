@@ -7,6 +7,7 @@
 
 #include "base/async/join.h"
 #include "ledger/payments/order_terms.h"
+#include "ledger/payments/plan.h"
 #include "txn/shard/limits.h"
 #include "txn/shard/placement.h"
 
@@ -21,6 +22,7 @@ absl::StatusOr<Expansion> ComposeItem(const FollowUpRequest& item, const absl::S
 }
 
 bool HasSeveralLegs(const Transaction& order, uint32_t level) {
+  if (IsDeclared(order)) return true;
   if (order.transfers.size() > 1) return IsActive(Feature::kOrders, level);
   return IsActive(Feature::kOrderTerms, level) && HasSources(order) && !TermsOfOrder(order).standby.empty();
 }

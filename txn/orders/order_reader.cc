@@ -66,42 +66,50 @@ absl::Status TooManyRelated() {
 
 }  // namespace
 
-Task<absl::StatusOr<std::optional<Payers>>> OrderReader::ReadPayersOfShares(const TransferRead* read,
-                                                                            Deadline deadline) {
-  if (read->result.state != TransactionState::kCommitted) co_return std::nullopt;
-  if (!NeedsPayersOfOrder(*read)) co_return PayersOfShares(read->transaction);
-  const LedgerKey followed{read->transaction.ledger, read->transaction.derived->order};
-  absl::StatusOr<std::optional<Payers>> payers = co_await ReadPayersFrom(followed, deadline);
-  co_return payers;
-}
-
-Task<absl::StatusOr<std::optional<Payers>>> OrderReader::ReadPayersFrom(LedgerKey key, Deadline deadline) {
+Task<absl::StatusOr<TransferRead>> OrderReader::ReadFirstOrder(LedgerKey key, Deadline deadline) {
   for (;;) {
-    const absl::StatusOr<OrderState> earlier = co_await ReadHolds(key, deadline);
-    if (absl::IsNotFound(earlier.status())) co_return std::nullopt;
-    if (!earlier.ok()) co_return earlier.status();
-    if (earlier->order.result.state != TransactionState::kCommitted)
+    absl::StatusOr<TransferRead> earlier = co_await parts_.transactions.Read(key, {}, deadline);
+    if (!earlier.ok()) co_return earlier;
+    if (earlier->result.state != TransactionState::kCommitted || !CheckReadable(*earlier).ok())
       co_return absl::UnavailableError("the order of the transaction could not be read");
-    key.id = FollowedTransaction(earlier->order.transaction);
-    if (key.id.empty()) co_return PayersOfShares(earlier->order.transaction);
+    key.id = FollowedTransaction(earlier->transaction);
+    if (!key.id.empty()) continue;
+    AddStandbyLegs(&*earlier);
+    co_return earlier;
   }
 }
 
-Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, Deadline deadline) {
-  absl::StatusOr<TransferRead> order = co_await follow_ups_.ReadTransaction(std::move(key), {}, deadline);
+Task<absl::StatusOr<std::optional<SharePayers>>> OrderReader::ReadPayersFrom(LedgerKey key,
+                                                                             Deadline deadline) {
+  const absl::StatusOr<TransferRead> order = co_await ReadFirstOrder(std::move(key), deadline);
+  if (absl::IsNotFound(order.status())) co_return std::nullopt;
+  if (!order.ok()) co_return order.status();
+  co_return PayersOfShares(order->transaction);
+}
+
+Task<absl::Status> OrderReader::AddPayers(OrderState* state, Deadline deadline) {
+  if (!NeedsPayersOfOrder(state->order)) co_return absl::OkStatus();
+  const LedgerKey followed{state->order.transaction.ledger, state->order.transaction.derived->order};
+  absl::StatusOr<std::optional<SharePayers>> payers = co_await ReadPayersFrom(followed, deadline);
+  if (payers.ok()) state->payers_of_shares = *payers;
+  co_return payers.status();
+}
+
+Task<absl::StatusOr<OrderState>> OrderReader::ReadHolds(LedgerKey key, ReadScope scope) {
+  absl::StatusOr<TransferRead> order = co_await parts_.follow_ups.ReadTransaction(std::move(key), {}, scope);
   if (!order.ok()) co_return order.status();
   AddStandbyLegs(&*order);
   co_return OrderState{*std::move(order), {}};
 }
 
-Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, Deadline deadline) {
+Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, ReadScope scope) {
   bool has_lookups = IsActive(Feature::kIndexRuns, node_.level());
   std::vector<std::optional<FollowUp>> holds_before;
-  while (!deadline.Passed(node_.now_us())) {
-    absl::StatusOr<OrderState> state = co_await ReadHolds(key, deadline);
+  for (; !scope.Passed(node_.now_us()); scope = node_.NewScope(scope)) {
+    absl::StatusOr<OrderState> state = co_await ReadHolds(key, scope);
     if (!state.ok() || HasAllCaptures(*state)) co_return state;
     absl::StatusOr<std::vector<TransferRead>> captures =
-        co_await ReadAll(key.ledger, LastOfCaptured(state->order), deadline);
+        co_await ReadAll(key.ledger, LastOfCaptured(state->order), scope);
     if (!captures.ok()) co_return captures.status();
     state->captures = *std::move(captures);
     if (HasAllCaptures(*state)) co_return state;
@@ -109,10 +117,10 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
     // Until FirstEntryBackfill has ended, only the search index has captures from before format level 13.
     if (std::exchange(holds_before, state->order.follow_ups) == state->order.follow_ups) has_lookups = false;
     Task<absl::StatusOr<std::vector<std::string>>> finding =
-        has_lookups ? FindCaptures(&state->order, deadline) : FindFollowers(&state->order, deadline);
+        has_lookups ? FindCaptures(&state->order, scope) : FindFollowers(&state->order, scope);
     absl::StatusOr<std::vector<std::string>> ids = co_await std::move(finding);
     if (!ids.ok()) co_return ids.status();
-    captures = co_await ReadAll(key.ledger, *std::move(ids), deadline);
+    captures = co_await ReadAll(key.ledger, *std::move(ids), scope);
     if (!captures.ok()) co_return captures.status();
     state->captures = *std::move(captures);
     if (HasAllCaptures(*state)) co_return state;  // else a capture came between the reads
@@ -121,14 +129,10 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadWithCaptures(LedgerKey key, De
 }
 
 Task<absl::StatusOr<TransferRead>> OrderReader::ReadWithTotals(LedgerKey key, Deadline deadline) {
-  absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, deadline);
+  absl::StatusOr<OrderState> state = co_await ReadWithCaptures(key, node_.NewScope(deadline));
   if (state.ok()) {
-    if (NeedsPayersOfOrder(state->order)) {
-      const absl::StatusOr<std::optional<Payers>> payers =
-          co_await ReadPayersOfShares(&state->order, deadline);
-      if (!payers.ok()) co_return payers.status();
-      state->payers_of_shares = *payers;
-    }
+    const absl::Status has_payers = co_await AddPayers(&*state, deadline);
+    if (!has_payers.ok()) co_return has_payers;
     AddTotals(&*state);
   } else if (absl::IsFailedPrecondition(state.status())) {
     state = co_await ReadHolds(std::move(key), deadline);
@@ -164,20 +168,20 @@ Task<absl::StatusOr<RelatedPage>> OrderReader::ReadRelated(RelatedRequest reques
   KeepDescendants(std::move(roots), &page.transactions);
   if (!request.payers_of.empty() && !page.transactions.empty()) {
     const LedgerKey key{request.ledger, request.payers_of};
-    absl::StatusOr<std::optional<Payers>> payers = co_await ReadPayersFrom(key, deadline);
+    absl::StatusOr<std::optional<SharePayers>> payers = co_await ReadPayersFrom(key, deadline);
     if (!payers.ok()) co_return payers.status();
     page.payers = *std::move(payers);
   }
   if (!request.query.has_value()) co_return page;
   absl::StatusOr<std::set<std::string>> matches =
-      co_await searcher_.Matching(*request.query, &page.transactions, deadline);
+      co_await parts_.searcher.Matching(*request.query, &page.transactions, deadline);
   if (!matches.ok()) co_return matches.status();
   page.matches = *std::move(matches);
   co_return page;
 }
 
 Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindCaptures(const TransferRead* order,
-                                                                         Deadline deadline) {
+                                                                         ReadScope scope) {
   const Transaction& body = order->transaction;
   std::set<ShardId> shards;
   for (const Transfer& leg : body.transfers)
@@ -186,7 +190,7 @@ Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindCaptures(const T
   for (const ShardId shard : shards) {
     LookupQuestion question{shard, {body.ledger, LookupKind::kCaptures, body.id, {}, limits::kPageItemsMax}};
     for (bool more = true; more;) {
-      const absl::StatusOr<LookupAnswer> found = co_await AskShard(node_, shard, question, deadline);
+      const absl::StatusOr<LookupAnswer> found = co_await AskShard(node_, shard, question, scope);
       if (!found.ok()) co_return found.status();
       for (const LineKey& place : found->places) ids.insert(place.transaction);
       if (ids.size() > limits::kRelatedMax) co_return TooManyRelated();
@@ -215,7 +219,7 @@ Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const 
     for (bool more = true; more;) {
       SearchPage page;
       const absl::StatusOr<std::vector<SearchHit>> hits =
-          co_await searcher_.FindHits(request, deadline, &page);
+          co_await parts_.searcher.FindHits(request, deadline, &page);
       if (absl::IsOutOfRange(hits.status())) co_return AsUnavailable(hits.status());
       if (!hits.ok()) co_return hits.status();
       for (const SearchHit& hit : *hits) ids.insert(hit.id);
@@ -229,12 +233,12 @@ Task<absl::StatusOr<std::vector<std::string>>> OrderReader::FindFollowers(const 
 
 Task<absl::StatusOr<std::vector<TransferRead>>> OrderReader::ReadAll(std::string ledger,
                                                                      std::vector<std::string> ids,
-                                                                     Deadline deadline) {
+                                                                     ReadScope scope) {
   std::vector<LedgerKey> keys;
   keys.reserve(ids.size());
   for (std::string& id : ids) keys.push_back({ledger, std::move(id)});
   absl::StatusOr<std::vector<TransferRead>> all =
-      co_await follow_ups_.ReadMany(std::move(keys), 8 * limits::kListPageBytesMax, deadline);
+      co_await parts_.follow_ups.ReadMany(std::move(keys), 8 * limits::kListPageBytesMax, scope);
   if (!all.ok()) co_return all.status();
   if (all->size() < ids.size())
     co_return absl::InvalidArgumentError(

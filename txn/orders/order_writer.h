@@ -1,19 +1,22 @@
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "txn/orders/order_reader.h"
-#include "txn/read/reader.h"
+#include "txn/orders/replay_finder.h"
 #include "txn/write/coordinator.h"
 #include "txn/write/dry_run.h"
-#include "txn/write/follow_ups.h"
 
 namespace paxledger {
 
-/// Runs derived transactions (orders.md rule 4): it reads the state, computes the transfers, and does so again if the state changes before
-/// the votes.
+enum class Effect : uint8_t { kReal, kDryRun };
+
+/// Runs each capture, void, adjustment, refund and expiry, and each new order that has sources or shares. It reads the state, plans the
+/// transfers and sends them. It plans a derived transaction again if the state changes before the votes (orders.md rule 4).
 /// Threads: the node's strand.
 class OrderWriter {
  public:
@@ -21,13 +24,12 @@ class OrderWriter {
     Coordinator& coordinator;
     DryRun& dry_run;
     TransactionReader& transactions;
-    FollowUps& follow_ups;
-    Reader& accounts;
     OrderReader& orders;
   };
-  OrderWriter(NodeContext& node, Parts parts) : node_(node), parts_(parts) {}
+  OrderWriter(NodeContext& node, Parts parts)
+      : node_(node), parts_(parts), replays_(parts.transactions, parts.orders) {}
 
-  /// See PaymentService::ExecuteFollowUp and TryOutFollowUp. Passes a request that needs no derivation on to FollowUps.
+  /// See PaymentService::ExecuteFollowUp and TryOutFollowUp.
   Task<absl::StatusOr<FollowUpResult>> Run(FollowUpRequest request, Effect effect, LogTime after,
                                            Deadline deadline);
   /// See PaymentService::PreviewFollowUp.
@@ -38,28 +40,45 @@ class OrderWriter {
   Task<absl::StatusOr<FollowUpResult>> Expire(const LedgerKey& order, Deadline deadline);
 
  private:
-  Task<absl::StatusOr<FollowUpResult>> FollowUpOrder(FollowUpRequest request, Effect effect, LogTime after,
-                                                     Deadline deadline);
-  Task<absl::StatusOr<Expansion>> ExpandFollowUp(FollowUpRequest request, LogTime after, Deadline deadline);
-  /// The transfers that the request would book, with their amounts. There are none if it would be declined or replayed.
-  Task<absl::StatusOr<Transaction>> ExpandOnly(FollowUpRequest request, const TransferRead* target,
-                                               Deadline deadline);
-  Task<absl::Status> ReadSetShares(const FollowUpRequest* request, OrderState* state, Deadline deadline);
-  Task<absl::Status> ReadSources(std::string ledger, SourceBalances* balances, Deadline deadline);
+  /// A request on a transaction. The coordinator shares it, to plan again.
+  struct Job {
+    FollowUpRequest request;
+    TransferRead order;  // with its standby legs, and without rows
+    BodyForm form;
+    Effect effect;
+    LogTime after;
+    ReadScope scope;
+    bool is_form_final = false;  // all attempts under one id must have the same digest
+  };
+  using Sent = absl::StatusOr<FollowUpResult>;
+
+  Task<absl::StatusOr<std::shared_ptr<Job>>> Begin(FollowUpRequest request, Effect effect, LogTime after,
+                                                   Deadline deadline);
+  Task<Sent> RunInForm(std::shared_ptr<Job> job);
+  /// The id may belong to the same request in another form: from before an upgrade, or from before the order's limit was near.
+  Task<Sent> RunInRecordedForm(std::shared_ptr<Job> job, Sent first);
+  Task<absl::StatusOr<Expansion>> Expand(std::shared_ptr<Job> job, ReadScope scope);
+  /// For a request without an id. `body` is null if the request could not be planned.
+  Task<Replay> FindLast(const Job* job, const Expansion* body, ReadScope scope);
+  /// A full refund of a payment whose earlier refunds were all given back must be a part, which the shards of both accounts count.
+  Task<absl::Status> MakePartIfRestored(Expansion* body, ReadScope scope);
   Task<absl::StatusOr<Expansion>> ExpandDraw(SourcedRequest request, std::vector<ShardId> shards,
-                                             LogTime after, Deadline deadline);
-  /// The outcome that `key` has, if it is that of the request that `asked` describes.
-  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindEqual(LedgerKey key, Derivation asked,
-                                                                Deadline deadline);
-  /// For a request without an id: the same of the transaction that last followed the order up.
-  Task<absl::StatusOr<std::optional<FollowUpResult>>> FindLastEqual(FollowUpRequest request,
-                                                                    Deadline deadline);
-  Task<absl::StatusOr<FollowUpResult>> Send(Expander expand, Effect effect, Deadline deadline);
-  /// Replaces the transfers of `sent` with those that its outcome is about.
+                                             LogTime after, ReadScope scope);
+
+  /// The result has the transfers that its outcome is about.
+  Task<Sent> SendDerived(Expansion first, Expander expand, Effect effect, ReadScope scope);
   Task<FollowUpResult> AsRecorded(FollowUpResult sent, Deadline deadline);
+  /// After a conflict, it also tries the dates that the same request got at another time.
+  Task<Sent> SendStated(const Job* job, Expansion body);
+  Task<absl::StatusOr<TransactionResult>> SendOnce(const Job* job, Expansion body);
+  /// Before level 7 no shard can record a decline. The id may have an outcome all the same, and that comes first.
+  Task<absl::StatusOr<TransactionResult>> DeclineUnrecorded(Expansion body, Deadline deadline);
+  /// The row of the payment, after its partial refund `done`.
+  Task<std::optional<FollowUp>> ReadRefunded(const FollowUpResult* done, ReadScope scope);
 
   NodeContext& node_;
   Parts parts_;
+  ReplayFinder replays_;
 };
 
 }  // namespace paxledger

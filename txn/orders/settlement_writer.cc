@@ -19,7 +19,7 @@ SettlementCut CutOf(const Transaction& settlement) {
   const Transfer& transfer = settlement.transfers.front();
   const SettlementTerms& terms = *transfer.extras->settlement;
   return {DebitKey(settlement, transfer), terms.until,
-          LogTime{std::max<int64_t>(terms.until.value - terms.reserve.window_us, 0)}};
+          LogTime{std::max<int64_t>(terms.until.value - terms.reserve.window_us, 0)}, terms.reserve.of_net};
 }
 
 TransactionResult NotCalculated(const absl::Status& failure) {
@@ -126,8 +126,7 @@ Task<absl::Status> SettlementWriter::CalculateOn(ShardId shard, std::vector<size
     status = absl::UnavailableError("another node sent a response that does not match the request");
   for (size_t k = 0; k < items.size(); ++k) {
     statuses[items[k]] = status;
-    if (status.ok())
-      CalculateSettlement(std::move(answer.bases[k]), &transactions[items[k]].transfers.front());
+    if (status.ok()) CalculateSettlement(std::move(answer.bases[k]), &transactions[items[k]]);
   }
   co_return status;
 }

@@ -103,8 +103,8 @@ HostChangesAnswer AppliedChangesOfHost(NodeContext& node, const HostChangesQuest
 Task<absl::StatusOr<ChangesAnswer>> ReadChangesHere(NodeContext& node, ChangesQuestion question,
                                                     Deadline deadline) {
   if (!question.table.empty()) {
-    const absl::StatusOr<LogIndex> barrier = co_await node.replica().ReadBarrier(question.shard, deadline);
-    if (!barrier.ok()) co_return barrier.status();
+    const absl::Status reached = co_await node.Reach(question.shard, deadline);
+    if (!reached.ok()) co_return reached;
   }
   if (!node.Hosts(question.shard))
     co_return absl::UnavailableError("the shard moved to another node meanwhile");

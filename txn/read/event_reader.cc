@@ -631,8 +631,8 @@ Task<absl::StatusOr<LogTime>> EventReader::CloseHere(const OutboxQuestion* quest
 }
 
 Task<absl::StatusOr<OutboxPage>> EventReader::TakeNoticesHere(OutboxQuestion question, Deadline deadline) {
-  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await node_.Reach(question.shard, deadline);
+  if (!reached.ok()) co_return reached;
   if (!node_.Hosts(question.shard)) co_return MovedAway();
   const ShardMachine& machine = node_.machine(question.shard);
   if (!machine.MayHaveNoticesOf(question.ledger)) {

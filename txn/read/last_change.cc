@@ -20,8 +20,8 @@ absl::Status ShardWasReplaced() {
 Task<absl::StatusOr<TrialBalance>> LastChangeReader::ReadHere(TrialBalanceQuestion question,
                                                               Deadline deadline) {
   const ShardId shard = question.shard;
-  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await node_.Reach(shard, deadline);
+  if (!reached.ok()) co_return reached;
   if (!node_.Hosts(shard)) co_return ShardWasReplaced();
   // A transaction is acknowledged before it is finished. Only the Finish writes its event and raises this shard's clock.
   const absl::Status finished =

@@ -102,12 +102,12 @@ std::vector<Reader::Doubt> Reader::DoubtsOn(const LedgerKey& key, ShardId shard)
 }
 
 Task<absl::StatusOr<AccountRead>> Reader::ReadAccount(LedgerKey key, ReadMode mode, LogTime after,
-                                                      Deadline deadline) {
+                                                      ReadScope scope) {
   ShardId shard = ShardOfAccount(key.ledger, key.id, node_.shards());
   if (mode == ReadMode::kLocal && node_.Hosts(shard) && node_.machine(shard).clock() >= after) {
     local_reads_.Add();
     if (MayNeedArchive(key, shard)) {
-      const absl::Status loaded = co_await LoadWindows(key, shard, deadline);
+      const absl::Status loaded = co_await LoadWindows(key, shard, scope);
       if (!loaded.ok()) co_return loaded;
     }
     AccountRead read = ReadHere(key, shard);
@@ -116,36 +116,37 @@ Task<absl::StatusOr<AccountRead>> Reader::ReadAccount(LedgerKey key, ReadMode mo
   }
   AccountQuestion question{std::move(key), ModeForHosts(node_, mode), after};
   if (node_.Hosts(shard)) {
-    absl::StatusOr<AccountRead> read = co_await ReadHosted(question, shard, deadline);
+    absl::StatusOr<AccountRead> read = co_await ReadHosted(question, shard, scope);
     // Else what was read may be out of a state that is known to be wrong by now.
     if (node_.Hosts(shard)) co_return read;
   }
-  absl::StatusOr<AccountRead> elsewhere = co_await node_.remote().Ask(shard, std::move(question), deadline);
+  absl::StatusOr<AccountRead> elsewhere = co_await node_.remote().Ask(shard, std::move(question), scope);
   co_return elsewhere;
 }
 
 Task<absl::StatusOr<AccountRead>> Reader::ReadHosted(AccountQuestion question, ShardId shard,
-                                                     Deadline deadline) {
+                                                     ReadScope scope) {
   const bool strong = question.mode == ReadMode::kStrong && node_.strict();
   std::vector<Digest> known = strong ? KnownCommitted(question.key, shard) : std::vector<Digest>();
-  absl::Status arrived = co_await Arrive(shard, question.after, deadline);
+  if (strong) scope = Deadline(scope);  // its barrier must begin after `known` was read
+  absl::Status arrived = co_await Arrive(shard, question.after, scope);
   if (arrived.ok() && MayNeedArchive(question.key, shard))
-    arrived = co_await LoadWindows(question.key, shard, deadline);
+    arrived = co_await LoadWindows(question.key, shard, scope);
   if (!arrived.ok()) co_return arrived;
   const Account* account = node_.machine(shard).FindAccount(question.key);
   if (account == nullptr) {
-    const absl::Status settled = co_await SettleOpenings({shard}, question.key, deadline);
+    const absl::Status settled = co_await SettleOpenings({shard}, question.key, scope);
     if (!settled.ok() || !node_.Hosts(shard)) co_return settled.ok() ? MovedAway() : settled;
     account = node_.machine(shard).FindAccount(question.key);
   }
   if (account != nullptr && AnythingInDoubt(*account) && strong) {
-    StrongRead read{std::move(question.key), shard, deadline, std::move(known)};
+    StrongRead read{std::move(question.key), shard, scope, std::move(known)};
     const absl::Status done = co_await RunRounds(&read);
     if (!done.ok()) co_return done;
     co_return std::move(read.result);
   }
   if (account != nullptr && AnythingInDoubt(*account)) {
-    absl::StatusOr<AccountRead> doubtful = co_await ReadDoubtful(question.key, shard, deadline);
+    absl::StatusOr<AccountRead> doubtful = co_await ReadDoubtful(question.key, shard, scope);
     co_return doubtful;
   }
   co_return ReadHere(question.key, shard);
@@ -168,16 +169,16 @@ Task<absl::Status> Reader::SettleOpenings(std::vector<ShardId> shards, LedgerKey
   co_return status;
 }
 
-Task<absl::Status> Reader::Arrive(ShardId shard, LogTime after, Deadline deadline) {
+Task<absl::Status> Reader::Arrive(ShardId shard, LogTime after, ReadScope scope) {
   // Rule 19: a time in the future is valid only on a shard that has reached it.
   const bool in_future = after.value > node_.wall_us() + limits::kClockSkewMaxUs;
   if (in_future && !node_.guards_clock()) co_return InFuture();
   strong_reads_.Add();
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await node_.Reach(shard, scope);
+  if (!reached.ok()) co_return reached;
   if (node_.machine(shard).clock() < after) {
     if (in_future) co_return InFuture();
-    absl::Status raised = co_await node_.RaiseClock(shard, after, deadline);
+    absl::Status raised = co_await node_.RaiseClock(shard, after, scope);
     if (!raised.ok()) co_return raised;
   }
   co_return node_.Hosts(shard) ? absl::OkStatus() : MovedAway();

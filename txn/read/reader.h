@@ -24,8 +24,7 @@ class Reader {
   Reader(NodeContext& node, Settler& settler);
 
   /// See AccountService::ReadAccount. kInvalidArgument: `after` is too far in the future (rule 9).
-  Task<absl::StatusOr<AccountRead>> ReadAccount(LedgerKey key, ReadMode mode, LogTime after,
-                                                Deadline deadline);
+  Task<absl::StatusOr<AccountRead>> ReadAccount(LedgerKey key, ReadMode mode, LogTime after, ReadScope scope);
 
   /// Of an account that lives on a shard hosted here: a time up to which all that will ever be posted to the account is posted
   /// here; at or after the commit of everything that was acknowledged before the call. What is in doubt on the account is
@@ -66,7 +65,7 @@ class Reader {
   };
 
   /// Read barrier, and the shard's clock at `after` or later.
-  Task<absl::Status> Arrive(ShardId shard, LogTime after, Deadline deadline);
+  Task<absl::Status> Arrive(ShardId shard, LogTime after, ReadScope scope);
   /// Behind a barrier: finishes the committed transactions that open accounts with this prefix (accounting.md rule 3).
   Task<absl::Status> SettleOpenings(std::vector<ShardId> shards, LedgerKey prefix, Deadline deadline);
   AccountRead ReadHere(const LedgerKey& key, ShardId shard);
@@ -74,7 +73,7 @@ class Reader {
   /// Sums the archived lines that the account's spending windows need, so that `ShowWindows` has them.
   Task<absl::Status> LoadWindows(LedgerKey key, ShardId shard, Deadline deadline);
   /// Of a shard that is hosted here.
-  Task<absl::StatusOr<AccountRead>> ReadHosted(AccountQuestion question, ShardId shard, Deadline deadline);
+  Task<absl::StatusOr<AccountRead>> ReadHosted(AccountQuestion question, ShardId shard, ReadScope scope);
   std::vector<Doubt> DoubtsOn(const LedgerKey& key, ShardId shard);
   /// Of the account, or of the whole shard.
   std::vector<Doubt> DoubtsOf(const std::optional<LedgerKey>& key, ShardId shard);

@@ -95,8 +95,10 @@ Task<absl::StatusOr<SettlementsAnswer>> BasisReader::Read() {
     SettlementBasis& basis = answer.bases.emplace_back(std::move(item.basis));
     basis.figures.credits = item.until.totals.credits - item.covered.credits;
     basis.figures.debits = item.until.totals.debits - item.covered.debits;
-    if (item.reserve_after.at < item.until.at)
-      basis.recent_credits = item.until.totals.credits - item.reserve_after.totals.credits;
+    if (item.reserve_after.at >= item.until.at) continue;
+    basis.recent_credits = item.until.totals.credits - item.reserve_after.totals.credits;
+    if (cuts_[answer.bases.size() - 1].of_net)
+      basis.recent_debits = item.until.totals.debits - item.reserve_after.totals.debits;
   }
   co_return answer;
 }
@@ -110,10 +112,10 @@ Task<absl::Status> BasisReader::CloseAccounts() {
   }
   if (node_.IsAhead(latest)) co_return absl::InvalidArgumentError("the cut-off is in the future");
   generation_ = machine().generation();
-  const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard_, deadline_);
-  if (!barrier.ok()) co_return barrier.status();
-  absl::Status status = CheckState();
-  if (status.ok()) status = co_await node_.RaiseClock(shard_, latest, deadline_);
+  JoinAll arrival(node_.tasks(), *node_.ports().executor);
+  arrival.Spawn(node_.RaiseClock(shard_, latest, deadline_));
+  arrival.Spawn(node_.Reach(shard_, deadline_));
+  absl::Status status = co_await arrival.Done();
   if (status.ok()) status = CheckState();
   if (!status.ok() || Bug("settlement.cut_not_closed")) co_return status;
   // Whatever is voted on from here on commits after the cut-offs.
@@ -146,8 +148,10 @@ absl::Status BasisReader::BeginItem(const SettlementCut& cut, Item* item) {
   item->until.totals = {-own.debits, -own.credits};
   absl::Status begun = BeginWalk(found->key, found->account, found->chain, &item->until);
   if (!begun.ok() || cut.reserve_after >= cut.until) return begun;
-  if (own.credits != 0)
-    item->reserve_after.totals.credits = -table.OwnLinesAt(found->key, settled, cut.reserve_after).credits;
+  if (own.credits != 0 || (own.debits != 0 && cut.of_net)) {
+    const LineTotals earlier = table.OwnLinesAt(found->key, settled, cut.reserve_after);
+    item->reserve_after.totals = {-earlier.debits, -earlier.credits};
+  }
   return BeginWalk(found->key, found->account, found->chain, &item->reserve_after);
 }
 

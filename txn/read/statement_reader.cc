@@ -131,7 +131,7 @@ Task<absl::Status> StatementReader::ReadBodies(ShardId shard, const LedgerKey* a
     if (metadata == LineMetadata::kIncluded) out.metadata = std::string(transfer.metadata);
     out.follows = std::string(transfer.of);
     if (transfer.extras->of_settlement->side == line.side)
-      out.of_settlement = IsSettlement(transaction) ? out.transfer_id : transfer.extras->of_settlement->id;
+      out.of_settlement = IsSettlement(transaction) ? transaction.id : transfer.extras->of_settlement->id;
     out.line = std::move(line);
     if (!node_.ports().executor->IsSliceOver()) continue;
     if (deadline.Passed(node_.now_us())) co_return TooLate();

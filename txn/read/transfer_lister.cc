@@ -228,16 +228,16 @@ Task<absl::StatusOr<TransferLister::Found>> TransferLister::FindOnShards(Transfe
   co_return found;
 }
 
-Task<absl::StatusOr<LookupAnswer>> TransferLister::FindHere(LookupQuestion question, Deadline deadline) {
+Task<absl::StatusOr<LookupAnswer>> TransferLister::FindHere(LookupQuestion question, ReadScope scope) {
   const ShardId shard = question.shard;
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
-  const absl::Status complete = co_await AwaitOlderLookups(node_, shard, question.range.kind, deadline);
+  const absl::Status reached = co_await node_.Reach(shard, scope);
+  if (!reached.ok()) co_return reached;
+  const absl::Status complete = co_await AwaitOlderLookups(node_, shard, question.range.kind, scope);
   if (!complete.ok()) co_return complete;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   // What was acknowledged has its votes, and enters the index with its Finish.
   absl::Status finished =
-      co_await settler_.FinishDecided(shard, node_.machine(shard).DoubtsOf(question.range), deadline);
+      co_await settler_.FinishDecided(shard, node_.machine(shard).DoubtsOf(question.range), scope);
   if (!finished.ok()) co_return finished;
   if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   const ShardMachine& machine = node_.machine(shard);

@@ -36,7 +36,7 @@ class TransferLister {
   /// See HistoryService::ListTransfers.
   Task<absl::StatusOr<TransferPage>> List(TransferListRequest request, Deadline deadline);
   /// What a shard that is hosted here knows.
-  Task<absl::StatusOr<LookupAnswer>> FindHere(LookupQuestion question, Deadline deadline);
+  Task<absl::StatusOr<LookupAnswer>> FindHere(LookupQuestion question, ReadScope scope);
 
  private:
   struct Found {

@@ -48,8 +48,8 @@ Task<absl::StatusOr<TreeRead>> TreeReader::ReadHere(TreeRequest request, Deadlin
     read.leaf = *leaf;
   } else if (request.from > 0) {
     // A head that another data centre signed may be newer than what is applied here.
-    absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(request.shard, deadline);
-    if (!barrier.ok()) co_return barrier.status();
+    const absl::Status reached = co_await node_.Reach(request.shard, deadline);
+    if (!reached.ok()) co_return reached;
   }
   if (!node_.Hosts(request.shard)) co_return MovedAway();
   const auto prove = [&] { return Prove(node_.machine(request.shard), request, read); };

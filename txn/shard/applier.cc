@@ -86,7 +86,9 @@ std::vector<Lookup> CapturesOf(const OpenTry& t) {
 
 /// The claim of a hold or an adjustment, with what only the decision says.
 Claim Decided(Claim claim, const Decision& decision) {
-  if (claim.kind == TransferKind::kHold && decision.amount != 0) claim.held = decision.amount;
+  // The amount of a settlement's decision is that of its payout, and not of the fee that is held with it.
+  if (claim.kind == TransferKind::kHold && decision.amount != 0 && !claim.terms->as_one)
+    claim.held = decision.amount;
   const int64_t timeout_us = claim.terms->timeout_us.value_or(0);
   if (timeout_us == 0) return claim;
   claim.expires_at = LogTime{decision.committed_at.value + timeout_us};

@@ -120,6 +120,8 @@ class BodyJudge {
   std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
   /// Whether this shard has the row of the payment that transfer `i` refunds, or makes refundable again.
   bool KeepsPaymentRow(const CommandView& command, size_t i) const;
+  /// Whether the debit account of the payment that a refund or its undoing concerns is on this shard.
+  bool DecidesForPayment(const CommandView& command, size_t i) const;
   /// Claims the payment that transfer `i` makes `amount` refundable again of.
   /// `backdated`: see JudgeRefundDate.
   void ClaimRestored(const CommandView& command, size_t i, Amount amount, Verdict* verdict,

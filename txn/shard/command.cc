@@ -129,7 +129,7 @@ class CommandEncoder {
   std::string* attachment_;
 };
 
-/// The lowest wins. That a payment has nothing to give back comes before what a shard says that could not know it (corrections.md rule 2).
+/// The lowest wins. That a payment has nothing to give back comes before what a shard says that could not know it (orders.md rule 16).
 auto RankOf(uint32_t transfer, Outcome refusal, const Boxed<RefusalFigures>& figures) {
   return std::tuple(transfer, figures->bound != Bound::kRefund, refusal);
 }

@@ -1,5 +1,5 @@
 // Transfers that follow up an earlier one: a hold is posted, voided or expires, a posted transfer is reversed, whole or in parts
-// (transactions.md rules 12 and 13; corrections.md rule 2).
+// (transactions.md rules 12 and 13; orders.md rule 16).
 #include <algorithm>
 #include <numeric>
 #include <optional>
@@ -191,7 +191,13 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   if (at.debit.account == nullptr && at.credit.account == nullptr) {
     // The home of the id, or a shard of other legs; or the accounts are not those of a hold.
     if (Here(at.debit)) return Refuse(command, i, Outcome::kNotPending, verdict);
-    if (transfer.extras->paid_for.has_value()) ClaimRestored(command, i, ReleasedBy(transfer), verdict);
+    const std::optional<PaidFor>& replaced = transfer.extras->paid_for;
+    if (!replaced.has_value()) return;
+    const std::optional<Amount> backdated =
+        replaced->recipient.empty()
+            ? Amount{0}
+            : JudgeRefundDate(command, i, replaced->held - ReleasedBy(transfer), verdict);
+    if (backdated.has_value()) ClaimRestored(command, i, ReleasedBy(transfer), verdict, *backdated);
     return;
   }
   const bool posts = transfer.kind == TransferKind::kPost;
@@ -280,7 +286,7 @@ LogTime BodyJudge::DatedAt(const CommandView& command, size_t i) const {
 std::optional<Amount> BodyJudge::JudgeRefundDate(const CommandView& command, size_t i, Amount amount,
                                                  Verdict* verdict) {
   const TransferView& refund = command.body.transfers[i];
-  if (TypeOfTransfer(refund) != TransferType::kRefund || !Here(located_[i].credit)) return 0;
+  if (TypeOfTransfer(refund) != TransferType::kRefund || !DecidesForPayment(command, i)) return 0;
   const FollowUp* payment =
       state_.follow_ups.Find(KeyOf(command.ledger, IsPart(refund) ? refund.of : refund.extras->payment));
   if (payment == nullptr || !payment->undone.any()) return 0;
@@ -292,15 +298,24 @@ std::optional<Amount> BodyJudge::JudgeRefundDate(const CommandView& command, siz
   return std::nullopt;
 }
 
-// The row is on the shards of the payment's accounts, whichever account pays the refund.
+bool BodyJudge::DecidesForPayment(const CommandView& command, size_t i) const {
+  const TransferView& transfer = command.body.transfers[i];
+  if (const std::optional<PaidFor>& replaced = transfer.extras->paid_for;
+      replaced.has_value() && !replaced->recipient.empty())
+    return ShardOfAccount(replaced->RecipientLedgerOr(command.ledger), replaced->recipient, state_.shards) ==
+           state_.shard;
+  return Here(TypeOfTransfer(transfer) == TransferType::kRefundReversal ? located_[i].debit
+                                                                        : located_[i].credit);
+}
+
+// The row is on the shards of the payment's accounts, whichever accounts the refund has.
 bool BodyJudge::KeepsPaymentRow(const CommandView& command, size_t i) const {
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
   const std::optional<PaidFor>& payee = transfer.extras->paid_for;
   if (!payee.has_value() || Bug("refund.row_follows_paying_account"))
     return Here(at.debit) || Here(at.credit);
-  const bool undoes = TypeOfTransfer(transfer) == TransferType::kRefundReversal;
-  return Here(undoes ? at.debit : at.credit) ||
+  return DecidesForPayment(command, i) ||
          ShardOfAccount(payee->LedgerOr(command.ledger), payee->account, state_.shards) == state_.shard;
 }
 
@@ -318,7 +333,7 @@ void BodyJudge::ClaimRestored(const CommandView& command, size_t i, Amount amoun
   claim.terms.Edit().restores = true;
   claim.terms.Edit().undone.room = backdated;
   // Only the shard of the payment's debit account checks the dates of its refunds.
-  if (IsPart(command.body.transfers[i]) && Here(located_[i].debit) &&
+  if (IsPart(command.body.transfers[i]) && DecidesForPayment(command, i) &&
       IsActive(Feature::kOrderTerms, state_.level))
     claim.terms.Edit().undone.at = DatedAt(command, i);
   verdict->claims.push_back(std::move(claim));
@@ -367,7 +382,7 @@ std::optional<Amount> BodyJudge::ClaimPart(const CommandView& command, size_t i,
     // What else is in doubt can only lower what is left.
     if (const OpenTry* other = state_.tries.Claimant(key); RestoresRefundable(other, key)) {
       verdict->Block(other);
-    } else if (Here(at.credit)) {
+    } else if (undoes ? Here(at.credit) : DecidesForPayment(command, i)) {
       Refuse(command, i, left == 0 ? Outcome::kAlreadyReversed : Outcome::kRefundExceedsPayment, verdict);
       const Amount refunded = row != nullptr && row->held == paid ? row->posted : paid - left;
       verdict->figures = Boxed(FiguresOfRefund({paid, refunded, left}, at_));

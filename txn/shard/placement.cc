@@ -124,8 +124,14 @@ std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shard
     };
     participants.push_back(ShardOfAccount(ledger(transfer.debit_ledger), transfer.debit_account, shards));
     participants.push_back(ShardOfAccount(ledger(transfer.credit_ledger), transfer.credit_account, shards));
-    if (const std::optional<PaidFor>& payee = transfer.extras->paid_for)
+    if (const std::optional<PaidFor>& payee = transfer.extras->paid_for) {
       participants.push_back(ShardOfAccount(ledger(payee->ledger), payee->account, shards));
+      if (!payee->recipient.empty())
+        participants.push_back(ShardOfAccount(ledger(payee->recipient_ledger), payee->recipient, shards));
+    }
+    // Whether a settlement has a fee can change between its attempts.
+    if (const PayoutFee& fee = transfer.extras->settlement->fee; fee.any())
+      participants.push_back(ShardOfAccount(transaction.ledger, fee.credit_account, shards));
     for (const Condition& condition : transfer.conditions) {
       participants.push_back(ShardOfAccount(transaction.ledger, condition.account, shards));
     }

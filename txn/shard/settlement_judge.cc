@@ -18,8 +18,9 @@ bool ContinuesFrom(const SettlementFigures& figures, const SettlementFigures& ne
 /// Blocks a settlement whose amount does not follow from its figures and the account's funds.
 void JudgeSettledFunds(const TransferView& settlement, CachedAccount* account, Verdict* verdict) {
   const SettlementTerms& terms = *settlement.extras->settlement;
+  const Payout booked{settlement.amount, terms.figures->fee};
   if (terms.recorded_amount.has_value()) {
-    if (settlement.amount != *terms.recorded_amount) verdict->Block(nullptr);
+    if (booked != PayoutOf(terms, 0)) verdict->Block(nullptr);
     return;
   }
   const Amount payable = PayableAmount(*terms.figures, terms.max_amount);
@@ -30,7 +31,7 @@ void JudgeSettledFunds(const TransferView& settlement, CachedAccount* account, V
                                     : payable != 0 && available - payable < account->account.debits_in_doubt;
   if (depends_on_doubt) {
     verdict->BlockOn(account);
-  } else if (settlement.amount != std::min(payable, available)) {
+  } else if (booked != PayoutOf(terms, std::min(payable, available))) {
     verdict->Block(nullptr);
   }
 }
@@ -68,7 +69,9 @@ void BodyJudge::JudgeSettlement(const CommandView& command, Verdict* verdict) {
     verdict->expansion = 0;  // so that another shard's decline of this amount does not count
     return;
   }
-  JudgeOne(command, 0, settlement.amount, verdict);
+  for (size_t i = 0; i < located_.size() && verdict->kind != VoteKind::kRefused; ++i)
+    JudgeOne(command, i, command.body.transfers[i].amount, verdict);
+  ForgetOwnLegs();
   if (verdict->kind != VoteKind::kPrepared) return;
   if (!is_new) return Refuse(command, 0, Outcome::kAlreadySettled, verdict);
   verdict->amount = settlement.amount;

@@ -608,7 +608,9 @@ Task<bool> Coordinator::ExpandAgain(Run& run) {
       run.expand != nullptr ? (*run.expand)() : expand_settlement_(run.body, Deadline{run.deadline_us});
   absl::StatusOr<Expansion> next = co_await std::move(expanding);
   // The old body is safe to send again, since its guards block it if the state has changed.
-  if (!next.ok()) co_return !absl::IsAborted(next.status());
+  if (!next.ok())
+    co_return !absl::IsAborted(next.status()) &&
+        (run.expand == nullptr || !absl::IsInvalidArgument(next.status()));
   if (next->transaction != run.body) Mark("order.expanded_again");
   run.body = std::move(next->transaction);
   run.decline = next->decline;

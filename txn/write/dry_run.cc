@@ -46,7 +46,7 @@ std::vector<ShardId> HostedWithoutAsset(NodeContext& node, const Transaction& bo
 
 }  // namespace
 
-Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Deadline deadline,
+Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, ReadScope scope,
                                                     Decline decline) {
   PrepareCommand prepare;
   prepare.decline = decline;
@@ -62,14 +62,15 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
     result.Explain(valid);
     co_return result;
   }
-  for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us());) {
-    co_await node_.remote().LearnAssets(UnknownAssets(node_, prepare.body), Freshness::kBarrier, deadline);
+  if (!scope.is_shared()) scope = node_.NewScope(scope);
+  for (uint32_t round = 0; round < kRoundsMax && !scope.Passed(node_.now_us());) {
+    co_await node_.remote().LearnAssets(UnknownAssets(node_, prepare.body), Freshness::kBarrier, scope);
     // A shard cannot judge a transfer whose asset it does not know, and would name a later one.
-    const absl::Status caught_up =
-        co_await node_.BarrierAll(HostedWithoutAsset(node_, prepare.body), deadline);
+    const absl::Status caught_up = co_await node_.BarrierAll(HostedWithoutAsset(node_, prepare.body), scope);
     if (!caught_up.ok()) co_return caught_up;
     prepare.assets = UnnamedAssets(node_, prepare.body);
-    absl::StatusOr<std::vector<ShardVote>> votes = co_await AskAll(prepare, deadline);
+    absl::StatusOr<std::vector<ShardVote>> votes = co_await AskAll(prepare, scope);
+    scope = node_.NewScope(scope);  // for another round
     if (!votes.ok()) co_return votes.status();
     const uint32_t attempt = AttemptToJoin(*votes);
     if (attempt > prepare.of.attempt) {
@@ -96,7 +97,7 @@ Task<absl::StatusOr<TransactionResult>> DryRun::Run(Transaction transaction, Dea
       co_await SleepFor(*node_.ports().executor, kFencePause);
       continue;
     }
-    co_await settler_.SettleAll(std::move(blockers), deadline.monotonic_us);
+    co_await settler_.SettleAll(std::move(blockers), scope.monotonic_us);
     ++round;
   }
   const absl::Status archive = node_.history().CheckCanVote(prepare.participants, EncodeTxnCommand(prepare));
@@ -129,14 +130,17 @@ Task<absl::StatusOr<ChangeAccountResult>> DryRun::RunChange(ChangeAccountRequest
   co_return absl::UnavailableError("the account was too busy for a dry run of the change");
 }
 
-Task<absl::StatusOr<std::vector<ShardVote>>> DryRun::AskAll(PrepareCommand prepare, Deadline deadline) {
+Task<absl::StatusOr<std::vector<ShardVote>>> DryRun::AskAll(PrepareCommand prepare, ReadScope scope) {
   const std::vector<ShardId> shards = prepare.participants;
   const uint32_t attempt = prepare.of.attempt;
   const std::string command = EncodeTxnCommand(std::move(prepare));
+  const absl::Status reached =
+      co_await node_.ReachAll(std::set<ShardId>(shards.begin(), shards.end()), scope);
+  if (!reached.ok()) co_return reached;
   std::vector<ShardVote> votes;
   for (ShardId shard : shards) {
     absl::StatusOr<TryOutAnswer> answer =
-        co_await AskShard(node_, shard, TryOutQuestion{shard, command}, deadline);
+        co_await AskShard(node_, shard, TryOutQuestion{shard, command}, scope);
     if (!answer.ok()) co_return answer.status();
     std::optional<Vote>& vote = answer->vote;
     const bool senseless =
@@ -147,9 +151,9 @@ Task<absl::StatusOr<std::vector<ShardVote>>> DryRun::AskAll(PrepareCommand prepa
   co_return votes;
 }
 
-Task<absl::StatusOr<TryOutAnswer>> DryRun::VoteHere(TryOutQuestion question, Deadline deadline) {
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(question.shard, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+Task<absl::StatusOr<TryOutAnswer>> DryRun::VoteHere(TryOutQuestion question, ReadScope scope) {
+  const absl::Status reached = co_await node_.Reach(question.shard, scope);
+  if (!reached.ok()) co_return reached;
   if (!node_.Hosts(question.shard))
     co_return absl::UnavailableError("the shard moved to another node meanwhile");
   co_return TryOutAnswer{node_.machine(question.shard).TryOut(question.command, LogTime{node_.wall_us()})};

@@ -23,15 +23,14 @@ class DryRun {
   DryRun(NodeContext& node, Settler& settler) : node_(node), settler_(settler) {}
 
   /// See PaymentService::TryOut.
-  Task<absl::StatusOr<TransactionResult>> Run(Transaction transaction, Deadline deadline,
-                                              Decline decline = {});
+  Task<absl::StatusOr<TransactionResult>> Run(Transaction transaction, ReadScope scope, Decline decline = {});
   /// See AccountService::TryOutChange.
   Task<absl::StatusOr<ChangeAccountResult>> RunChange(ChangeAccountRequest request, Deadline deadline);
   /// The vote of a shard that is hosted here.
-  Task<absl::StatusOr<TryOutAnswer>> VoteHere(TryOutQuestion question, Deadline deadline);
+  Task<absl::StatusOr<TryOutAnswer>> VoteHere(TryOutQuestion question, ReadScope scope);
 
  private:
-  Task<absl::StatusOr<std::vector<ShardVote>>> AskAll(PrepareCommand prepare, Deadline deadline);
+  Task<absl::StatusOr<std::vector<ShardVote>>> AskAll(PrepareCommand prepare, ReadScope scope);
 
   NodeContext& node_;
   Settler& settler_;

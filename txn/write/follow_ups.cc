@@ -1,242 +1,190 @@
 #include "txn/write/follow_ups.h"
 
 #include <algorithm>
-#include <optional>
+#include <iterator>
+#include <map>
+#include <set>
 #include <utility>
 
+#include "base/async/join.h"
 #include "base/status/cause.h"
+#include "ledger/limits.h"
 #include "ledger/payments/order_terms.h"
 #include "ledger/payments/standby_legs.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger {
+
 namespace {
 
-/// Whether `last`, which ended the hold `now`, moved what `asked` says; 0 says all that was held, as a number may do too.
-bool SameAmount(const TransferRead& last, Amount asked, const FollowUp& now) {
-  const Amount said = last.transaction.transfers.front().amount;
-  if (said == asked) return true;
-  return said == 0 ? asked == last.result.moved : asked == 0 && now.held != 0 && now.posted == now.held;
+absl::Status MovedAway() { return absl::UnavailableError("the shard moved to another node meanwhile"); }
+
+/// One question to a shard, and where its results go.
+struct RowsWanted {
+  FollowUpsQuestion question;
+  std::vector<std::optional<FollowUp>*> rows{};
+};
+
+Task<absl::Status> ReadWantedRows(NodeContext& node, RowsWanted wanted, ReadScope scope) {
+  const ShardId shard = wanted.question.shard;
+  absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node, shard, std::move(wanted.question), scope);
+  if (!answer.ok()) co_return answer.status();
+  if (answer->follow_ups.size() != wanted.rows.size())
+    co_return absl::UnavailableError("another node sent a response that does not match the request");
+  for (size_t i = 0; i < wanted.rows.size(); ++i) *wanted.rows[i] = std::move(answer->follow_ups[i]);
+  co_return absl::OkStatus();
 }
 
-/// Whether `asked` says all that `before` said, which followed the same transfer up. The amounts are compared apart.
-bool SameWords(const FollowUpRequest& request, const Transfer& before, const Transfer& asked) {
-  const bool same_metadata =
-      before.metadata == asked.metadata ||
-      (request.same_metadata != nullptr && request.same_metadata(before.metadata, asked.metadata));
-  TransferExtras extras = *asked.extras;
-  extras.source_max = before.extras->source_max;  // it depends on the format level
-  return before.kind == asked.kind && !before.keeps_rest && !asked.keeps_rest && before.code == asked.code &&
-         before.reference == asked.reference && before.effective_at_us == asked.effective_at_us &&
-         *before.extras == extras && same_metadata;
+Task<absl::Status> ReadIfFound(TransactionReader& reader, LedgerKey key, Deadline deadline,
+                               TransferRead* read) {
+  absl::StatusOr<TransferRead> one = co_await reader.Read(std::move(key), {}, deadline);
+  if (!one.ok()) co_return absl::IsNotFound(one.status()) ? absl::OkStatus() : one.status();
+  *read = *std::move(one);
+  co_return absl::OkStatus();
 }
 
 }  // namespace
 
-FollowUps::FollowUps(NodeContext& node, Settler& settler, Coordinator& coordinator, TransactionReader& reader,
-                     DryRun& dry_run)
-    : node_(node), settler_(settler), coordinator_(coordinator), reader_(reader), dry_run_(dry_run) {}
-
-bool IsLasting(Outcome reason) {
-  return reason == Outcome::kAlreadyResolved || reason == Outcome::kAlreadyReversed ||
-         reason == Outcome::kNotPending || reason == Outcome::kNotPosted ||
-         reason == Outcome::kPendingExpired || reason == Outcome::kHeldAsOne;
+Task<absl::StatusOr<TransferRead>> FollowUps::ReadTransaction(LedgerKey key, std::string recovery_token,
+                                                              ReadScope scope) {
+  absl::StatusOr<TransferRead> read = co_await reader_.Read(std::move(key), std::move(recovery_token), scope);
+  if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
+  absl::Status added = co_await AddFollowUps({&*read, 1}, scope);
+  if (!added.ok()) co_return added;
+  co_return read;
 }
 
-Task<absl::StatusOr<RefundDating>> FollowUps::ReadDating(FollowUpRequest request, Transaction original,
-                                                         LogTime committed_at, Deadline deadline) {
-  RefundDating dating;
-  for (const std::string& ledger : DatingLedgers(request, original)) {
-    const ShardId shard = ShardOfRules(ledger, node_.shards());
-    absl::StatusOr<KeptRules> kept = co_await AskShard(node_, shard, RulesQuestion{shard, ledger}, deadline);
-    if (!kept.ok()) co_return kept.status();
-    dating.calendars[ledger] = std::move(kept->rules.calendar);
+Task<absl::StatusOr<TransferRead>> FollowUps::Cancel(LedgerKey key, Deadline deadline) {
+  absl::StatusOr<TransferRead> read = co_await reader_.Cancel(std::move(key), deadline);
+  if (!read.ok() || read->result.state != TransactionState::kCommitted) co_return read;
+  const absl::Status added = co_await AddFollowUps({&*read, 1}, deadline);
+  if (!added.ok()) co_return added;
+  co_return read;
+}
+
+Task<absl::StatusOr<std::vector<TransferRead>>> FollowUps::ReadMany(std::vector<LedgerKey> keys,
+                                                                    size_t bytes_max, ReadScope scope) {
+  constexpr size_t kAskedAtOnce = 64;
+  std::vector<TransferRead> reads(keys.size());
+  size_t done = 0;
+  for (size_t bytes = 0; done < keys.size() && bytes < bytes_max;) {
+    std::vector<size_t> asked;
+    JoinAll all(node_.tasks(), *node_.ports().executor);
+    for (; done < keys.size() && bytes < bytes_max && asked.size() < kAskedAtOnce; ++done) {
+      co_await YieldIfDue(*node_.ports().executor);
+      if (std::optional<TransferRead> here = reader_.ReadCommitted(keys[done])) {
+        reads[done] = *std::move(here);
+        bytes += RoughBytes(reads[done].transaction);
+      } else {
+        asked.push_back(done);
+        all.Spawn(ReadIfFound(reader_, keys[done], scope, &reads[done]));
+      }
+    }
+    absl::Status failure = co_await all.Done();
+    if (!failure.ok()) co_return failure;
+    for (const size_t i : asked) bytes += RoughBytes(reads[i].transaction);
   }
-  // A node of an older release would take the dated body for another request.
-  if (node_.strict()) dating.now = std::max(LogTime{node_.wall_us()}, committed_at);
-  dating.undoes_refunds = IsActive(Feature::kOrders, node_.level());
-  if (!IsActive(Feature::kOrderChecks, node_.level()) || !CapturesRefund(request, original)) co_return dating;
-  for (const Transfer& refund : original.transfers) {
-    if (!IsPendingRefund(refund) || dating.payments.contains(refund.extras->payment)) continue;
-    const LedgerKey key{original.ledger, std::string(TransactionPart(refund.extras->payment))};
-    const absl::StatusOr<TransferRead> read = co_await reader_.Read(key, {}, deadline);
-    if (IsArchiveUnavailable(read.status())) co_return read.status();
-    if (!read.ok() || read->result.state != TransactionState::kCommitted)
-      co_return absl::UnavailableError("the payment of the pending refund could not be read");
-    for (const Transfer& payment : read->transaction.transfers)
-      dating.payments[payment.id] = {payment, read->result.committed_at};
+  reads.resize(done);
+  absl::Status added = co_await AddFollowUps(reads, scope);
+  if (!added.ok()) co_return added;
+  co_return reads;
+}
+
+Task<absl::Status> FollowUps::AddFollowUps(std::span<TransferRead> reads, ReadScope scope) {
+  const auto is_committed = [](const TransferRead& read) {
+    return read.result.state == TransactionState::kCommitted;
+  };
+  std::map<ShardId, RowsWanted> by_shard;
+  size_t legs = 0;
+  JoinAll rows(node_.tasks(), *node_.ports().executor);
+  const auto ask = [&] {
+    for (auto& [shard, wanted] : std::exchange(by_shard, {}))
+      rows.Spawn(ReadWantedRows(node_, std::move(wanted), scope));
+    legs = 0;
+  };
+  for (TransferRead& read : reads) {
+    if (!is_committed(read)) continue;
+    AddStandbyLegs(&read);
+    const Transaction& transaction = read.transaction;
+    // A shard reads the legs of one transaction at one time, so they stay in one question.
+    if (legs != 0 && legs + transaction.transfers.size() > limits::kTransfersPerTransactionMax) ask();
+    co_await YieldIfDue(*node_.ports().executor);
+    legs += transaction.transfers.size();
+    read.follow_ups.assign(transaction.transfers.size(), std::nullopt);
+    for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+      const LedgerKey debit = DebitKey(transaction, transaction.transfers[i]);
+      const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
+      RowsWanted& wanted = by_shard[shard];
+      wanted.question.shard = shard;
+      wanted.question.transfers.push_back({transaction.ledger, LegId(transaction, i)});
+      wanted.rows.push_back(&read.follow_ups[i]);
+    }
   }
-  co_return dating;
+  ask();
+  absl::Status status = co_await rows.Done();
+  if (!status.ok()) co_return status;
+  JoinAll names(node_.tasks(), *node_.ports().executor);
+  for (TransferRead& read : reads) {
+    if (!is_committed(read)) continue;
+    co_await YieldIfDue(*node_.ports().executor);
+    DropUnusedStandbyLegs(&read);
+    names.Spawn(NameRefunds(&read, scope));
+  }
+  status = co_await names.Done();
+  co_return status;
 }
 
-Task<absl::StatusOr<Expansion>> FollowUps::Compose(FollowUpRequest request, Deadline deadline) {
-  const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
-  absl::StatusOr<TransferRead> original = co_await reader_.Read(key, {}, deadline);
-  if (!original.ok()) co_return original.status();
-  if (const absl::Status decided = CheckDecided(*original); !decided.ok()) co_return decided;
-  if (!request.of_transaction) AddStandbyLegs(&*original);
-  const absl::StatusOr<RefundDating> dating =
-      co_await ReadDating(request, original->transaction, original->result.committed_at, deadline);
-  if (!dating.ok()) co_return dating.status();
-  const OrderState state{.order = *std::move(original), .captures = {}, .dating = *dating};
-  absl::StatusOr<Expansion> body = Plan(state, request, BodyForm::kStated, ShardsOfAccounts(node_.shards()));
-  if (!body.ok()) co_return body;
-  absl::Status sound;
-  const Transfer& first = body->transaction.transfers.front();
-  if (first.kind == TransferKind::kReverse && !IsPart(first) && !body->decline.any() &&
-      dating->undoes_refunds)
-    sound = co_await MakePartIfRestored(&*body, deadline);
-  if (!sound.ok()) co_return sound;
-  co_return body;
-}
-
-Task<absl::Status> FollowUps::MakePartIfRestored(Expansion* body, Deadline deadline) {
-  const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body->transaction, deadline);
-  if (!read.ok()) co_return AsUnavailable(read.status());
-  const FollowUp row = read->value_or(FollowUp{});
-  if (row.held == 0) co_return absl::OkStatus();
-  // A retry must have the form of the first request, whatever happened to the payment since.
-  const absl::StatusOr<TransferRead> own =
-      co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
-  if (!own.ok() && !absl::IsNotFound(own.status())) co_return AsUnavailable(own.status());
-  const bool recorded = own.ok() && !own->transaction.transfers.empty();
-  Transfer& refund = body->transaction.transfers.front();
-  if (recorded ? IsPart(own->transaction.transfers.front()) : row.posted == 0)
-    refund.extras.Edit().paid = refund.amount;
+Task<absl::Status> FollowUps::NameRefunds(TransferRead* read, Deadline deadline) {
+  const std::vector<Transfer>& payments = read->transaction.transfers;
+  if (payments.size() < 2) co_return absl::OkStatus();
+  std::set<std::string> transactions;
+  for (const std::optional<FollowUp>& row : read->follow_ups) {
+    if (row.has_value() && row->status == FollowUpStatus::kReversed &&
+        row->last == TransactionPart(row->last))
+      transactions.insert(row->last);
+  }
+  std::map<std::pair<std::string, std::string>, std::string> refunds;  // by transaction and payment
+  for (const std::string& id : transactions) {
+    const absl::StatusOr<TransferRead> refund =
+        co_await reader_.Read({read->transaction.ledger, id}, {}, deadline);
+    if (!refund.ok()) co_return AsUnavailable(refund.status());
+    for (const Transfer& one : refund->transaction.transfers)
+      refunds[{id, std::string(FollowedId(one))}] = one.id;
+  }
+  for (size_t i = 0; i < payments.size(); ++i) {
+    std::optional<FollowUp>& row = read->follow_ups[i];
+    if (!row.has_value()) continue;
+    if (const auto refund = refunds.find({row->last, payments[i].id}); refund != refunds.end())
+      row->last = refund->second;
+  }
   co_return absl::OkStatus();
 }
 
-Task<absl::StatusOr<std::optional<FollowUp>>> FollowUps::ReadFollowed(Transaction transaction,
-                                                                      Deadline deadline) {
-  const Transfer& transfer = transaction.transfers.front();
-  const bool refunds = transfer.kind == TransferKind::kReverse || IsPendingRefund(transfer);
-  const LedgerKey debit = refunds ? CreditKey(transaction, transfer) : DebitKey(transaction, transfer);
-  const ShardId shard = ShardOfAccount(debit.ledger, debit.id, node_.shards());
-  FollowUpsQuestion question{shard, {{transaction.ledger, std::string(FollowedId(transfer))}}};
-  absl::StatusOr<FollowUpsAnswer> answer = co_await AskShard(node_, shard, std::move(question), deadline);
-  if (!answer.ok()) co_return answer.status();
-  if (answer->follow_ups.empty()) co_return std::nullopt;
-  co_return std::move(answer->follow_ups.front());
-}
-
-Task<absl::StatusOr<FollowUpResult>> FollowUps::Run(FollowUpRequest request, Effect effect, LogTime after,
-                                                    Deadline deadline) {
-  absl::StatusOr<Expansion> body = co_await Compose(request, deadline);
-  if (!body.ok()) co_return body.status();
-  // First, so that a replay records no decline under the id that was made for it.
-  absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
-  if (!same.ok()) co_return same.status();
-  if (std::optional<FollowUpResult>& replay = *same) co_return *std::move(replay);
-  absl::StatusOr<TransactionResult> result = co_await Send(*body, effect, after, deadline);
-  const auto is_dated = [](const Expansion::PaymentDate& date) { return date != Expansion::PaymentDate{}; };
-  if (result.ok() && result->state == TransactionState::kConflict &&
-      std::ranges::any_of(body->payment_dates, is_dated))
-    result = co_await SendWithOtherDates(&*body, *std::move(result), effect, after, deadline);
-  if (!result.ok()) co_return result.status();
-  if (result->state == TransactionState::kRefused) {  // an earlier attempt may have won meanwhile
-    same = co_await FindSame(request, *body, deadline);
-    if (!same.ok()) co_return same.status();
-    if (std::optional<FollowUpResult>& replay = *same) co_return *std::move(replay);
+Task<absl::StatusOr<FollowUpsAnswer>> FollowUps::ReadHere(FollowUpsQuestion question, ReadScope scope) {
+  const absl::Status reached = co_await node_.Reach(question.shard, scope);
+  if (!reached.ok()) co_return reached;
+  FollowUpsAnswer answer;
+  // What was acknowledged has its votes, and may lack its Finish. Whoever follows a transfer up from here on is not waited for.
+  std::vector<InDoubt> doubts;
+  if (!node_.Hosts(question.shard)) co_return MovedAway();
+  for (const LedgerKey& transfer : question.transfers) {
+    co_await YieldIfDue(*node_.ports().executor);
+    if (!node_.Hosts(question.shard)) co_return MovedAway();
+    std::ranges::move(node_.machine(question.shard).DoubtsAbout(transfer), std::back_inserter(doubts));
   }
-  // Each attempt of a request without an id gets another one, so an earlier attempt may still be booked.
-  if (request.id.empty() && result->state == TransactionState::kRefused && !IsLasting(result->refusal))
-    result->unrecorded = true;
-  FollowUpResult answer{std::move(body->transaction), *std::move(result)};
-  if (effect == Effect::kReal && request.refunds_in_part() && !request.of_transaction &&
-      answer.result.state == TransactionState::kCommitted) {
-    const absl::StatusOr<std::optional<FollowUp>> payment =
-        co_await ReadFollowed(answer.transaction, deadline);
-    answer.original = payment.value_or(std::nullopt);
+  absl::Status finished = co_await settler_.FinishDecided(question.shard, std::move(doubts), scope);
+  if (!finished.ok()) co_return finished;
+  answer.follow_ups.reserve(question.transfers.size());
+  // The legs of one transaction are read at one time.
+  for (auto first = question.transfers.begin(); first != question.transfers.end();) {
+    const auto end = std::find_if(first, question.transfers.end(), [&](const LedgerKey& leg) {
+      return leg.ledger != first->ledger || TransactionPart(leg.id) != TransactionPart(first->id);
+    });
+    co_await YieldIfDue(*node_.ports().executor);
+    if (!node_.Hosts(question.shard)) co_return MovedAway();
+    node_.machine(question.shard).AppendFollowUps({std::exchange(first, end), end}, &answer.follow_ups);
   }
   co_return answer;
-}
-
-Task<absl::StatusOr<Transaction>> FollowUps::Preview(FollowUpRequest request, Deadline deadline) {
-  absl::StatusOr<Expansion> body = co_await Compose(request, deadline);
-  if (!body.ok()) co_return body.status();
-  const absl::StatusOr<std::optional<FollowUpResult>> same = co_await FindSame(request, *body, deadline);
-  if (!same.ok()) co_return same.status();
-  if (same->has_value() || body->decline.any()) body->transaction.transfers.clear();
-  co_return std::move(body->transaction);
-}
-
-Task<absl::StatusOr<TransactionResult>> FollowUps::Send(Expansion body, Effect effect, LogTime after,
-                                                        Deadline deadline) {
-  absl::StatusOr<TransactionResult> result;
-  if (body.decline.any() && !node_.strict()) {
-    result = co_await DeclineUnrecorded(std::move(body), deadline);
-  } else if (effect == Effect::kDryRun) {
-    result = co_await dry_run_.Run(std::move(body.transaction), deadline, body.decline);
-  } else {
-    // Committed later than what it follows up, which may not be finished yet on the shards that both are on (rule 9). A decline lifts no
-    // clock: auditors of older releases skip its command.
-    after = body.decline.any() ? LogTime{} : std::max(after, body.after);
-    result = co_await coordinator_.ExecuteOne(std::move(body.transaction), body.decline, after, deadline);
-  }
-  co_return result;
-}
-
-Task<absl::StatusOr<TransactionResult>> FollowUps::SendWithOtherDates(Expansion* body,
-                                                                      TransactionResult conflict,
-                                                                      Effect effect, LogTime after,
-                                                                      Deadline deadline) {
-  absl::StatusOr<TransferRead> recorded =
-      co_await reader_.Read({body->transaction.ledger, body->transaction.id}, {}, deadline);
-  if (!recorded.ok()) co_return AsUnavailable(recorded.status());
-  // The home may have bound the id to an attempt whose body it never saw.
-  std::vector<Transaction> candidates = {recorded->transaction};
-  if (recorded->transaction.transfers.empty()) candidates = OtherDatings(*body);
-  absl::StatusOr<TransactionResult> result = std::move(conflict);
-  for (const Transaction& candidate : candidates) {
-    if (!AdoptDates(candidate, body)) continue;
-    result = co_await Send(*body, effect, after, deadline);
-    if (!result.ok() || result->state != TransactionState::kConflict) break;
-  }
-  co_return result;
-}
-
-Task<absl::StatusOr<TransactionResult>> FollowUps::DeclineUnrecorded(Expansion body, Deadline deadline) {
-  TransactionResult result;
-  // Only a date can have been right before: what else is declined here always was.
-  if (body.decline.reason == Outcome::kDatedBeforePayment) {
-    const absl::StatusOr<TransferRead> recorded =
-        co_await reader_.Read({body.transaction.ledger, body.transaction.id}, {}, deadline);
-    if (!recorded.ok() && !absl::IsNotFound(recorded.status())) co_return recorded.status();
-    result.state = TransactionState::kConflict;  // which has the caller compare the two bodies
-    if (recorded.ok()) co_return result;
-  }
-  result.state = TransactionState::kRefused;
-  result.refusal = body.decline.reason;
-  result.transfer = body.decline.transfer;
-  result.unrecorded = true;
-  co_return result;
-}
-
-Task<absl::StatusOr<std::optional<FollowUpResult>>> FollowUps::FindSame(FollowUpRequest request,
-                                                                        Expansion body, Deadline deadline) {
-  if (!request.id.empty() || (body.decline.any() && body.decline.reason != Outcome::kDatedBeforePayment))
-    co_return std::nullopt;
-  // To go on without knowing would deny what an earlier attempt has done.
-  const absl::StatusOr<std::optional<FollowUp>> read = co_await ReadFollowed(body.transaction, deadline);
-  if (!read.ok()) co_return AsUnavailable(read.status());
-  const std::optional<FollowUp>& followed = *read;
-  if (!followed.has_value() || followed->last.empty() || followed->last != TransactionPart(followed->last))
-    co_return std::nullopt;
-  absl::StatusOr<TransferRead> last = co_await reader_.Read({request.ledger, followed->last}, {}, deadline);
-  if (!last.ok()) co_return AsUnavailable(last.status());
-  if (last->transaction.transfers.empty() || last->transaction.derived.any()) co_return std::nullopt;
-  AdoptDates(last->transaction, &body);
-  Transfer& asked = body.transaction.transfers.front();
-  // An earlier attempt may have been booked as a part (MakePartIfRestored). Only its generated id tells it from a client's partial refund.
-  const bool has_generated_id = last->transaction.id.find('@') == request.stem.size() ||
-                                last->transaction.id.starts_with(kApprovedIdPrefix);
-  if (has_generated_id && asked.kind == TransferKind::kReverse && IsPart(last->transaction.transfers.front()))
-    asked.extras.Edit().paid = asked.amount;
-  if (!SameWords(request, last->transaction.transfers.front(), asked) ||
-      !SameAmount(*last, asked.amount, *followed))
-    co_return std::nullopt;
-  last->result.replayed = true;
-  co_return FollowUpResult{std::move(last->transaction), std::move(last->result)};
 }
 
 }  // namespace paxledger

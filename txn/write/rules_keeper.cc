@@ -120,11 +120,11 @@ Task<absl::StatusOr<ChartVersion>> RulesKeeper::ChartHere(ChartQuestion question
   co_return ChartVersion{version, set_by.at, (*command)->rules->chart};
 }
 
-Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, Deadline deadline) {
+Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, ReadScope scope) {
   const ShardId shard = question.shard;
   if (!question.set.has_value()) {
-    const absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(shard, deadline);
-    if (!barrier.ok()) co_return barrier.status();
+    const absl::Status reached = co_await node_.Reach(shard, scope);
+    if (!reached.ok()) co_return reached;
   }
   const SetRulesCommand command{question.ledger, question.set.value_or(LedgerRules{})};
   Wakeup wakeup(node_.wakes());
@@ -141,7 +141,7 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
     if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
     const KeptRules& kept = node_.machine(shard).rules().Of(question.ledger);
     if (kept.rules.version >= command.rules.version) co_return kept;
-    if (deadline.Passed(node_.now_us()))
+    if (scope.Passed(node_.now_us()))
       co_return absl::DeadlineExceededError("a shard did not apply the ledger's settings in time");
     // Also where the shard's clock had not passed the end of the period.
     if (node_.now_us() >= again_us) {
@@ -150,7 +150,7 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
       ++round;
       again_us = node_.now_us() + node_.PatienceMicros();
     }
-    const bool applied = co_await wakeup.Wait(std::min(again_us, deadline.monotonic_us));
+    const bool applied = co_await wakeup.Wait(std::min(again_us, scope.monotonic_us));
     (void)applied;
   }
 }

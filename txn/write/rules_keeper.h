@@ -30,7 +30,7 @@ class RulesKeeper {
   Task<absl::Status> Mend(std::string ledger, LedgerRules rules, Deadline deadline);
 
   /// Of a shard that is hosted here.
-  Task<absl::StatusOr<KeptRules>> AnswerHere(RulesQuestion question, Deadline deadline);
+  Task<absl::StatusOr<KeptRules>> AnswerHere(RulesQuestion question, ReadScope scope);
   Task<absl::StatusOr<ChartVersion>> ChartHere(ChartQuestion question, Deadline deadline);
 
  private:

@@ -82,6 +82,8 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::Read(LedgerKey key, std::s
         co_await ReadElsewhere({std::move(key), std::move(recovery_token)}, home, deadline);
     co_return read;
   }
+  if (std::optional<TransferRead> committed = token.has_value() ? std::nullopt : ReadCommitted(key))
+    co_return *std::move(committed);
   absl::StatusOr<TransferRead> read = co_await ReadHere(key, token, deadline);
   if (absl::IsUnavailable(read.status()) || absl::IsDataLoss(read.status())) {
     // Perhaps its body is in an entry that cannot be read here: peers have it.
@@ -102,9 +104,19 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::Read(LedgerKey key, std::s
 std::optional<TransferRead> TransactionReader::ReadCommitted(const LedgerKey& key) {
   if (!node_.Hosts(ShardOfTransaction(key.ledger, key.id, node_.shards()))) return std::nullopt;
   const std::optional<TransactionRecord> record = RecordAtHome(key);
-  if (!record.has_value() || StateOf(record->decision) != TransactionState::kCommitted) return std::nullopt;
-  absl::StatusOr<TransferRead> read = Describe(key, std::nullopt, record, record->decision);
-  if (!read.ok() || !UnknownAssets(node_, read->transaction).empty()) return std::nullopt;
+  if (!record.has_value()) return std::nullopt;
+  std::optional<Decision> decision = record->decision;
+  if (!decision.has_value() && !record->conflict && !record->participants.empty()) {
+    Tally tally(record->of, record->participants);
+    AskMachines(node_, tally);
+    if (tally.standing() == Tally::Standing::kDecided && tally.decided_try().attempt == record->of.attempt)
+      decision = tally.decision();
+  }
+  if (StateOf(decision) != TransactionState::kCommitted) return std::nullopt;
+  absl::StatusOr<TransferRead> read = Describe(key, std::nullopt, record, decision);
+  if (!read.ok() || read->transaction.transfers.empty() || !UnknownAssets(node_, read->transaction).empty() ||
+      std::ranges::count(read->result.assets, std::string()) != 0)
+    return std::nullopt;
   return *std::move(read);
 }
 
@@ -143,8 +155,8 @@ Task<absl::StatusOr<TransferRead>> TransactionReader::ReadHere(LedgerKey key,
                                                                std::optional<RecoveryToken> token,
                                                                Deadline deadline) {
   ShardId home = ShardOfTransaction(key.ledger, key.id, node_.shards());
-  absl::StatusOr<LogIndex> barrier = co_await node_.replica().ReadBarrier(home, deadline);
-  if (!barrier.ok()) co_return barrier.status();
+  const absl::Status reached = co_await node_.Reach(home, deadline);
+  if (!reached.ok()) co_return reached;
 
   std::optional<TransactionRecord> record = RecordAtHome(key);
   if (!node_.Hosts(home)) co_return absl::UnavailableError("the shard moved to another node meanwhile");

@@ -30,7 +30,7 @@ class TransactionReader {
   /// See PaymentService::CancelTransaction (transactions.md rule 22). What became of the transfers is left out.
   Task<absl::StatusOr<TransferRead>> Cancel(LedgerKey key, Deadline deadline);
 
-  /// The same as `Read`, if this node knows that the transaction is committed. That is final, so it needs no barrier.
+  /// The same as `Read`, if this node knows that the transaction is committed. That is final, so it needs no barrier. `Read` tries it first.
   std::optional<TransferRead> ReadCommitted(const LedgerKey& key);
 
  private:

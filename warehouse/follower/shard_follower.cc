@@ -33,8 +33,10 @@ bool RefundsPaymentOutside(std::string_view ledger, const Transaction& transacti
   const std::optional<PaidFor>& payee = transfer.extras->paid_for;
   if (!payee.has_value()) return false;
   const bool follows_refund = !transfer.extras->payment.empty() && !IsPendingRefund(transfer);
-  return !follows_refund && payee->LedgerOr(transaction.ledger) != ledger &&
-         CreditKey(transaction, transfer).ledger != ledger;
+  const std::string payer = payee->recipient.empty()
+                                ? CreditKey(transaction, transfer).ledger
+                                : std::string(payee->RecipientLedgerOr(transaction.ledger));
+  return !follows_refund && payee->LedgerOr(transaction.ledger) != ledger && payer != ledger;
 }
 
 }  // namespace

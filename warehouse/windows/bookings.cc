@@ -40,8 +40,8 @@ std::string OptionsOf(const Transfer& transfer, const Booking& booking) {
     if (!transfer.conditions.empty()) to.List("conditions", transfer.conditions, AppendCondition);
     if (extras.over_capture) to.Flag("over_capture", true);
     if (extras.over_refund) to.Flag("over_refund", true);
-    if (const std::optional<PaidFor>& payee = extras.paid_for)
-      to.Text("paid_for", payee->account).TextIfAny("paid_for_ledger", ClientsName(payee->ledger));
+    to.TextIfAny("customer", NameOfCustomerRole(extras.customer));
+    if (const std::optional<PaidFor>& replaced = extras.paid_for) AddReplacedAccounts(to, *replaced);
     if (const auto original = booking.originals.find(transfer.id); original != booking.originals.end())
       to.Json("original", original->second);
     if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);

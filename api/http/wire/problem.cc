@@ -129,6 +129,8 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"door_busy", 503, "This node is busy; retry at another endpoint", true};
     case ApiCode::kNotASandbox:
       return {"not_a_sandbox", 409, "This ledger is not a sandbox", false};
+    case ApiCode::kOrderDeclared:
+      return {"order_declared", 409, "A declared order changes only as a whole", false};
     case ApiCode::kSourcesSpread:
       return {"sources_on_several_shards", 422, "The accounts are not all on one shard", false};
   }

@@ -62,6 +62,7 @@ enum class ApiCode : uint8_t {
   kClassRequirementNotMet,
   kArchiveUnavailable,
   kReconciliationExpired,
+  kOrderDeclared,
 };
 
 /// kArchiveUnavailable or kUnavailable.

@@ -30,6 +30,7 @@ ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, Foll
       (request.needs_id() && request.id.empty()) || !names_payment)
     return NeedsNoApproval();
   if (request.force ? MayNotForce(call) : route.kind != TransferKind::kReverse) return NeedsNoApproval();
+  if (request.recorded && MayNotForce(call)) return NeedsNoApproval();
   CompleteFollowUp(context, call, &request);
   return context.approval_policy.OfFollowUp(std::move(request), by);
 }

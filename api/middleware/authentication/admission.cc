@@ -206,9 +206,10 @@ void ReadDeadline(const HttpRequest& head, Clock& clock, Call* call, std::vector
       if (*wait <= kMaxSeconds) call->preferred_wait_s = wait;
     }
   }
-  call->deadline = Deadline{clock.MonotonicMicros() + timeout_us};
+  call->began_us = clock.MonotonicMicros();
+  call->deadline = Deadline{call->began_us + timeout_us};
   if (head.request_timeout_ms.empty() && !call->preferred_wait_s.has_value())
-    call->unlimited_since_us = call->deadline.monotonic_us - timeout_us;
+    call->unlimited_since_us = call->began_us;
 }
 
 void ReadToken(const HttpRequest& head, Call* call, std::vector<FieldError>* errors) {

@@ -45,6 +45,7 @@ struct Call {
   std::string books_id{};  // the books that the client means; empty: any
   /// When it came, where the client named no time limit: then that of the cluster's settings holds.
   std::optional<int64_t> unlimited_since_us{};
+  int64_t began_us = 0;           // when its head arrived, by the monotonic clock; 0: not known
   std::string sandbox_outcome{};  // the header
   std::string accept_encoding{};  // the header, of a call for a file of the console
   std::string request_id{};

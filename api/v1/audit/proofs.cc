@@ -9,6 +9,7 @@
 #include "api/v1/common/query.h"
 #include "api/v1/responses/render.h"
 #include "base/text/fields.h"
+#include "ledger/payments/follow_up_bodies.h"
 #include "services/runtime/gather.h"
 #include "txn/shard/command.h"
 
@@ -70,7 +71,7 @@ std::optional<audit::ProvenTransfer> Proven(const LedgerService& service, Transf
                                  credit.ledger,
                                  credit.id,
                                  transfer.asset,
-                                 read.result.moved != 0 ? read.result.moved : transfer.amount,
+                                 AmountOf(read, i),
                                  read.result.committed_at.value,
                                  digest};
   }

@@ -118,7 +118,10 @@ uint32_t LevelOf(const Transaction& transaction) {
   const auto is_long = [](const Condition& condition) {
     return condition.account.size() > limits::kIdBytesMax;
   };
-  if (IsSettlement(transaction)) return LevelOf(Feature::kSettlements);
+  if (IsSettlement(transaction))
+    return LevelOf(transaction.transfers.front().extras->settlement->has_payout_rules()
+                       ? Feature::kPayouts
+                       : Feature::kSettlements);
   for (const Transfer& transfer : transaction.transfers) {
     if (std::max(transfer.debit_account.size(), transfer.credit_account.size()) > limits::kIdBytesMax ||
         (transfer.kind == TransferKind::kHold && transfer.amount_mode == AmountMode::kUpTo) ||
@@ -132,6 +135,7 @@ uint32_t LevelOf(const Transaction& transaction) {
 }
 
 uint32_t LevelOf(const FollowUpRequest& request) {
+  if (!request.only.empty() || request.recorded) return LevelOf(Feature::kDeclaredOrders);
   if (request.kind == TransferKind::kAdjust && !request.amounts.empty()) return LevelOf(Feature::kShares);
   if (request.has_refund_options()) return LevelOf(Feature::kRefundOptions);
   if (request.needs_derivation() || request.force || request.over_capture || request.pending ||
@@ -155,6 +159,7 @@ void CompleteFollowUp(ApiContext& context, const Call& call, FollowUpRequest* re
   if (request->id.empty()) request->stem = context.ids.Uuid7(context.clock.WallMicros());
   request->author = AuthorOf(call);
   request->ceiling = call.ceiling;
+  request->began_us = call.began_us;
 }
 
 HttpResponse ReadProblem(const absl::Status& status, ApiCode not_found, std::string_view path) {

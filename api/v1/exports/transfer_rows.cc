@@ -63,7 +63,13 @@ constexpr auto kCsvColumns = std::to_array<std::string_view>({"id",
                                                               "reserve",
                                                               "recorded_amount",
                                                               "settlement",
-                                                              "of_settlement"});
+                                                              "of_settlement",
+                                                              "customer",
+                                                              "received_for",
+                                                              "received_for_ledger",
+                                                              "min_amount",
+                                                              "fee",
+                                                              "recorded_fee"});
 
 constexpr int64_t kSilenceMaxUs = 2'000'000;
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "api/v1/requests/extras_fields.h"
@@ -35,6 +36,7 @@ void ReadOthers(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
   std::string others;
   fields.Choice("others", value, {"all", "none"}, &others);
   out->only_named = others == "none";
+  out->takes_others = others == "all";
 }
 
 void ReadFinal(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
@@ -49,16 +51,16 @@ bool MayNameLeg(std::string_view text) {
          std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; });
 }
 
-void ReadKeep(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
+void ReadLegList(BodyFields& fields, std::string_view name, JsonValue value, std::set<std::string>* out) {
   constexpr std::string_view kExpected = R"(must list 1 to 1000 names or ids of legs, such as ["booking"])";
-  if (!value.is_array()) return fields.Wrong("keep", kExpected);
+  if (!value.is_array()) return fields.Wrong(name, kExpected);
   size_t count = 0;
   for (const JsonValue leg : value) {
     if (++count > limits::kTransfersPerTransactionMax || !leg.is_string() || !MayNameLeg(leg.text()))
-      return fields.Wrong("keep", kExpected);
-    out->keep.emplace(leg.text());
+      return fields.Wrong(name, kExpected);
+    out->emplace(leg.text());
   }
-  if (count == 0) fields.Wrong("keep", kExpected);
+  if (count == 0) fields.Wrong(name, kExpected);
 }
 
 void ReadPaidBy(BodyFields& fields, JsonValue value, FollowUpRequest* out) {
@@ -81,9 +83,9 @@ void ReadRefundOption(BodyFields& fields, std::string_view name, JsonValue value
   if (!out->of_transaction)
     return fields.Wrong(
         name, "is only for /transactions/{id}/refund, which also takes the id of a single transfer");
-  if (name == "keep") return ReadKeep(fields, value, out);
+  if (name == "keep") return ReadLegList(fields, name, value, &out->keep);
   if (name == "paid_by") return ReadPaidBy(fields, value, out);
-  fields.Flag(name, value, &out->over_refund);
+  fields.Flag(name, value, name == "recorded" ? &out->recorded : &out->over_refund);
 }
 
 /// The fields of a request that moves money.
@@ -94,11 +96,14 @@ void ReadMoneyField(BodyFields& fields, std::string_view name, JsonValue value, 
   if (name == "force") return fields.Flag(name, value, &out->force);
   if (name == "transfers" && out->of_transaction) return ReadLegAmounts(fields, value, out);
   if (name == "others" && out->of_transaction) return ReadOthers(fields, value, out);
+  if (name == "only" && out->of_transaction) return ReadLegList(fields, name, value, &out->only);
+  if (name == "only")
+    return fields.Wrong(name, "is only for a whole order: send the request to /transactions/{id}");
   if (out->kind == TransferKind::kPost) {
     if (name == "final") return ReadFinal(fields, value, out);
     if (name == "over_capture") return fields.Flag(name, value, &out->over_capture);
   } else {
-    if (name == "keep" || name == "paid_by" || name == "over_refund")
+    if (name == "keep" || name == "paid_by" || name == "over_refund" || name == "recorded")
       return ReadRefundOption(fields, name, value, out);
     if (name == "rest") return fields.Flag(name, value, &out->rest);
     if (name == "pending") return fields.Flag(name, value, &out->pending);
@@ -127,8 +132,8 @@ void ReadFollowUpField(BodyFields& fields, std::string_view name, JsonValue valu
 }
 
 void CheckRefund(BodyFields& fields, FollowUpRequest* refund) {
-  if (!refund->keep.empty() && !refund->amounts.empty())
-    fields.Wrong("keep", "cannot be given together with transfers: give the kept legs the amount 0 there");
+  if (refund->recorded && refund->amounts.empty())
+    fields.Missing("transfers", "is missing: a refund with recorded needs each leg's amount");
   if (refund->over_refund && (refund->rest || refund->pending)) {
     fields.Wrong("over_refund", "cannot be given together with rest or pending");
   } else if (refund->over_refund && !refund->force) {
@@ -148,10 +153,14 @@ void CheckFollowUp(BodyFields& fields, JsonValue body, FollowUpRequest* request)
     fields.Wrong("effective_date", "cannot be given together with effective_at");
   if (request->amount != 0 && !request->amounts.empty())
     fields.Wrong("transfers", "cannot be given together with an amount");
-  if (request->only_named && request->amounts.empty())
+  if (!request->only.empty() && !request->amounts.empty())
+    fields.Wrong("only", "cannot be given together with transfers, which names the items itself");
+  if (!request->only.empty() && request->takes_others)
+    fields.Wrong("others", "cannot be all, because only names the items");
+  if (request->only_named && request->amounts.empty() && request->only.empty())
     fields.Missing("transfers", "is missing: with others: none, list the legs to act on");
   if (JsonMember(body, "amount").has_value() || !request->amounts.empty()) return;
-  if (request->keeps_rest)
+  if (request->keeps_rest && request->only.empty())
     fields.Wrong("amount",
                  "is missing: a capture that keeps the rest on hold (final: false) must specify its amount, "
                  "or that of each leg");

@@ -14,7 +14,8 @@ namespace paxledger {
 
 namespace {
 
-void ReadLegs(BodyFields& fields, JsonValue value, const Transfer& shared, ParsedTransaction* out) {
+void ReadLegs(BodyFields& fields, JsonValue value, const std::optional<JsonValue>& customer,
+              const Transfer& shared, ParsedTransaction* out) {
   constexpr size_t kMax = limits::kTransfersPerTransactionMax;
   if (!value.is_array() || value.begin() == value.end())
     return fields.Wrong("transfers", absl::StrCat("must be an array of 1 to ", kMax, " transfers"));
@@ -31,8 +32,9 @@ void ReadLegs(BodyFields& fields, JsonValue value, const Transfer& shared, Parse
   }
   const auto has_name = [](const Transfer& leg) { return !leg.extras->name.empty(); };
   const auto has_share = [](const std::optional<JsonValue>& share) { return share.has_value(); };
-  if (out->errors.empty() && (std::ranges::any_of(legs, has_name) || std::ranges::any_of(shares, has_share)))
-    ReadShares(shares, shared, out);
+  if (out->errors.empty() &&
+      (customer.has_value() || std::ranges::any_of(legs, has_name) || std::ranges::any_of(shares, has_share)))
+    ReadShares(shares, customer, shared, out);
 }
 
 void CheckLegs(BodyFields& fields, const Transfer& shared, ParsedTransaction* out) {
@@ -75,6 +77,7 @@ ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger) {
   }
   BodyFields fields(&top, &parsed.errors);
   std::optional<JsonValue> legs;
+  std::optional<JsonValue> customer;
   Transfer shared;
   for (auto at = value.begin(); at != value.end(); ++at) {
     const std::string_view name = (*at).text();
@@ -83,6 +86,8 @@ ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger) {
       fields.LongId(name, *at, &parsed.transaction.id);
     } else if (name == "transfers") {
       legs = *at;
+    } else if (name == "customer") {
+      if ((*at).kind() != JsonKind::kNull) customer = *at;
     } else if (!ReadSharedField(fields, name, *at, &shared)) {
       fields.Unknown(name);
     }
@@ -90,7 +95,7 @@ ParsedTransaction ParseTransaction(JsonValue value, std::string_view ledger) {
   if (shared.extras->effective_on.has_value() && shared.effective_at_us != 0) {
     fields.Wrong("effective_date", "cannot be given together with effective_at");
   } else if (legs.has_value()) {
-    ReadLegs(fields, *legs, shared, &parsed);
+    ReadLegs(fields, *legs, customer, shared, &parsed);
     if (parsed.errors.empty()) CheckLegs(fields, shared, &parsed);
   } else {
     fields.Wrong("transfers", "is missing");

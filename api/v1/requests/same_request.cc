@@ -101,6 +101,8 @@ std::vector<std::string> DifferencesOf(const TransferRead& record, size_t n, con
       [&](const char* name, auto member) { differences.Check(name, before.*member, now.*member); });
   differences.Check("until", before.settlement->until, now.settlement->until);
   differences.Note("reserve", IsSameReserve(before.settlement->reserve, now.settlement->reserve));
+  differences.Check("min_amount", before.settlement->min_amount, now.settlement->min_amount);
+  differences.Check("fee", before.settlement->fee, now.settlement->fee);
   differences.Check("id", before.plan, now.plan);
   differences.Check("subject", before.personal.subject, now.personal.subject);
   differences.Check("personal", before.personal.sealed, now.personal.sealed);
@@ -164,7 +166,7 @@ std::vector<std::string> DifferencesOf(const TransferRead& recorded, const Trans
   if (IsSettlement(recorded.transaction) &&
       recorded.transaction.transfers.front().extras->settlement->figures.has_value()) {
     TransferRead request = recorded;
-    request.transaction.transfers.front() = AsRequested(recorded.transaction.transfers.front());
+    request.transaction.transfers = {AsRequested(recorded.transaction.transfers.front())};
     return DifferencesOf(request, asked);
   }
   const std::vector<Transfer>& before = recorded.transaction.transfers;

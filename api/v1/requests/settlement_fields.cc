@@ -1,7 +1,10 @@
 #include "api/v1/requests/settlement_fields.h"
 
+#include <algorithm>
 #include <optional>
 
+#include "api/v1/requests/share_fields.h"
+#include "base/json/json_member.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
 
@@ -44,6 +47,10 @@ void ReadReserve(BodyFields& fields, JsonValue value, ReserveRule* out) {
       ReadReserveRate(reserve, *at, out);
     } else if (name == "days") {
       reserve.Integer(name, *at, 1, limits::kReserveDaysMax, &days);
+    } else if (name == "of") {
+      std::string of;
+      reserve.Choice(name, *at, {"credits", "net"}, &of);
+      out->of_net = of == "net";
     } else {
       reserve.Unknown(name);
     }
@@ -54,6 +61,40 @@ void ReadReserve(BodyFields& fields, JsonValue value, ReserveRule* out) {
   if (days == 0) reserve.Wrong("days", "is missing");
 }
 
+void ReadFee(BodyFields& fields, JsonValue value, PayoutFee* out) {
+  if (!value.is_object())
+    return fields.Wrong("fee",
+                        R"(must be an object such as {"credit_account":"fees","rate":"1/100","fixed":"25"})");
+  const BodyPath path{fields.path(), "fee", std::nullopt};
+  BodyFields fee(&path, fields.errors());
+  const size_t errors_before = fields.errors()->size();
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    ++at;
+    name == "credit_account" ? fee.LongId(name, *at, &out->credit_account)
+                             : ReadRateField(fee, name, *at, &out->rule);
+  }
+  if (fields.errors()->size() != errors_before) return;
+  if (!out->any()) fee.Wrong("credit_account", "is missing");
+  if (!JsonMember(value, "rate").has_value() && !JsonMember(value, "fixed").has_value())
+    fee.Wrong("rate", "is missing: a fee needs rate or fixed");
+  if (out->rule.min > out->rule.max) fee.Wrong("min", "must not be above max");
+}
+
+void CheckPayoutFields(BodyFields& fields, const Transfer& transfer, const SettlementTerms& terms) {
+  if (transfer.amount != 0 && terms.min_amount > transfer.amount)
+    fields.Wrong("min_amount", "must not be more than amount");
+  if (terms.fee.any() && terms.fee.credit_account == transfer.debit_account)
+    fields.Wrong("fee", "must credit another account than the one that is settled");
+  if (terms.recorded_fee == 0) return;
+  const Amount paid = terms.recorded_amount.value_or(0);
+  if (!terms.fee.any() || paid == 0) {
+    fields.Wrong("recorded_fee", "needs fee, and a recorded_amount above 0");
+  } else if (WideAmount(paid) + terms.recorded_fee > WideAmount(transfer.amount)) {
+    fields.Wrong("recorded_fee", "must not be more than amount, together with recorded_amount");
+  }
+}
+
 }  // namespace
 
 bool ReadSettlementField(BodyFields& fields, std::string_view name, JsonValue value, Transfer* out) {
@@ -61,13 +102,19 @@ bool ReadSettlementField(BodyFields& fields, std::string_view name, JsonValue va
     fields.Wrong(name, kReadOnlyField);
     return true;
   }
-  if (name != "until" && name != "reserve" && name != "recorded_amount") return false;
+  constexpr std::string_view kNames[] = {"until", "reserve",         "min_amount",
+                                         "fee",   "recorded_amount", "recorded_fee"};
+  if (std::ranges::count(kNames, name) == 0) return false;
   if (value.kind() == JsonKind::kNull) return true;
   SettlementTerms& terms = out->extras.Edit().settlement.Edit();
   if (name == "until") {
     ReadCutOff(fields, value, &terms.until);
   } else if (name == "reserve") {
     ReadReserve(fields, value, &terms.reserve);
+  } else if (name == "fee") {
+    ReadFee(fields, value, &terms.fee);
+  } else if (name != "recorded_amount") {
+    fields.AmountOrZero(name, value, name == "min_amount" ? &terms.min_amount : &terms.recorded_fee);
   } else {
     fields.AmountOrZero(name, value, &terms.recorded_amount.emplace(0));
   }
@@ -81,8 +128,12 @@ void CheckSettlementFields(BodyFields& fields, const Transfer& transfer) {
     if (terms.until != LogTime{}) fields.Wrong("until", kNeedsSettle);
     if (terms.reserve.any()) fields.Wrong("reserve", kNeedsSettle);
     if (terms.recorded_amount.has_value()) fields.Wrong("recorded_amount", kNeedsSettle);
+    if (terms.recorded_fee != 0) fields.Wrong("recorded_fee", kNeedsSettle);
+    if (terms.min_amount != 0) fields.Wrong("min_amount", kNeedsSettle);
+    if (terms.fee.any()) fields.Wrong("fee", kNeedsSettle);
     return;
   }
+  CheckPayoutFields(fields, transfer, terms);
   if (terms.until == LogTime{})
     fields.Missing("until",
                    "is missing: a settlement needs the cut-off up to which it covers the account's lines");

@@ -11,6 +11,7 @@
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
+#include "ledger/payments/order_terms.h"
 #include "ledger/share_deductions.h"
 #include "ledger/share_rules.h"
 
@@ -18,7 +19,7 @@ namespace paxledger {
 namespace {
 
 /// The positions of the earlier legs, by name.
-using EarlierLegs = std::map<std::string_view, size_t>;
+using EarlierLegs = std::map<std::string, size_t, std::less<>>;
 
 std::optional<size_t> ReadLegName(BodyFields& fields, std::string_view name, JsonValue value,
                                   const EarlierLegs& earlier) {
@@ -32,19 +33,26 @@ std::optional<size_t> ReadLegName(BodyFields& fields, std::string_view name, Jso
   return std::nullopt;
 }
 
-void ReadLess(BodyFields& fields, JsonValue value, const EarlierLegs& earlier, std::vector<size_t>* out) {
-  const std::string rule =
-      absl::StrCat("must be an array of at most ", limits::kShareDeductionsMax, " names of earlier legs");
-  if (!value.is_array()) return fields.Wrong("less", rule);
-  for (const JsonValue name : value) {
-    if (out->size() == limits::kShareDeductionsMax) return fields.Wrong("less", rule);
-    const std::optional<size_t> leg = ReadLegName(fields, "less", name, earlier);
+/// Ascending. `name` is the field.
+void ReadLegNames(BodyFields& fields, std::string_view name, JsonValue value, size_t count_max,
+                  const EarlierLegs& earlier, std::vector<size_t>* out) {
+  const std::string rule = absl::StrCat("must be an array of at most ", count_max, " names of earlier legs");
+  if (!value.is_array()) return fields.Wrong(name, rule);
+  std::set<size_t> legs;
+  for (const JsonValue item : value) {
+    if (legs.size() == count_max) return fields.Wrong(name, rule);
+    const std::optional<size_t> leg = ReadLegName(fields, name, item, earlier);
     if (!leg.has_value()) return;
-    if (std::ranges::count(*out, *leg) != 0)
-      return fields.Wrong("less", absl::StrCat("names ", ToAbsl(name.text()), " twice"));
-    out->push_back(*leg);
+    if (!legs.insert(*leg).second)
+      return fields.Wrong(name, absl::StrCat("names ", ToAbsl(item.text()), " twice"));
   }
-  std::ranges::sort(*out);
+  out->assign(legs.begin(), legs.end());
+}
+
+void ReadBases(BodyFields& fields, JsonValue value, const EarlierLegs& earlier, std::vector<size_t>* out) {
+  if (value.is_array() && value.begin() != value.end())
+    return ReadLegNames(fields, "of", value, limits::kTransfersPerTransactionMax, earlier, out);
+  *out = {ReadLegName(fields, "of", value, earlier).value_or(0)};
 }
 
 void ReadRate(BodyFields& fields, JsonValue value, Rate* out) {
@@ -63,18 +71,12 @@ void ReadRounding(BodyFields& fields, JsonValue value, Rounding* out) {
 
 void ReadRuleField(BodyFields& fields, std::string_view name, JsonValue value, const EarlierLegs& earlier,
                    ShareRule* out) {
-  if (name == "of") {
-    out->of = ReadLegName(fields, name, value, earlier).value_or(0);
-    return;
-  }
-  if (name == "less") return ReadLess(fields, value, earlier, &out->less);
-  if (name == "rate") return ReadRate(fields, value, &out->rate);
-  if (name == "fixed") return fields.AmountOrZero(name, value, &out->fixed);
-  if (name == "min") return fields.AmountOrZero(name, value, &out->min);
-  if (name == "max") return fields.AmountOrZero(name, value, &out->max);
-  if (name == "round") return ReadRounding(fields, value, &out->rounding);
+  if (name == "of") return ReadBases(fields, value, earlier, &out->of);
+  if (name == "less")
+    return ReadLegNames(fields, name, value, limits::kShareDeductionsMax, earlier, &out->less);
   if (name == "rest") return fields.Flag(name, value, &out->is_rest);
-  fields.Unknown(name);
+  if (name == "amount") return fields.AmountOrZero(name, value, &out->amount.emplace(0));
+  ReadRateField(fields, name, value, out);
 }
 
 void CheckRule(BodyFields& fields, JsonValue share, const ShareRule& rule) {
@@ -83,27 +85,62 @@ void CheckRule(BodyFields& fields, JsonValue share, const ShareRule& rule) {
     return name == "round" ? rule.rounding != Rounding::kHalfUp : JsonMember(share, name).has_value();
   };
   if (!has("of")) return fields.Wrong("of", "is missing: name the earlier leg that this is a share of");
-  if (rule.is_rest) {
+  if (rule.is_rest || has("amount")) {
+    const char* reason = rule.is_rest ? "cannot be combined with rest, which takes all that is left"
+                                      : "cannot be combined with amount, which is the whole share";
     for (const std::string_view name : {"less", "rate", "fixed", "min", "max", "round"}) {
-      if (has(name)) fields.Wrong(name, "cannot be combined with rest, which takes all that is left");
+      if (has(name)) fields.Wrong(name, reason);
     }
+    if (rule.is_rest && has("amount")) fields.Wrong("amount", reason);
     return;
   }
   if (!has("rate") && !has("fixed"))
-    return fields.Wrong("rate", "is missing: a share needs rate, fixed or rest");
+    return fields.Wrong("rate", "is missing: a share needs rate, fixed, amount or rest");
   for (const std::string_view name : {"less", "round"}) {
     if (has(name) && !has("rate")) fields.Wrong(name, "applies only to a rate: add rate, or leave it out");
   }
   if (rule.min > rule.max) fields.Wrong("min", "must not be above max");
-  if (std::ranges::count(rule.less, rule.of) != 0)
+  if (std::ranges::find_first_of(rule.less, rule.of) != rule.less.end())
     fields.Wrong("less", "cannot name the leg that this is a share of");
+}
+
+/// Gives each leg its role. `legs` has all names.
+void ReadCustomer(JsonValue customer, const EarlierLegs& legs, ParsedTransaction* out) {
+  const BodyPath top;
+  if (!customer.is_object())
+    return BodyFields(&top, &out->errors)
+        .Wrong("customer", R"(must be an object such as {"pays":["lamp","tax"],"receives":["coupon"]})");
+  const BodyPath path{&top, "customer", std::nullopt};
+  BodyFields fields(&path, &out->errors);
+  std::vector<Transfer>& transfers = out->transaction.transfers;
+  for (Transfer& leg : transfers) leg.extras.Edit().customer = CustomerRole::kNone;
+  for (auto at = customer.begin(); at != customer.end() && out->errors.empty(); ++at) {
+    const std::string_view name = (*at).text();
+    const JsonValue names = *++at;
+    if (name != "pays" && name != "receives") return fields.Unknown(name);
+    if (!names.is_array()) return fields.Wrong(name, "must be an array of the names of legs");
+    for (const JsonValue item : names) {
+      const auto leg = item.is_string() && IsId(item.text()) ? legs.find(item.text()) : legs.end();
+      if (leg == legs.end()) return fields.Wrong(name, "must have only the names of legs in transfers");
+      CustomerRole& role = transfers[leg->second].extras.Edit().customer;
+      if (role != CustomerRole::kNone)
+        return fields.Wrong(name,
+                            absl::StrCat("names ", ToAbsl(item.text()), ", which customer lists already"));
+      role = name == "pays" ? CustomerRole::kPays : CustomerRole::kReceives;
+    }
+  }
+  if (!JsonMember(customer, "pays").has_value())
+    fields.Missing("pays", "is missing: list the legs that the customer pays");
 }
 
 /// Reads the rules in the order of the legs, and stops at the first leg that is invalid.
 class ShareReader {
  public:
-  ShareReader(const Transfer& shared, ParsedTransaction* out)
-      : is_held_as_one_(shared.kind == TransferKind::kHold), out_(*out), legs_(out->transaction.transfers) {}
+  ShareReader(const Transfer& shared, const std::optional<JsonValue>& customer, ParsedTransaction* out)
+      : is_held_as_one_(shared.kind == TransferKind::kHold),
+        customer_(customer),
+        out_(*out),
+        legs_(out->transaction.transfers) {}
 
   void Read(const std::vector<std::optional<JsonValue>>& shares) {
     out_.rules.resize(legs_.size());
@@ -114,9 +151,16 @@ class ShareReader {
         fields.Wrong("name", absl::StrCat("is ", name, ", but an earlier leg has that name too"));
       if (shares[i].has_value() || legs_[i].amount == 0) CheckComputed(fields, i);
     });
+    if (out_.errors.empty() && customer_.has_value()) {
+      ReadCustomer(*customer_, earlier_, &out_);
+      ForEachLeg([&](BodyFields& fields, size_t i) { CheckDeclared(fields, i); });
+    }
     if (!out_.errors.empty()) return;
     const std::vector<LegAccounts> accounts = AccountsOfLegs(legs_);
     const DeductedFrom from = FindDeductions(out_.rules, accounts);
+    ForEachLeg([&](BodyFields& fields, size_t i) {
+      if (out_.rules[i].has_value()) CheckPool(fields, i, from);
+    });
     ForEachLeg([&](BodyFields& fields, size_t i) {
       if (out_.rules[i].has_value()) CheckPassThrough(fields, i, accounts[i], from[i]);
     });
@@ -125,6 +169,7 @@ class ShareReader {
     std::ranges::transform(legs_, amounts.begin(), &Transfer::amount);
     amounts = ApplyShares(amounts, out_.rules, from).amounts;
     for (size_t i = 0; i < legs_.size(); ++i) legs_[i].amount = amounts[i];
+    if (customer_.has_value()) CheckDeclaredAmounts();
     if (is_held_as_one_) CheckStandbyLegs();
   }
 
@@ -151,16 +196,77 @@ class ShareReader {
     }
     if (out_.errors.empty()) CheckRule(fields, share, rule);
     if (!out_.errors.empty()) return;
-    const Transfer& base = legs_[rule.of];
-    rule.is_deducted =
-        legs_[i].debit_account == base.credit_account && legs_[i].debit_ledger == base.credit_ledger;
-    if (rule.is_rest && !rule.is_deducted) {
-      fields.Wrong("rest", absl::StrCat("needs the debit_account ", base.credit_account, ", because the leg ",
-                                        base.extras->name, " pays into that account"));
+    constexpr std::string_view kNeedsCustomer =
+        "needs the field customer on the transaction, which says what the customer pays";
+    if (!customer_.has_value() && rule.of.size() > 1)
+      return fields.Wrong("of", absl::StrCat("lists several legs, and so ", ToAbsl(kNeedsCustomer)));
+    if (!customer_.has_value() && rule.amount.has_value()) return fields.Wrong("amount", kNeedsCustomer);
+    bases_ += rule.of.size();
+    if (bases_ > limits::kShareBasesMax)
+      return fields.Wrong("of", absl::StrCat("exceeds the limit of ", limits::kShareBasesMax,
+                                             " names in all shares of one order"));
+    for (size_t n = 0; rule.is_rest && n < rule.of.size(); ++n) {
+      const Transfer& base = legs_[rule.of[n]];
+      if (legs_[i].debit_account != base.credit_account || legs_[i].debit_ledger != base.credit_ledger)
+        return fields.Wrong(
+            "rest", absl::StrCat("needs the debit_account ", base.credit_account, ", because the leg ",
+                                 base.extras->name, " pays into that account"));
+      rests_.emplace(rule.of[n], i);
+      emptied_.emplace(LedgerKey{base.credit_ledger, base.credit_account}, rule.of[n]);
     }
-    if (!rule.is_rest) return;
-    rests_.emplace(rule.of, i);
-    emptied_.emplace(LedgerKey{base.credit_ledger, base.credit_account}, rule.of);
+  }
+
+  /// Legs that have a deducted share in common are emptied by one rest, or one seller would pay a part of another's fee.
+  void CheckPool(BodyFields& of_leg, size_t i, const DeductedFrom& from) {
+    const std::optional<size_t> pool = from[i];
+    if (!pool.has_value() || from.pools[*pool].size() == 1) return;
+    const BodyPath path{of_leg.path(), "share", std::nullopt};
+    BodyFields fields(&path, &out_.errors);
+    const ShareRule rule = out_.rules[i].value_or(ShareRule{});
+    for (const size_t leg : from.pools[*pool]) {
+      const std::string& name = legs_[leg].extras->name;
+      if (rule.is_rest && !std::ranges::binary_search(rule.of, leg))
+        return fields.Wrong(
+            "of",
+            absl::StrCat("must also list ", name,
+                         ", because one share is deducted from both. Or give each rest a share of its own"));
+      if (leg > i && out_.rules[leg].has_value())
+        return fields.Wrong("of", absl::StrCat("is deducted together with a share of the later share ", name,
+                                               ": put that leg before this one"));
+    }
+  }
+
+  void CheckDeclared(BodyFields& fields, size_t i) {
+    const Transfer& leg = legs_[i];
+    if (!out_.rules[i].has_value() && leg.extras->customer != CustomerRole::kPays)
+      fields.Wrong("amount",
+                   "is only for an item, which customer.pays must list by its name. Make any other leg a "
+                   "share, such as "
+                   R"({"of":"lamp","amount":"500"})");
+    if (!is_held_as_one_ && leg.kind == TransferKind::kHold)
+      fields.Wrong("pending",
+                   "cannot be used on one leg of an order with customer: set pending on the transaction");
+    if (SignOf(leg.extras->customer) == 0 || leg.asset.empty()) return;
+    if (customer_asset_.empty()) customer_asset_ = leg.asset;
+    if (leg.asset != customer_asset_)
+      fields.Wrong("asset",
+                   absl::StrCat("must be ", customer_asset_, ": all legs in customer have one asset"));
+  }
+
+  void CheckDeclaredAmounts() {
+    WideAmount net;
+    ForEachLeg([&](BodyFields& fields, size_t i) {
+      const Transfer& leg = legs_[i];
+      if (const int sign = SignOf(leg.extras->customer)) net = sign > 0 ? net + leg.amount : net - leg.amount;
+      const std::optional<ShareRule>& rule = out_.rules[i];
+      const auto is_zero = [this](size_t base) { return legs_[base].amount == 0; };
+      if (rule.has_value() && rule->amount.value_or(0) != 0 && std::ranges::all_of(rule->of, is_zero))
+        fields.Wrong("share", "has an amount, but the legs that it is a share of are 0");
+    });
+    if (out_.errors.empty() && net.is_negative())
+      BodyFields(&out_.errors)
+          .Wrong("customer", absl::StrCat("would receive ", (WideAmount{} - net).Text(),
+                                          " more than it pays: lower the legs in receives"));
   }
 
   /// A rest empties the account that its leg credits. No other share may overdraw that account, or leave money in it.
@@ -238,19 +344,31 @@ class ShareReader {
   }
 
   const bool is_held_as_one_;
+  const std::optional<JsonValue> customer_;
   ParsedTransaction& out_;
   std::vector<Transfer>& legs_;
   const bool has_hold_ = std::ranges::count(legs_, TransferKind::kHold, &Transfer::kind) != 0;
   EarlierLegs earlier_;
+  std::string customer_asset_;
+  size_t bases_ = 0;                     // in all `of` fields so far
   std::map<size_t, size_t> rests_;       // by the leg that they are the rest of
   std::map<LedgerKey, size_t> emptied_;  // the accounts that a rest debits, each with a leg that credits it
 };
 
 }  // namespace
 
-void ReadShares(const std::vector<std::optional<JsonValue>>& shares, const Transfer& shared,
-                ParsedTransaction* out) {
-  ShareReader(shared, out).Read(shares);
+void ReadRateField(BodyFields& fields, std::string_view name, JsonValue value, ShareRule* out) {
+  if (name == "rate") return ReadRate(fields, value, &out->rate);
+  if (name == "fixed") return fields.AmountOrZero(name, value, &out->fixed);
+  if (name == "min") return fields.AmountOrZero(name, value, &out->min);
+  if (name == "max") return fields.AmountOrZero(name, value, &out->max);
+  if (name == "round") return ReadRounding(fields, value, &out->rounding);
+  fields.Unknown(name);
+}
+
+void ReadShares(const std::vector<std::optional<JsonValue>>& shares, const std::optional<JsonValue>& customer,
+                const Transfer& shared, ParsedTransaction* out) {
+  ShareReader(shared, customer, out).Read(shares);
 }
 
 }  // namespace paxledger

@@ -61,8 +61,8 @@ void AddTransferExtras(JsonFields& to, const TransferExtras& extras) {
   to.TextIfAny("name", extras.name);
   if (extras.over_capture) to.Flag("over_capture", true);
   if (extras.over_refund) to.Flag("over_refund", true);
-  if (const std::optional<PaidFor>& payee = extras.paid_for)
-    to.Text("paid_for", payee->account).TextIfAny("paid_for_ledger", ClientsName(payee->ledger));
+  to.TextIfAny("customer", NameOfCustomerRole(extras.customer));
+  if (const std::optional<PaidFor>& replaced = extras.paid_for) AddReplacedAccounts(to, *replaced);
   if (extras.as_one) to.Flag("held_as_one", true);
   if (extras.expected.has_value()) to.Amount("expected_amount", *extras.expected);
   if (extras.settlement.any()) AddSettlementTerms(to, *extras.settlement);

@@ -4,6 +4,8 @@
 
 #include "api/v1/responses/render.h"
 #include "ledger/payments/order_state.h"
+#include "ledger/payments/order_terms.h"
+#include "ledger/payments/refunds/broken_guards.h"
 #include "ledger/transfer_type.h"
 
 namespace paxledger {
@@ -27,7 +29,7 @@ void AppendOrderTotals(const OrderTotals& totals, std::string* out) {
 }
 
 void AppendSummary(const TransferRead& read, const std::pair<WideAmount, std::string>& total,
-                   std::string* out) {
+                   BrokenGuard broken, std::string* out) {
   const Transaction& transaction = read.transaction;
   const Transfer& first = transaction.transfers.front();
   TransferKind kind = IsPendingRefund(first) ? TransferKind::kReverse : first.kind;
@@ -38,6 +40,20 @@ void AppendSummary(const TransferRead& read, const std::pair<WideAmount, std::st
   to.TextIfAny("follows", FollowedTransaction(transaction));
   AddTime(to, "committed_at", read.result.committed_at.value);
   if (total.first != WideAmount{}) to.Text("amount", total.first.Text()).Text("asset", total.second);
+  to.TextIfAny("warning", NameOfBrokenGuard(broken));
+}
+
+/// Empty unless it is a declared order.
+std::vector<std::string> ItemNames(const TransferRead& order) {
+  std::vector<std::string> names;
+  if (order.result.state != TransactionState::kCommitted || !IsDeclared(order.transaction) ||
+      !HasSources(order.transaction))
+    return names;
+  const OrderTerms terms = TermsOfOrder(order.transaction);
+  for (const OrderTerms::Line& line : terms.lines) {
+    if (!line.rule.has_value()) names.push_back(line.name);
+  }
+  return names;
 }
 
 }  // namespace
@@ -58,13 +74,21 @@ void AddOrderFields(std::string* object, const TransferRead& record) {
 }
 
 void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related,
-                const std::optional<Payers>& inherited) {
+                const std::optional<SharePayers>& inherited) {
   const auto totals = TotalsOfRelated(order, related, inherited);
+  const std::vector<BrokenGuard> broken = FindBrokenGuards(order, related);
   size_t next = 0;
   std::string fields;
-  JsonFields(&fields).List("related", related, [&](const TransferRead& read, std::string* out) {
-    AppendSummary(read, totals[next++], out);
-  });
+  {
+    JsonFields to(&fields);
+    to.List("related", related, [&](const TransferRead& read, std::string* out) {
+      AppendSummary(read, totals[next], broken[next], out);
+      ++next;
+    });
+    if (const std::vector<std::string> items = ItemNames(order); !items.empty())
+      to.List("item_names", items,
+              [](const std::string& name, std::string* out) { AppendJsonString(out, name); });
+  }
   AddMembers(object, fields);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "ledger/payments/share_payers.h"
 #include "ledger/scaling.h"
 #include "txn/context/write_requests.h"
 
@@ -14,6 +15,6 @@ namespace paxledger {
 void AddOrderFields(std::string* object, const TransferRead& record);
 /// A summary of each capture, void, adjustment and refund. `inherited`: see TotalsOfRelated.
 void AddRelated(std::string* object, const TransferRead& order, const std::vector<TransferRead>& related,
-                const std::optional<Payers>& inherited);
+                const std::optional<SharePayers>& inherited);
 
 }  // namespace paxledger

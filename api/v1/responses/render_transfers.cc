@@ -154,7 +154,7 @@ void AppendTransfer(std::string* out, const TransferRead& record, size_t n, Scop
   Check(n < transfers.size(), "a transfer that is shown is one of its transaction");
   // The amount that was calculated for a settlement means nothing unless it is booked.
   std::optional<Transfer> requested;
-  if (IsSettlement(record.transaction) && record.result.state != TransactionState::kCommitted)
+  if (transfers[n].amount_mode == AmountMode::kSettle && record.result.state != TransactionState::kCommitted)
     requested = AsRequested(transfers[n]);
   const Transfer& transfer = requested.has_value() ? *requested : transfers[n];
   JsonFields to(out);
@@ -216,9 +216,13 @@ void ShowIn(std::string_view ledger, Transaction* transaction) {
       if (*side == ledger) side->clear();
     }
     if (transfer.extras->paid_for.has_value()) {
-      std::string& its = transfer.extras.Edit().paid_for->ledger;
-      if (its.empty()) its = transaction->ledger;
-      if (ClientsName(its) == ledger) its.clear();
+      PaidFor replaced = transfer.extras->paid_for.value_or(PaidFor{});
+      for (std::string* its : {&replaced.ledger, &replaced.recipient_ledger}) {
+        if (its->empty()) *its = transaction->ledger;
+        if (ClientsName(*its) == ledger) its->clear();
+      }
+      if (replaced.recipient.empty()) replaced.recipient_ledger.clear();
+      transfer.extras.Edit().paid_for = std::move(replaced);
     }
     transfer.conditions.clear();
     HideSettlementFigures(&transfer);

@@ -50,7 +50,8 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   *out = std::move(parsed.request);
   if (std::optional<HttpResponse> differs = SettleId(call, &out->id)) return differs;
   if (out->needs_id() && out->id.empty()) return MissingId(*out, call);
-  if (std::optional<HttpResponse> refused = out->force ? RefuseForce(call) : std::nullopt) return refused;
+  if (std::optional<HttpResponse> refused = out->force || out->recorded ? RefuseForce(call) : std::nullopt)
+    return refused;
   CompleteFollowUp(context, call, out);
   const uint32_t level = LevelOf(*out);
   return level > 1 ? RefuseBelowLevel(level, context, call) : std::nullopt;

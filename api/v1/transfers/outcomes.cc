@@ -46,6 +46,8 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsAborted(status))
     return ProblemAt(ApiCode::kContended, call.path,
                      absl::StrCat(status.message(), "; this attempt had no effect. Retry the same request"));
+  if (absl::IsAlreadyExists(status))
+    return ProblemAt(ApiCode::kOrderDeclared, call.path, std::string(status.message()));
   if (!absl::IsInvalidArgument(status)) return TransferReadProblem(status, call);
   const std::string field = FieldOf(status);
   return RenderFieldErrors(
@@ -58,7 +60,7 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
                                                         std::string original) {
   const LedgerKey key{call.ledger, TransactionOfTransfer(original).value_or("")};
   const absl::StatusOr<TransferRead> read =
-      co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
+      co_await context.node.Ask(&PaymentService::ReadBody, key, call.deadline);
   if (!read.ok()) co_return TransferReadProblem(read.status(), call);
   if (read->result.state == TransactionState::kCancelled) co_return NoSuchTransfer(call);
   if (read->transaction.transfers.empty())
@@ -72,7 +74,8 @@ std::optional<size_t> FindTransfer(const Transaction& transaction, const std::st
   for (size_t i = 0; i < transaction.transfers.size(); ++i) {
     if (transaction.transfers[i].id == id) return i;
   }
-  return std::nullopt;
+  // Whether a settlement has a fee, and so numbered legs, is not known when its id is chosen.
+  return IsSettlement(transaction) && id == transaction.id ? std::optional<size_t>(0) : std::nullopt;
 }
 
 }  // namespace paxledger

@@ -118,6 +118,7 @@ HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, const Trans
 }
 
 Feature FeatureOf(const ParsedTransaction& parsed) {
+  if (IsDeclared(parsed.transaction)) return Feature::kDeclaredOrders;
   for (const std::vector<FundingSource>& sources : parsed.sources) {
     if (std::ranges::count(sources, SourceReach::kBalance, &FundingSource::reach) != std::ssize(sources))
       return Feature::kShares;

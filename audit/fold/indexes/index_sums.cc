@@ -234,9 +234,10 @@ void IndexSums::AddTransferDocument(const Committed& committed, uint32_t number,
   ledger.is_used = true;
   if (!IsSearchable(transfer, ledger.rules.search)) return;
   const bool is_scheduled = transfer.kind == TransferKind::kPlan;
-  const SearchedTransfer searched{transfer, name, name == committed.body.ledger,
-                                  is_scheduled ? transfer.execute_on : DayOf(name, transfer, committed.at_us),
-                                  committed.decided != 0 ? committed.decided : transfer.amount};
+  const SearchedTransfer searched{
+      transfer, name, name == committed.body.ledger,
+      is_scheduled ? transfer.execute_on : DayOf(name, transfer, committed.at_us),
+      committed.decided != 0 && committed.body.transfers.size() == 1 ? committed.decided : transfer.amount};
   std::string id(committed.body.id);
   if (!searched.is_own) id.append("/").append(committed.body.ledger);
   AddDocuments(

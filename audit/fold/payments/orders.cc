@@ -72,7 +72,7 @@ ChangeTerms TermsOf(JsonValue request, const Body& body) {
   const bool has_total = JsonMember(request, "amount").has_value();
   return {!JsonMember(request, "final").has_value(),
           adjusts || JsonMember(request, "over_capture").has_value(), has_total,
-          !has_total && !JsonMember(request, "others").has_value()};
+          !has_total && JsonMemberText(request, "others") != "none"};
 }
 
 std::set<std::string_view> ListedLegs(JsonValue request) {
@@ -125,6 +125,7 @@ OpenOrders::Opened OpenOrders::LegsOf(const Body& body) {
   for (const JsonValue leg : *asked)
     changes.push_back({0, 0, ParseAmount(JsonMemberText(leg, "amount")).value_or(0)});
   const RecomputedShares shares = RecomputeShares(opened.requested, changes, {});
+  SetProportions(shares.amounts, &opened.requested);
   bool matches = !shares.exceed;
   size_t next = 0;
   size_t position = 0;
@@ -235,7 +236,8 @@ void OpenOrders::CheckRules(const Place& place, std::string_view key, const Body
   if (!request.ParseRecord(body.request).ok()) return;
   const ChangeTerms terms = TermsOf(request.root(), body);
   std::set<std::string_view> listed = ListedLegs(request.root());
-  if (!terms.has_total && listed.empty()) return;  // it takes the legs as they are held
+  if (!terms.has_total && listed.empty() && !JsonMember(request.root(), "only").has_value())
+    return;  // it takes the legs as they are held
   std::map<uint64_t, LegChange> by_part;
   for (const RowGuard& guard : body.guards) {
     if (LegNumber(guard.id) >= order.size()) continue;
@@ -309,7 +311,9 @@ void OpenOrders::CheckSources(const Place& place, std::string_view key, const Bo
 void OpenOrders::CheckShares(const Place& place, std::string_view key, const Body& body, const Order& order,
                              const RequestedLegs& requested) {
   JsonDocument request;
-  if (!request.ParseRecord(body.request).ok() || !JsonMember(request.root(), "amount").has_value()) return;
+  if (!request.ParseRecord(body.request).ok() || !JsonMember(request.root(), "amount").has_value() ||
+      JsonMember(request.root(), "only").has_value())
+    return;
   std::vector<ShareSums> shares(order.size());
   for (const Leg& leg : order) shares[leg.share].own += leg.own;
   for (const RowGuard& guard : body.guards) {

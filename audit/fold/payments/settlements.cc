@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "audit/fold/payments/share_rules.h"
 
 namespace paxledger::audit {
 namespace {
@@ -30,9 +31,20 @@ std::string FiguresText(const SettledFigures& figures, Amount amount) {
       (in_debt ? WideAmount{} - figures.brought_forward : figures.brought_forward).Text(), ", credits ",
       AmountText(figures.credits), ", debits ", AmountText(figures.debits), ", reserved ",
       AmountText(figures.reserved));
+  if (figures.fee != 0) absl::StrAppend(&text, ", fee ", AmountText(figures.fee));
   for (const auto& [id, returned] : figures.failed)
     absl::StrAppend(&text, ", failed ", id, " with ", AmountText(returned));
   return text;
+}
+
+/// What the settlement pays if it can take `gross` from its account. `fee` gets the part that is its fee.
+Amount PayoutOf(const BodySettlement& terms, Amount gross, Amount* fee) {
+  *fee = terms.recorded_fee;
+  if (terms.recorded_amount.has_value()) return *terms.recorded_amount;
+  const Amount due = terms.fee_account.empty() ? 0 : ValueOf(terms.fee, gross, terms.fee.round);
+  if (due >= gross || gross - due < terms.min_amount) return 0;
+  *fee = due;
+  return gross - due;
 }
 
 void CountFailure(std::string_view id, Amount came_back, Amount undone, FailedSettlements* failed) {
@@ -159,14 +171,17 @@ void Settlements::CheckSettlement(const Place& place, const Posted& posted, Sett
                           std::exchange(settled->failed, {})};
   const WideAmount due = WideAmount(earned.credits) - earned.debits - paid_before;
   if (terms.reserve_denominator != 0) {
-    expected.reserved = AtMost(due, window.has_value() ? ReserveOf(earned.credits - window->credits, terms)
-                                                       : terms.figures.reserved);
+    const SideSums before = window.value_or(earned);
+    const Amount spent = terms.reserves_net ? earned.debits - before.debits : 0;
+    const Amount recent = AtMost(WideAmount(earned.credits - before.credits) - spent, ~Amount{0});
+    expected.reserved = AtMost(due, window.has_value() ? ReserveOf(recent, terms) : terms.figures.reserved);
   }
   const Totals& totals = posted.account.totals;
-  const WideAmount available =
-      WideAmount(totals.credits_posted) - totals.debits_posted - totals.debits_pending + amount;
+  // Legs that are held as one become pending only after the last of them.
+  const WideAmount available = WideAmount(totals.credits_posted) - totals.debits_posted -
+                               totals.debits_pending + (posted.transfer.as_one ? 0 : amount);
   const Amount payable =
-      terms.recorded_amount.value_or(AtMost(available, AtMost(due - expected.reserved, terms.max_amount)));
+      PayoutOf(terms, AtMost(available, AtMost(due - expected.reserved, terms.max_amount)), &expected.fee);
   if (expected != terms.figures || amount != payable) {
     findings_.Add(Check::kTransactionsBalance, place, transaction,
                   absl::StrCat("settlement ", NameOfKey(transaction), " does not match the lines of account ",

@@ -16,29 +16,32 @@ namespace paxledger::audit {
 /// `amount * part / whole`, rounded down. `part` is at most `whole`, which is below 2^127.
 Amount FractionOf(Amount amount, Amount part, Amount whole);
 
+/// What `rate` makes of `base`, if it is rounded in this way.
+Amount ValueOf(const BodyRate& rate, Amount base, std::string_view round);
+
 /// One leg of an order's request.
-struct RequestedLeg {
+struct RequestedLeg : BodyRate {
   enum class Kind : uint8_t { kAmount, kOnTop, kDeducted, kRest };
   Kind kind = Kind::kAmount;
   std::string name;
   uint64_t of = 0;  // an earlier leg, as are those of `less`
   std::vector<uint64_t> less;
-  Amount numerator = 0;
-  Amount denominator = 1;
-  Amount fixed = 0;
-  Amount min = 0;
-  Amount max = 0;
-  std::string round;
   bool is_set = false;      // an adjustment has replaced its rule by `fixed`
   uint64_t first_part = 0;  // the number of its first booked leg, or else of its first standby leg
-  /// A leg before `of` in the chain of `of`, if the share is deducted from that one.
+  /// The first leg of the pool that the share is deducted from, if that is not `of`.
   std::optional<uint64_t> deducted_from{};
+  std::vector<uint64_t> also_of{};  // it is a share of the sum of these and `of`
+  std::optional<uint64_t>
+      pooled_with{};           // the first of the legs that have a deducted share in common with it
+  bool states_amount = false;  // in `fixed`, until SetProportions makes that a rate
 };
 using RequestedLegs = std::vector<RequestedLeg>;
 
 /// `legs` is the request's `transfers`. `first_part` is left to the caller.
 RequestedLegs ReadRequestedLegs(JsonValue legs);
 bool HasShares(const RequestedLegs& legs);
+/// `amounts` are those of the new order.
+void SetProportions(const std::vector<Amount>& amounts, RequestedLegs* legs);
 
 void WriteRequestedLegs(ByteWriter& out, const RequestedLegs& legs);
 RequestedLegs ReadRequestedLegs(ByteReader& in);

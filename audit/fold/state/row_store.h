@@ -23,6 +23,7 @@ enum class StateTable : char {
   kIndexSums = 'i',
   kLedgers = 'l',
   kPendingRefunds = 'r',
+  kDeclaredOrders = 'u',
   kSpending = 's'
 };
 

@@ -94,6 +94,13 @@ void AppendHeldTransactionJson(std::string* out, std::string_view id,
   if (timeout_seconds > 0) to.Number("timeout_seconds", timeout_seconds);
 }
 
+void AddCustomerJson(std::string* body, const CustomerFields& customer) {
+  body->pop_back();
+  body->append(R"(,"customer":)");
+  JsonFields(body).TextList("pays", customer.pays).TextList("receives", customer.receives);
+  body->push_back('}');
+}
+
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   JsonFields to(out);
   if (follow_up.keeps_rest) to.Flag("final", false);
@@ -109,6 +116,7 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   if (follow_up.expected_amount.has_value()) to.Amount("expected_amount", *follow_up.expected_amount);
   if (follow_up.only_named) to.Text("others", "none");
   if (follow_up.over_refund) to.Flag("over_refund", true);
+  if (!follow_up.only.empty()) to.TextList("only", follow_up.only);
   if (!follow_up.keep.empty()) to.TextList("keep", follow_up.keep);
   if (!follow_up.paid_by.empty()) {
     JsonFields payers(to.Value("paid_by"));

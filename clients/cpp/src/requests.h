@@ -23,6 +23,14 @@ void AppendTransactionJson(std::string* out, std::string_view id, std::span<cons
 void AppendHeldTransactionJson(std::string* out, std::string_view id,
                                std::span<const TransferFields> transfers, int64_t timeout_seconds);
 
+/// The legs that the customer of a declared order pays and receives, by name.
+struct CustomerFields {
+  std::vector<std::string> pays;
+  std::vector<std::string> receives = {};
+};
+/// Makes the transaction in `body`, which is a JSON object, a declared order.
+void AddCustomerJson(std::string* body, const CustomerFields& customer);
+
 struct LegAmount {
   std::string transfer_id;  // or the name of the leg
   Amount amount = 0;
@@ -49,6 +57,8 @@ struct FollowUpFields {
   std::vector<std::string> keep = {};               // the legs that are not refunded
   std::map<std::string, std::string> paid_by = {};  // by leg: the account that pays its refund
   bool over_refund = false;                         // with `force`: it may exceed what is refundable
+  std::vector<std::string> only =
+      {};  // of a capture or refund of a declared order: the items that it acts on
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 

@@ -1,6 +1,7 @@
 import io.paxledger.Client;
 import io.paxledger.Ledger;
 import io.paxledger.model.AnnotationsChange;
+import io.paxledger.model.Customer;
 import io.paxledger.model.ListAccountTotalsQuery;
 import io.paxledger.model.ListPostingsQuery;
 import io.paxledger.model.NewLeg;
@@ -43,8 +44,8 @@ public final class Marketplace {
       takeRide(market);
 
       // 4. Refund, and keep a fee.
-      List<String> kept = List.of("booking", "tip");
-      Transaction refund = market.refundTransaction("ride-1", new TransactionRefund().id("refund-1").amount(610).keep(kept));
+      List<String> fare = List.of("fare");
+      Transaction refund = market.refundTransaction("ride-1", new TransactionRefund().id("refund-1").amount(605).only(fare).keep(List.of("booking")));
       printOwed(market);
 
       // 5. Pay the driver.
@@ -56,10 +57,10 @@ public final class Marketplace {
       print(market.streamPostings(DRIVER, new ListPostingsQuery().settlement("payout-1")).map(line -> line.amount().toString()));
 
       // 6. Charge back after the payout.
-      market.refundTransaction("ride-1", new TransactionRefund().id("refund-2").amount(305).keep(kept).paidBy(Map.of("driver", "expense:goodwill")));
+      market.refundTransaction("ride-1", new TransactionRefund().id("refund-2").amount(330).only(fare).paidBy(Map.of("driver", "expense:goodwill")));
       printOwed(market);
       market.refundTransaction("ride-1",
-          new TransactionRefund().id("chargeback-1").code("chargeback").transfers(Map.of("tip", BigInteger.valueOf(400))).others("none").force(true));
+          new TransactionRefund().id("chargeback-1").code("chargeback").only(List.of("tip")).force(true));
       printOwed(market);
       AnnotationsChange dispute = new AnnotationsChange().annotations(Map.of("dispute", "dp_114"));
       System.out.println(market.changeAnnotations("ride-1", dispute).annotations().get("dispute"));
@@ -74,7 +75,7 @@ public final class Marketplace {
   private static void takeRide(Ledger market) {
     List<Source> sources =
         List.of(new Source().account("rider:ann:promo"), new Source().account("rider:ann:cash"), new Source().account(CARD).unlimited(true));
-    market.postTransaction(new NewTransaction().id("ride-1").pending(true).transfers(List.of(
+    market.postTransaction(new NewTransaction().id("ride-1").pending(true).customer(new Customer().pays(List.of("fare", "tip"))).transfers(List.of(
         new NewLeg().name("fare").sources(sources).creditAccount(VIA).amount(2200),
         leg(VIA, "tax:vat").name("tax").share(new Share().of("fare").rate("10/110")),
         leg(VIA, "revenue:booking").name("booking").share(new Share().of("fare").fixed(250)),

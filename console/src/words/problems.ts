@@ -51,6 +51,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   quota_exceeded: "You have exceeded a rate limit.",
   door_busy: "The server is temporarily overloaded.",
   not_a_sandbox: "This action is available only in a sandbox.",
+  order_declared: "This order changes only as a whole. Open the order, and choose its items there.",
   sources_on_several_shards: "A payment from several sources needs all its accounts on one shard.",
   same_account: "The debit and credit accounts must be different.",
   debit_account_not_found: "The debit account does not exist.",

@@ -32,9 +32,8 @@ class HoldExpander final : public OrderExpander {
       if (!any_hold.has_value() || (held[*any_hold] == 0 && held[i] != 0)) any_hold = i;
     }
     if (!any_hold.has_value()) return Declined(Outcome::kNotPending, order_, 0);
-    const Payers payers = inherited_payers_.value_or(flow.hold_payers());
-    const WideAmount left = flow.Total(held, payers);
-    SetSums(flow.Total(OfHolds(&FollowUp::held), payers), left);
+    const WideAmount left = flow.Reported(held, flow.hold_payers());
+    SetSums(flow.Reported(OfHolds(&FollowUp::held), flow.hold_payers()), left);
     if (const std::optional<size_t> expired = ExpiredLeg(); expired.has_value())
       return Declined(Outcome::kPendingExpired, order_, *expired);
     if (held[*any_hold] == 0) {
@@ -46,8 +45,11 @@ class HoldExpander final : public OrderExpander {
     const bool captures = request_.kind == TransferKind::kPost;
     if (captures && !request_.over_capture && WideAmount(request_.amount) > left)
       return Declined(Outcome::kAmountExceedsPending, order_, *any_hold);
-    const std::optional<HoldAmounts> asked = AskedOfHolds(flow, held);
-    if (!asked.has_value()) return CannotScale();
+    absl::StatusOr<std::vector<bool>> selected = SelectedLegs(flow.terms());
+    if (!selected.ok()) return selected.status();
+    selected_ = *std::move(selected);
+    const absl::StatusOr<HoldAmounts> asked = AskedOfHolds(flow, held);
+    if (!asked.ok()) return asked.status();
     return ChangeHolds(*asked, held, *any_hold, flow.terms());
   }
 
@@ -79,15 +81,16 @@ class HoldExpander final : public OrderExpander {
     return absl::OkStatus();
   }
 
-  /// nullopt: the order cannot be scaled.
-  std::optional<HoldAmounts> AskedOfHolds(const OrderFlow& flow, const std::vector<Amount>& held) {
+  absl::StatusOr<HoldAmounts> AskedOfHolds(const OrderFlow& flow, const std::vector<Amount>& held) {
     const OrderTerms& terms = flow.terms();
     const std::vector<Amount> captured = OfHolds(&FollowUp::posted);
     const SourceDraws draws(request_, state_, terms, captured, held);
     SetShares set = SetSharesOf(state_, terms);
-    std::optional<HoldAmounts> asked;
-    if (request_.amount != 0) {
-      asked = AskedByTotal(flow, draws, captured, held, set);
+    absl::StatusOr<HoldAmounts> asked;
+    if (!request_.only.empty()) {
+      asked = AskedOfItems(flow, draws, captured, held, set);
+    } else if (request_.amount != 0) {
+      asked = AskedWithinAmount(flow, draws, captured, held, set);
     } else if (request_.amounts.empty() || terms.legs_by_name.empty()) {
       asked = HoldAmounts{draws.Check(AskedByLeg(held))};
     } else {
@@ -97,16 +100,53 @@ class HoldExpander final : public OrderExpander {
     }
     if (terms.has_rules() && (request_.kind == TransferKind::kPost || request_.kind == TransferKind::kAdjust))
       AddSetShareGuards(state_, terms, set, &derived_.guards);
-    if (asked.has_value()) draws.AddGuards(asked->drawn, derived_.shards.front(), &derived_.guards);
+    if (asked.ok()) draws.AddGuards(asked->drawn, derived_.shards.front(), &derived_.guards);
     return asked;
+  }
+
+  /// For a request with `only`, whose amount is bounded by what those items hold.
+  absl::StatusOr<HoldAmounts> AskedOfItems(const OrderFlow& flow, const SourceDraws& draws,
+                                           const std::vector<Amount>& captured,
+                                           const std::vector<Amount>& held, const SetShares& set) const {
+    std::vector<Amount> of_items = held;
+    for (size_t i = 0; i < held.size(); ++i) of_items[i] = selected_[i] ? held[i] : 0;
+    const OrderShares shares = flow.Shares(captured, held);
+    HoldAmounts all = ShareSplit(request_, flow, shares, draws, held, set).ByLeg(of_items, ListedLegs());
+    const Amount net = CappedAmount(flow.Total(all.drawn.legs, flow.hold_payers()));
+    if (request_.amount == 0 || request_.amount == net) return all;
+    if (request_.amount < net || request_.over_capture)
+      return AskedWithinAmount(flow, draws, captured, held, set);
+    const auto first = static_cast<size_t>(std::ranges::find(selected_, true) - selected_.begin());
+    all.decline = {Outcome::kAmountExceedsPending, first, net};
+    return all;
+  }
+
+  /// The first guard of orders.md rule 15.
+  absl::StatusOr<HoldAmounts> AskedWithinAmount(const OrderFlow& flow, const SourceDraws& draws,
+                                                const std::vector<Amount>& captured,
+                                                const std::vector<Amount>& held, const SetShares& set) const {
+    const bool may_exceed = request_.over_capture || request_.kind == TransferKind::kAdjust;
+    std::optional<HoldAmounts> asked;
+    if (may_exceed || WideAmount(request_.amount) <= flow.Total(held, flow.hold_payers()))
+      asked = AskedByTotal(flow, draws, captured, held, set);
+    const auto is_booked = [&asked] { return asked.has_value() && !asked->decline.has_value(); };
+    const Payers payers = flow.Counted(is_booked() ? asked->drawn.legs : held, flow.hold_payers());
+    if (payers != flow.hold_payers())
+      asked = AskedByTotal(flow.WithHoldPayers(payers), draws, captured, held, set);
+    if (!asked.has_value()) return CannotScale();
+    if (is_booked() && !asked->drawn.short_leg.has_value()) {
+      if (absl::Status fits = CheckAmount(flow.HighestNet(asked->drawn.legs, payers)); !fits.ok())
+        return fits;
+    }
+    return *std::move(asked);
   }
 
   std::optional<HoldAmounts> AskedByTotal(const OrderFlow& flow, const SourceDraws& draws,
                                           const std::vector<Amount>& captured,
                                           const std::vector<Amount>& held, const SetShares& set) const {
     OrderShares shares = flow.Shares(captured, held);
-    if (flow.terms().has_rules()) return ShareSplit(request_, flow, shares, draws, held, set).ByTotal();
-    if (inherited_payers_.has_value()) shares.payers = *inherited_payers_;
+    if (flow.terms().has_rules() || !request_.only.empty())
+      return ShareSplit(request_, flow, shares, draws, held, set).ByTotal(selected_);
     const auto is_usable = [&](const OrderTerms::Part& part) {
       return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
     };
@@ -197,6 +237,8 @@ class HoldExpander final : public OrderExpander {
     capture.keeps_rest = false;
     if (asked > held) capture.extras.Edit().over_capture = true;
   }
+
+  std::vector<bool> selected_;  // see SelectedLegs
 };
 
 }  // namespace

@@ -13,14 +13,16 @@ void ReleaseUnbackedHolds(const OrderTerms& terms, const DeductedFrom& from,
   std::vector<bool> is_used_up(count);
   for (const OrderTerms::Share& share : terms.shares) {
     if (share.rule.has_value() && share.rule->is_rest && (*replaces_hold)[share.booked_leg])
-      is_used_up[share.rule->of] = true;
+      is_used_up[share.rule->of.front()] = true;
   }
   std::vector<bool> is_released(count);
   for (size_t n = 0; n < count; ++n) {
     const std::optional<ShareRule>& rule = terms.shares[n].rule;
     if (!rule.has_value()) continue;
-    const size_t base = from[n].value_or(rule->of);
-    is_released[n] = is_released[base] || (from[n].has_value() && is_used_up[base]);
+    const std::optional<size_t> pool = from[n];
+    is_released[n] =
+        std::ranges::all_of(from.BasesOf(n, *rule), [&](size_t base) { return is_released[base]; }) ||
+        (pool.has_value() && is_used_up[*pool]);
     for (const OrderTerms::Part& part : terms.shares[n].parts) {
       if (is_released[n]) (*replaces_hold)[part.leg] = true;
     }
@@ -38,15 +40,14 @@ ShareSplit::ShareSplit(const FollowUpRequest& request, const OrderFlow& flow, co
       draws_(draws),
       held_(held),
       may_exceed_(request.over_capture || request.kind == TransferKind::kAdjust) {
-  std::vector<LegAccounts> accounts;
   for (size_t n = 0; n < terms_.shares.size(); ++n) {
-    const FlowLeg& leg = flow.legs()[terms_.shares[n].booked_leg];
-    accounts.push_back({terms_.shares[n].has_sources() ? LedgerKey{} : leg.debit, leg.credit});
     std::optional<ShareRule>& rule = rules_.emplace_back(terms_.shares[n].rule);
     if (const std::optional<Amount>& amount = set[n]; amount.has_value() && rule.has_value())
       rule = ShareRule{.of = rule->of, .fixed = *amount};
   }
-  from_ = FindDeductions(rules_, accounts);
+  // With rules, the shares are the lines of the request.
+  from_ = terms_.has_rules() ? terms_.deducted_from
+                             : DeductedFrom{std::vector<std::optional<size_t>>(rules_.size()), {}};
 }
 
 std::vector<ShareInput> ShareSplit::Inputs() const {
@@ -83,7 +84,7 @@ ShareSplit::Trial ShareSplit::Evaluate(std::vector<ShareInput> inputs) const {
   }
   if (const std::optional<size_t> exceeded = trial.shares.exceeded)
     result.decline = {Outcome::kSharesExceedAmount, terms_.shares[*exceeded].booked_leg,
-                      shares_.captured[*exceeded] + amounts[*exceeded], trial.shares.needed};
+                      trial.shares.available, trial.shares.needed};
   trial.total = CappedAmount(flow_.Total(result.drawn.legs, flow_.hold_payers()));
   return trial;
 }
@@ -144,39 +145,46 @@ void ShareSplit::CheckRests(const std::vector<Amount>& amounts, HoldAmounts* res
   }
   for (const std::optional<ShareRule>& rule : rules_) {
     if (!rule.has_value() || !rule->is_rest) continue;
-    const size_t leg = terms_.shares[rule->of].booked_leg;
+    const size_t first = rule->of.front();  // a rest takes a whole pool
+    const size_t leg = terms_.shares[first].booked_leg;
+    Sums pool;
+    for (const size_t one : rule->of)
+      pool = {pool.captured + own[one].captured, pool.with_hold + own[one].with_hold};
     for (const auto sum : {&Sums::with_hold, &Sums::captured}) {
-      const WideAmount& available = own[rule->of].*sum;
-      const WideAmount& needed = of_shares[rule->of].*sum;
+      const WideAmount& available = pool.*sum;
+      const WideAmount& needed = of_shares[first].*sum;
       if (needed > available && !result->decline.has_value())
         result->decline = {Outcome::kSharesExceedAmount, leg, CappedAmount(available), CappedAmount(needed)};
     }
-    if (of_shares[rule->of].with_hold < own[rule->of].with_hold) result->stranded_leg = leg;
+    if (of_shares[first].with_hold < pool.with_hold) result->stranded_leg = leg;
   }
 }
 
-std::optional<ShareSplit::Trial> ShareSplit::AtScale(Amount scale) const {
+std::optional<ShareSplit::Trial> ShareSplit::AtScale(Amount scale, const std::vector<bool>& selected) const {
   std::vector<ShareInput> inputs = Inputs();
   OrderShares scaled{{}, shares_.payers, {}, {}};
+  std::vector<size_t> items;
   for (size_t n = 0; n < inputs.size(); ++n) {
     if (inputs[n].rule != nullptr) continue;
+    inputs[n].amount = 0;
+    if (!selected[terms_.shares[n].booked_leg]) continue;
+    items.push_back(n);
     scaled.legs.push_back(shares_.legs[n]);
     scaled.captured.push_back(shares_.captured[n]);
     scaled.held.push_back(shares_.held[n]);
   }
-  const std::optional<std::vector<Amount>> split = SplitByShares(scaled, scale);
+  const std::optional<std::vector<Amount>> split =
+      items.empty() ? std::nullopt : SplitByShares(scaled, scale);
   if (!split.has_value()) return std::nullopt;
-  size_t next = 0;
-  for (ShareInput& input : inputs) {
-    if (input.rule == nullptr) input.amount = (*split)[next++];
-  }
+  for (size_t k = 0; k < items.size(); ++k) inputs[items[k]].amount = (*split)[k];
   return Evaluate(std::move(inputs));
 }
 
-std::optional<HoldAmounts> ShareSplit::ByTotal() const {
+std::optional<HoldAmounts> ShareSplit::ByTotal(const std::vector<bool>& selected) const {
   const Amount amount = request_.amount;
-  if (flow_.Total(held_, flow_.hold_payers()) == WideAmount(amount)) return HoldAmounts{{held_}};
-  std::optional<Trial> reached = AtScale(amount);
+  if (request_.only.empty() && flow_.Total(held_, flow_.hold_payers()) == WideAmount(amount))
+    return HoldAmounts{{held_}};
+  std::optional<Trial> reached = AtScale(amount, selected);
   if (reached.has_value() && reached->total == amount) return std::move(reached->result);
 
   // The payers also pay or receive shares, which are not proportional. Find the lowest scale at which the total is reached.
@@ -187,11 +195,11 @@ std::optional<HoldAmounts> ShareSplit::ByTotal() const {
     if (enough == kTransferAmountMax) return std::nullopt;
     below = std::move(reached->shares.amounts);
     too_low = std::exchange(enough, std::min(2 * enough, kTransferAmountMax));
-    reached = AtScale(enough);
+    reached = AtScale(enough, selected);
   }
   while (reached.has_value() && enough > too_low + 1) {
     const Amount middle = too_low + (enough - too_low) / 2;
-    std::optional<Trial> tried = AtScale(middle);
+    std::optional<Trial> tried = AtScale(middle, selected);
     if (tried.has_value() && tried->total < amount) {
       too_low = middle;
       below = std::move(tried->shares.amounts);

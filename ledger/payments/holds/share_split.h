@@ -38,8 +38,8 @@ class ShareSplit {
   enum class Listed : uint8_t { kNot, kByName, kById };
   /// For a request with `transfers`. Both arguments have an item for each leg. `asked` ignores the rules and the sources' balances.
   HoldAmounts ByLeg(const std::vector<Amount>& asked, const std::vector<Listed>& listed) const;
-  /// For a request with `amount`. Returns nullopt if the order cannot be scaled.
-  std::optional<HoldAmounts> ByTotal() const;
+  /// For a request with `amount`, which is split over the `selected` legs. Returns nullopt if the order cannot be scaled.
+  std::optional<HoldAmounts> ByTotal(const std::vector<bool>& selected) const;
 
  private:
   struct Trial {
@@ -53,7 +53,7 @@ class ShareSplit {
   std::vector<ShareInput> Inputs() const;
   Trial Evaluate(std::vector<ShareInput> inputs) const;
   /// The legs without a rule are scaled so that the payers pay `scale` for them.
-  std::optional<Trial> AtScale(Amount scale) const;
+  std::optional<Trial> AtScale(Amount scale, const std::vector<bool>& selected) const;
   /// Takes one unit from shares on top that were rounded up between `below` and `reached`, so that the total is the amount.
   HoldAmounts TrimExcess(const Trial& reached, const std::vector<Amount>& below) const;
   /// The shares of a leg that has a rest must add up to it, with what stays on hold. Listed amounts can break that.

@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "ledger/payments/order_flow.h"
+
 namespace paxledger {
 namespace {
 
@@ -94,16 +96,59 @@ std::set<LedgerKey> PassThroughAccounts(const std::vector<FlowLeg>& legs) {
   return accounts;
 }
 
+ItemsOfLegs FindItems(const OrderTerms& terms, const std::vector<size_t>& numbers) {
+  ItemsOfLegs of_lines(terms.lines.size());
+  for (size_t i = 0; i < of_lines.size(); ++i) {
+    const std::optional<ShareRule>& rule = terms.lines[i].rule;
+    if (!rule.has_value()) continue;
+    const size_t base = rule->of.front();
+    of_lines[i] = of_lines[base] = of_lines[base].value_or(base);
+  }
+  ItemsOfLegs items;
+  for (const size_t leg : numbers) items.push_back(of_lines[terms.line_of_leg[leg]]);
+  return items;
+}
+
+std::vector<FlowLeg> SeparateItems(std::vector<FlowLeg> legs, const ItemsOfLegs& items,
+                                   const std::set<LedgerKey>& accounts) {
+  for (size_t i = 0; i < items.size(); ++i) {
+    const std::optional<size_t> item = items[i];
+    for (LedgerKey* account : {&legs[i].debit, &legs[i].credit}) {
+      if (item.has_value() && accounts.contains(*account)) *account = SubAccount(*account, *item);
+    }
+  }
+  return legs;
+}
+
 std::optional<std::vector<Amount>> WithoutKeptLegs(std::vector<FlowLeg> legs, const std::vector<bool>& kept,
                                                    const std::vector<Amount>& excess,
-                                                   const std::set<LedgerKey>& pass_through) {
-  LegLowering lowering(std::move(legs), pass_through);
-  for (size_t i = 0; i < kept.size(); ++i) {
-    if (kept[i]) lowering.Lower(i, 0);
-    lowering.NoteLowered(i, WideAmount{} - excess[i]);
+                                                   const std::set<LedgerKey>& pass_through,
+                                                   const ItemsOfLegs& items) {
+  std::vector<Amount> amounts(legs.size());
+  for (size_t i = 0; i < legs.size(); ++i) amounts[i] = kept[i] ? 0 : legs[i].amount;
+  const auto balance = [&](const std::vector<FlowLeg>& flow, const std::set<LedgerKey>& junctions) {
+    LegLowering lowering(flow, junctions);
+    for (size_t i = 0; i < flow.size(); ++i) {
+      lowering.Lower(i, amounts[i]);
+      lowering.NoteLowered(i, WideAmount{} - excess[i]);
+    }
+    const bool has_ended = lowering.Balance(Side::kCredit) && lowering.Balance(Side::kDebit);
+    amounts = lowering.amounts();
+    return has_ended;
+  };
+  const std::vector<FlowLeg> by_item = SeparateItems(legs, items, pass_through);
+  const std::set<LedgerKey> balanced = PassThroughAccounts(by_item);
+  std::set<LedgerKey> of_items;
+  for (size_t i = 0; i < legs.size(); ++i) {
+    for (const auto side : {&FlowLeg::debit, &FlowLeg::credit}) {
+      const LedgerKey& account = by_item[i].*side;
+      if (account == legs[i].*side) continue;
+      of_items.insert(account);
+      if (balanced.contains(account)) legs[i].*side = account;
+    }
   }
-  if (!lowering.Balance(Side::kCredit) || !lowering.Balance(Side::kDebit)) return std::nullopt;
-  return lowering.amounts();
+  if (!balance(by_item, of_items) || !balance(legs, pass_through)) return std::nullopt;
+  return amounts;
 }
 
 }  // namespace paxledger

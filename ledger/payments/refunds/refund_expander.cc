@@ -12,7 +12,9 @@
 #include "ledger/formats/refund_details.h"
 #include "ledger/payments/order_expander.h"
 #include "ledger/payments/refunds/capture_parts.h"
+#include "ledger/payments/refunds/item_refund.h"
 #include "ledger/payments/refunds/kept_legs.h"
+#include "ledger/payments/refunds/order_limit.h"
 #include "ledger/payments/refunds/refund_options.h"
 
 namespace paxledger {
@@ -65,12 +67,17 @@ class RefundExpander final : public OrderExpander {
     std::vector<Amount> excess{};  // what was refunded beyond `paid`
   };
 
+  struct Asked {
+    std::vector<Amount> amounts;            // for each leg
+    Outcome decline = Outcome::kCommitted;  // of the whole request
+  };
+
   absl::Status Expand(const OrderFlow& flow) override {
     absl::StatusOr<LegOptions> options = OptionsByLeg(request_, order_.transaction, flow.terms());
     if (!options.ok()) return options.status();
     options_ = *std::move(options);
     absl::Status expanded = Refund(flow);
-    if (derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards();
+    if (derived_.guards.size() > kRefundGuardsMax) DropUnusedGuards(IsLimitNear(state_));
     if (body_.decline.any() && derived_.total != 0 && IsActive(Feature::kOrderTerms, request_.level))
       RecordRefunded(refunded_, &derived_);
     return expanded;
@@ -80,32 +87,88 @@ class RefundExpander final : public OrderExpander {
     const LegAmounts all = GuardPayments();
     const auto first = std::ranges::find_if_not(payments_, &std::vector<LegPayment>::empty);
     if (first == payments_.end()) return Declined(Outcome::kNotPosted, order_, 0);
-    const LegPayment& any = first->front();
-    const Payers payers =
-        inherited_payers_.value_or(flow.RefundedTo(all.paid, OfHolds(&FollowUp::remaining)));
+    const Payers payers = flow.RefundedTo(all.paid, OfHolds(&FollowUp::remaining));
+    const bool follows_rules =
+        IsDeclared(order_.transaction) && HasSources(order_.transaction) && !request_.recorded;
+    const absl::StatusOr<Asked> asked =
+        follows_rules ? AskByRules(flow.terms()) : AskByScaling(flow, all, payers);
+    if (!asked.ok()) return asked.status();
+    if (asked->decline != Outcome::kCommitted)
+      return Declined(asked->decline, *first->front().read, first->front().number);
+    if (absl::Status fits = ReplaceWholeAccounts(request_, state_, asked->amounts, payers, &options_);
+        !fits.ok())
+      return fits;
+    return RefundLegs(asked->amounts, all);
+  }
+
+  absl::StatusOr<Asked> AskByRules(const OrderTerms& terms) {
+    absl::StatusOr<std::vector<bool>> selected = SelectedLegs(terms);
+    if (!selected.ok()) return selected.status();
+    absl::StatusOr<ItemRefund> refund =
+        RefundItems(request_, order_.transaction, terms, {leg_totals_, *std::move(selected), options_.kept});
+    if (!refund.ok()) return refund.status();
+    SetDetails(refund->details.paid, refund->details.refunded, refund->details.refundable);
+    return Asked{std::move(refund->amounts), refund->decline};
+  }
+
+  absl::StatusOr<Asked> AskByScaling(const OrderFlow& flow, const LegAmounts& all, const Payers& payers) {
+    const auto total = [&](const std::vector<Amount>& amounts) { return flow.Reported(amounts, payers); };
     const absl::StatusOr<LegAmounts> base = WithoutKept(all);
     if (!base.ok()) return base.status();
-    if (request_.amount != 0 && flow.Total(base->paid, payers) == WideAmount{} &&
-        flow.Total(all.paid, payers) != WideAmount{} && !request_.keep.empty())
+    if (request_.amount != 0 && total(base->paid) == WideAmount{} && total(all.paid) != WideAmount{} &&
+        !request_.keep.empty())
       return InvalidField("keep",
                           "covers all that the payers paid, so they can get nothing back: list only the "
                           "fees that you keep");
     const std::optional<WideAmount> cap =
-        RefundCap(leg_totals_, flow.Total(all.paid, payers), flow.Total(all.refunded, payers));
-    WideAmount refundable = flow.Total(base->left, payers);
-    if (cap.has_value()) refundable = std::min(refundable, *cap);
-    SetDetails(flow.Total(base->paid, payers), flow.Total(base->refunded, payers), refundable);
+        request_.recorded ? std::nullopt : RefundCap(leg_totals_, total(all.paid), total(all.refunded));
+    const WideAmount refundable = std::min(total(base->left), cap.value_or(total(base->left)));
+    SetDetails(total(base->paid), total(base->refunded), refundable);
     if (!request_.over_refund && request_.amount == 0 && AreAllZero(base->left))
-      return Declined(Outcome::kAlreadyReversed, *any.read, any.number);
+      return Asked{{}, Outcome::kAlreadyReversed};
     if (!request_.over_refund && WideAmount(request_.amount) > refundable &&
         (derived_.left == 0 || !Bug("order.refund_beyond_rest")))
-      return Declined(Outcome::kRefundExceedsPayment, *any.read, any.number);
-    const std::optional<std::vector<Amount>> asked =
-        request_.amount == 0 ? AskedWithoutAmount(*base) : Scale(flow, *base, payers);
+      return Asked{{}, Outcome::kRefundExceedsPayment};
+    absl::StatusOr<std::vector<Amount>> asked =
+        request_.amount == 0 ? AskedWithoutAmount(*base) : ScaleWithinAmount(flow, *base, payers);
+    if (!asked.ok()) return asked.status();
+    if (!request_.over_refund && cap.has_value() && total(*asked) > *cap)
+      return Asked{{}, Outcome::kRefundExceedsPayment};
+    return Asked{*std::move(asked)};
+  }
+
+  /// The first guard of orders.md rule 15.
+  absl::StatusOr<std::vector<Amount>> ScaleWithinAmount(const OrderFlow& flow, const LegAmounts& base,
+                                                        const Payers& payers) const {
+    const bool fits = request_.over_refund || WideAmount(request_.amount) <= flow.Total(base.left, payers);
+    std::optional<std::vector<Amount>> asked = fits ? Scale(flow, base, payers) : std::nullopt;
+    if (Bug("order.payers_guessed_once") && asked.has_value()) return *std::move(asked);
+    const Payers counted =
+        flow.Counted(asked.value_or(AreAllZero(base.left) ? base.paid : base.left), payers);
+    if (counted != payers || !fits) asked = Scale(flow, base, counted);
     if (!asked.has_value()) return CannotScale();
-    if (!request_.over_refund && cap.has_value() && flow.Total(*asked, payers) > *cap)
-      return Declined(Outcome::kRefundExceedsPayment, *any.read, any.number);
-    return RefundLegs(*asked, all);
+    const WideAmount highest =
+        std::max(flow.HighestNet(*asked, counted), HighestNetWithoutRule(flow, *asked));
+    if (absl::Status is_within = CheckAmount(highest); !is_within.ok()) return is_within;
+    return *std::move(asked);
+  }
+
+  /// With `keep`, an account that is no payer can get back more than the payers do.
+  WideAmount HighestNetWithoutRule(const OrderFlow& flow, const std::vector<Amount>& asked) const {
+    const std::vector<size_t> numbers =
+        request_.keep.empty() ? std::vector<size_t>() : LegsInFirstOrder(state_);
+    if (numbers.empty()) return {};
+    const OrderTerms terms = TermsOfOrder(state_.FirstOrder()->order.transaction);
+    const bool undoes = ReturnsMoney(order_.transaction);
+    Payers paying;
+    Payers others;
+    for (size_t i = 0; i < numbers.size(); ++i) {
+      const FlowLeg& leg = flow.legs()[i];
+      others.insert({leg.debit, leg.credit});
+      if (!terms.LineOf(numbers[i]).rule.has_value()) paying.insert(undoes ? leg.credit : leg.debit);
+    }
+    for (const LedgerKey& account : paying) others.erase(account);
+    return flow.HighestNet(asked, undoes ? others : paying);
   }
 
   /// What a decline reports.
@@ -133,9 +196,14 @@ class RefundExpander final : public OrderExpander {
     const std::vector<FlowLeg> paid = FlowOf(order_, all.paid);
     const std::set<LedgerKey> pass_through = PassThroughAccounts(paid);
     const std::vector<Amount> no_excess(paid.size());
-    const auto lower_paid = WithoutKeptLegs(paid, options_.kept, no_excess, pass_through);
+    const OrderState* first =
+        request_.keep.empty() || Bug("order.keep_ignores_items") ? nullptr : state_.FirstOrder();
+    const ItemsOfLegs items =
+        first == nullptr ? ItemsOfLegs()
+                         : FindItems(TermsOfOrder(first->order.transaction), LegsInFirstOrder(state_));
+    const auto lower_paid = WithoutKeptLegs(paid, options_.kept, no_excess, pass_through, items);
     const auto lower_left =
-        WithoutKeptLegs(FlowOf(order_, all.left), options_.kept, all.excess, pass_through);
+        WithoutKeptLegs(FlowOf(order_, all.left), options_.kept, all.excess, pass_through, items);
     if (request_.keep.empty()) return LegAmounts{all.paid, lower_left.value_or(all.left), all.refunded};
     if (!lower_paid.has_value() || !lower_left.has_value())
       return InvalidField("keep",
@@ -143,7 +211,7 @@ class RefundExpander final : public OrderExpander {
                           "give each leg's amount in transfers");
     if (AreAllZero(*lower_paid)) return InvalidField("keep", "leaves nothing to refund");
     const auto lower_refunded =
-        WithoutKeptLegs(FlowOf(order_, all.refunded), options_.kept, no_excess, pass_through);
+        WithoutKeptLegs(FlowOf(order_, all.refunded), options_.kept, no_excess, pass_through, items);
     return LegAmounts{*lower_paid, *lower_left, lower_refunded.value_or(all.refunded)};
   }
 
@@ -201,18 +269,21 @@ class RefundExpander final : public OrderExpander {
       Append(TransferKind::kReverse, *payment.read, payment.number, part);
       Transfer& refund = body_.transaction.transfers.back();
       if (request_.over_refund) refund.extras.Edit().over_refund = true;
-      if (options_.paid_by[leg].empty()) continue;
-      refund.extras.Edit().paid_for =
-          PaidFor{std::exchange(refund.debit_account, options_.paid_by[leg]),
-                  std::exchange(refund.debit_ledger, {}), request_.pending ? part : 0};
+      ApplyPaidBy(options_, leg, &refund);
     }
   }
 
   /// An order can have more captures than one body can guard. The shards still check each refund against its own capture.
-  void DropUnusedGuards() {
+  void DropUnusedGuards(bool is_limit_near) {
     std::set<std::string_view> used;
     for (const Transfer& leg : legs_) used.insert(leg.id);
     for (const Transfer& refund : body_.transaction.transfers) used.insert(FollowedId(refund));
+    for (const std::vector<LegPayment>& of_leg : payments_) {
+      for (const LegPayment& payment : of_leg) {
+        if (is_limit_near && payment.refundable() != 0)
+          used.insert(payment.read->transaction.transfers[payment.number].id);
+      }
+    }
     std::erase_if(derived_.guards, [&used](const Guard& guard) { return !used.contains(guard.id); });
   }
 

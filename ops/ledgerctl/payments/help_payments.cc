@@ -32,7 +32,7 @@ Examples:
 
 Usage: ledgerctl transfer settle --debit ID --credit ID --amount DECIMAL --until TIME [flags]
 
-It pays the account's lines up to --until, less its earlier settlements and the reserve. If nothing is due, it succeeds with 0.
+It pays the account's lines up to --until, less its earlier settlements, the reserve and the fee. If nothing is due, it succeeds with 0.
 With --pending, capture it when the bank has paid, or void it if the bank rejects it. If the money comes back, refund the capture.
 `account statement ID --settlement ID` lists the lines that it covers. See docs/guides/settlements.md.
 

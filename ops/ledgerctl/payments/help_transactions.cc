@@ -15,12 +15,14 @@ Write `cash=overdraft` to use a source's overdraft too, and `card=unlimited` to 
 After AMOUNT, a leg can have the fields `name=NAME` and `code=TEXT`. A named leg can be 0.
 If AMOUNT is `share`, the leg is a share of an earlier one. It takes the fields of=NAME, less=NAME+NAME, rate=N/D, fixed=DECIMAL,
 min=DECIMAL, max=DECIMAL and round=half_up|half_even|down|up. If AMOUNT is `rest`, the leg gets what the shares leave of of=NAME.
+With --customer-pays, `of` can be NAME+NAME, and amount=DECIMAL states a share that stays in proportion.
 Without --id, every run is a new transaction, so running it twice pays twice.
 Also accepted: `transfer transaction`. See docs/guides/payments.md.
 
 Examples:
   ledgerctl transaction create alice,seller,95.00 alice,fees,5.00 --id sale-1
   ledgerctl transaction create alice,via,100.00,name=sale via,fees,share,of=sale,rate=29/1000,fixed=0.30 via,seller,rest,of=sale
+  ledgerctl transaction create alice,shop,60.00,name=lamp promo,alice,share,name=off,of=lamp,amount=5.00 --customer-pays lamp --customer-receives off
 )",
      {{{"timeout", "make every transfer a separate hold that expires after this time, such as 7d"}}}},
     {"ledgerctl transaction hold", R"(Hold several transfers as one.
@@ -92,6 +94,18 @@ Examples:
        {"reference", "only transfers with exactly this reference"},
        {"metadata", "only transfers with these metadata values"},
        {"subject", "only the transfers of this person"}}}},
+    {"ledgerctl transaction check",
+     R"(List the captures and refunds that may have moved the wrong money.
+
+Usage: ledgerctl transaction check [flags]
+
+Releases up to 0.10.0 booked some requests that break a guard of their order. It exits with 5 if it finds one.
+It reads all events of the ledger, or those of one account. See docs/guides/refunds.md.
+
+Examples:
+  ledgerctl transaction check
+  ledgerctl transaction check --account clearing
+)"},
     {"ledgerctl transaction get",
      R"(Show a transaction, its transfers and totals, and its captures and refunds.
 
@@ -110,12 +124,14 @@ Usage: ledgerctl transaction refund ID [TRANSFER=AMOUNT...] [flags]
 
 --amount scales what is left of every leg. TRANSFER is a leg's name, id or position counted from 0.
 A transfer that you do not name is refunded IN FULL, unless you add --only-named.
+In a declared order, name only items: their shares follow, and the other items stay.
 Without --id, every run is a new refund. Also accepted: `transaction reverse`. See docs/guides/refunds.md.
 
 Examples:
   ledgerctl transaction refund sale-1 --id refund-1
   ledgerctl transaction refund sale-1 --amount 25.00 --id refund-3
   ledgerctl transaction refund sale-1 0=20.00 1=0 --id refund-2
+  ledgerctl transaction refund cart-7 --only rug --id return-1
   ledgerctl transaction refund ride-1 --amount 5.00 --keep booking --paid-by driver=expense:goodwill --id refund-4
   ledgerctl transaction refund ride-1 --amount 24.50 --force --over-refund --id chargeback-1
 )",

@@ -13,7 +13,7 @@
 namespace paxledger {
 namespace {
 
-constexpr std::string_view kShareFields[] = {"of", "less", "rate", "fixed", "min", "max", "round"};
+constexpr std::string_view kShareFields[] = {"of", "less", "rate", "fixed", "min", "max", "round", "amount"};
 
 bool IsShareField(std::string_view name) {
   return std::ranges::find(kShareFields, name) != std::end(kShareFields);
@@ -46,8 +46,9 @@ absl::Status ReadField(const std::string& word, const std::string& text, LegWord
   const std::string& name = field.first;
   if (name != "name" && name != "code" && !IsShareField(name))
     return WrongLeg(
-        word, absl::StrCat("'", name,
-                           "' is not a field: use name, code, of, less, rate, fixed, min, max or round"));
+        word,
+        absl::StrCat("'", name,
+                     "' is not a field: use name, code, of, less, rate, fixed, min, max, round or amount"));
   if (field.second.empty()) return WrongLeg(word, name + " has no value");
   if (IsShareField(name) && !leg->IsShare())
     return WrongLeg(word, name + " belongs to a share: write `share` in place of the amount");
@@ -59,12 +60,12 @@ absl::StatusOr<boost::json::object> ShareOf(const LegWord& leg, const std::strin
   boost::json::object share;
   if (leg.move.amount == "rest") share["rest"] = true;
   for (const auto& [name, text] : leg.fields) {
-    if (name == "fixed" || name == "min" || name == "max") {
+    if (name == "fixed" || name == "min" || name == "max" || name == "amount") {
       const absl::StatusOr<Amount> amount = InMinorUnits(text, asset);
       if (!amount.ok())
         return absl::InvalidArgumentError(absl::StrCat(name, "=", text, ": ", amount.status().message()));
       share[name] = FormatDecimal(*amount, 0);
-    } else if (name == "less") {
+    } else if (name == "less" || (name == "of" && text.find('+') != std::string::npos)) {
       const std::vector<std::string> names = absl::StrSplit(text, '+');
       share[name] = boost::json::array(names.begin(), names.end());
     } else if (IsShareField(name)) {

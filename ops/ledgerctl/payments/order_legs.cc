@@ -66,10 +66,12 @@ absl::StatusOr<std::vector<LegAmount>> OrderLegs::Amounts(const std::vector<std:
 }
 
 absl::Status OrderLegs::AddRefundOptions(const Arguments& arguments, FollowUpFields* refund) const {
-  if (arguments.Given("keep")) {
-    for (const absl::string_view leg : absl::StrSplit(arguments.Get("keep"), ',')) {
-      if (leg.empty()) return absl::InvalidArgumentError("--keep must list legs, such as booking,tax");
-      refund->keep.push_back(KeyOf(std::string(leg)));
+  for (const auto& [flag, legs] : {std::pair("keep", &refund->keep), std::pair("only", &refund->only)}) {
+    if (!arguments.Given(flag)) continue;
+    for (const absl::string_view leg : absl::StrSplit(arguments.Get(flag), ',')) {
+      if (leg.empty())
+        return absl::InvalidArgumentError(absl::StrCat("--", flag, " must list legs, such as booking,tax"));
+      legs->push_back(KeyOf(std::string(leg)));
     }
   }
   if (!arguments.Given("paid-by")) return absl::OkStatus();

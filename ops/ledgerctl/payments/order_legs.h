@@ -25,7 +25,7 @@ class OrderLegs {
   /// Errors: kInvalidArgument
   [[nodiscard]] absl::StatusOr<std::vector<LegAmount>> Amounts(const std::vector<std::string>& words,
                                                                const std::string& asset_of_unbooked) const;
-  /// Adds --keep and --paid-by.
+  /// Adds --only, --keep and --paid-by.
   /// Errors: kInvalidArgument
   [[nodiscard]] absl::Status AddRefundOptions(const Arguments& arguments, FollowUpFields* refund) const;
 

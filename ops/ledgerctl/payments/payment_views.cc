@@ -18,16 +18,20 @@ namespace {
 /// How the amount of a settlement was calculated. Other transfers add no row.
 void AddSettlementRows(const boost::json::object& transfer, TextTable* table) {
   if (const boost::json::object& reserve = JsonObject(transfer, "reserve"); !reserve.empty())
-    table->Add({"reserve", absl::StrCat(JsonText(reserve, "rate"), " of the credits of ",
-                                        JsonInteger(reserve, "days"), " days")});
+    table->Add(
+        {"reserve", absl::StrCat(JsonText(reserve, "rate"),
+                                 JsonText(reserve, "of") == "net" ? " of the net of " : " of the credits of ",
+                                 JsonInteger(reserve, "days"), " days")});
   const boost::json::object& settlement = JsonObject(transfer, "settlement");
   const std::string asset = JsonText(transfer, "asset");
+  if (transfer.contains("min_amount")) table->Add({"min_amount", JsonMoney(transfer, "min_amount", asset)});
   for (const char* name : {"previous", "after"}) {
     if (const std::string text = JsonText(settlement, name); !text.empty()) table->Add({name, text});
   }
   if (transfer.contains("until")) table->Add({"until", JsonText(transfer, "until")});
-  for (const char* name : {"brought_forward", "credits", "debits", "reserved", "carried_forward"}) {
-    if (settlement.contains(name)) table->Add({name, JsonMoney(settlement, name, asset)});
+  for (const char* name : {"brought_forward", "credits", "debits", "reserved", "fee", "carried_forward"}) {
+    if (settlement.contains(name) && (name != std::string_view("fee") || transfer.contains("fee")))
+      table->Add({name, JsonMoney(settlement, name, asset)});
   }
   for (const boost::json::object& failed : JsonObjects(settlement, "failed"))
     table->Add(
@@ -45,7 +49,7 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
     return JsonText(leg, "kind") == JsonText(legs.front(), "kind");
   });
   TextTable table({"transfer", "name", "debit", "credit", "amount", "asset", "status", "held", "captured",
-                   "refunded", "paid for", "kind"});
+                   "refunded", "customer", "paid for", "received for", "kind"});
   for (const boost::json::object& leg : legs) {
     const QualifiedIds ids = of_transaction.Of(leg);
     const std::string asset = JsonText(leg, "asset");
@@ -55,7 +59,9 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
     table.Add({ids.Id("id"), JsonText(leg, "name"), ids.Debit(), ids.Credit(), money("amount"), asset,
                JsonText(leg, "status"), money("remaining_amount"),
                money(leg.contains("captured") ? "captured" : "posted_amount"), money("refunded"),
-               ids.Account("paid_for", "paid_for_ledger"), are_alike ? "" : ids.Kind()});
+               JsonText(leg, "customer") == "none" ? "" : JsonText(leg, "customer"),
+               ids.Account("paid_for", "paid_for_ledger"), ids.Account("received_for", "received_for_ledger"),
+               are_alike ? "" : ids.Kind()});
   }
   table.DropEmptyColumns();
   WriteTable(table);
@@ -70,12 +76,13 @@ void PrintOrder(const boost::json::object& transaction) {
                 DecimalAmount(of, "refundable")});
   }
   if (!JsonArray(transaction, "totals").empty()) WriteTable(totals);
-  TextTable related({"committed at", "related", "kind", "amount", "asset", "status"});
+  TextTable related({"committed at", "related", "kind", "amount", "asset", "status", "warning"});
   for (const boost::json::object& one : JsonObjects(transaction, "related")) {
     related.Add({JsonText(one, "committed_at"), JsonText(one, "id"), QualifiedIds(one, "").Kind(),
                  one.contains("amount") ? DecimalAmount(one, "amount") : "", JsonText(one, "asset"),
-                 JsonText(one, "status")});
+                 JsonText(one, "status"), JsonText(one, "warning")});
   }
+  related.DropEmptyColumns();
   if (!JsonArray(transaction, "related").empty()) WriteTable(related);
 }
 
@@ -91,7 +98,7 @@ void PrintTransfer(const boost::json::object& transfer) {
   TextTable table({"transfer", JsonText(transfer, "id")});
   for (const char* name :
        {"name", "type", "kind", "follows", "of_settlement", "debit_account", "debit_ledger", "credit_account",
-        "credit_ledger", "paid_for", "paid_for_ledger"}) {
+        "credit_ledger", "paid_for", "paid_for_ledger", "received_for", "received_for_ledger", "customer"}) {
     if (const std::string text = JsonText(transfer, name); !text.empty()) table.Add({name, text});
   }
   if (transfer.contains("amount") && !MovesNothing(transfer))

@@ -5,6 +5,7 @@
 #include "ops/ledgerctl/cli/personal.h"
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/payments/annotations_command.h"
+#include "ops/ledgerctl/payments/order_check.h"
 #include "ops/ledgerctl/payments/payment_calls.h"
 #include "ops/ledgerctl/payments/payment_lists.h"
 
@@ -42,9 +43,10 @@ ExitCode ChangeTransaction(const Arguments& arguments, Client& client) {
 
 Subcommand CreateTransactionAs(std::string_view usage) {
   return {usage,
-          absl::StrCat("timeout notice force asset subject personal", kWriteFlags),
+          absl::StrCat("timeout notice force asset subject personal customer-pays customer-receives",
+                       kWriteFlags),
           CreateTransaction,
-          {Needs("notice", "timeout")}};
+          {Needs("notice", "timeout"), Needs("customer-receives", "customer-pays")}};
 }
 
 CliCommand TransactionCommand() {
@@ -54,6 +56,10 @@ CliCommand TransactionCommand() {
       WithPaymentFlags(
           {{"amount", "DECIMAL", "", "a part of the total, in the asset of the first leg"},
            {"only-named", "", "", "skip the legs that you do not name"},
+           {"customer-pays", "NAME,...", "",
+            "declare the order: the items, and the shares that the customer pays on top"},
+           {"customer-receives", "NAME,...", "", "the shares that the customer receives, such as a coupon"},
+           {"only", "TRANSFER,...", "", "only these items of a declared order, with their shares"},
            {"keep", "TRANSFER,...", "", "do not refund these legs, such as a booking fee"},
            {"paid-by", "TRANSFER=ACCOUNT,...", "",
             "take the refund of these legs from another account; its class needs pays_refunds"},
@@ -65,13 +71,14 @@ CliCommand TransactionCommand() {
           CreateTransactionAs("create DEBIT,CREDIT,AMOUNT..."),
           CreateTransactionAs("hold DEBIT,CREDIT,AMOUNT..."),
           {"capture ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount only-named keep-rest over-capture force asset", kWriteFlags),
+           absl::StrCat("amount only only-named keep-rest over-capture force asset", kWriteFlags),
            ChangeTransaction},
           {"void ID", "id code reference metadata dry-run", ChangeTransaction},
           {"adjust ID [TRANSFER=AMOUNT...]",
            "amount timeout expected-amount asset id code reference metadata dry-run", ChangeTransaction},
           {"refund|reverse ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount rest only-named pending timeout force keep paid-by over-refund", kWriteFlags),
+           absl::StrCat("amount rest only only-named pending timeout force keep paid-by over-refund",
+                        kWriteFlags),
            ChangeTransaction,
            {Excludes("amount", "rest"), Needs("timeout", "pending"), Needs("over-refund", "force"),
             Excludes("over-refund", "rest pending")}},
@@ -86,6 +93,7 @@ CliCommand TransactionCommand() {
           AnnotateSubcommand(),
           ShowAnnotationsSubcommand(),
           ListTransactionsSubcommand(),
+          CheckOrdersSubcommand(),
       }};
 }
 

@@ -32,6 +32,11 @@ std::vector<Flag> TransferFlags() {
       {"until", "TIME", "", "the cut-off: pay the lines that were committed up to this time (required)"},
       {"reserve-rate", "N/D", "", "withhold this part of the recent credits, such as 10/100"},
       {"reserve-days", "N", "", "how many days of credits before --until the reserve covers"},
+      {"reserve-of-net", "", "", "subtract the debits of those days from the credits first"},
+      {"min-amount", "DECIMAL", "", "pay nothing rather than less than this, after the fee"},
+      {"fee-account", "ID", "", "deduct a fee from the payout, and credit it to this account"},
+      {"fee-rate", "N/D", "", "the fee's part of what can be paid, such as 1/100"},
+      {"fee-fixed", "DECIMAL", "", "the fee's fixed part"},
   });
 }
 
@@ -91,10 +96,14 @@ CliCommand TransferCommand() {
            Pay,
            {Needs("notice", "timeout"), Needs("min-balance", "up-to"), Excludes("force", "up-to")}},
           {"settle",
-           absl::StrCat("debit credit amount until reserve-rate reserve-days pending asset subject personal",
+           absl::StrCat("debit credit amount until reserve-rate reserve-days reserve-of-net min-amount "
+                        "fee-account fee-rate "
+                        "fee-fixed pending asset subject personal",
                         kWriteFlags),
            Pay,
-           {Needs("reserve-rate", "reserve-days"), Needs("reserve-days", "reserve-rate")}},
+           {Needs("reserve-rate", "reserve-days"), Needs("reserve-days", "reserve-rate"),
+            Needs("reserve-of-net", "reserve-rate"), Needs("fee-account", "fee-rate fee-fixed"),
+            Needs("fee-rate", "fee-account"), Needs("fee-fixed", "fee-account")}},
           {"adjust ID",
            "amount timeout expected-amount asset id code reference metadata dry-run",
            Resolve,

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_split.h"
 #include "base/bytes.h"
 #include "base/text/decimal.h"
 #include "clients/cpp/src/requests.h"
@@ -84,7 +85,7 @@ absl::Status ReadAmountFlag(const Arguments& arguments, const char* flag, const 
 }
 
 /// Makes the transfer in `body` a settlement.
-absl::Status AddSettlement(const Arguments& arguments, std::string* body) {
+absl::Status AddSettlement(const Arguments& arguments, const std::string& asset, std::string* body) {
   if (arguments.Get("until").empty())
     return absl::InvalidArgumentError("--until is needed: the cut-off, such as 2026-03-30T05:00:00Z");
   boost::json::object terms{{"amount_mode", "settle"}, {"until", arguments.Get("until")}};
@@ -93,6 +94,19 @@ absl::Status AddSettlement(const Arguments& arguments, std::string* body) {
     const absl::StatusOr<uint64_t> days = arguments.GetNumber("reserve-days", 1, UINT32_MAX);
     if (!days.ok()) return days.status();
     terms["reserve"] = boost::json::object{{"rate", arguments.Get("reserve-rate")}, {"days", *days}};
+    if (arguments.Given("reserve-of-net")) terms["reserve"].as_object()["of"] = "net";
+  }
+  std::optional<Amount> least;
+  std::optional<Amount> fixed;
+  absl::Status status = ReadAmountFlag(arguments, "min-amount", asset, &least);
+  status.Update(ReadAmountFlag(arguments, "fee-fixed", asset, &fixed));
+  if (!status.ok()) return status;
+  if (least.has_value()) terms["min_amount"] = FormatDecimal(*least, 0);
+  if (arguments.Given("fee-account")) {
+    boost::json::object& fee = terms["fee"].emplace_object();
+    fee["credit_account"] = arguments.Get("fee-account");
+    if (arguments.Given("fee-rate")) fee["rate"] = arguments.Get("fee-rate");
+    if (fixed.has_value()) fee["fixed"] = FormatDecimal(*fixed, 0);
   }
   body->back() = ',';
   body->append(ExactJsonText(terms), 1);
@@ -189,7 +203,7 @@ absl::StatusOr<TransferWrite> WritePayment(const Arguments& arguments, Client& c
   std::string body;
   AppendTransferJson(&body, transfer);
   if (verb == "settle") {
-    if (absl::Status terms = AddSettlement(arguments, &body); !terms.ok()) return terms;
+    if (absl::Status terms = AddSettlement(arguments, *asset, &body); !terms.ok()) return terms;
   }
   return TransferWrite{PostTo(arguments, "/transfers", std::move(body)), *id, *asset};
 }
@@ -242,6 +256,11 @@ absl::StatusOr<TransferWrite> WriteTransaction(const Arguments& arguments, Clien
     AppendTransactionJson(&body, *id, transfers);
   }
   if (absl::Status rules = AddRulesOfLegs(words, &body); !rules.ok()) return rules;
+  const auto names = [&](const char* flag) -> std::vector<std::string> {
+    return absl::StrSplit(arguments.Get(flag), ',', absl::SkipEmpty());
+  };
+  if (arguments.Given("customer-pays"))
+    AddCustomerJson(&body, {names("customer-pays"), names("customer-receives")});
   const std::string& asset = assets.begin()->second;
   const bool one_asset = std::ranges::all_of(assets, [&](const auto& of) { return of.second == asset; });
   return TransferWrite{PostTo(arguments, "/transactions", std::move(body)), *id, one_asset ? asset : ""};
@@ -287,7 +306,8 @@ absl::StatusOr<TransferWrite> WriteTransactionFollowUp(const Arguments& argument
   absl::StatusOr<boost::json::object> original = boost::json::object();
   std::string first_asset;
   // A full capture or a void needs no id of ours, and no read: the server recognises its retry.
-  if (write.is_refund || verb == "adjust" || arguments.Given("amount") || !parts.empty()) {
+  if (write.is_refund || verb == "adjust" || arguments.Given("amount") || arguments.Given("only") ||
+      !parts.empty()) {
     original = Read(arguments, client, "transactions", of);
     if (!original.ok()) return original.status();
     const std::vector<boost::json::object> booked = JsonObjects(*original, "transfers");

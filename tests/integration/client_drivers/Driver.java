@@ -11,6 +11,7 @@ import io.paxledger.Webhooks;
 import io.paxledger.model.AccountChange;
 import io.paxledger.model.AnnotationsChange;
 import io.paxledger.model.BalanceSheet;
+import io.paxledger.model.Customer;
 import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
 import io.paxledger.model.HoldAdjustment;
@@ -108,6 +109,13 @@ public final class Driver {
     ledger.streamTransactions(new ListTransactionsQuery().annotations(Map.of("case", id))).forEach(found -> System.out.println(found.id()));
     BalanceSheet sheet = ledger.readBalanceSheet(new ReadBalanceSheetQuery().in("EUR/2").rate(List.of("USD/2:0.5")));
     System.out.println(sheet.in() + " " + sheet.rates().get(0).rate());
+    List<String> items = List.of("lamp", "rug");
+    ledger.postTransaction(new NewTransaction().id(id + ":cart").customer(new Customer().pays(items).receives(List.of("coupon"))).transfers(List.of(
+        new NewLeg().name("lamp").debitAccount("bank").creditAccount("shop").amount(600),
+        new NewLeg().name("rug").debitAccount("bank").creditAccount("shop").amount(400),
+        new NewLeg().name("coupon").debitAccount("fees").creditAccount("bank").share(new Share().of(items).amount(100)))));
+    ledger.refundTransaction(id + ":cart", new TransactionRefund().only(List.of("rug"))).transfers()
+        .forEach(leg -> System.out.println(leg.customer() + " " + leg.amount()));
   }
 
   private static void combine(String account, int count) {

@@ -80,6 +80,15 @@ int Order(paxledger::Client& client, const std::string& id) {
   const boost::json::value sheet =
       call(HttpMethod::kGet, "/reports/balance-sheet?in=EUR/2&rate=USD/2:0.5", "");
   std::cout << text(sheet, "in") << ' ' << text(sheet.at("rates").at(0), "rate") << '\n';
+  call(HttpMethod::kPost, "/transactions",
+       R"({"id":"$ID:cart","customer":{"pays":["lamp","rug"],"receives":["coupon"]},"transfers":[
+      {"name":"lamp","debit_account":"bank","credit_account":"shop","amount":"600"},
+      {"name":"rug","debit_account":"bank","credit_account":"shop","amount":"400"},
+      {"name":"coupon","debit_account":"fees","credit_account":"bank","share":{"of":["lamp","rug"],"amount":"100"}}]})");
+  const boost::json::value refund =
+      call(HttpMethod::kPost, "/transactions/$ID:cart/refund", R"({"id":"$ID:rug","only":["rug"]})");
+  for (const boost::json::value& leg : refund.at("transfers").as_array())
+    std::cout << text(leg, "customer") << ' ' << text(leg, "amount") << '\n';
   return 0;
 }
 

@@ -82,6 +82,16 @@ func order(ledger *paxledger.Ledger, id string) {
 	}
 	sheet := must(ledger.ReadBalanceSheet(ctx, &paxledger.ReadBalanceSheetParams{In: "EUR/2", Rate: []string{"USD/2:0.5"}}))
 	fmt.Println(sheet.In, sheet.Rates[0].Rate)
+	cart, items := id+":cart", []string{"lamp", "rug"}
+	customer := &paxledger.Customer{Pays: items, Receives: []string{"coupon"}}
+	must(ledger.PostTransaction(ctx, paxledger.NewTransaction{ID: cart, Customer: customer, Transfers: []paxledger.NewLeg{
+		{Name: "lamp", DebitAccount: "bank", CreditAccount: "shop", Amount: cents(600)},
+		{Name: "rug", DebitAccount: "bank", CreditAccount: "shop", Amount: cents(400)},
+		{Name: "coupon", DebitAccount: "fees", CreditAccount: "bank", Share: &paxledger.Share{OfAll: items, Amount: cents(100)}},
+	}}))
+	for _, leg := range must(ledger.RefundTransaction(ctx, cart, paxledger.TransactionRefund{Only: items[1:]})).Transfers {
+		fmt.Println(leg.Customer, leg.Amount)
+	}
 }
 
 func read(owner any, name string, path []string) {

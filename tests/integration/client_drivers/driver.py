@@ -61,6 +61,12 @@ async def order(ledger, name):
     print(*[found.id async for found in items(ledger.iter_transactions(annotations={"case": name}))])
     sheet = await result(ledger.read_balance_sheet(in_="EUR/2", rate=["USD/2:0.5"]))
     print(sheet.in_, sheet.rates[0].rate)
+    cart, sale = f"{name}:cart", {"debit_account": "bank", "credit_account": "shop"}
+    await result(ledger.post_transaction(id=cart, customer={"pays": ["lamp", "rug"], "receives": ["coupon"]}, transfers=[
+        {"name": "lamp", **sale, "amount": 600}, {"name": "rug", **sale, "amount": 400},
+        {"name": "coupon", "debit_account": "fees", "credit_account": "bank", "share": {"of": ["lamp", "rug"], "amount": 100}}]))
+    for leg in (await result(ledger.refund_transaction(cart, only=["rug"]))).transfers:
+        print(leg.customer, leg.amount)
 
 
 def with_digits(value):

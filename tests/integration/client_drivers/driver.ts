@@ -76,6 +76,11 @@ if (command === "batch") {
   for await (const { id } of ledger.transactions({ "annotations.case": first })) console.log(id);
   const sheet = await ledger.balanceSheet({ in: "EUR/2", rate: ["USD/2:0.5"] });
   console.log(sheet.in, sheet.rates?.[0]?.rate);
+  const cart = `${first}:cart`, sale = { debit_account: "bank", credit_account: "shop" };
+  await ledger.postTransaction({ id: cart, customer: { pays: ["lamp", "rug"], receives: ["coupon"] }, transfers: [
+    { name: "lamp", ...sale, amount: 600n }, { name: "rug", ...sale, amount: 400n },
+    { name: "coupon", debit_account: "fees", credit_account: "bank", share: { of: ["lamp", "rug"], amount: 100n } }] });
+  for (const leg of (await ledger.refundTransaction(cart, { only: ["rug"] })).transfers) console.log(leg.customer, leg.amount);
 } else if (command === "metadata") {
   for (const id of process.argv.slice(3)) await ledger.readTransfer(id).then((one) => console.log(one.id, JSON.stringify(one.metadata)));
 } else if (command === "audit") {

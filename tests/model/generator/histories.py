@@ -3,7 +3,7 @@ import dataclasses
 import random
 from collections.abc import Callable, Iterator
 
-from generator import administration, annotations, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
+from generator import administration, annotations, carts, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
 from generator.chooser import Chooser
 from protocol import ARCHIVE, CHECK, Json, Request
 from reference.state import World
@@ -110,6 +110,7 @@ def generate(seed: int, world: World, generated_ids: dict[str, str], old_release
     opening = [administration.create_ledger] * choose.pick((1, 2, 2))
     # A new entry in ACTIONS would change the histories of the seeds that once failed.
     closing = [milestones.job] if "shares" in choose.features else []
+    closing += [carts.cart] if choose.features & {"shares", "settlements"} else []
     for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing:
         for step in action(choose):
             if _allows_dry_run(step) and choose.uses("dry_runs", 0.25):

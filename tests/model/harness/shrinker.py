@@ -11,7 +11,7 @@ Steps = list[Request]
 # Members that a valid request needs. Of those that need each other, the first of each pair cannot go while the second is there.
 _REQUIRED = {"annotations",
              "debit_account", "credit_account", "transfers", "accounts", "through", "url", "sandbox", "account", "gte", "lte", "available", "balance",
-             "sources", "holds", "capture", "void", "classes", "parts", "share"}
+             "sources", "holds", "capture", "void", "classes", "parts", "share", "customer"}
 _NEEDED_BY = {("id", "amount"), ("id", "rest"), ("id", "asset"), ("amount", "debit_account"), ("amount", "final"), ("subject", "personal"),
               ("pending", "timeout_seconds"), ("timeout_seconds", "notice_seconds"), ("execute_on", "retry_until"), ("limit", "overdraft"),
               ("amount", "over_capture"), ("amount", "sources"), ("amount_mode", "min_balance"), ("id", "pending"), ("id", "timeout_seconds"),

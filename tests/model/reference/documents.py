@@ -101,8 +101,10 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
     for side, (ledger, account_id) in transfer.sides:
         document |= {f"{side}_account": account_id, f"{side}_ledger": None if ledger == shown_in else ledger}
     if transaction.decline is None:
-        ledger, account_id = transfer.paid_for or (shown_in, None)
-        document |= {"paid_for": account_id, "paid_for_ledger": None if ledger == shown_in else ledger}
+        for name, replaced in ("paid_for", transfer.paid_for), ("received_for", transfer.received_for):
+            ledger, account_id = replaced or (shown_in, None)
+            document |= {name: account_id, f"{name}_ledger": None if ledger == shown_in else ledger}
+        document["customer"] = transfer.customer
         account = world.account(transfer.debit) or charts.opened_by_credit(world, transfer.debit)  # A dry run has opened nothing.
         document |= {"amount": str(transfer.amount), "asset": account.asset if account else None}
     elif "amount" in fields:
@@ -191,8 +193,8 @@ def totals(world: World, transaction: Transaction) -> list[Json] | None:
         figures[name] = of_payments, flows.paid(transaction, figure)
 
     def in_asset(asset: str) -> Json:
-        sums = {name: flow.total(amounts, asset) for name, (flow, amounts) in figures.items()}
-        sums["refundable"] = min(sums["refundable"], flows.refund_cap(transaction, lambda amounts: of_payments.total(amounts, asset)))
+        sums = {name: flow.reported(amounts, asset) for name, (flow, amounts) in figures.items()}
+        sums["refundable"] = min(sums["refundable"], flows.refund_cap(transaction, lambda amounts: of_payments.reported(amounts, asset)))
         if any(leg.type == "refund_reversal" for leg in legs):
             sums["refundable"] = 0
         return {"asset": asset} | {name: str(amount) for name, amount in sums.items()}

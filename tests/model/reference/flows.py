@@ -1,12 +1,14 @@
 """Sums over the legs of a transaction: its total, and what it keeps pending."""
 import collections
 import copy
+import itertools
 from collections.abc import Callable, Iterable
 
 from reference import payers
 from reference.state import AccountKey, Transaction, Transfer, World
 
 Amounts = dict[Transfer, int]  # An amount for each leg.
+CUSTOMER_SIGNS: dict[str | None, int] = {"pays": 1, "receives": -1, "none": 0}
 
 
 def asset_of(world: World, leg: Transfer) -> str:
@@ -59,6 +61,10 @@ class Flow:
         self._groups: dict[AccountKey, frozenset[AccountKey]] = {}
         self.sponsors: set[AccountKey] = set()
         self._payers: list[frozenset[AccountKey]] = []
+        self._order, self._returns_money = order, payers.returns_money(order)
+        self.left_out: set[frozenset[AccountKey]] = set()  # See `counted`.
+        if order.transfers[0].customer:
+            return
         if (accounts := payers.of_order(order)) is not None:
             self._payers = list(+self.nets(basis)) if by_net else [self._group(key) for key in accounts]
         elif (accounts := payers.of_follow_up(order)) is not None:
@@ -117,11 +123,48 @@ class Flow:
 
     def signed_total(self, amounts: Amounts, asset: str | None = None) -> int:
         in_asset = {leg: amount for leg, amount in amounts.items() if asset_of(self.world, leg) == (asset or self._asset)}
+        if self._order.transfers[0].customer:
+            return sum(CUSTOMER_SIGNS[leg.customer] * amount for leg, amount in in_asset.items())
         nets = self.nets(in_asset)
-        return sum(nets[payer] for payer in self._payers) + sum(amount for leg, amount in in_asset.items() if leg.debit in self.sponsors)
+        total = sum(nets[payer] for payer in self._payers) + sum(amount for leg, amount in in_asset.items() if leg.debit in self.sponsors)
+        return total - sum(net for party, net in self.party_nets(amounts, asset).items() if party in self.left_out) if self.left_out else total
 
     def total(self, amounts: Amounts, asset: str | None = None) -> int:
         return max(0, self.signed_total(amounts, asset))
+
+    def party_of(self, leg: Transfer, side: str) -> frozenset[AccountKey] | None:
+        """The payer of the first order on that side of the leg, if there is one. The sources of a leg are one party."""
+        debit, credit = payers.ends(leg)
+        key = self._pays_for.get(leg, debit) if side == "debit" else credit
+        if (self._group(key) in self._payers or key in self.sponsors) == self._returns_money:
+            return None
+        root = (leg.original or leg).transaction
+        shares = [{one.debit for one in root.transfers + root.standby if one.source and one.source.share == n} for n in range(len(root.terms))]
+        party = set(self._group(key))
+        for sources in shares * len(shares) if root is self._order or payers.of_order(root) is not None else ():
+            party |= sources if party & sources else set()
+        return frozenset(party)
+
+    def party_nets(self, amounts: Amounts, asset: str | None = None) -> collections.Counter[frozenset[AccountKey]]:
+        """What each payer of the first order pays, or gets back."""
+        sums: collections.Counter[frozenset[AccountKey]] = collections.Counter()
+        for (leg, amount), side in itertools.product(amounts.items(), ("debit", "credit")):
+            if asset_of(self.world, leg) == (asset or self._asset) and (party := self.party_of(leg, side)):
+                sums[party] += amount if (side == "debit") != self._returns_money else -amount
+        return sums
+
+    def counted(self, amounts: Amounts, asset: str | None = None) -> "Flow":
+        """If one payer alone exceeds the total of these amounts, the payers with the opposite sign do not count (rule 15)."""
+        flow, nets = copy.copy(self), self.party_nets(amounts, asset)
+        if not self._order.transfers[0].customer and max(nets.values(), default=0) > max(0, nets.total()):
+            flow.left_out = set(-nets)
+        return flow
+
+    def reported(self, amounts: Amounts, asset: str | None = None) -> int:
+        return self.counted(amounts, asset).total(amounts, asset)
+
+    def highest_net(self, amounts: Amounts) -> int:
+        return 0 if self._order.transfers[0].customer else max(self.party_nets(amounts).values(), default=0)
 
 
 def of_holds(world: World, order: Transaction) -> Flow:

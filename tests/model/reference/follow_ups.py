@@ -1,6 +1,6 @@
 """Captures, voids, adjustments and refunds of single transfers, and refunds of plain transactions."""
 from protocol import Json, Request, parse_time
-from reference import settlements
+from reference import guards, settlements
 from reference.bodies import normal_form
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, Transaction, Transfer, World
@@ -19,7 +19,7 @@ def has_wrong_field(kind: str, target: Transfer, fields: Json) -> bool:
     if "pending" in fields:
         return is_pending_refund or target.can_be_undone
     changes_amount = kind == "adjust" and not fields.keys().isdisjoint(("amount", "transfers"))
-    return is_pending_refund and ("over_capture" in fields or changes_amount or bool(target.paid_for and "final" in fields))
+    return is_pending_refund and ("over_capture" in fields or changes_amount or bool((target.paid_for or target.received_for) and "final" in fields))
 
 
 def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
@@ -30,7 +30,9 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
     target = ledger.transfer(target_id)
     if target is None and seen.status == 404:  # Under an id that is in use, the 409 is true as well.
         return problem(404, "transfer_not_found")
-    if target and (has_wrong_field(kind, target, fields) or (target.paid_for and "rest" in fields)):
+    if target and target.customer and not target.transaction.decline and len(target.transaction.transfers) > 1:
+        return problem(409, "order_declared")
+    if target and (has_wrong_field(kind, target, fields) or ((target.paid_for or target.received_for) and "rest" in fields)):
         return problem(400, "invalid_field")
 
     def build() -> Transaction | Expected:
@@ -39,7 +41,10 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         earlier = _took_effect(target, kind)
         if write.id is None and earlier and content in _spellings(earlier):
             return write.respond(earlier.transaction, replayed=True)
-        return Transaction(ledger.id, write.id, content, [new_follow_up(world, kind, target, fields)])
+        transfer = new_follow_up(world, kind, target, fields)
+        if kind == "reverse" and guards.exceeds_order_limit(world, [transfer], [target], fields):
+            return problem(400, "invalid_field")
+        return Transaction(ledger.id, write.id, content, [transfer])
 
     stored = ledger.transactions.get(write.id or "")
     if stored and stored.transfers and not stored.decline and "amount" in fields and content in _spellings(stored.transfers[0]):

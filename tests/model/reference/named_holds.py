@@ -27,9 +27,9 @@ def set_listed_shares(order: Transaction, listed: Json) -> None:
 
 
 class NamedHolds:
-    def __init__(self, world: World, order: Transaction, kind: str, fields: Json) -> None:
+    def __init__(self, world: World, order: Transaction, kind: str, fields: Json, flow: flows.Flow) -> None:
         self._world, self._terms, self._fields = world, order.terms, fields
-        self._flow, self._all = flows.of_holds(world, order), order.transfers + order.standby
+        self._flow, self._all = flow, order.transfers + order.standby
         self._legs = [sorted((leg for leg in self._all if leg.position == position), key=lambda leg: leg.source.rank if leg.source else 0)
                       for position in range(len(order.terms))]
         self._held = [sum(leg.remaining for leg in legs) for legs in self._legs]

@@ -5,14 +5,15 @@ import itertools
 
 from patterns import ANYTHING, one_of
 from protocol import Json, Request, format_time
-from reference import booking, capture_parts, charts, flows, follow_ups, kept_legs, rules, shares, sources
+from reference import booking, capture_parts, charts, flows, follow_ups, guards, kept_legs, rules, shares, sources
+from reference.declared import DeclaredOrder
 from reference.flows import payments_of
 from reference.named_holds import HoldChange, NamedHolds, set_listed_shares
 from reference.outcome import Expected, Observed, problem
-from reference.state import Decline, Ledger, Transaction, Transfer, World
+from reference.state import AccountKey, Decline, Ledger, Transaction, Transfer, World
 from reference.writes import Write
 
-_OF_THE_WHOLE = ("amount", "transfers", "others", "rest", "expected_amount", "keep", "paid_by")
+_OF_THE_WHOLE = ("amount", "transfers", "others", "rest", "expected_amount", "keep", "paid_by", "only")
 
 
 class _Invalid(Exception):
@@ -129,27 +130,42 @@ class _Expansion:
         if not any(held.values()):
             return Decline("pending_expired" if holds[0].status == "expired" else "already_resolved")
         flow = flows.of_holds(self.world, self.order)
-        details = {"held": str(flow.total(held))}
-        if int(self.fields.get("expected_amount", flow.total(held))) != flow.total(held):
+        details = {"held": str(total := flow.reported(held))}
+        if int(self.fields.get("expected_amount", total)) != total:
             return Decline("unexpected_amount", details)
-        if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > flow.total(held):
+        if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > total:
             return Decline("amount_exceeds_pending", details)
         change = self._hold_change(flow, holds, held)
+        if "amount" in self.fields and (counted := flow.counted(held if isinstance(change, Decline) else self._first_try(flow, change, held))).left_out:
+            change = self._hold_change(flow := counted, holds, held)
         if isinstance(change, Decline):
             return change
+        if flow.highest_net(change.amounts) > self._most_for_one_payer(change.amounts):
+            raise _Invalid
         if change.strands_money or not any(change.amounts.values()):
             raise _Invalid
         return [self._change_hold(leg, amount, self.kind == "post" and leg in change.released) for leg, amount in change.amounts.items()
                 if amount or (held[leg] and ("final" not in self.fields or leg in change.released))]
 
+    def _most_for_one_payer(self, asked: flows.Amounts) -> int:
+        """Where the response shows no split, the model rounds every leg up."""
+        amount: int = self.fields.get("amount", 2**192)
+        return amount + (0 if self._was_seen(asked) else len(asked))
+
+    def _first_try(self, flow: flows.Flow, change: HoldChange, held: flows.Amounts) -> flows.Amounts:
+        may_exceed = self.kind == "adjust" or "over_capture" in self.fields
+        return change.amounts if may_exceed or self.fields["amount"] <= flow.total(held) else held
+
     def _hold_change(self, flow: flows.Flow, holds: list[Transfer], held: flows.Amounts) -> HoldChange | Decline:
+        if "only" in self.fields:
+            return DeclaredOrder(self.order, self.fields).capture()
         if "transfers" in self.fields and any("name" in leg for leg in self.order.terms):
-            return NamedHolds(self.world, self.order, self.kind, self.fields).by_leg(self._by_leg(held))
+            return NamedHolds(self.world, self.order, self.kind, self.fields, flow).by_leg(self._by_leg(held))
         if "transfers" in self.fields and any(leg.name for leg in holds):  # A pending refund has the names of its order.
             if short := [leg for leg, amount in self._by_leg(held).items() if amount > held[leg]]:
                 return Decline("amount_exceeds_pending", {"held": str(held[short[0]])})
         if "amount" in self.fields and any("share" in leg for leg in self.order.terms):
-            return NamedHolds(self.world, self.order, self.kind, self.fields).by_total(self._shown(holds))
+            return NamedHolds(self.world, self.order, self.kind, self.fields, flow).by_total(self._shown(holds))
         asked = self._asked_of_holds(flow, holds)
         return Decline("insufficient_funds") if asked is None else HoldChange(asked)
 
@@ -166,7 +182,7 @@ class _Expansion:
         first = self.order.transfers[0]
         kept = [leg for key in self.fields.get("keep", ()) for leg in self._legs(key)]
         paid_by = {leg: account for key, account in self.fields.get("paid_by", {}).items() for leg in self._legs(key)}
-        is_no_sale = first.kind == "reverse" or first.payment or (first.original or first).settles
+        is_no_sale = first.kind == "reverse" or first.payment or first.payout
         if is_no_sale and not self.fields.keys().isdisjoint(("paid_by", "over_refund")):
             raise _Invalid
         if any(leg in kept or leg.debit == (self.order.ledger, account) for leg, account in paid_by.items()):
@@ -179,6 +195,9 @@ class _Expansion:
             raise _Invalid
         if not any(payments_of(leg) for leg in self.order.legs):
             return Decline("not_posted")
+        if self.order.transfers[0].customer and self.order.terms:
+            asked = DeclaredOrder(self.order, self.fields).refund(self._shown(self.order.transfers))
+            return asked if isinstance(asked, Decline) else self._refund_legs(asked, paid_by)
         paid, refunded = flows.paid(self.order), flows.paid(self.order, "refunded")
         left = kept_legs.without_kept({leg: paid[leg] - refunded[leg] for leg in paid}, kept, paid)
         left = left if left or "keep" in self.fields else [flows.paid(self.order, "refundable")]
@@ -187,7 +206,13 @@ class _Expansion:
             raise _Invalid
         results = [self._asked_back(*choice, back) for choice in choices for back in kept_legs.without_kept(refunded, kept, paid) or [refunded]]
         asked = next((result for result in results if self._was_seen(result)), results[0])
-        return asked if isinstance(asked, Decline) else self._refund_legs(asked, paid_by)
+        if isinstance(asked, Decline):
+            return asked
+        flow, amount = flows.of_payments(self.world, self.order), self._most_for_one_payer(asked)
+        in_asset = [leg for leg in asked if flows.asset_of(self.world, leg) == flows.asset_of(self.world, self.order.transfers[0])]
+        if flow.highest_net(asked) > amount or ("keep" in self.fields and guards.highest_net_without_rule(self.order, asked, in_asset) > amount):
+            raise _Invalid
+        return self._refund_legs(asked, paid_by)
 
     def _was_seen(self, result: flows.Amounts | Decline) -> bool:
         if isinstance(result, Decline):
@@ -197,20 +222,25 @@ class _Expansion:
     def _asked_back(self, paid: flows.Amounts, left: flows.Amounts, refunded: flows.Amounts) -> flows.Amounts | Decline:
         """The amounts are without the legs that are kept."""
         flow, amount = flows.of_payments(self.world, self.order), self.fields.get("amount", 0)
-        if amount and "keep" in self.fields and flow.total(paid) == 0 < flow.total(flows.paid(self.order)):
+        if amount and "keep" in self.fields and flow.reported(paid) == 0 < flow.reported(flows.paid(self.order)):
             raise _Invalid
-        cap = flows.refund_cap(self.order, flow.total)
-        details = _details(flow.total(paid), flow.total(refunded), min(cap, flow.total(left))) if 0 < flow.total(paid) < 2**128 else {}
+        cap = flows.refund_cap(self.order, flow.reported)
+        details = _details(flow.reported(paid), flow.reported(refunded), min(cap, flow.reported(left))) if 0 < flow.reported(paid) < 2**128 else {}
         asked, refundable = self._by_leg(left if "rest" in self.fields else paid), flows.paid(self.order, "refundable")
         if "over_refund" not in self.fields:
             if not any(left.values()) and not amount:
                 return Decline("already_reversed", details)
-            if amount > flow.total(left) or (not amount and "transfers" not in self.fields and any(asked[leg] > refundable[leg] for leg in asked)):
+            if amount > flow.reported(left) or (amount or flow.reported(asked)) > cap:
                 return Decline("refund_exceeds_payment", details)
-            if (amount or flow.total(asked)) > cap:
+            if not amount and "transfers" not in self.fields and any(asked[leg] > refundable[leg] for leg in asked):
+                if guards.replaced_on_both_sides(self.world, self.order, asked, self._options()[1]) is None:
+                    raise _Invalid
                 return Decline("refund_exceeds_payment", details)
+        if not amount:
+            return asked
+        flow = flow.counted(left if any(left.values()) else paid)
         if amount <= flow.total(left):
-            return self._scaled(flow, left, amount, dict.fromkeys(left, 0)) if amount else asked
+            return self._scaled(flow, left, amount, dict.fromkeys(left, 0))
         if flow.total(paid) == 0:
             raise _Invalid
         return self._scaled(flow, paid, amount - flow.total(left), left if flow.total(left) else dict.fromkeys(left, 0))
@@ -224,7 +254,9 @@ class _Expansion:
     def _refund_legs(self, asked: flows.Amounts, paid_by: dict[Transfer, str]) -> list[Transfer] | Decline:
         paid, left = flows.paid(self.order), flows.paid(self.order, "refundable")
         parts = capture_parts.divide(asked, {one.get("follows"): int(one["amount"]) for one in self.shown})
-        refunds = []
+        refunds, places = [], guards.replaced_on_both_sides(self.world, self.order, asked, paid_by)
+        if places is None:
+            raise _Invalid
         while asked:
             # Of legs that were held as one, an account passes money back only when it has received all of its own.
             ready = [leg for leg in asked if not leg.as_one or all(other.debit != leg.credit for other in asked)]
@@ -235,17 +267,22 @@ class _Expansion:
             if amount > left.get(leg, 0) and self.fields.keys().isdisjoint(("amount", "over_refund")):
                 details = _details(paid[leg], flows.paid(self.order, "refunded")[leg], left[leg])
                 return Decline("refund_exceeds_payment" if left[leg] else "already_reversed", details)
-            refunds += [self._paid_by(self.follow("reverse", payment, parts[payment]), paid_by.get(leg)) for payment in payments if parts[payment]]
+            refunds += [self._paid_by(self.follow("reverse", one, parts[one]), paid_by.get(leg), places) for one in payments if parts[one]]
         if not refunds or ("transfers" not in self.fields and capture_parts.needs_other_captures(self.order, parts)):
+            raise _Invalid
+        listed = [leg for key in (*self.fields.get("keep", ()), *self.fields.get("transfers", ())) for leg in self._legs(key)]
+        if guards.exceeds_order_limit(self.world, refunds, listed, self.fields):
             raise _Invalid
         for refund in refunds:
             refund.as_one = refund.kind == "hold" and len(refunds) > 1
         return refunds
 
     @staticmethod
-    def _paid_by(refund: Transfer, account: str | None) -> Transfer:
-        if account and refund.debit != (refund.ledger, account):
-            refund.replaces, refund.debit = refund.debit, (refund.ledger, account)
+    def _paid_by(refund: Transfer, account: str | None, places: dict[AccountKey, AccountKey]) -> Transfer:
+        if (payer := places.get(refund.debit, (refund.ledger, account) if account else refund.debit)) != refund.debit:
+            refund.replaces, refund.debit = refund.debit, payer
+        if refund.credit in places:
+            refund.replaces_recipient, refund.credit = refund.credit, places[refund.credit]
         return refund
 
 
@@ -260,6 +297,8 @@ def follow_up(world: World, ledger: Ledger, request: Request, seen: Observed) ->
         return follow_ups.refund_transaction(world, ledger, request, seen)
     if order is None or not order.transfers:
         return problem(404, "transfer_not_found")
+    if kind == "reverse" and order.transfers[0].customer and order.transfers[0].type == "capture":
+        return problem(409, "order_declared")
     write, content = Write(world, ledger, request, seen), (kind, "transaction", order_id, fields)
     expansion = _Expansion(world, order, kind, fields, seen)
     try:

@@ -8,10 +8,15 @@ from reference.state import AccountKey, Transaction, Transfer
 
 def ends(leg: Transfer) -> tuple[AccountKey, AccountKey]:
     """The debit and the credit account, as they would be without `paid_by`."""
-    replaced = leg.paid_for
-    if not replaced:
-        return leg.debit, leg.credit
-    return (leg.debit, replaced) if leg.type == "refund_reversal" else (replaced, leg.credit)
+    if leg.type == "refund_reversal":
+        return leg.received_for or leg.debit, leg.paid_for or leg.credit
+    return leg.paid_for or leg.debit, leg.received_for or leg.credit
+
+
+def returns_money(transaction: Transaction) -> bool:
+    """Whether it is a refund, and not the undoing of one."""
+    first = transaction.transfers[0]
+    return (first.kind == "reverse") == (first.payment is None)
 
 
 def _debited(ledger: str, leg: Json) -> set[AccountKey]:
@@ -38,12 +43,12 @@ def of_order(order: Transaction) -> set[AccountKey] | None:
     return {key for key, amount in spent.items() if key not in earned or amount > earned[key]}
 
 
-def _is_plain(follow_up: Transaction, returns_money: bool) -> bool:
+def _is_plain(follow_up: Transaction) -> bool:
     """One account pays or gets back the whole amount, and each other account is only on one side or passes everything on."""
     paid: collections.Counter[AccountKey] = collections.Counter()
     received: collections.Counter[AccountKey] = collections.Counter()
     for leg in follow_up.transfers:
-        payer, payee = ends(leg)[::-1 if returns_money else 1]
+        payer, payee = ends(leg)[::-1 if returns_money(follow_up) else 1]
         paid[payer] += leg.amount
         received[payee] += leg.amount
     paying = [key for key in +paid if paid[key] != received[key]]
@@ -55,7 +60,6 @@ def of_follow_up(follow_up: Transaction) -> set[AccountKey] | None:
     """The accounts that pay what the payers of its order pay or get back. None if its net payers count."""
     first = follow_up.transfers[0]
     of_root = of_order(first.original.transaction) if follow_up.order and first.original else None
-    returns_money = (first.kind == "reverse") == (first.payment is None)
-    if of_root is None or not any(leg.name for leg in follow_up.transfers) or _is_plain(follow_up, returns_money):
+    if of_root is None or not any(leg.name for leg in follow_up.transfers) or _is_plain(follow_up):
         return None
-    return {key for leg in follow_up.transfers for key in ends(leg) if (key in of_root) != returns_money}
+    return {key for leg in follow_up.transfers for key in ends(leg) if (key in of_root) != returns_money(follow_up)}

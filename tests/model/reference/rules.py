@@ -303,6 +303,7 @@ class Trial:
         else:
             available = available_to_debit(self._totals_of(account))
             transfer.amount, transfer.settlement = settlements.evaluate(self.world, account, earlier, transfer, available)
+            settlements.add_fee_leg(transfer)
 
     def _limits(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():

@@ -16,8 +16,19 @@ def bounded(share: Json, part: int = 0) -> int:
     return min(amount, int(share.get("max", amount)))
 
 
+def amount_of(share: Json, base: int, first_base: int = 0) -> int:
+    """`first_base` is the base when the order was created, of which a share's `amount` is a part."""
+    rate = Fraction(int(share["amount"]), first_base) if "amount" in share else Fraction(share.get("rate", 0))
+    return base and bounded(share, _ROUNDINGS[share.get("round", "half_up")](base * rate))
+
+
+def names_of(share: Json) -> list[str]:
+    return share["of"] if isinstance(share["of"], list) else [share["of"]]
+
+
 def base_of(terms: list[Json], position: int) -> int:
-    return [leg.get("name") for leg in terms].index(terms[position]["share"]["of"])
+    """The first, if there are several."""
+    return [leg.get("name") for leg in terms].index(names_of(terms[position]["share"])[0])
 
 
 def chain_of(terms: list[Json], position: int) -> list[int]:
@@ -91,7 +102,9 @@ class Sharing:
 
     def _rule(self, position: int, rounding: str | None = None) -> int:
         share, names = self.terms[position]["share"], [leg.get("name") for leg in self.terms]
-        whole = self._total(base_of(self.terms, position))
+        whole = sum(self._total(names.index(name)) for name in names_of(share))
+        if "amount" in share:
+            return amount_of(share, whole, sum(self.terms[names.index(name)]["amount"] for name in names_of(share)))
         basis = whole - sum(self._targets[names.index(name)] for name in share.get("less", ()))
         return whole and bounded(share, _ROUNDINGS[rounding or share.get("round", "half_up")](max(0, basis) * Fraction(share.get("rate", 0))))
 

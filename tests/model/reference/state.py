@@ -122,6 +122,7 @@ class Transfer:
     position: int = 0  # Of its leg in the request, if its transaction has `terms`.
     unbooked: bool = False  # Of a leg of 0, and of what follows it.
     replaces: AccountKey | None = None  # Of a refund with `paid_by`: the account that would have paid.
+    replaces_recipient: AccountKey | None = None  # Likewise, the account that would have received it.
 
     @property
     def type(self) -> str:
@@ -142,8 +143,23 @@ class Transfer:
         return self.replaces or (self.follows and self.follows.paid_for)
 
     @property
+    def received_for(self) -> AccountKey | None:
+        return self.replaces_recipient or (self.follows and self.follows.received_for)
+
+    @property
+    def customer(self) -> str | None:
+        """`pays`, `receives` or `none`, if it is a leg of a declared order or follows one."""
+        return (self.original or self).fields.get("customer")
+
+    @property
     def settles(self) -> bool:
         return self.fields.get("amount_mode") == "settle"
+
+    @property
+    def payout(self) -> "Transfer | None":
+        """The settlement that it is, is the fee of, or follows."""
+        first = (self.original or self).transaction.transfers[0]
+        return first if first.settles else None
 
     @property
     def can_be_held(self) -> bool:

@@ -27,6 +27,8 @@ def legs_of(body: Json, ledger: str) -> list[Json]:
         own = normal_form(given, ledger)
         leg = {name: value for name, value in shared.items()
                if not (name.startswith("effective_") and own.keys() & {"effective_at", "effective_date"})} | own
+        if "customer" in shared:
+            leg["customer"] = next((role for role, names in shared["customer"].items() if leg["name"] in names), "none")
         if "pending" not in leg or given.get("timeout_seconds") == 0:
             leg.pop("timeout_seconds", None)
         legs.append(leg | ({"as_one": True} if "pending" in shared and len(body["transfers"]) > 1 else {}))

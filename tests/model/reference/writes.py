@@ -57,7 +57,7 @@ class Write:
         expected = self.respond(transaction, replayed=False)
         # The model cannot predict these exactly, but every later response must repeat them.
         decline.details = decline.details | {name: self.seen.body[name] for name in ("refused_at", "left") if name in self.seen.body}
-        # What exceeds the rest of a payment may be declined at once (docs/internals/corrections.md, rule 2), and so may a repeat without an id.
+        # What exceeds the rest of a payment may be declined at once (docs/internals/orders.md, rule 16), and so may a repeat without an id.
         may_come_first = "refundable" in decline.details or ORDER.index(decline.code) >= ORDER.index("held_as_one")
         may_come_first = may_come_first or (self.id is None and decline.code in CONFLICTS) or not decline.certain
         if decline.code != broken[0].code and not may_come_first:

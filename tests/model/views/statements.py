@@ -56,7 +56,7 @@ def _lines(session: Session, account: Account, postings: list[Posting]) -> list[
                       "counterpart_ledger": None if other[0] == account.key[0] else other[0], "committed_at": format_time(posting.committed_at)}
                      | {name: transfer.fields.get(name) for name in ("effective_at", "effective_date", "code", "reference")}
                      | {"original": documents.original(transfer), "concerns": SinceLevel7(transfer.fields.get("concerns"))}
-                     | {"name": transfer.name, "settlement": covering and covering.id, "of_settlement": cause and cause.id}
+                     | {"name": transfer.name, "settlement": covering and covering.transaction.id, "of_settlement": cause and cause.transaction.id}
                      | documents.posted_totals(account, sums["debit"], sums["credit"]))
     return lines
 
@@ -87,9 +87,9 @@ def _check_by_time(session: Session, account: Account, postings: list[Posting]) 
 
 def _check_by_settlement(session: Session, account: Account, postings: list[Posting]) -> None:
     for payout in session.sample(settlements.booked(session.world, account), 2):
-        lines = [line for line in _lines(session, account, postings) if line["settlement"] == payout.id]
+        lines = [line for line in _lines(session, account, postings) if line["settlement"] == payout.transaction.id]
         order = session.random.choice(("oldest_first", "newest_first"))
-        _check(session, "by settlement", account, {"settlement": payout.id, "order": order}, lines if order == "oldest_first" else lines[::-1], {})
+        _check(session, "by settlement", account, {"settlement": payout.transaction.id, "order": order}, lines if order == "oldest_first" else lines[::-1], {})
 
 
 def _check_by_day(session: Session, ledger: Ledger, account: Account, postings: list[Posting]) -> None:

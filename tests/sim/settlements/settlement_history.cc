@@ -43,7 +43,9 @@ void CheckSettlements(SettlementHistory history) {
     Check(one.brought_forward >= unpaid + SumLines(history.given_back, 0, one.until - 1).credits,
           "a settlement brings forward what came back before its cut");
     const int64_t due = one.brought_forward + covered.net();
-    const int64_t reserve = one.has_reserve ? SumLines(history.earned, 0, one.until).credits / 10 : 0;
+    const LineSums window = SumLines(history.earned, 0, one.until);
+    const int64_t reserve =
+        one.has_reserve ? std::max<int64_t>(0, one.reserves_net ? window.net() : window.credits) / 10 : 0;
     Check(one.reserved == std::clamp<int64_t>(due, 0, reserve), "a settlement withholds its reserve");
     Check(one.amount == due - one.reserved - one.carried_forward &&
               one.amount <= std::max<int64_t>(due - one.reserved, 0),

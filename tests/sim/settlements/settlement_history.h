@@ -26,6 +26,7 @@ struct SettlementHistory {
     int64_t carried_forward = 0;
     bool has_reserve = false;  // of a tenth of all credits
     int64_t listed_lines = 0;  // in the statement of the settlement
+    bool reserves_net = false;
   };
 
   std::vector<Line> earned;

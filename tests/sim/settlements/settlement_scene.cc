@@ -47,7 +47,7 @@ class SettlementRaces {
         clients_(seed, seed % 4 == 0 ? LedgerPlacement::kTogether : LedgerPlacement::kSpread) {}
 
   void Play() {
-    for (const std::string_view role : {"bank", "rider", "driver"}) {
+    for (const std::string_view role : {"bank", "rider", "driver", "fees"}) {
       const HttpResponse opened = clients_.Call(
           "/accounts", absl::StrFormat(R"({"id":"%s","asset":"USD/2","limit":"%s"})", Named(role),
                                        role == "driver" ? "debits_must_not_exceed_credits" : "none"));
@@ -103,10 +103,17 @@ class SettlementRaces {
   Step* Settle(int64_t now_us) {
     if (last_until_ == 0 || random_.Chance(3, 4))
       last_until_ = now_us - random_.Between(0, random_.Chance(1, 5) ? 500'000 : 2'000);
-    return AddSettlement(
-        last_until_, random_.Chance(1, 6) ? random_.Between(1, 500) : kNoCap,
-        absl::StrCat(random_.Chance(2, 3) ? R"(,"pending":true)" : "",
-                     random_.Chance(1, 3) ? R"(,"reserve":{"rate":"10/100","days":30})" : ""));
+    const int64_t cap = random_.Chance(1, 6) ? random_.Between(1, 500) : kNoCap;
+    std::string fields = random_.Chance(2, 3) ? R"(,"pending":true)" : "";
+    const bool has_payout_rules = seed_ % 2 == 1;
+    if (random_.Chance(1, 3))
+      absl::StrAppendFormat(&fields, R"(,"reserve":{"rate":"10/100","days":30,"of":"%s"})",
+                            has_payout_rules ? "net" : "credits");
+    if (has_payout_rules && random_.Chance(2, 3))
+      absl::StrAppendFormat(&fields, R"(,"fee":{"credit_account":"%s","rate":"1/100","fixed":"25"})",
+                            Named("fees"));
+    if (has_payout_rules && cap == kNoCap && random_.Chance(1, 2)) fields += R"(,"min_amount":"200")";
+    return AddSettlement(last_until_, cap, fields);
   }
 
   /// The bank pays, rejects or returns a payout. Several of these can race, and the ledger declines those that do not fit.
@@ -116,7 +123,8 @@ class SettlementRaces {
     const char* gives_back = random_.Chance(1, 2) ? "/void" : "/refund";
     return Add(captures ? Kind::kCapture : Kind::kGivesBack,
                absl::StrCat("/transactions/", payout->id, captures ? "/capture" : gives_back), "",
-               FigureOf(payout->response().body, {"amount"}));
+               FigureOf(payout->response().body, {"amount"}) +
+                   FigureOf(payout->response().body, {"settlement", "fee"}));
   }
 
   Step* AnyStep(int64_t now_us) {
@@ -191,9 +199,16 @@ class SettlementRaces {
       if (step.kind != Kind::kSettlement) continue;
       const auto figure = [&body](std::string_view name) { return FigureOf(body, {"settlement", name}); };
       history.settlements.push_back({step.id, TextOf(body, {"settlement", "previous"}), at, step.until,
-                                     FigureOf(body, {"amount"}), figure("brought_forward"), figure("credits"),
-                                     figure("debits"), figure("reserved"), figure("carried_forward"),
-                                     !TextOf(body, {"reserve", "rate"}).empty(), CountLines(step.id)});
+                                     FigureOf(body, {"amount"}) + figure("fee"), figure("brought_forward"),
+                                     figure("credits"), figure("debits"), figure("reserved"),
+                                     figure("carried_forward"), !TextOf(body, {"reserve", "rate"}).empty(),
+                                     CountLines(step.id), TextOf(body, {"reserve", "of"}) == "net"});
+      const int64_t amount = FigureOf(body, {"amount"});
+      const bool has_fee = amount != 0 && !TextOf(body, {"fee", "rate"}).empty();
+      Check(amount == 0 || amount >= 200 || TextOf(body, {"min_amount"}).empty(),
+            "no payout is below its minimum");
+      Check(figure("fee") == (has_fee ? (amount + figure("fee") + 50) / 100 + 25 : 0),
+            "the fee is a share of what is paid");
     }
     return history;
   }

@@ -37,7 +37,7 @@ class AuditSettlements : public testing::Test {
         AvailableToDebit(*machine().FindAccount({"main", world.alice}))};
     basis.figures.credits = credits;
     basis.figures.debits = debits;
-    CalculateSettlement(std::move(basis), &transfer);
+    CalculateSettlement(std::move(basis), &body);
     return body;
   }
 

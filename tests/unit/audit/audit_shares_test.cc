@@ -197,16 +197,12 @@ audit::RequestedLegs AsAudited(const ShareRules& rules) {
   for (size_t i = 1; i < rules.size(); ++i) {
     const ShareRule& rule = *rules[i];
     const Kind kind = rule.is_deducted ? Kind::kDeducted : Kind::kOnTop;
-    legs[i] = {rule.is_rest ? Kind::kRest : kind,
+    legs[i] = {{rule.rate.numerator, rule.rate.denominator, rule.fixed, rule.min, rule.max,
+                std::string(RoundingName(rule.rounding))},
+               rule.is_rest ? Kind::kRest : kind,
                "",
-               rule.of,
-               {rule.less.begin(), rule.less.end()},
-               rule.rate.numerator,
-               rule.rate.denominator,
-               rule.fixed,
-               rule.min,
-               rule.max,
-               std::string(RoundingName(rule.rounding))};
+               rule.of.front(),
+               {rule.less.begin(), rule.less.end()}};
   }
   return legs;
 }
@@ -218,8 +214,8 @@ TEST(RecomputedShares, AreThoseOfTheLedger) {
     Random random(seed);
     ShareRules rules = RandomShares(random);
     if (random.Below(3) == 0) rules.pop_back();
-    rules.emplace_back(ShareRule{.of = random.Below(rules.size()), .rate = {2, 7}, .min = 3});
-    rules.emplace_back(ShareRule{.of = 1, .rate = {1, 5}, .is_deducted = true});
+    rules.emplace_back(ShareRule{.of = {random.Below(rules.size())}, .rate = {2, 7}, .min = 3});
+    rules.emplace_back(ShareRule{.of = {1}, .rate = {1, 5}, .is_deducted = true});
     const Amount unit = random.Below(4) == 0 ? (Amount{1} << 105) + 12345 : 1;
     std::vector<ShareInput> legs = HeldLegs(unit * (1000 + random.Below(9000)), rules);
     for (int step = 0; step < 12; ++step) {

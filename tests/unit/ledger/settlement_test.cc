@@ -49,8 +49,9 @@ TEST(SettlementAmount, IsWhatIsDueWithinTheCapAndTheFunds) {
         Case{"the reserve takes all", BasisOf(0, 1000, 960, 40), 9999, 0, 40, 0},
         Case{"a debt", BasisOf(-900, 1000, 300, 5000), 9999, 0, 0, -200}}) {
     SCOPED_TRACE(one.name);
-    Transfer transfer = SettlementRequest(one.max, kTenth).transfers.front();
-    CalculateSettlement(one.basis, &transfer);
+    Transaction body = SettlementRequest(one.max, kTenth);
+    CalculateSettlement(one.basis, &body);
+    const Transfer& transfer = body.transfers.front();
     const SettlementFigures& figures = *transfer.extras->settlement->figures;
     EXPECT_TRUE(transfer.amount == one.amount && figures.reserved == one.reserved);
     EXPECT_EQ(CarriedForward(figures, transfer.amount), Signed(one.carried_forward));
@@ -58,11 +59,47 @@ TEST(SettlementAmount, IsWhatIsDueWithinTheCapAndTheFunds) {
   }
 }
 
+TEST(SettlementAmount, TheReserveComesFirstThenTheFeeThenTheMinimum) {
+  struct Case {
+    const char* name;
+    Amount credits, debits, amount, fee, reserved;
+    int64_t carried_forward;
+  };
+  for (const Case& one : {Case{"a tenth of the net stays", 9000, 3000, 5321, 79, 600, 0},
+                          Case{"exactly the minimum", 1150, 0, 1000, 35, 115, 0},
+                          Case{"below the minimum after the fee", 1148, 0, 0, 0, 114, 1034},
+                          Case{"the fee would take all", 20, 0, 0, 0, 2, 18},
+                          Case{"a loss has no reserve", 300, 500, 0, 0, 0, -200}}) {
+    SCOPED_TRACE(one.name);
+    Transaction body = SettlementRequest(1'000'000, {10, 100, kDayUs, true});
+    SettlementTerms& terms = body.transfers.front().extras.Edit().settlement.Edit();
+    terms.min_amount = 1000;
+    terms.fee = {"fees", {.rate = {1, 100}, .fixed = 25}};
+    const Digest digest = TransactionDigest(body);
+    SettlementBasis basis = BasisOf(0, one.credits, one.debits, 100'000);
+    basis.recent_debits = one.debits;
+    CalculateSettlement(basis, &body);
+    const SettlementFigures& figures = *body.transfers.front().extras->settlement->figures;
+    EXPECT_TRUE(body.transfers.front().amount == one.amount && figures.fee == one.fee &&
+                figures.reserved == one.reserved);
+    EXPECT_EQ(CarriedForward(figures, one.amount), Signed(one.carried_forward));
+    ASSERT_EQ(body.transfers.size(), one.fee == 0 ? 1U : 2U);
+    EXPECT_TRUE(one.fee == 0 ||
+                (body.transfers[1].amount == one.fee && body.transfers[1].credit_account == "fees" &&
+                 body.transfers[1].extras->as_one));
+    EXPECT_EQ(TransactionDigest(body), digest);
+    const absl::StatusOr<TxnCommand> decoded = DecodeTxnCommand(EncodeTxnCommand(Execute(body)));
+    ASSERT_TRUE(decoded.ok());
+    EXPECT_TRUE(std::get<ExecuteCommand>(*decoded).body == body);
+  }
+}
+
 TEST(SettlementAmount, TheLargestTotalsDoNotOverflow) {
   constexpr Amount kAll = ~Amount{0};
   constexpr uint64_t kParts = limits::kReserveDenominatorMax;
-  Transfer transfer = SettlementRequest(kTransferAmountMax, {kParts - 1, kParts, 1}).transfers.front();
-  CalculateSettlement(BasisOf(0, kAll, 0, kAll), &transfer);
+  Transaction body = SettlementRequest(kTransferAmountMax, {kParts - 1, kParts, 1});
+  CalculateSettlement(BasisOf(0, kAll, 0, kAll), &body);
+  const Transfer& transfer = body.transfers.front();
   EXPECT_TRUE(transfer.amount == kAll / kParts + 1);
   EXPECT_EQ(CarriedForward(*transfer.extras->settlement->figures, transfer.amount), WideAmount{});
 }
@@ -72,7 +109,7 @@ TEST(SettlementBytes, TheDigestCoversTheRequestAndNotTheResult) {
   for (const SettlementBasis& basis : {BasisOf(50, 1000, 200, 5000), BasisOf(-900, 10, 0, 0)}) {
     Transaction body = request;
     body.transfers.front().extras.Edit().settlement.Edit().recorded_amount = basis.available / 2;
-    CalculateSettlement(basis, &body.transfers.front());
+    CalculateSettlement(basis, &body);
     EXPECT_EQ(TransactionDigest(body), TransactionDigest(request));
     const absl::StatusOr<TxnCommand> decoded = DecodeTxnCommand(EncodeTxnCommand(Execute(body)));
     ASSERT_TRUE(decoded.ok());

@@ -86,7 +86,7 @@ class ScenarioReader {
       FollowUpRequest& request = step.request.emplace<FollowUpRequest>();
       request.ledger = "main";
       request.of = head[1];
-      request.of_transaction = true;
+      request.of_transaction = head[1].find('~') == std::string::npos;
       request.kind = kinds.at(head[0]);
       request.id = has_id ? head[3] : absl::StrCat("line-", line_);
       for (size_t i = 1; i < clauses.size(); ++i) ReadOption(clauses[i], &request);
@@ -127,6 +127,8 @@ class ScenarioReader {
     }
     if (Matches(words, "amount *")) {
       request->amount = AmountIn(words[1]);
+    } else if (Matches(words, "only *")) {
+      request->only.insert(words[1]);
     } else if (Matches(words, "keep *")) {
       request->keep.insert(words[1]);
     } else if (Matches(words, "* paid by *")) {
@@ -147,7 +149,8 @@ class ScenarioReader {
 
   void ReadDetail(std::vector<Words> clauses) {
     if (!Expect(clauses.front().size() >= 2)) return;
-    if (order_ != nullptr) return ReadLeg(clauses);
+    if (order_ != nullptr)
+      return clauses.front().front() == "customer" ? ReadCustomer(clauses) : ReadLeg(clauses);
     if (!Expect(!scenarios_.empty() && !scenarios_.back().steps.empty())) return;
     ScenarioStep& step = scenarios_.back().steps.back();
     Words& first = clauses.front();
@@ -157,6 +160,19 @@ class ScenarioReader {
       (verb == "moves" ? step.moves : step.legs).merge(FiguresIn(clauses));
     } else if (Expect(verb == "declined" || verb == "rejected")) {
       step.failure = absl::StrCat(verb, " ", first.front());
+    }
+  }
+
+  /// customer pays LEG LEG, receives LEG
+  void ReadCustomer(std::vector<Words> clauses) {
+    clauses.front().erase(clauses.front().begin());
+    for (Transfer& leg : order_->transaction.transfers) {
+      leg.extras.Edit().customer = CustomerRole::kNone;
+      for (const Words& words : clauses) {
+        if (Expect(!words.empty() && (words[0] == "pays" || words[0] == "receives")) &&
+            std::ranges::count(words, leg.extras->name) != 0)
+          leg.extras.Edit().customer = words[0] == "pays" ? CustomerRole::kPays : CustomerRole::kReceives;
+      }
     }
   }
 
@@ -180,7 +196,6 @@ class ScenarioReader {
     }
     ShareRule& share = rule.emplace();
     for (size_t i = 1; i < clauses.size(); ++i) ReadShareTerm(clauses[i], &share);
-    share.is_deducted = leg.debit_account == order_->transaction.transfers[share.of].credit_account;
   }
 
   /// ACCOUNT [max AMOUNT] [unlimited], with "then" between them.
@@ -206,8 +221,13 @@ class ScenarioReader {
       const auto leg = std::ranges::find(legs, name, [](const Transfer& one) { return one.extras->name; });
       return Expect(leg < legs.end() - 1) ? static_cast<size_t>(leg - legs.begin()) : 0;
     };
-    if (Matches(words, "* of *")) {
-      rule->of = position(words[2]);
+    const bool states_amount = words.size() > 2 && words[1] == "across";
+    if (states_amount || (words.size() > 2 && words[1] == "of")) {
+      rule->of.clear();
+      for (size_t i = 2; i < words.size(); i += 2) rule->of.push_back(position(words[i]));
+      Expect(std::ranges::is_sorted(rule->of) && words.size() % 2 == 1);
+      if (states_amount) rule->amount = AmountIn(words[0]);
+      if (states_amount) return;
       rule->is_rest = words[0] == "rest";
       const std::optional<Rate> rate = ParseRate(words[0]);
       rule->rate = rate.value_or(Rate{});

@@ -59,6 +59,7 @@ class ScenarioRun {
   Deadline Soon() { return cluster_.In(1, absl::Seconds(5)); }
 
   static std::string FailureOf(const absl::StatusOr<FollowUpResult>& done) {
+    if (absl::IsAlreadyExists(done.status())) return "rejected route";
     if (!done.ok()) return "rejected " + FieldOf(done.status());
     if (done->result.state == TransactionState::kCommitted) return "";
     return "declined " + std::string(OutcomeCode(done->result.refusal));

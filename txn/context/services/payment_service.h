@@ -48,6 +48,10 @@ class PaymentService {
   /// Errors: kNotFound, kInvalidArgument (token), kDeadlineExceeded, kUnavailable
   virtual void ReadTransaction(LedgerKey key, std::string recovery_token, Deadline deadline,
                                DoneOr<TransferRead> done) = 0;
+  /// The same, but it may leave out what became of the transfers. A committed transaction then needs no read barrier.
+  virtual void ReadBody(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) {
+    ReadTransaction(std::move(key), {}, deadline, std::move(done));
+  }
   /// `ReadTransaction` with the totals. They are left out while an index that they need is being built.
   virtual void ReadOrder(LedgerKey key, Deadline deadline, DoneOr<TransferRead> done) = 0;
 };

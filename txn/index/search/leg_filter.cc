@@ -42,7 +42,7 @@ std::vector<size_t> LegFilter::MatchingLegs(const TransferRead& read) {
       continue;
     if (booked.ledger != request_.ledger) leg = AsForeign(leg, booked.ledger);
     const SearchedTransfer searched{leg, request_.ledger, days_.DateOf(leg, read.result.committed_at),
-                                    read.result.moved};
+                                    booked.transfers.size() == 1 ? read.result.moved : 0};
     if (MatchesAllRanges(words_.Of(searched, search_, level_), *ranges_) &&
         request_.status.value_or(ListedStatus(read, i)) == ListedStatus(read, i))
       legs.push_back(i);

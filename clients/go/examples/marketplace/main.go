@@ -44,7 +44,8 @@ func printOwed(ctx context.Context, market *paxledger.Ledger) {
 }
 
 func takeRide(ctx context.Context, market *paxledger.Ledger) {
-	must(market.PostTransaction(ctx, paxledger.NewTransaction{ID: "ride-1", Pending: yes, Transfers: []paxledger.NewLeg{
+	rider := &paxledger.Customer{Pays: []string{"fare", "tip"}}
+	must(market.PostTransaction(ctx, paxledger.NewTransaction{ID: "ride-1", Pending: yes, Customer: rider, Transfers: []paxledger.NewLeg{
 		{Name: "fare", CreditAccount: via, Amount: cents(2200),
 			Sources: []paxledger.Source{{Account: "rider:ann:promo"}, {Account: "rider:ann:cash"}, {Account: card, Unlimited: yes}}},
 		{Name: "tax", DebitAccount: via, CreditAccount: "tax:vat", Share: &paxledger.Share{Of: "fare", Rate: "10/110"}},
@@ -100,8 +101,9 @@ func main() {
 	takeRide(ctx, market)
 
 	// 4. Refund, and keep a fee.
-	kept := []string{"booking", "tip"}
-	refund := must(market.RefundTransaction(ctx, "ride-1", paxledger.TransactionRefund{ID: "refund-1", Amount: cents(610), Keep: kept}))
+	fare := []string{"fare"}
+	refund := must(market.RefundTransaction(ctx, "ride-1", paxledger.TransactionRefund{
+		ID: "refund-1", Amount: cents(605), Only: fare, Keep: []string{"booking"}}))
 	printOwed(ctx, market)
 
 	// 5. Pay the driver.
@@ -115,10 +117,10 @@ func main() {
 
 	// 6. Charge back after the payout.
 	must(market.RefundTransaction(ctx, "ride-1", paxledger.TransactionRefund{
-		ID: "refund-2", Amount: cents(305), Keep: kept, PaidBy: map[string]string{"driver": "expense:goodwill"}}))
+		ID: "refund-2", Amount: cents(330), Only: fare, PaidBy: map[string]string{"driver": "expense:goodwill"}}))
 	printOwed(ctx, market)
 	must(market.RefundTransaction(ctx, "ride-1", paxledger.TransactionRefund{
-		ID: "chargeback-1", Code: "chargeback", Transfers: map[string]*paxledger.Amount{"tip": cents(400)}, Others: "none", Force: yes}))
+		ID: "chargeback-1", Code: "chargeback", Only: []string{"tip"}, Force: yes}))
 	printOwed(ctx, market)
 	dispute := paxledger.AnnotationsChange{Annotations: map[string]any{"dispute": "dp_114"}}
 	fmt.Println(must(market.ChangeAnnotations(ctx, "ride-1", dispute)).Annotations["dispute"])

@@ -3169,6 +3169,9 @@ class LedgerOperations(SyncCaller):
         amount_mode: Literal["exact", "up_to", "settle"] | None = None,
         until: dt.datetime | None = None,
         reserve: params.ReserveParams | models.Reserve | None = None,
+        min_amount: Amount | None = None,
+        fee: params.PayoutFeeParams | models.PayoutFee | None = None,
+        recorded_fee: Amount | None = None,
         recorded_amount: Amount | None = None,
         min_balance: Amount | None = None,
         execute_on: dt.date | None | NotGiven = NOT_GIVEN,
@@ -3209,6 +3212,11 @@ class LedgerOperations(SyncCaller):
             be in the past.
             reserve: A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down.
             Returned payouts do not count.
+            min_amount: If a settlement would pay less than this after its fee, it pays 0 and carries everything forward.
+            fee: A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the
+            settlement is a transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a
+            refund returns both, unless the refund keeps `fee`.
+            recorded_fee: The fee that goes with `recorded_amount`.
             recorded_amount: Records a settlement that was already paid, as after a restore. It pays exactly this much, and
             carries the difference forward. Not compared in a retry.
             min_balance: With `up_to`, the debit account keeps at least this much available, whatever its limit.
@@ -3247,6 +3255,9 @@ class LedgerOperations(SyncCaller):
                 "amount_mode": given(amount_mode),
                 "until": given(until),
                 "reserve": given(reserve),
+                "min_amount": given(min_amount),
+                "fee": given(fee),
+                "recorded_fee": given(recorded_fee),
                 "recorded_amount": given(recorded_amount),
                 "min_balance": given(min_balance),
                 "execute_on": execute_on,
@@ -3727,6 +3738,7 @@ class LedgerOperations(SyncCaller):
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
         concerns: dt.date | None | NotGiven = NOT_GIVEN,
         pending: bool | None = None,
+        customer: params.Customer | None = None,
         timeout_seconds: int | None = None,
         transfers: Sequence[params.NewLeg],
         dry_run: bool | None = None,
@@ -3743,6 +3755,9 @@ class LedgerOperations(SyncCaller):
             metadata: Your own JSON object of up to 4 KiB. It is stored as you sent it.
             concerns: For a correction, the day that it corrects. That day can be closed.
             pending: Holds all legs as one.
+            customer: Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then
+            exactly the customer's net, and a refund applies the share rules. A leg with an `amount` is an item, and must be in
+            `pays`. Every other leg must be a share.
             timeout_seconds: Seconds until its holds expire.
             dry_run: Shows what would happen, and changes nothing.
         """
@@ -3761,6 +3776,7 @@ class LedgerOperations(SyncCaller):
                 "effective_date": effective_date,
                 "concerns": concerns,
                 "pending": given(pending),
+                "customer": given(customer),
                 "timeout_seconds": given(timeout_seconds),
                 "transfers": transfers,
             },
@@ -3903,6 +3919,7 @@ class LedgerOperations(SyncCaller):
         force: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
+        only: Sequence[Text] | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
@@ -3925,7 +3942,10 @@ class LedgerOperations(SyncCaller):
             `transfers:force`, and may need approval. Not supported in a batch.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
-            others: What the legs that `transfers` does not list get. Defaults to `all`.
+            others: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order
+            with `customer`.
+            only: The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with
+            `transfers`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = self._call(
@@ -3951,6 +3971,7 @@ class LedgerOperations(SyncCaller):
                 "force": given(force),
                 "transfers": transfers,
                 "others": given(others),
+                "only": given(only),
             },
         )
         return result
@@ -4067,9 +4088,11 @@ class LedgerOperations(SyncCaller):
         force: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
+        only: Sequence[Text] | None = None,
         keep: Sequence[Text] | None = None,
         paid_by: Mapping[str, Text] | None = None,
         over_refund: bool | None = None,
+        recorded: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
@@ -4093,13 +4116,18 @@ class LedgerOperations(SyncCaller):
             `transfers:force`, and may need approval. Not supported in a batch.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
-            others: What the legs that `transfers` does not list get. Defaults to `all`.
-            keep: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with
+            others: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order
+            with `customer`.
+            only: The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with
             `transfers`.
+            keep: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with
+            `customer` takes it together with `transfers`.
             paid_by: By leg name or id, the account that pays the leg's part in place of its credit account. The account's class
             in the chart of accounts must have `pays_refunds`.
             over_refund: Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or
             `pending`.
+            recorded: Books the amounts in `transfers` without the order's share rules and guards, as after a restore. Requires
+            the scope `transfers:force`.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transaction = self._call(
@@ -4126,9 +4154,11 @@ class LedgerOperations(SyncCaller):
                 "force": given(force),
                 "transfers": transfers,
                 "others": given(others),
+                "only": given(only),
                 "keep": given(keep),
                 "paid_by": given(paid_by),
                 "over_refund": given(over_refund),
+                "recorded": given(recorded),
             },
         )
         return result

@@ -1029,6 +1029,28 @@ class Reserve(Model):
     """A fraction from 0 to 1, such as `10/100`."""
     days: int
     """Days of 24 hours."""
+    of: str | None = None
+    """With `net`, the debits of those days are subtracted from the credits first. Defaults to `credits`. One of: credits, net."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutFee(Model):
+    """A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+    transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+    the refund keeps `fee`.
+    """
+    credit_account: str
+    """Receives the fee. It is in the ledger of the settled account."""
+    rate: str | None = None
+    """A fraction from 0 to 1, such as `1/100`."""
+    fixed: Amount | None = None
+    """An `Amount`, or 0."""
+    min: Amount | None = None
+    """An `Amount`, or 0."""
+    max: Amount | None = None
+    """An `Amount`, or 0."""
+    round: str | None = None
+    """How the result of `rate` is rounded. Defaults to `half_up`. One of: half_up, half_even, down, up."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1040,7 +1062,7 @@ class FailedSettlement(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Settlement(Model):
-    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `fee` -
     `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
     `transfers:read`.
     """
@@ -1061,6 +1083,8 @@ class Settlement(Model):
     """What was due but not available or above `amount`. Negative if the account is in debt."""
     failed: list[FailedSettlement]
     """The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of `brought_forward`."""
+    fee: Amount | None = None
+    """What the settlement's `fee` took."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1169,8 +1193,17 @@ class Transfer(Model):
     """
     recorded_amount: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
+    min_amount: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    fee: PayoutFee | None = None
+    """A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+    transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+    the refund keeps `fee`.
+    """
+    recorded_fee: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
     settlement: Settlement | None = None
-    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` -
+    """How the amount of a settlement was calculated. The amount is `brought_forward` + `credits` - `debits` - `reserved` - `fee` -
     `carried_forward`. You see it only in the ledger of the settled account, and with the scope `accounts:read` or
     `transfers:read`.
     """
@@ -1224,6 +1257,12 @@ class Transfer(Model):
     """The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund."""
     paid_for_ledger: str | None = None
     """The ledger of `paid_for`, if it is another one."""
+    received_for: str | None = None
+    """The account that would have received this refund without `paid_by`."""
+    received_for_ledger: str | None = None
+    """The ledger of `received_for`, if it is another one."""
+    customer: str | None = None
+    """Present on the legs of an order with `customer`, and on what follows them. One of: pays, receives, none."""
     min_balance: Amount | None = None
     """A whole number of minor units from 0 to 2^128-1."""
     expected_amount: Amount | None = None
@@ -1321,6 +1360,10 @@ class RelatedTransaction(Model):
     amount: Amount | None = None
     """Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own total."""
     asset: str | None = None
+    warning: str | None = None
+    """It was booked although it breaks a guard of its order, so it may have moved the wrong money. Present when you read the order
+    itself. One of: exceeds_amount, exceeds_payment, paid_by_gain, keep_changed_other_item.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1360,6 +1403,8 @@ class Transaction(Model):
     """The number of changes of the annotations so far. It is also their `ETag`."""
     follows: str | None = None
     """The transaction that this one captures, voids, adjusts or refunds."""
+    item_names: list[str] | None = None
+    """What `only` can list. Present when you read an order with `customer`."""
     totals: list[TransactionTotals] | None = None
     """One entry for each asset. Present when you read or list a transaction that moves or holds money."""
     related: list[RelatedTransaction] | None = None
@@ -1666,6 +1711,15 @@ class ProposedTransfer(Model):
     """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
     do not count.
     """
+    min_amount: Amount | None = None
+    """If a settlement would pay less than this after its fee, it pays 0 and carries everything forward."""
+    fee: PayoutFee | None = None
+    """A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+    transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+    the refund keeps `fee`.
+    """
+    recorded_fee: Amount | None = None
+    """The fee that goes with `recorded_amount`."""
     recorded_amount: Amount | None = None
     """Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
     Not compared in a retry.

@@ -392,6 +392,17 @@ class NewKey(TypedDict, total=False):
     """A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`."""
 
 
+class Customer(TypedDict, total=False):
+    """Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then exactly the
+    customer's net, and a refund applies the share rules. A leg with an `amount` is an item, and must be in `pays`. Every other
+    leg must be a share.
+    """
+    pays: Required[Sequence[Text]]
+    """The items, and the shares that the customer pays on top."""
+    receives: Sequence[Text]
+    """Shares that go to the customer, such as a coupon."""
+
+
 class BoundsParams(TypedDict, total=False):
     gte: Amount
     """The inclusive minimum."""
@@ -411,8 +422,8 @@ class Share(TypedDict, total=False):
     within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
     everything that is captured so far.
     """
-    of: Required[Text]
-    """The name of an earlier leg."""
+    of: Required[Text | Sequence[Text]]
+    """The name of an earlier leg. In an order with `customer` it can list several, and then means their sum."""
     less: Sequence[Text]
     """Earlier legs that are subtracted before `rate` applies."""
     rate: Text
@@ -427,6 +438,10 @@ class Share(TypedDict, total=False):
     """How the result of `rate` is rounded. Defaults to `half_up`."""
     rest: bool
     """If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but `of`."""
+    amount: Amount
+    """A figure that you computed, such as a coupon. It stays in proportion to `of`. It needs `customer`, and takes no field but
+    `of`.
+    """
 
 
 class Source(TypedDict, total=False):
@@ -514,6 +529,11 @@ class NewTransaction(TypedDict, total=False):
     """For a correction, the day that it corrects. That day can be closed."""
     pending: bool
     """Holds all legs as one."""
+    customer: Customer
+    """Declares which legs the customer pays and receives, by name. Every `amount` and total of the order is then exactly the
+    customer's net, and a refund applies the share rules. A leg with an `amount` is an item, and must be in `pays`. Every other
+    leg must be a share.
+    """
     timeout_seconds: int
     """Seconds until its holds expire."""
     transfers: Required[Sequence[NewLeg]]
@@ -527,6 +547,27 @@ class ReserveParams(TypedDict, total=False):
     """A fraction from 0 to 1, such as `10/100`."""
     days: Required[int]
     """Days of 24 hours."""
+    of: Literal["credits", "net"]
+    """With `net`, the debits of those days are subtracted from the credits first. Defaults to `credits`."""
+
+
+class PayoutFeeParams(TypedDict, total=False):
+    """A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+    transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+    the refund keeps `fee`.
+    """
+    credit_account: Required[Text]
+    """Receives the fee. It is in the ledger of the settled account."""
+    rate: Text
+    """A fraction from 0 to 1, such as `1/100`."""
+    fixed: Amount
+    """An `Amount`, or 0."""
+    min: Amount
+    """An `Amount`, or 0."""
+    max: Amount
+    """An `Amount`, or 0."""
+    round: Literal["half_up", "half_even", "down", "up"]
+    """How the result of `rate` is rounded. Defaults to `half_up`."""
 
 
 class NewTransfer(TypedDict, total=False):
@@ -585,6 +626,15 @@ class NewTransfer(TypedDict, total=False):
     """A rolling reserve. The settlement withholds `rate` of the credits in the `days` before `until`, rounded down. Returned payouts
     do not count.
     """
+    min_amount: Amount
+    """If a settlement would pay less than this after its fee, it pays 0 and carries everything forward."""
+    fee: PayoutFeeParams
+    """A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is a
+    transaction of two legs that are held as one: the payout `{id}~0`, and the leg `fee`. A void or a refund returns both, unless
+    the refund keeps `fee`.
+    """
+    recorded_fee: Amount
+    """The fee that goes with `recorded_amount`."""
     recorded_amount: Amount
     """Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference forward.
     Not compared in a retry.
@@ -857,7 +907,9 @@ class TransactionCapture(TypedDict, total=False):
     Cannot be combined with `amount`.
     """
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get. Defaults to `all`."""
+    """What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`."""
+    only: Sequence[Text]
+    """The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`."""
 
 
 class TransactionRefund(TypedDict, total=False):
@@ -889,15 +941,23 @@ class TransactionRefund(TypedDict, total=False):
     Cannot be combined with `amount`.
     """
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get. Defaults to `all`."""
+    """What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`."""
+    only: Sequence[Text]
+    """The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`."""
     keep: Sequence[Text]
-    """The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Cannot be combined with `transfers`."""
+    """The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with `customer` takes it
+    together with `transfers`.
+    """
     paid_by: Mapping[str, Text]
     """By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
     accounts must have `pays_refunds`.
     """
     over_refund: bool
     """Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`."""
+    recorded: bool
+    """Books the amounts in `transfers` without the order's share rules and guards, as after a restore. Requires the scope
+    `transfers:force`.
+    """
 
 
 class TryTransfersRequest(TypedDict, total=False):

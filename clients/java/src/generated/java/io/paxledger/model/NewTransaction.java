@@ -52,6 +52,16 @@ public final class NewTransaction extends RequestObject {
     return this;
   }
 
+  /**
+   * Declares which legs the customer pays and receives, by name. Every <code>amount</code> and total of the order is then exactly
+   * the customer's net, and a refund applies the share rules. A leg with an <code>amount</code> is an item, and must be in
+   * <code>pays</code>. Every other leg must be a share.
+   */
+  public NewTransaction customer(Customer value) {
+    set("customer", value);
+    return this;
+  }
+
   /** Seconds until its holds expire. */
   public NewTransaction timeoutSeconds(long value) {
     set("timeout_seconds", value);

@@ -176,6 +176,40 @@ public final class NewTransfer extends RequestObject {
     return this;
   }
 
+  /** If a settlement would pay less than this after its fee, it pays 0 and carries everything forward. */
+  public NewTransfer minAmount(BigInteger value) {
+    set("min_amount", value);
+    return this;
+  }
+
+  /** If a settlement would pay less than this after its fee, it pays 0 and carries everything forward. */
+  public NewTransfer minAmount(long value) {
+    set("min_amount", BigInteger.valueOf(value));
+    return this;
+  }
+
+  /**
+   * A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the settlement is
+   * a transaction of two legs that are held as one: the payout <code>{id}~0</code>, and the leg <code>fee</code>. A void or a
+   * refund returns both, unless the refund keeps <code>fee</code>.
+   */
+  public NewTransfer fee(PayoutFeeParams value) {
+    set("fee", value);
+    return this;
+  }
+
+  /** The fee that goes with <code>recorded_amount</code>. */
+  public NewTransfer recordedFee(BigInteger value) {
+    set("recorded_fee", value);
+    return this;
+  }
+
+  /** The fee that goes with <code>recorded_amount</code>. */
+  public NewTransfer recordedFee(long value) {
+    set("recorded_fee", BigInteger.valueOf(value));
+    return this;
+  }
+
   /**
    * Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries the difference
    * forward. Not compared in a retry.

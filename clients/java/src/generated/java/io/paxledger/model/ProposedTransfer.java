@@ -40,6 +40,11 @@ import java.util.Map;
  * and must be in the past. May be null.
  * @param reserve A rolling reserve. The settlement withholds <code>rate</code> of the credits in the <code>days</code> before
  * <code>until</code>, rounded down. Returned payouts do not count. May be null.
+ * @param minAmount If a settlement would pay less than this after its fee, it pays 0 and carries everything forward. May be null.
+ * @param fee A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the
+ * settlement is a transaction of two legs that are held as one: the payout <code>{id}~0</code>, and the leg <code>fee</code>. A
+ * void or a refund returns both, unless the refund keeps <code>fee</code>. May be null.
+ * @param recordedFee The fee that goes with <code>recorded_amount</code>. May be null.
  * @param recordedAmount Records a settlement that was already paid, as after a restore. It pays exactly this much, and carries
  * the difference forward. Not compared in a retry. May be null.
  * @param minBalance With <code>up_to</code>, the debit account keeps at least this much available, whatever its limit. May be
@@ -73,10 +78,47 @@ public record ProposedTransfer(
     @JsonProperty("amount_mode") String amountMode,
     @JsonProperty("until") Instant until,
     @JsonProperty("reserve") Reserve reserve,
+    @JsonProperty("min_amount") BigInteger minAmount,
+    @JsonProperty("fee") PayoutFee fee,
+    @JsonProperty("recorded_fee") BigInteger recordedFee,
     @JsonProperty("recorded_amount") BigInteger recordedAmount,
     @JsonProperty("min_balance") BigInteger minBalance,
     @JsonProperty("execute_on") LocalDate executeOn,
     @JsonProperty("retry_until") LocalDate retryUntil) {
+  /** Leaves the newer fields null. */
+  public ProposedTransfer(
+      String creditAccount,
+      BigInteger amount,
+      Boolean force,
+      String asset,
+      Instant effectiveAt,
+      LocalDate effectiveDate,
+      LocalDate concerns,
+      String code,
+      String reference,
+      Map<String, Object> metadata,
+      String subject,
+      Map<String, Object> personal,
+      Boolean pending,
+      Long timeoutSeconds,
+      Long noticeSeconds,
+      List<Condition> conditions,
+      String debitLedger,
+      String creditLedger,
+      String id,
+      String debitAccount,
+      String amountMode,
+      Instant until,
+      Reserve reserve,
+      BigInteger recordedAmount,
+      BigInteger minBalance,
+      LocalDate executeOn,
+      LocalDate retryUntil) {
+    this(creditAccount, amount, force, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject, personal,
+    pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, until, reserve,
+    null, null, null, recordedAmount, minBalance, executeOn, retryUntil);
+  }
+
   /** Leaves the newer fields null. */
   public ProposedTransfer(
       String creditAccount,
@@ -105,6 +147,6 @@ public record ProposedTransfer(
       LocalDate retryUntil) {
     this(creditAccount, amount, force, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject, personal,
     pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, null, null, null,
-    minBalance, executeOn, retryUntil);
+    null, null, null, minBalance, executeOn, retryUntil);
   }
 }

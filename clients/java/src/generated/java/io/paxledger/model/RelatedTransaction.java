@@ -18,6 +18,8 @@ import java.time.Instant;
  * @param amount Its part of the order's total, or the new total of an adjustment. If that is 0, as for a fee alone, its own
  * total. May be null.
  * @param asset May be null.
+ * @param warning It was booked although it breaks a guard of its order, so it may have moved the wrong money. Present when you
+ * read the order itself. One of: exceeds_amount, exceeds_payment, paid_by_gain, keep_changed_other_item. May be null.
  */
 public record RelatedTransaction(
     @JsonProperty("id") String id,
@@ -27,7 +29,21 @@ public record RelatedTransaction(
     @JsonProperty("status") String status,
     @JsonProperty("committed_at") Instant committedAt,
     @JsonProperty("amount") BigInteger amount,
-    @JsonProperty("asset") String asset) {
+    @JsonProperty("asset") String asset,
+    @JsonProperty("warning") String warning) {
+  /** Leaves the newer fields null. */
+  public RelatedTransaction(
+      String id,
+      String kind,
+      String type,
+      String follows,
+      String status,
+      Instant committedAt,
+      BigInteger amount,
+      String asset) {
+    this(id, kind, type, follows, status, committedAt, amount, asset, null);
+  }
+
   /** Leaves the newer fields null. */
   public RelatedTransaction(
       String id,
@@ -37,6 +53,6 @@ public record RelatedTransaction(
       Instant committedAt,
       BigInteger amount,
       String asset) {
-    this(id, kind, null, follows, status, committedAt, amount, asset);
+    this(id, kind, null, follows, status, committedAt, amount, asset, null);
   }
 }

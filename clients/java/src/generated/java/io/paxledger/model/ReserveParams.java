@@ -17,4 +17,13 @@ public final class ReserveParams extends RequestObject {
     set("days", value);
     return this;
   }
+
+  /**
+   * With <code>net</code>, the debits of those days are subtracted from the credits first. Defaults to <code>credits</code>. One
+   * of: credits, net.
+   */
+  public ReserveParams of(String value) {
+    set("of", value);
+    return this;
+  }
 }

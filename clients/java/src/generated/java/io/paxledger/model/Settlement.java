@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * How the amount of a settlement was calculated. The amount is <code>brought_forward</code> + <code>credits</code> -
- * <code>debits</code> - <code>reserved</code> - <code>carried_forward</code>. You see it only in the ledger of the settled
- * account, and with the scope <code>accounts:read</code> or <code>transfers:read</code>.
+ * <code>debits</code> - <code>reserved</code> - <code>fee</code> - <code>carried_forward</code>. You see it only in the ledger of
+ * the settled account, and with the scope <code>accounts:read</code> or <code>transfers:read</code>.
  * @param previous The id of the account's previous settlement. May be null.
  * @param after The cut-off of the previous settlement. May be null.
  * @param broughtForward What was earned up to <code>after</code>, less all settlements that were pending or paid.
@@ -19,6 +19,7 @@ import java.util.List;
  * @param carriedForward What was due but not available or above <code>amount</code>. Negative if the account is in debt.
  * @param failed The first 20 settlements that were voided or refunded since the previous one. Their amounts are part of
  * <code>brought_forward</code>.
+ * @param fee What the settlement's <code>fee</code> took. May be null.
  */
 public record Settlement(
     @JsonProperty("previous") String previous,
@@ -29,5 +30,19 @@ public record Settlement(
     @JsonProperty("debits") BigInteger debits,
     @JsonProperty("reserved") BigInteger reserved,
     @JsonProperty("carried_forward") BigInteger carriedForward,
-    @JsonProperty("failed") List<FailedSettlement> failed) {
+    @JsonProperty("failed") List<FailedSettlement> failed,
+    @JsonProperty("fee") BigInteger fee) {
+  /** Leaves the newer fields null. */
+  public Settlement(
+      String previous,
+      Instant after,
+      Instant until,
+      BigInteger broughtForward,
+      BigInteger credits,
+      BigInteger debits,
+      BigInteger reserved,
+      BigInteger carriedForward,
+      List<FailedSettlement> failed) {
+    this(previous, after, until, broughtForward, credits, debits, reserved, carriedForward, failed, null);
+  }
 }

@@ -10,8 +10,14 @@ import java.util.List;
  * applies the rule again at each capture and adjustment, to everything that is captured so far.
  */
 public final class Share extends RequestObject {
-  /** The name of an earlier leg. Required. */
+  /** The name of an earlier leg. In an order with <code>customer</code> it can list several, and then means their sum. Required. */
   public Share of(String value) {
+    set("of", value);
+    return this;
+  }
+
+  /** The name of an earlier leg. In an order with <code>customer</code> it can list several, and then means their sum. Required. */
+  public Share of(List<String> value) {
     set("of", value);
     return this;
   }
@@ -73,6 +79,24 @@ public final class Share extends RequestObject {
   /** If true, the leg gets what the other deducted shares leave. It must come after them, and takes no field but <code>of</code>. */
   public Share rest(boolean value) {
     set("rest", value);
+    return this;
+  }
+
+  /**
+   * A figure that you computed, such as a coupon. It stays in proportion to <code>of</code>. It needs <code>customer</code>, and
+   * takes no field but <code>of</code>.
+   */
+  public Share amount(BigInteger value) {
+    set("amount", value);
+    return this;
+  }
+
+  /**
+   * A figure that you computed, such as a coupon. It stays in proportion to <code>of</code>. It needs <code>customer</code>, and
+   * takes no field but <code>of</code>.
+   */
+  public Share amount(long value) {
+    set("amount", BigInteger.valueOf(value));
     return this;
   }
 }

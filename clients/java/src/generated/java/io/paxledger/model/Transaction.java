@@ -26,6 +26,7 @@ import java.util.Map;
  * @param annotations Present if you ask with <code>with_annotations</code>. May be null.
  * @param annotationsVersion The number of changes of the annotations so far. It is also their <code>ETag</code>. May be null.
  * @param follows The transaction that this one captures, voids, adjusts or refunds. May be null.
+ * @param itemNames What <code>only</code> can list. Present when you read an order with <code>customer</code>. May be null.
  * @param totals One entry for each asset. Present when you read or list a transaction that moves or holds money. May be null.
  * @param related Its captures, voids, adjustments and refunds, oldest first. Present when you read one transaction, unless it has
  * more than 10,000 or the ledger's index is being built. May be null.
@@ -55,11 +56,40 @@ public record Transaction(
     @JsonProperty("annotations") Map<String, Object> annotations,
     @JsonProperty("annotations_version") Long annotationsVersion,
     @JsonProperty("follows") String follows,
+    @JsonProperty("item_names") List<String> itemNames,
     @JsonProperty("totals") List<TransactionTotals> totals,
     @JsonProperty("related") List<RelatedTransaction> related,
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public Transaction(
+      String id,
+      String status,
+      String refusal,
+      String transactionId,
+      String ledger,
+      Instant committedAt,
+      List<Long> shards,
+      String refusedTransfer,
+      List<Transfer> transfers,
+      String type,
+      Author author,
+      String reference,
+      String code,
+      Map<String, Object> metadata,
+      Map<String, Object> annotations,
+      Long annotationsVersion,
+      String follows,
+      List<TransactionTotals> totals,
+      List<RelatedTransaction> related,
+      DeclineDetails refusalFigures,
+      Boolean dryRun,
+      ApprovalNeeded approvalNeeded) {
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, reference,
+    code, metadata, annotations, annotationsVersion, follows, null, totals, related, refusalFigures, dryRun, approvalNeeded);
+  }
+
   /** Leaves the newer fields null. */
   public Transaction(
       String id,
@@ -83,7 +113,7 @@ public record Transaction(
       Boolean dryRun,
       ApprovalNeeded approvalNeeded) {
     this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, reference,
-    code, metadata, null, null, follows, totals, related, refusalFigures, dryRun, approvalNeeded);
+    code, metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, approvalNeeded);
   }
 
   /** Leaves the newer fields null. */
@@ -106,6 +136,6 @@ public record Transaction(
       DeclineDetails refusalFigures,
       Boolean dryRun) {
     this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, null, null, reference, code,
-    metadata, null, null, follows, totals, related, refusalFigures, dryRun, null);
+    metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, null);
   }
 }

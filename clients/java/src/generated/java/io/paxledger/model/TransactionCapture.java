@@ -4,6 +4,7 @@ package io.paxledger.model;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 
 /** Part of a request. */
@@ -89,9 +90,21 @@ public final class TransactionCapture extends RequestObject {
     return this;
   }
 
-  /** What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. One of: all, none. */
+  /**
+   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>, and to <code>none</code> for the
+   * items of an order with <code>customer</code>. One of: all, none.
+   */
   public TransactionCapture others(String value) {
     set("others", value);
+    return this;
+  }
+
+  /**
+   * The items that the request acts on, in an order with <code>customer</code>. Their shares follow. Cannot be combined with
+   * <code>transfers</code>.
+   */
+  public TransactionCapture only(List<String> value) {
+    set("only", value);
     return this;
   }
 }

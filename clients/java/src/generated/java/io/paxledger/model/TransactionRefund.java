@@ -99,15 +99,27 @@ public final class TransactionRefund extends RequestObject {
     return this;
   }
 
-  /** What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. One of: all, none. */
+  /**
+   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>, and to <code>none</code> for the
+   * items of an order with <code>customer</code>. One of: all, none.
+   */
   public TransactionRefund others(String value) {
     set("others", value);
     return this;
   }
 
   /**
-   * The names or ids of legs that are not refunded. The other legs pay the whole <code>amount</code>. Cannot be combined with
+   * The items that the request acts on, in an order with <code>customer</code>. Their shares follow. Cannot be combined with
    * <code>transfers</code>.
+   */
+  public TransactionRefund only(List<String> value) {
+    set("only", value);
+    return this;
+  }
+
+  /**
+   * The names or ids of legs that are not refunded. The other legs pay the whole <code>amount</code>. Only an order with
+   * <code>customer</code> takes it together with <code>transfers</code>.
    */
   public TransactionRefund keep(List<String> value) {
     set("keep", value);
@@ -129,6 +141,15 @@ public final class TransactionRefund extends RequestObject {
    */
   public TransactionRefund overRefund(boolean value) {
     set("over_refund", value);
+    return this;
+  }
+
+  /**
+   * Books the amounts in <code>transfers</code> without the order's share rules and guards, as after a restore. Requires the
+   * scope <code>transfers:force</code>.
+   */
+  public TransactionRefund recorded(boolean value) {
+    set("recorded", value);
     return this;
   }
 }

@@ -28,9 +28,15 @@ import java.util.Map;
  * @param reserve A rolling reserve. The settlement withholds <code>rate</code> of the credits in the <code>days</code> before
  * <code>until</code>, rounded down. Returned payouts do not count. May be null.
  * @param recordedAmount A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param minAmount A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param fee A share of what a settlement can pay after its reserve, which is deducted from the payout. If it is not 0, the
+ * settlement is a transaction of two legs that are held as one: the payout <code>{id}~0</code>, and the leg <code>fee</code>. A
+ * void or a refund returns both, unless the refund keeps <code>fee</code>. May be null.
+ * @param recordedFee A whole number of minor units from 0 to 2^128-1. May be null.
  * @param settlement How the amount of a settlement was calculated. The amount is <code>brought_forward</code> +
- * <code>credits</code> - <code>debits</code> - <code>reserved</code> - <code>carried_forward</code>. You see it only in the
- * ledger of the settled account, and with the scope <code>accounts:read</code> or <code>transfers:read</code>. May be null.
+ * <code>credits</code> - <code>debits</code> - <code>reserved</code> - <code>fee</code> - <code>carried_forward</code>. You see
+ * it only in the ledger of the settled account, and with the scope <code>accounts:read</code> or <code>transfers:read</code>. May
+ * be null.
  * @param ofSettlement The settlement that this capture, void or refund belongs to. May be null.
  * @param conditions One entry for each bound. May be null.
  * @param debitLedger May be null.
@@ -62,6 +68,10 @@ import java.util.Map;
  * @param paidFor The account that would have paid this refund without <code>paid_by</code>. Also present on what captures, voids
  * or undoes that refund. May be null.
  * @param paidForLedger The ledger of <code>paid_for</code>, if it is another one. May be null.
+ * @param receivedFor The account that would have received this refund without <code>paid_by</code>. May be null.
+ * @param receivedForLedger The ledger of <code>received_for</code>, if it is another one. May be null.
+ * @param customer Present on the legs of an order with <code>customer</code>, and on what follows them. One of: pays, receives,
+ * none. May be null.
  * @param minBalance A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expectedAmount A whole number of minor units from 0 to 2^128-1. May be null.
  * @param expiresAt When the hold expires. Present when you read a hold. May be null.
@@ -112,6 +122,9 @@ public record Transfer(
     @JsonProperty("until") Instant until,
     @JsonProperty("reserve") Reserve reserve,
     @JsonProperty("recorded_amount") BigInteger recordedAmount,
+    @JsonProperty("min_amount") BigInteger minAmount,
+    @JsonProperty("fee") PayoutFee fee,
+    @JsonProperty("recorded_fee") BigInteger recordedFee,
     @JsonProperty("settlement") Settlement settlement,
     @JsonProperty("of_settlement") String ofSettlement,
     @JsonProperty("conditions") List<Condition> conditions,
@@ -137,6 +150,9 @@ public record Transfer(
     @JsonProperty("over_refund") Boolean overRefund,
     @JsonProperty("paid_for") String paidFor,
     @JsonProperty("paid_for_ledger") String paidForLedger,
+    @JsonProperty("received_for") String receivedFor,
+    @JsonProperty("received_for_ledger") String receivedForLedger,
+    @JsonProperty("customer") String customer,
     @JsonProperty("min_balance") BigInteger minBalance,
     @JsonProperty("expected_amount") BigInteger expectedAmount,
     @JsonProperty("expires_at") Instant expiresAt,
@@ -162,6 +178,82 @@ public record Transfer(
     @JsonProperty("refusal_figures") DeclineDetails refusalFigures,
     @JsonProperty("dry_run") Boolean dryRun,
     @JsonProperty("approval_needed") ApprovalNeeded approvalNeeded) {
+  /** Leaves the newer fields null. */
+  public Transfer(
+      String id,
+      String debitAccount,
+      String creditAccount,
+      BigInteger amount,
+      String asset,
+      Boolean pending,
+      Long timeoutSeconds,
+      Instant effectiveAt,
+      String code,
+      String reference,
+      Map<String, Object> metadata,
+      String amountMode,
+      Instant until,
+      Reserve reserve,
+      BigInteger recordedAmount,
+      Settlement settlement,
+      String ofSettlement,
+      List<Condition> conditions,
+      String debitLedger,
+      String creditLedger,
+      String status,
+      String refusal,
+      String transactionId,
+      String ledger,
+      Instant committedAt,
+      List<Long> shards,
+      String kind,
+      String follows,
+      Original original,
+      String type,
+      Author author,
+      BigInteger captured,
+      BigInteger refunded,
+      String name,
+      Boolean heldAsOne,
+      Boolean force,
+      Boolean overCapture,
+      Boolean overRefund,
+      String paidFor,
+      String paidForLedger,
+      BigInteger minBalance,
+      BigInteger expectedAmount,
+      Instant expiresAt,
+      BigInteger postedAmount,
+      BigInteger remainingAmount,
+      String resolvedBy,
+      String reversedBy,
+      BigInteger refundedAmount,
+      BigInteger refundableAmount,
+      LocalDate effectiveDate,
+      LocalDate concerns,
+      Long noticeSeconds,
+      LocalDate executeOn,
+      LocalDate retryUntil,
+      Instant dueAt,
+      Long tries,
+      String lastRefusal,
+      String plan,
+      String subject,
+      String personalSealed,
+      Map<String, Object> annotations,
+      Long annotationsVersion,
+      DeclineDetails refusalFigures,
+      Boolean dryRun,
+      ApprovalNeeded approvalNeeded) {
+    this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
+    amountMode, until, reserve, recordedAmount, null, null, null, settlement, ofSettlement, conditions, debitLedger, creditLedger,
+    status, refusal, transactionId, ledger, committedAt, shards, kind, follows, original, type, author, captured, refunded, name,
+    heldAsOne, force, overCapture, overRefund, paidFor, paidForLedger, null, null, null, minBalance, expectedAmount, expiresAt,
+    postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns,
+    noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject, personalSealed, annotations,
+    annotationsVersion, refusalFigures, dryRun, approvalNeeded);
+  }
+
   /** Leaves the newer fields null. */
   public Transfer(
       String id,
@@ -219,11 +311,11 @@ public record Transfer(
       Boolean dryRun,
       ApprovalNeeded approvalNeeded) {
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
-    amountMode, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal, transactionId, ledger,
-    committedAt, shards, kind, follows, original, type, author, captured, refunded, null, heldAsOne, force, overCapture, null,
-    null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount,
-    refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject,
-    personalSealed, null, null, refusalFigures, dryRun, approvalNeeded);
+    amountMode, null, null, null, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal,
+    transactionId, ledger, committedAt, shards, kind, follows, original, type, author, captured, refunded, null, heldAsOne, force,
+    overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount,
+    resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil,
+    dueAt, tries, lastRefusal, plan, subject, personalSealed, null, null, refusalFigures, dryRun, approvalNeeded);
   }
 
   /** Leaves the newer fields null. */
@@ -278,10 +370,10 @@ public record Transfer(
       DeclineDetails refusalFigures,
       Boolean dryRun) {
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
-    amountMode, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal, transactionId, ledger,
-    committedAt, shards, kind, follows, original, null, null, null, null, null, heldAsOne, force, overCapture, null, null, null,
-    minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount,
-    refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject,
-    personalSealed, null, null, refusalFigures, dryRun, null);
+    amountMode, null, null, null, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal,
+    transactionId, ledger, committedAt, shards, kind, follows, original, null, null, null, null, null, heldAsOne, force,
+    overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount,
+    resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil,
+    dueAt, tries, lastRefusal, plan, subject, personalSealed, null, null, refusalFigures, dryRun, null);
   }
 }
