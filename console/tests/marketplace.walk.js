@@ -111,6 +111,39 @@ walk("support refunds a ride after its driver was paid", async ({ cluster, open 
   assert.deepEqual(await balancesOf(cluster, "driver:sven"), ["-1650"]);
 });
 
+walk("support picks the items of a declared order, and a payout shows its fee", async ({ cluster, open }) => {
+  for (const id of ["driver:ada", "driver:ben"]) await cluster.must("POST", `${MAIN}/accounts`, { id, asset: "EUR/2", limit });
+  const share = (name, debit_account, credit_account, rule) => ({ name, debit_account, credit_account, share: { of: ["lamp", "rug"], ...rule } });
+  const transfers = [
+    { name: "lamp", ...leg("rider:cash", "driver:ada", 6000) },
+    { name: "rug", ...leg("rider:cash", "driver:ben", 4000) },
+    share("tax", "rider:cash", "revenue:other", { rate: "7/100" }),
+    share("coupon", "cost:rent", "rider:cash", { amount: "1000" }),
+  ];
+  await cluster.must("POST", `${MAIN}/transactions`, { id: "cart", customer: { pays: ["lamp", "rug", "tax"], receives: ["coupon"] }, transfers });
+  const page = await open("sam", "#/main/transaction/cart");
+  await button(page, "Refund …").click();
+  await button(page, /^Refund 97.00\sEUR/).waitFor();
+  await page.getByLabel(/^Refund lamp/).uncheck();
+  await button(page, /^Refund 38.80\sEUR/).waitFor();
+  assert.doesNotMatch(await sees(page.locator(".preview"), /rider:cash \+38.80 EUR.*driver:ben −40.00 EUR/), /driver:ada/);
+  await check(page, "refund-items");
+  await submit(page);
+  await sees(page, "Paid 97.00 EUR Refunded 38.80 EUR Left to refund 58.20 EUR");
+  assert.deepEqual(await balancesOf(cluster, "driver:ada", "driver:ben"), ["6000", "0"]);
+  await visit(page, "#/main/payment/cart~0");
+  assert.doesNotMatch(await sees(page.locator("main"), "View the whole transaction"), /only this leg/);
+
+  const { committed_at: until } = await cluster.must("GET", `${MAIN}/transactions/cart`);
+  await settle(cluster, "ada-1", "driver:ada", until, { pending: true, fee: { credit_account: "revenue:other", fixed: "25" } });
+  await visit(page, "#/main/payment/ada-1~0");
+  await sees(page, /Payout pending.*The bank gets 59.75 EUR.*Payout fee −0.25 EUR.*Payout 59.75 EUR.*Lines covered.*cart/);
+  await button(page, "Mark as paid …").click();
+  await submit(page);
+  await sees(page.locator("h1"), "Payout paid");
+  assert.deepEqual(await balancesOf(cluster, "driver:ada"), ["0"]);
+});
+
 walk("a late chargeback is recorded after a partial and after a full refund", async ({ cluster, open }) => {
   const totalsOf = async (id) => (await cluster.must("GET", `${MAIN}/transactions/${id}`)).totals.map(({ refunded, refundable }) => [refunded, refundable]);
   for (const [id, amount] of [["part", "500"], ["whole", "2450"]]) {

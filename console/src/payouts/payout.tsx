@@ -29,13 +29,14 @@ export function PayoutSummary({ ledger, payout, transaction }: Props & { transac
   const from = <AccountLink ledger={ledger} id={payout.debit_account ?? ""} />;
   const to = <AccountLink ledger={payout.credit_ledger ?? ledger} id={payout.credit_account ?? ""} />;
   const again = "The next payout brings this amount forward.";
-  if (payout.amount === "0") return <>No money moved, because {from} had nothing to pay out.</>;
-  if (has(transaction, "held")) return <>The amount is on hold in {from} until you mark the payout through {to} as paid or rejected.</>;
+  const fee = transaction.transfers[1] && <> The bank gets <Money of={payout.amount} asset={payout.asset} />, and the rest is the fee.</>;
+  if (payout.amount === "0") return <>No money moved, because {from} had {payout.min_amount ? "less than the minimum" : "nothing"} to pay out.</>;
+  if (has(transaction, "held")) return <>The amount is on hold in {from} until you mark the payout through {to} as paid or rejected.{fee}</>;
   if (!has(transaction, "captured")) return <>No money moved, and the amount is available in {from} again. {again}</>;
   const back = <Money of={transaction.totals?.[0]?.refunded} asset={payout.asset} />;
   return (
     <>
-      The amount was paid out of {from} through {to}.
+      The amount was paid out of {from} through {to}.{fee}
       {has(transaction, "refunded") && (hasPendingRefund(transaction) ? <> {back} was returned, or its return is pending.</> : <> {back} was returned. {again}</>)}
     </>
   );
@@ -67,7 +68,7 @@ function Figures({ ledger, zone, payout, settlement }: Props & { settlement: Sch
   );
 }
 
-function Lines({ ledger, zone, payout: { id: settlement, debit_account: id = "" }, asset, cursor }: Props & { asset: string; cursor?: string }) {
+function Lines({ ledger, zone, payout: { transaction_id: settlement, debit_account: id = "" }, asset, cursor }: Props & { asset: string; cursor?: string }) {
   const read = useRead((signal) => get("/v1/ledgers/{ledger}/accounts/{id}/postings", { ledger, id, settlement, cursor }, { signal }), [ledger, id, settlement, cursor]);
   const order = (line: Line) => (line.original ? transactionOf(line.original.id) : line.transaction_id);
   const side = (head: string, wanted: Line["side"]) => ({ head, numeric: true, cell: (line: Line) => line.side === wanted && <Amount of={line.amount} asset={asset} bare /> });

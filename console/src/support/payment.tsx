@@ -91,8 +91,9 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
     wasOpen.current = Boolean(form);
   }, [form]);
 
-  const refundable = refundableOf(payment);
   const leg = story.isLeg;
+  // A declared order is refunded only as a whole, on the page of its transaction.
+  const refundable = payment.customer && (leg || payment.follows) ? 0n : refundableOf(payment);
   const isOpen = (payment.status === "pending" && !payment.held_as_one) || payment.status === "planned";
   const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
   const [post] = posts;
@@ -122,7 +123,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
               {isOpen ? `Void ${openNoun(payment)}` : `Refund up to ${amountText(refundable, asset)}`}
             </button>
           )}
-          {leg && post && posts.length === 1 && !payment.follows && refundableOf(post) > 0n && may("transfers:correct") && <a href={href(ledger, "payment", post.id)}>View its capture to refund only this leg</a>}
+          {leg && post && posts.length === 1 && !payment.follows && !payment.customer && refundableOf(post) > 0n && may("transfers:correct") && <a href={href(ledger, "payment", post.id)}>View its capture to refund only this leg</a>}
           {next && <a class="button primary next" href={next[1]}>{next[0]}</a>}
           {!leg && payment.committed_at && payment.kind !== "plan" && (
             <a href={href(ledger, "transaction", payment.status === "pending" ? payment.transaction_id : originOf(payment))}>
@@ -181,7 +182,7 @@ export default function Payment({ ledger, id, zone }: PageProps) {
   // Only the page of its transaction has a payout's calculation, lines and actions.
   const isMoved = read.data !== undefined && isPayout(read.data.payment);
   useLayoutEffect(() => {
-    if (isMoved) go(href(ledger, "transaction", id), "replace");
+    if (isMoved) go(href(ledger, "transaction", read.data?.payment.transaction_id ?? id), "replace");
   }, [isMoved]);
   if (isMoved) return null;
   return (

@@ -18,8 +18,8 @@ import { chargebackText } from "./chargeback";
 import { declineText } from "./decline";
 import { isPayout } from "./events";
 import { netTotals } from "./movements";
-import { type Override, type RefundChoices, refundFieldsOf } from "./refund-legs";
-import { RefundOptions } from "./refund-options";
+import { openItemsOf, type Override, type RefundChoices, refundFieldsOf } from "./refund-legs";
+import { ItemChoices, RefundOptions } from "./refund-options";
 import { has, hasExpiredLeg, actsOnOriginal } from "./status";
 
 type Transaction = Schemas["Transaction"];
@@ -40,6 +40,10 @@ const ACTIONS: Record<Action, Labels> = {
 };
 
 const CHARGEBACK = "Record a chargeback";
+
+const OF_DECLARED_ORDER: Partial<Record<Action, Partial<Labels>>> = {
+  refund: { note: "Every leg follows the order's rules, so a fixed fee comes back last. You cannot undo a refund in the console." },
+};
 
 const OF_PENDING_REFUND: Partial<Record<Action, Partial<Labels>>> = {
   capture: { title: "Complete refund", done: "The refund was paid." },
@@ -63,7 +67,7 @@ export function openerText(action: Action, transaction: Transaction): string {
 }
 
 export function labelsOf(action: Action, transaction: Transaction): Labels {
-  return { ...ACTIONS[action], ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]), ...(transaction.transfers.some(isPayout) && OF_PAYOUT[action]) };
+  return { ...ACTIONS[action], ...(transaction.item_names && OF_DECLARED_ORDER[action]), ...(actsOnOriginal(transaction) && OF_PENDING_REFUND[action]), ...(transaction.transfers.some(isPayout) && OF_PAYOUT[action]) };
 }
 
 /** What the form's button says. `money` is empty while the amount is not known. */
@@ -125,10 +129,15 @@ export function ActionForm(props: Props) {
   const isChargeback = override === "over_refund";
   const paid = BigInt(totals?.captured ?? 0);
   const isOfPayout = legs.some(isPayout);
-  const options = refundFieldsOf(choices, override);
-  // Only the server knows how much is left without the kept legs, so the field is then empty until the user enters a part.
-  const text = edited ?? (options.keep ? "" : amountText(isChargeback ? paid : most, asset, { bare: true }));
-  const isAllButKept = options.keep !== undefined && text.trim() === "";
+  const [skipped, setSkipped] = useState(new Set<string>());
+  const items = action === "refund" ? openItemsOf(transaction, override) : [];
+  const chosen = items.map(({ name }) => name).filter((name) => !skipped.has(name));
+  const only = items.length > 1 && chosen.length < items.length ? chosen : undefined;
+  const options = { ...refundFieldsOf(choices, override), ...(only && { only }) };
+  const isSelective = options.keep !== undefined || only !== undefined;
+  // Only the server knows how much is left of the chosen legs, so the field is then empty until the user enters a part.
+  const text = edited ?? (isSelective ? "" : amountText(isChargeback ? paid : most, asset, { bare: true }));
+  const isAllButKept = isSelective && text.trim() === "";
   const [reason, setReason] = useState("");
   const [keepsRest, setKeepsRest] = useState(false);
   const typed = typedAmount(text, asset);
@@ -137,8 +146,8 @@ export function ActionForm(props: Props) {
   const amount = wrong || (action === "adjust" && typed === most) ? undefined : typed;
   // A chargeback cannot have `rest`. Without an amount, it returns all that the other legs paid.
   const allButKept = isChargeback ? {} : { rest: true };
-  const amountFields = isAllButKept ? allButKept : amount === undefined ? undefined : options.keep || isChargeback ? { amount: String(amount) } : fieldsOf(action, amount, most, keepsRest, legs);
-  const fields = amountFields && { ...amountFields, ...options };
+  const amountFields = isAllButKept ? allButKept : amount === undefined ? undefined : isSelective || isChargeback ? { amount: String(amount) } : fieldsOf(action, amount, most, keepsRest, legs);
+  const fields = only?.length === 0 ? undefined : amountFields && { ...amountFields, ...options };
   const endsHolds = action === "void" || (action === "capture" && (amount === most || !keepsRest));
   const route = `/v1/ledgers/{ledger}/transactions/{id}/${action}` as const;
 
@@ -163,8 +172,9 @@ export function ActionForm(props: Props) {
     });
   const isFixed = action === "capture" && hasExpiredLeg(transaction);
   const bounds = isChargeback ? `${amountText(paid, asset)} was paid, and ${amountText(most, asset)} is left to refund.` : `${action === "adjust" ? "Currently" : "Up to"} ${amountText(most, asset)}.`;
+  const ofItems = only && (only.length > 0 ? "Leave this empty to refund the chosen items in full." : "Choose at least one item.");
   const range = options.keep ? `Leave this empty to refund everything ${isChargeback ? "that was paid, except" : "but"} the kept legs.` : bounds;
-  const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : range;
+  const hint = isFixed ? "A leg has expired and will not be paid. You can capture the others only in full." : (ofItems ?? range);
   const hasOptions = action === "refund" && !isOfPayout;
   return (
     <Form title={isChargeback ? CHARGEBACK : title} button={trial.data?.waits ? `Request approval: ${what}` : what} mutation={mutation} onClose={onClose} onSubmit={trial.data?.preview && send}>
@@ -173,6 +183,7 @@ export function ActionForm(props: Props) {
         <Checkbox checked={keepsRest} onChange={setKeepsRest}>Keep the other {amountText(most - amount, asset)} on hold, instead of releasing it</Checkbox>
       )}
       <ReasonField value={reason} onInput={setReason} readOnly={mutation.busy} />
+      <ItemChoices items={items} skipped={skipped} onChange={setSkipped} />
       {hasOptions && <RefundOptions ledger={ledger} transaction={transaction} choices={choices} onChange={setChoices} override={override} onOverride={setOverride} />}
       <div class="preview" aria-live="polite">
         {isSettled && (
@@ -184,7 +195,7 @@ export function ActionForm(props: Props) {
                   {isChargeback && totals && moved !== undefined && <p class="wait">{chargebackText(totals, moved)}</p>}
                   <p>
                     {said.waits && `${approvalNeededText(said.waits, ledger)} `}
-                    {legs.length > 1 && !isFixed && !options.keep && !isChargeback ? note : note.replace(/Every leg[^.]*\. ?/, "")}
+                    {legs.length > 1 && !isFixed && !isSelective && !isChargeback ? note : note.replace(/Every leg[^.]*\. ?/, "")}
                   </p>
                 </>
               ) : (

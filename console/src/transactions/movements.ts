@@ -41,8 +41,12 @@ export function rolesOf(movements: Movement[]): { payers: Movement[]; through: M
   };
 }
 
-/** What the net payers pay, by asset. It is for transactions without `totals`, such as declined ones. */
+const CUSTOMER_SIGNS = { pays: 1n, receives: -1n, none: 0n };
+
+/** What the net payers pay, by asset, or the net of a declared order's customer. It is for transactions without `totals`, such as declined ones. */
 export function netTotals(ledger: string, legs: Transfer[]): { asset?: string; total: bigint }[] {
+  const ofCustomer = legs.find(({ customer }) => customer === "pays");
+  if (ofCustomer) return [{ asset: ofCustomer.asset ?? undefined, total: legs.reduce((sum, { customer = "none", amount }) => sum + CUSTOMER_SIGNS[customer] * BigInt(amount ?? 0), 0n) }];
   const totals = new Map<string | undefined, bigint>();
   for (const { asset, debits, credits } of rolesOf([...movementsOf(ledger, legs).values()]).payers) totals.set(asset, (totals.get(asset) ?? 0n) + debits - credits);
   return [...totals].map(([asset, total]) => ({ asset, total }));

@@ -28,18 +28,28 @@ export type Override = "none" | "force" | "over_refund";
 
 /**
  * Leaves out the legs into an account that the money only passed through: the server adjusts those to the others.
- * With `over_refund`, a leg can return all that it captured, whatever was refunded before.
+ * A coupon of a declared order always goes back with its items. With `over_refund`, a leg can return all that it captured, whatever was refunded before.
  */
 export function refundLegsOf(ledger: string, transfers: Schemas["Transfer"][], override: Override = "none"): RefundLeg[] {
   const through = new Set(rolesOf([...movementsOf(ledger, transfers, ({ captured }) => BigInt(captured ?? 0)).values()]).through.map(keyOf));
   const legs = new Map<string, RefundLeg>();
-  for (const { id, name, credit_account: account = "", credit_ledger, asset, captured = "0", refunded = "0" } of transfers) {
+  for (const { id, name, credit_account: account = "", credit_ledger, asset, customer, captured = "0", refunded = "0" } of transfers) {
     const left = BigInt(captured) - (override === "over_refund" ? 0n : BigInt(refunded));
-    if (left <= 0n || through.has(keyOf({ ledger: credit_ledger ?? ledger, id: account }))) continue;
+    if (left <= 0n || customer === "receives" || through.has(keyOf({ ledger: credit_ledger ?? ledger, id: account }))) continue;
     const key = name ?? id;
     legs.set(key, { key, label: name ?? `Leg ${legNumber(id)}`, account, asset: asset ?? undefined, left: left + (legs.get(key)?.left ?? 0n) });
   }
   return [...legs.values()];
+}
+
+/** The items of a declared order that can still be refunded, with what is left of each. An item has a leg for each of its sources. */
+export function openItemsOf({ item_names = [], transfers }: Schemas["Transaction"], override: Override): { name: string; asset: string; left: bigint }[] {
+  const items = new Map(item_names.map((name) => [name, { name, asset: "", left: 0n }]));
+  for (const { name = "", asset, captured = "0", refunded = "0" } of transfers) {
+    const item = items.get(name);
+    if (item) items.set(name, { name, asset: asset ?? item.asset, left: item.left + BigInt(captured) - (override === "over_refund" ? 0n : BigInt(refunded)) });
+  }
+  return [...items.values()].filter(({ left }) => left > 0n);
 }
 
 /** A refund without options has none of these fields, and so works in a cluster whose upgrade is unfinished. */

@@ -1,4 +1,4 @@
-// The fields of the refund form that say who pays each leg, and which limits are skipped.
+// The fields of the refund form that say which items go back, who pays each leg, and which limits are skipped.
 import { get } from "../api/calls";
 import { readClasses } from "../api/lists";
 import { useRead } from "../api/read";
@@ -7,9 +7,10 @@ import type { Schemas } from "../api/types";
 import { Choice } from "../parts/fields";
 import { Checkbox } from "../parts/form";
 import { Shown } from "../parts/shown";
+import { Text } from "../parts/text";
 import { amountText } from "../words/amounts";
 import { matchesPattern, prefixOfPattern } from "../words/patterns";
-import { KEEP, type Override, type RefundChoices, type RefundLeg, refundLegsOf } from "./refund-legs";
+import { KEEP, type openItemsOf, type Override, type RefundChoices, type RefundLeg, refundLegsOf } from "./refund-legs";
 
 const LEGS_MAX = 20;
 const ACCOUNTS_OF_CLASS_MAX = 100;
@@ -31,6 +32,27 @@ interface Props {
   onChange: (choices: RefundChoices) => void;
   override: Override;
   onOverride: (override: Override) => void;
+}
+
+interface ItemProps {
+  items: ReturnType<typeof openItemsOf>;
+  /** The names of the items that are not refunded. */
+  skipped: Set<string>;
+  onChange: (skipped: Set<string>) => void;
+}
+
+export function ItemChoices({ items, skipped, onChange }: ItemProps) {
+  if (items.length < 2) return null;
+  const toggle = (name: string, on: boolean) => onChange(new Set(on ? [...skipped].filter((other) => other !== name) : [...skipped, name]));
+  return (
+    <fieldset class="refund-legs">
+      <legend>Items to refund</legend>
+      {items.map(({ name, asset, left }) => (
+        <Checkbox key={name} checked={!skipped.has(name)} onChange={(on) => toggle(name, on)}>Refund <Text>{name}</Text>, {amountText(left, asset)}</Checkbox>
+      ))}
+      {items.length > 3 && <button type="button" class="link" onClick={() => onChange(new Set(items.map(({ name }) => name)))}>Clear all</button>}
+    </fieldset>
+  );
 }
 
 export function RefundOptions({ ledger, transaction, choices, onChange, override, onOverride }: Props) {

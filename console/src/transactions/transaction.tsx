@@ -125,7 +125,7 @@ function Actions({ ledger, transaction }: Props) {
 function Legs({ ledger, transaction }: Props) {
   const { transfers, refused_transfer } = transaction;
   const account = (id?: string, other?: string | null) => id && <AccountLink ledger={other ?? ledger} id={id} />;
-  const paidFor = ({ paid_for }: Schemas["Transfer"]) => paid_for && <div class="lesser">for <Text>{paid_for}</Text></div>;
+  const inPlaceOf = (replaced?: string) => replaced && <div class="lesser">for <Text>{replaced}</Text></div>;
   const hasHolds = transfers.some((leg) => typeOf(leg) === "hold" && leg.committed_at);
   const amountColumn = (head: string, of: (leg: Schemas["Transfer"]) => Minor | undefined): Column<Schemas["Transfer"]> => ({
     head,
@@ -139,8 +139,8 @@ function Legs({ ledger, transaction }: Props) {
       rowKey={({ id }) => id}
       columns={[
         { head: "Leg", cell: ({ id, name }) => <><PaymentLink ledger={ledger} id={id}>{name ? <Text>{name}</Text> : `Leg ${legNumber(id)}`}</PaymentLink>{id === refused_transfer && <span class="bad"> caused the decline</span>}</> },
-        { head: "Debit account", cell: (leg) => <>{account(leg.debit_account, leg.debit_ledger)}{typeOf(leg) !== "refund_reversal" && paidFor(leg)}</> },
-        { head: "Credit account", cell: (leg) => <>{account(leg.credit_account, leg.credit_ledger)}{typeOf(leg) === "refund_reversal" && paidFor(leg)}</> },
+        { head: "Debit account", cell: (leg) => <>{account(leg.debit_account, leg.debit_ledger)}{inPlaceOf(typeOf(leg) === "refund_reversal" ? leg.received_for : leg.paid_for)}</> },
+        { head: "Credit account", cell: (leg) => <>{account(leg.credit_account, leg.credit_ledger)}{inPlaceOf(typeOf(leg) === "refund_reversal" ? leg.paid_for : leg.received_for)}</> },
         new Set(transfers.map((leg) => `${typeOf(leg)} ${leg.status}`)).size > 1 && { head: "Status", cell: (leg) => <StatusBadge status={statusOfTransfer(leg)} /> },
         transfers.some((leg) => noteOf(leg, "code")) && { head: "Code", cell: (leg) => <Text>{noteOf(leg, "code")}</Text> },
         amountColumn(hasHolds ? "Original amount" : "Amount", ({ amount }) => amount),
