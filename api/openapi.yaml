@@ -6310,7 +6310,7 @@ components:
           type: object
           additionalProperties: {$ref: "#/components/schemas/AmountOrZero"}
         others:
-          description: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`
+          description: What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it means `none`
           type: string
           enum: [all, none]
         only:

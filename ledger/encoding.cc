@@ -548,7 +548,11 @@ void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
   out.U8(kTransactionVersion);
   out.Bytes(transaction.ledger);
   out.Bytes(transaction.id);
-  if (!IsSettlement(transaction)) return WriteTransfers(out, transaction);
+  // Only the leg of a fee is implied. A settlement with any other leg must not lose it, so that readers reject it.
+  const std::vector<Transfer>& legs = transaction.transfers;
+  if (!IsSettlement(transaction) || legs.size() > 2 ||
+      (legs.size() == 2 && !legs[1].extras->of_settlement.any()))
+    return WriteTransfers(out, transaction);
   Transaction request{{}, transaction.id, {}};
   request.transfers.push_back(AsRequested(transaction.transfers.front()));
   WriteTransfers(out, request);

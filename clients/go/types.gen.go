@@ -4466,7 +4466,7 @@ type TransactionCapture struct {
 	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`.
+	// What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it means `none`.
 	// One of: all, none.
 	Others string `json:"others,omitempty"`
 
@@ -4526,7 +4526,7 @@ type TransactionRefund struct {
 	// Cannot be combined with `amount`.
 	Transfers map[string]*Amount `json:"transfers,omitempty"`
 
-	// What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`.
+	// What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it means `none`.
 	// One of: all, none.
 	Others string `json:"others,omitempty"`
 

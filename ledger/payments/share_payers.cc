@@ -59,6 +59,12 @@ Payers RequestedPayers(const SourcedRequest& request) {
   return payers;
 }
 
+void Join(const LedgerKey& account, const LedgerKey& other, Parties* parties) {
+  LedgerKey party = PartyOf(*parties, account);
+  LedgerKey into = PartyOf(*parties, other);
+  if (party != into) parties->emplace(std::move(party), std::move(into));
+}
+
 }  // namespace
 
 LedgerKey PartyOf(const Parties& parties, LedgerKey account) {
@@ -72,10 +78,7 @@ Parties PartiesOfSources(const OrderTerms& terms, const std::vector<FlowLeg>& le
   for (const OrderTerms::Share& share : terms.shares) {
     if (share.booked_leg >= terms.booked) continue;
     for (const OrderTerms::Part& part : share.parts) {
-      if (part.leg >= legs.size()) continue;
-      LedgerKey source = PartyOf(parties, legs[part.leg].debit);
-      LedgerKey first = PartyOf(parties, legs[share.booked_leg].debit);
-      if (source != first) parties.emplace(std::move(source), std::move(first));
+      if (part.leg < legs.size()) Join(legs[part.leg].debit, legs[share.booked_leg].debit, &parties);
     }
   }
   return parties;
@@ -94,17 +97,18 @@ std::optional<SharePayers> PayersOfShares(const Transaction& order) {
     return std::nullopt;
   const Payers requested = RequestedPayers(*request);
   Payers payers;
-  std::vector<FlowLeg> legs;
   for (const Transfer& leg : order.transfers) {
-    legs.push_back({DebitKey(order, leg), CreditKey(order, leg), leg.asset});
     if (requested.contains({std::string(ClientsName(leg.debit_ledger)), leg.debit_account}))
       payers.insert(DebitKey(order, leg));
     if (requested.contains({std::string(ClientsName(leg.credit_ledger)), leg.credit_account}))
       payers.insert(CreditKey(order, leg));
   }
-  const bool has_sources = !std::ranges::all_of(request->sources, &std::vector<FundingSource>::empty);
-  return SharePayers{std::move(payers),
-                     has_sources ? PartiesOfSources(TermsOfOrder(order), legs) : Parties{}};
+  Parties parties;  // a source that paid nothing has no leg, but can still receive one
+  for (const std::vector<FundingSource>& sources : request->sources) {
+    for (const FundingSource& source : sources)
+      Join({order.ledger, source.account}, {order.ledger, sources.front().account}, &parties);
+  }
+  return SharePayers{std::move(payers), std::move(parties)};
 }
 
 void RestoreReplacedAccounts(const Transaction& transaction, const Transfer& transfer, FlowLeg* leg) {

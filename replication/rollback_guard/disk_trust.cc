@@ -411,7 +411,8 @@ absl::Status DiskTrust::ReadWord() {
 std::vector<ReplicaId> DiskTrust::WaitsFor() const {
   if (sure()) return healed_from_ == DiskStanding::kSure ? std::vector<ReplicaId>() : host_.missed();
   if (!inquiry_.has_value()) return {};
-  std::vector<ReplicaId> waits_for = inquiry_->Unanswered();
+  std::vector<ReplicaId> waits_for;
+  if (!inquiry_->complete()) waits_for = inquiry_->Unanswered();
   const bool listed =
       witness_.has_value() && std::find(waits_for.begin(), waits_for.end(), *witness_) != waits_for.end();
   if (MayBeNoted() && !listed) waits_for.push_back(*witness_);

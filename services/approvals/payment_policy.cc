@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "base/async/started.h"
 #include "ledger/payments/moved_amounts.h"
 #include "services/approvals/approval_policy.h"
 #include "services/auth/foreign_accounts.h"
@@ -154,12 +155,14 @@ Task<absl::StatusOr<std::vector<FlowLeg>>> ReadForcedLegs(NodeClient& node, cons
 }  // namespace
 
 ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Requester by) {
-  const absl::StatusOr<bool> any_rules = co_await store_.HasRules(by.deadline);
-  if (!any_rules.ok()) co_return any_rules.status();
-  if (!*any_rules) co_return ApprovalJudgement{};
   const LedgerKey key{request.ledger, std::string(TransactionPart(request.of))};
   const absl::StatusOr<TransferRead> original =
       co_await node_.Ask(&PaymentService::ReadBody, key, by.deadline);
+  if (!original.ok() || original->result.state != TransactionState::kCommitted) {
+    const absl::StatusOr<bool> any_rules = co_await store_.HasRules(by.deadline);
+    if (!any_rules.ok()) co_return any_rules.status();
+    if (!*any_rules) co_return ApprovalJudgement{};
+  }
   if (!original.ok()) co_return original.status();
   const TransactionState state = original->result.state;
   if (state == TransactionState::kRefused) co_return ApprovalJudgement{};
@@ -169,15 +172,17 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
     co_return absl::UnavailableError("the outcome of the transfer is not known yet");
   // Its handler rejects it. Evaluating it would reveal the rules of other ledgers, and count against them.
   if (!CoversAccountsOf(by.permit, original->transaction)) co_return ApprovalJudgement{};
+  // The request reuses the preview's read barriers, so reading the rules costs it no round trip (transactions.md rule 24).
+  Started<absl::StatusOr<FollowUpPreview>> previewing =
+      Start(node_.Ask(&PaymentService::PreviewFollowUp, request, by.deadline));
   const absl::StatusOr<RulesByLedger> rules =
       co_await ReadThresholds(store_, original->transaction, by.deadline);
+  const absl::StatusOr<FollowUpPreview> preview = co_await previewing;
   if (!rules.ok()) co_return rules.status();
   if (rules->empty() && by.purpose != Purpose::kApproved) co_return ApprovalJudgement{};
   const absl::StatusOr<IdUse> use = co_await ReadIdUse(node_, request.ledger, request.id, by.deadline);
   if (!use.ok()) co_return use.status();
   if (*use == IdUse::kDecided) co_return ApprovalJudgement{};
-  const absl::StatusOr<FollowUpPreview> preview =
-      co_await node_.Ask(&PaymentService::PreviewFollowUp, request, by.deadline);
   if (absl::IsInvalidArgument(preview.status()) || absl::IsAlreadyExists(preview.status()) ||
       absl::IsNotFound(preview.status()))
     co_return ApprovalJudgement{.moves = MovedAmounts{}};

@@ -11,6 +11,7 @@
 #include "api/middleware/approvals/waiting.h"
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/handlers.h"
+#include "base/async/started.h"
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
 #include "ledger/limits.h"
@@ -225,6 +226,15 @@ Task<HttpResponse> UnderFourEyes(ApiContext& context, Call call) {
       "concurrent requests kept changing the same resource; this attempt had no effect. Retry the request");
 }
 
+/// It only reads, so it can run while the access journal is written. A refund that no rule concerns then takes two round trips.
+Task<bool> MayNeedApproval(ApiContext& context, const Call& call) {
+  if (!call.spec->Is(kMayNeedApproval)) co_return false;
+  if (!FollowUpRouteOf(call.route).has_value()) co_return true;
+  const absl::StatusOr<ApprovalJudgement> tried =
+      co_await JudgeWaiting(context, call, ApprovalPolicy::Purpose::kTrial);
+  co_return !tried.ok() || !tried->ledgers.empty() || tried->moves.has_value();
+}
+
 /// The response of a dry run, which also says if the request would wait for approval.
 Task<HttpResponse> TryUnderRules(ApiContext& context, Call call) {
   HttpResponse response = co_await call.spec->handler(context, call);
@@ -278,10 +288,12 @@ Task<HttpResponse> Supervise(ApiContext& context, Call call) {
     Task<absl::Status> recording = call.spec->scope == Scope::kClusterWrite
                                        ? context.access_log.RecordClusterCommand(logged, call.deadline)
                                        : context.access_log.Record(logged, call.deadline);
+    Started<bool> judging = Start(MayNeedApproval(context, call));
     const absl::Status recorded = co_await std::move(recording);
+    const bool may_need_approval = co_await judging;
     if (!recorded.ok()) co_return ReadProblem(recorded, ApiCode::kUnavailable, call.path);
     if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
-    if (call.spec->Is(kMayNeedApproval)) handler = UnderFourEyes;
+    if (may_need_approval) handler = UnderFourEyes;
   }
   HttpResponse response = co_await handler(context, std::move(call));
   co_return response;

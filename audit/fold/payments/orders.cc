@@ -331,6 +331,10 @@ void OpenOrders::CheckShares(const Place& place, std::string_view key, const Bod
     if (leg.kind != RequestedLeg::Kind::kAmount && leg.first_part < shares.size())
       shares[leg.first_part] = {};
   }
+  for (ShareSums& share : shares) {
+    if (body.transfers.front().is_declared && share.with_held == share.captured)
+      share = {};  // it gets no part
+  }
   // A leg with its own hold may have been voided for good, and requests by leg may have changed the proportions.
   const auto has_ended = [](const ShareSums& share) { return share.own != 0 && share.with_held == 0; };
   if (!body.transfers.front().as_one && std::ranges::any_of(shares, has_ended)) return;

@@ -48,9 +48,20 @@ class HoldExpander final : public OrderExpander {
     absl::StatusOr<std::vector<bool>> selected = SelectedLegs(flow.terms());
     if (!selected.ok()) return selected.status();
     selected_ = *std::move(selected);
+    if (request_.only.empty() && IsDeclared(order_.transaction)) LeaveOutEndedItems(flow.terms(), held);
     const absl::StatusOr<HoldAmounts> asked = AskedOfHolds(flow, held);
     if (!asked.ok()) return asked.status();
     return ChangeHolds(*asked, held, *any_hold, flow.terms());
+  }
+
+  /// An amount is split among the items that are held, so an increase brings back none that was cancelled or has shipped.
+  void LeaveOutEndedItems(const OrderTerms& terms, const std::vector<Amount>& held) {
+    if (!HasSources(order_.transaction)) return;  // it is a pending refund
+    for (const OrderTerms::Line& line : terms.lines) {
+      if (line.rule.has_value() || std::ranges::any_of(line.legs, [&](size_t leg) { return held[leg] != 0; }))
+        continue;
+      for (const size_t leg : line.legs) selected_[leg] = false;
+    }
   }
 
   absl::Status ChangeHolds(const HoldAmounts& asked, const std::vector<Amount>& held, size_t open_leg,
@@ -145,7 +156,7 @@ class HoldExpander final : public OrderExpander {
                                           const std::vector<Amount>& captured,
                                           const std::vector<Amount>& held, const SetShares& set) const {
     OrderShares shares = flow.Shares(captured, held);
-    if (flow.terms().has_rules() || !request_.only.empty())
+    if (flow.terms().has_rules() || !request_.only.empty() || std::ranges::count(selected_, false) != 0)
       return ShareSplit(request_, flow, shares, draws, held, set).ByTotal(selected_);
     const auto is_usable = [&](const OrderTerms::Part& part) {
       return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);

@@ -247,7 +247,9 @@ class DeclaredRefund {
         open.All(request_.amounts.empty() ? LineRefunds::Leftovers::kGoBack : LineRefunds::Leftovers::kStay);
     const Signed refundable = std::clamp<Signed>(open.Net(all), 0, limit);
     ItemRefund refund{{}, Outcome::kCommitted, Details(paid, refundable)};
-    if (request_.over_refund) return WithAmounts(Chargeback(open, paid), std::move(refund));
+    if (request_.over_refund)
+      return WithAmounts(request_.amounts.empty() ? Chargeback(open, paid) : ChargebackByItem(open),
+                         std::move(refund));
     auto amount = static_cast<Signed>(request_.amount);
     if (amount == 0 && request_.amounts.empty() && std::ranges::count(all, 0) == std::ssize(all)) {
       refund.decline = Outcome::kAlreadyReversed;
@@ -339,6 +341,38 @@ class DeclaredRefund {
     return legs;
   }
 
+  /// Likewise for `transfers`. `open` is limited to what they list.
+  absl::StatusOr<Amounts> ChargebackByItem(const LineRefunds& open) const {
+    const Amounts of_lines = open.All(LineRefunds::Leftovers::kStay);
+    Amounts legs = open.ByLeg(of_lines);
+    FollowUpRequest excess = request_;
+    excess.takes_others = false;
+    const auto subtract = [&excess](const std::string& key, Signed taken) {
+      const auto listed = excess.amounts.find(key);
+      if (listed != excess.amounts.end())
+        listed->second -= std::min(listed->second, static_cast<Amount>(taken));
+    };
+    for (const size_t i : open.items()) {
+      const OrderTerms::Line& line = terms_.lines[i];
+      subtract(line.name, of_lines[i]);
+      for (const size_t leg : line.legs) {
+        if (order_.transfers[leg].id != line.name) subtract(order_.transfers[leg].id, legs[leg]);
+      }
+    }
+    const DeclaredRefund again(excess, order_, terms_, legs_);
+    LineRefunds paid = again.LinesOf(captured_);
+    if (!again.LimitToListed(&paid))
+      return InvalidField("transfers",
+                          "exceeds what is left of an item by more than its whole price: record the "
+                          "chargeback in several requests");
+    const Amounts more = paid.ByLeg(paid.All(LineRefunds::Leftovers::kStay));
+    for (size_t i = 0; i < legs.size(); ++i) legs[i] += more[i];
+    if (NetOfLegs(legs) < 0)
+      return InvalidField("transfers",
+                          "would make the refund charge the customer: refund more items with it");
+    return legs;
+  }
+
   Signed NetOfLegs(const Amounts& legs) const {
     Signed net = 0;
     for (size_t i = 0; i < legs.size(); ++i) net += SignOf(terms_.LineOf(i).customer) * legs[i];
@@ -368,10 +402,6 @@ class DeclaredRefund {
 
 absl::Status CheckRequest(const FollowUpRequest& request, const Transaction& order, const OrderTerms& terms,
                           const RefundedLegs& legs) {
-  if (request.over_refund && !request.amounts.empty())
-    return InvalidField(
-        "over_refund",
-        "cannot be used with transfers in a declared order: give the amount, and the items in only");
   WideAmount sum(request.over_refund ? request.amount : 0);
   for (const OrderTerms::Line& line : terms.lines) {
     bool is_listed = request.amounts.contains(line.name);

@@ -93,12 +93,25 @@ class RefundExpander final : public OrderExpander {
     const absl::StatusOr<Asked> asked =
         follows_rules ? AskByRules(flow.terms()) : AskByScaling(flow, all, payers);
     if (!asked.ok()) return asked.status();
-    if (asked->decline != Outcome::kCommitted)
-      return Declined(asked->decline, *first->front().read, first->front().number);
+    if (asked->decline != Outcome::kCommitted) {
+      const LegPayment& named = follows_rules ? FirstOfChosenItem(first->front()) : first->front();
+      return Declined(asked->decline, *named.read, named.number);
+    }
     if (absl::Status fits = ReplaceWholeAccounts(request_, state_, asked->amounts, payers, &options_);
         !fits.ok())
       return fits;
     return RefundLegs(asked->amounts, all);
+  }
+
+  /// The payment that a decline names.
+  const LegPayment& FirstOfChosenItem(const LegPayment& otherwise) const {
+    for (size_t i = 0; i < legs_.size(); ++i) {
+      for (const std::string* key : {&legs_[i].id, &legs_[i].extras->name}) {
+        if (!payments_[i].empty() && (request_.only.contains(*key) || request_.amounts.contains(*key)))
+          return payments_[i].front();
+      }
+    }
+    return otherwise;
   }
 
   absl::StatusOr<Asked> AskByRules(const OrderTerms& terms) {

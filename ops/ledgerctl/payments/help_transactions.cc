@@ -43,7 +43,7 @@ Usage: ledgerctl transaction capture ID [TRANSFER=AMOUNT...] [flags]
 
 With --amount, every leg keeps its share, and sources pay in their order. TRANSFER is a leg's name, id or position counted from 0.
 A leg that you do not name is captured in full, unless you add --only-named. The rest is released, unless you add --keep-rest.
-A share that you do not name follows its rule.
+A share that you do not name follows its rule. In a declared order, an item that you do not name is not captured.
 With amounts, give --id as well, so that a retry cannot capture a second part. See docs/guides/orders.md.
 
 Examples:

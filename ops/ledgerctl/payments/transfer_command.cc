@@ -32,6 +32,9 @@ std::vector<Flag> TransferFlags() {
       {"until", "TIME", "", "the cut-off: pay the lines that were committed up to this time (required)"},
       {"reserve-rate", "N/D", "", "withhold this part of the recent credits, such as 10/100"},
       {"reserve-days", "N", "", "how many days of credits before --until the reserve covers"},
+      {"customer-pays", "NAME,...", "",
+       "declare the order: the items, and the shares that the customer pays on top"},
+      {"customer-receives", "NAME,...", "", "the shares that the customer receives, such as a coupon"},
       {"reserve-of-net", "", "", "subtract the debits of those days from the credits first"},
       {"min-amount", "DECIMAL", "", "pay nothing rather than less than this, after the fee"},
       {"fee-account", "ID", "", "deduct a fee from the payout, and credit it to this account"},
@@ -97,8 +100,7 @@ CliCommand TransferCommand() {
            {Needs("notice", "timeout"), Needs("min-balance", "up-to"), Excludes("force", "up-to")}},
           {"settle",
            absl::StrCat("debit credit amount until reserve-rate reserve-days reserve-of-net min-amount "
-                        "fee-account fee-rate "
-                        "fee-fixed pending asset subject personal",
+                        "fee-account fee-rate fee-fixed pending asset subject personal",
                         kWriteFlags),
            Pay,
            {Needs("reserve-rate", "reserve-days"), Needs("reserve-days", "reserve-rate"),

@@ -140,8 +140,10 @@ class Flow:
             return None
         root = (leg.original or leg).transaction
         shares = [{one.debit for one in root.transfers + root.standby if one.source and one.source.share == n} for n in range(len(root.terms))]
+        if has_rules := payers.of_order(root) is not None:
+            shares = [{(root.ledger, source["account"]) for source in term.get("sources", ())} for term in root.terms]
         party = set(self._group(key))
-        for sources in shares * len(shares) if root is self._order or payers.of_order(root) is not None else ():
+        for sources in shares * len(shares) if root is self._order or has_rules else ():
             party |= sources if party & sources else set()
         return frozenset(party)
 

@@ -272,9 +272,20 @@ class OrderHistory {
     return refund;
   }
 
+  std::vector<Asked> RefundsOfEachItem() const {
+    std::vector<Asked> asked;
+    for (const ShopResponse::Leg& leg : payments_.front().legs) {
+      if (order_.items.contains(leg.name) && leg.amount != 0)
+        asked.push_back(
+            {.kind = "leg", .amount = leg.amount, .path = absl::StrCat("/transfers/", leg.id, "/refund")});
+    }
+    return asked;
+  }
+
   /// The limit must also hold if each of them alone is within it.
   void Race() {
     std::vector<Asked> asked = {DrawRefund(), DrawRefund()};
+    if (!order_.is_declared && random_.Chance(1, 2)) asked = RefundsOfEachItem();
     std::erase_if(asked, [](const Asked& one) { return one.kind == "chargeback"; });
     std::vector<ShopRequest> requests;
     std::vector<std::string> ids;

@@ -47,7 +47,7 @@ class OrderDrawer {
   }
 
   void AddItem(const std::string& name, const std::string& credit) {
-    order_.items[name] = random_.Between(500, 9000);
+    order_.items[name] = random_.Between(700, 9000);  // enough for the highest fees
     AddLeg(name, "buyer", credit, absl::StrFormat(R"("amount":"%d")", order_.items[name]));
   }
 

@@ -3942,8 +3942,8 @@ class LedgerOperations(SyncCaller):
             `transfers:force`, and may need approval. Not supported in a batch.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
-            others: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order
-            with `customer`.
+            others: What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it
+            means `none`.
             only: The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with
             `transfers`.
             dry_run: Shows what would happen, and changes nothing.
@@ -4116,8 +4116,8 @@ class LedgerOperations(SyncCaller):
             `transfers:force`, and may need approval. Not supported in a batch.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
-            others: What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order
-            with `customer`.
+            others: What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it
+            means `none`.
             only: The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with
             `transfers`.
             keep: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with

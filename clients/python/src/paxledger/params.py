@@ -907,7 +907,7 @@ class TransactionCapture(TypedDict, total=False):
     Cannot be combined with `amount`.
     """
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`."""
+    """What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it means `none`."""
     only: Sequence[Text]
     """The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`."""
 
@@ -941,7 +941,7 @@ class TransactionRefund(TypedDict, total=False):
     Cannot be combined with `amount`.
     """
     others: Literal["all", "none"]
-    """What the legs that `transfers` does not list get. Defaults to `all`, and to `none` for the items of an order with `customer`."""
+    """What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it means `none`."""
     only: Sequence[Text]
     """The items that the request acts on, in an order with `customer`. Their shares follow. Cannot be combined with `transfers`."""
     keep: Sequence[Text]

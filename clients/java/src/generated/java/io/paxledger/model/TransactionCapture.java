@@ -91,8 +91,8 @@ public final class TransactionCapture extends RequestObject {
   }
 
   /**
-   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>, and to <code>none</code> for the
-   * items of an order with <code>customer</code>. One of: all, none.
+   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. In an order with
+   * <code>customer</code>, omitting it means <code>none</code>. One of: all, none.
    */
   public TransactionCapture others(String value) {
     set("others", value);

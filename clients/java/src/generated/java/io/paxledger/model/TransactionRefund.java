@@ -100,8 +100,8 @@ public final class TransactionRefund extends RequestObject {
   }
 
   /**
-   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>, and to <code>none</code> for the
-   * items of an order with <code>customer</code>. One of: all, none.
+   * What the legs that <code>transfers</code> does not list get. Defaults to <code>all</code>. In an order with
+   * <code>customer</code>, omitting it means <code>none</code>. One of: all, none.
    */
   public TransactionRefund others(String value) {
     set("others", value);
