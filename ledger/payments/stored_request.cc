@@ -283,8 +283,7 @@ std::optional<SourcedRequest> ReadOrderRequest(const Derivation& derived) {
     ForEachItem(JsonMember(text, "sources"),
                 [&sources](JsonValue source) { sources.push_back(ReadSource(source)); });
     const std::optional<JsonValue> share = JsonMember(text, "share");
-    std::optional<ShareRule>& rule =
-        request.rules.emplace_back(share.has_value() ? ReadRule(*share, earlier) : std::nullopt);
+    request.rules.emplace_back(share.has_value() ? ReadRule(*share, earlier) : std::nullopt);
     if (const std::string_view name = JsonMemberText(text, "name"); !name.empty())
       earlier.emplace(name, legs.size() - 1);
   });

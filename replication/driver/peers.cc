@@ -203,8 +203,7 @@ void Peers::Admit(ReplicaId peer, const Greeting& greeting, uint32_t level,
   peers_[peer].levels = process.levels;
   EngineBatch batch;
   // Rule 22: a disk that is admitted only because it asks stays unknown to the release of level 1, beside which nobody asks.
-  const bool hides = level == 1 && ports_.memory != nullptr && asks &&
-                     (!is_known || hidden_.contains(peer)) && !Bug("lineage.asker_known_to_level_1");
+  const bool hides = level == 1 && ports_.memory != nullptr && asks && (!is_known || hidden_.contains(peer));
   LogStore::AddNumber(AdmittedName(peer), hides ? kHiddenFromLevel1 : process.incarnation.value, batch);
   if (hides) {
     hidden_.insert(peer);

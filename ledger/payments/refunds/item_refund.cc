@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <functional>
 #include <optional>
 #include <ranges>
 #include <utility>
@@ -49,7 +48,7 @@ void LowerTo(Signed total, const std::vector<size_t>& positions, Amounts* amount
     amount = part;
     left -= part;
   }
-  std::ranges::stable_sort(remainders, std::greater<>(), &std::pair<Amount, size_t>::first);
+  std::ranges::sort(remainders, {}, [](const auto& one) { return std::pair(~one.first, one.second); });
   for (size_t n = 0; static_cast<Signed>(n) < left; ++n) ++(*amounts)[remainders[n].second];
 }
 

@@ -69,6 +69,42 @@ TEST_F(ReplicaIdentity, AnOldImageIsRefusedHoweverOftenItWasStartedAlone) {
   EXPECT_EQ(rejected_, kVictim);
 }
 
+// The release of level 1 asks nobody. If it knew the emptied disk, that disk would vote without the votes that it has lost.
+TEST(RolledBackNode, RejectsADiskThatItAdmittedOnlyBecauseItAsked) {
+  ShellCluster cluster(1, 1, ShellCluster::Founders::kAll, ShellCluster::kShards, {}, 1);
+  uint32_t rejected = 0;
+  cluster.network().on_rejected = [&rejected](uint32_t node) { rejected = node; };
+  const auto restart = [&cluster](uint32_t id) {
+    cluster.Kill(id);
+    cluster.StartNode(id);
+    cluster.RunFor(absl::Seconds(2));
+  };
+  cluster.machines_remember = true;
+  for (uint32_t id = 1; id <= cluster.nodes(); ++id) restart(id);
+  cluster.Fund("alice", 100);
+
+  cluster.Kill(2);
+  cluster.Kill(kVictim);
+  sim::Rows nothing[kTableCount];
+  cluster.DiskOf(kVictim).Replace(nothing);
+  cluster.Isolate(kVictim);
+  cluster.StartNode(kVictim);
+  cluster.RunFor(absl::Seconds(1));
+  cluster.Kill(kVictim);
+  cluster.ForgetDisk(kVictim);
+  cluster.network().HealAll();
+  cluster.StartNode(kVictim);
+  cluster.RunFor(absl::Seconds(2));
+  ASSERT_EQ(rejected, 0U);
+  ASSERT_NE(cluster.node(kVictim).replica().disk_standing(), DiskStanding::kSure);
+
+  cluster.machines_remember = false;
+  cluster.level_max = 1;
+  restart(kVictim);
+  restart(1);
+  EXPECT_EQ(rejected, kVictim);
+}
+
 /// The same disks where machines remember them (consensus.md rules 22 to 24).
 class RememberedDisk : public ReplicaIdentity {
  protected:
