@@ -18,6 +18,7 @@
 #include "txn/shard/placement.h"
 #include "txn/shard/plan_times.h"
 #include "txn/shard/state/state_rows.h"
+#include "txn/shard/tables/guard_claim.h"
 #include "txn/shard/tables/line_key.h"
 
 namespace paxledger {
@@ -535,6 +536,7 @@ void Applier::PostLegs(OpenTry& t, const Decision& decision) {
       state_.statements.DeferLastLine();
   }
   for (const Claim& claim : t.claims) {
+    if (IsGuardClaim(claim)) continue;
     const std::string transfer =
         claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
     ApplyClaim(claim, transfer.empty() ? id : transfer, decision);

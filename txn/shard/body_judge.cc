@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/mark.h"
@@ -11,6 +12,7 @@
 #include "ledger/spending.h"
 #include "txn/shard/current_windows.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/tables/guard_claim.h"
 
 namespace paxledger {
 
@@ -122,6 +124,17 @@ Verdict BodyJudge::Judge(const CommandView& command, LogTime at) {
   if (verdict.kind != VoteKind::kPrepared && first.extras->plan.empty()) verdict.claims.clear();
   if (command.body.derived.any() && command.body.transfers.size() > 1) {
     for (Claim& claim : verdict.claims) claim.terms.Edit().numbered = true;
+  }
+  if (verdict.kind == VoteKind::kPrepared && command.kind == CommandKind::kPrepare &&
+      command.body.derived.any() && IsActive(Feature::kDeclaredOrders, state_.level) &&
+      !Bug("order.guards_not_kept")) {
+    std::set<std::string> claimed;
+    for (const Claim& claim : verdict.claims) claimed.insert(claim.key);
+    for (const Guard& guard : command.body.derived->guards) {
+      if (guard.shard != state_.shard || guard.of != Guard::Of::kTransfer) continue;
+      std::string key = KeyOf(command.ledger, guard.id);
+      if (claimed.insert(key).second) verdict.claims.push_back(GuardClaim(std::move(key)));
+    }
   }
   return verdict;
 }

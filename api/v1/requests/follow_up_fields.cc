@@ -155,8 +155,6 @@ void CheckFollowUp(BodyFields& fields, JsonValue body, FollowUpRequest* request)
     fields.Wrong("transfers", "cannot be given together with an amount");
   if (!request->only.empty() && !request->amounts.empty())
     fields.Wrong("only", "cannot be given together with transfers, which names the items itself");
-  if (!request->only.empty() && request->takes_others)
-    fields.Wrong("others", "cannot be all, because only names the items");
   if (request->only_named && request->amounts.empty() && request->only.empty())
     fields.Missing("transfers", "is missing: with others: none, list the legs to act on");
   if (JsonMember(body, "amount").has_value() || !request->amounts.empty()) return;

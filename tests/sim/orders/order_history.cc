@@ -142,7 +142,12 @@ void CheckOrder(const std::vector<const OrderStep*>& steps, const std::string& o
     Check(step->kind != StepKind::kForbidden, "no leg is captured alone");
   }
   const std::string_view broken = ReplayAll(booked, &sums);
-  if (!broken.empty()) absl::FPrintF(stderr, "FAILED: %s\n", ToAbsl(broken));
+  if (!broken.empty()) {
+    for (const auto& [at, step] : booked)
+      absl::FPrintF(stderr, "%s: asked for %d, moved %d: %s\n", at, step->amount, BuyersAmount(*step),
+                    BodyOf(*step));
+    absl::FPrintF(stderr, "FAILED: %s\n", ToAbsl(broken));
+  }
   Check(broken.empty(), "the steps of an order obey its rules in the order of their commits");
   const auto total = [&](std::string_view name) { return FigureOf(order, {"totals", name}); };
   if (total("held") == 0 && total("captured") == sums.captured && total("refunded") == sums.refunded) return;
