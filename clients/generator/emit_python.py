@@ -34,7 +34,7 @@ def _request_type(api: Api, one: Type, module: str = "") -> str:
         is_shared = module and api.request_name(one.name) != one.name
         return module + api.request_name(one.name) + f" | models.{one.name}" * bool(is_shared)
     if one.or_list:
-        return "Text | Sequence[Text]"
+        return "Sequence[Text] | Text"  # the codec checks a value by the first type, and lets a string pass
     return {"json": "Mapping[str, Any]", "string": "Text"}.get(one.kind) or _PLAIN[one.kind]
 
 

@@ -422,7 +422,7 @@ class Share(TypedDict, total=False):
     within `min` and `max`. A share of a leg of 0 is 0. A held order applies the rule again at each capture and adjustment, to
     everything that is captured so far.
     """
-    of: Required[Text | Sequence[Text]]
+    of: Required[Sequence[Text] | Text]
     """The name of an earlier leg. In an order with `customer` it can list several, and then means their sum."""
     less: Sequence[Text]
     """Earlier legs that are subtracted before `rate` applies."""
