@@ -85,7 +85,7 @@ enum class CustomerRole : uint8_t {
 };
 
 /// What few transfers have.
-struct TransferExtras {
+struct TransferExtras {  // NOLINT(clang-analyzer-optin.performance.Padding): grouped by level
   Amount paid = 0;                   // of a kReverse that is a part: what the original moved
   std::optional<Date> effective_on;  // its business day, in the place of `effective_at_us`
   std::optional<Date> concerns;      // of a correction: the day that it is about

@@ -191,7 +191,8 @@ Payers OrderFlow::Counted(const std::vector<Amount>& amounts, const Payers& paye
   const std::map<LedgerKey, WideAmount> nets = NetsOfParties(amounts, payers, asset);
   WideAmount total;
   for (const auto& [party, net] : nets) total.Add(net);
-  if (total.is_negative()) total = {};
+  // Otherwise an amount could come from what one payer owes another, and a refund would charge the customer.
+  if (total.is_negative() || total == WideAmount{}) return payers;
   if (HighestOf(nets) <= total) return payers;
   Payers counted = payers;
   for (const FlowLeg& leg : legs_) {

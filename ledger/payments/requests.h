@@ -26,7 +26,7 @@ using MovedAmounts = std::map<std::pair<std::string, std::string>,
                               MovedAmount>;  // by the clients' name of the ledger, and asset
 
 /// Posts, voids or adjusts a hold, voids a plan, or reverses a posted transfer (transactions.md rules 12 and 13).
-struct FollowUpRequest {
+struct FollowUpRequest {  // NOLINT(clang-analyzer-optin.performance.Padding): grouped by level
   std::string ledger;
   std::string of;                           // a transfer's id: "{transaction}", or "{transaction}~{n}"
   TransferKind kind = TransferKind::kPost;  // kPost, kVoid, kReverse, kAdjust

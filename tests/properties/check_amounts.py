@@ -102,6 +102,17 @@ def _refund_shares(tenant, order, step):
                           f"{ends} got {returned[ends]} back, and its share is {float(exact):.2f}")
 
 
+def _shown_total(order, payers, flow):
+    """A total above 0 is never below what one payer moved: the payers with the opposite sign are then left out (order rule 15)."""
+    parties = [{payer} for payer in payers]
+    for sources in (set(leg.debits) for leg in order.legs):
+        joined = set().union(*(party for party in parties if party & sources))
+        parties = [party for party in parties if not party & sources] + [joined]
+    nets = [money.paid_by(party, flow) for party in parties]
+    total = max(0, sum(nets))
+    return sum(net for net in nets if net > 0) if max(nets) > total > 0 else total
+
+
 def _totals(tenant, order):
     """Each posted flow was compared with the balances when it was booked. The holds are compared here."""
     view = order.view
@@ -110,7 +121,7 @@ def _totals(tenant, order):
     tenant.expect(not wrong, TOTALS, f"(pending balance, remaining amounts of the legs): {wrong}")
     flows = {"captured": order.captured, "refunded": order.refunded, "refundable": order.refundable}
     expected = [{"total": order.total, "held": max(0, order.held_total(view.held))}
-                | {name: max(0, money.paid_by(payers, flow)) for name, flow in flows.items()} for payers in _possible_payers(order)]
+                | {name: _shown_total(order, payers, flow) for name, flow in flows.items()} for payers in _possible_payers(order)]
     shown = {name: int(view.totals[name]) for name in expected[0]}
     tenant.expect(shown in expected, TOTALS, f"the totals are {shown}, and the balances say {expected[0]}")
 

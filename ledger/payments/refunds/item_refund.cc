@@ -152,7 +152,7 @@ class LineRefunds {
   /// Lets the shares that the customer pays on top give back less, the last one first, until the net is `amount`.
   std::optional<Amounts> Trim(const Amounts& items, Leftovers leftovers, Signed amount) const {
     Amounts room = room_;
-    const Amounts back = Follow(items, room, leftovers);
+    Amounts back = Follow(items, room, leftovers);
     Signed excess = Net(back) - amount;
     if (excess == 0) return back;
     for (size_t i = lines_.size(); i-- > 0 && excess > 0;) {

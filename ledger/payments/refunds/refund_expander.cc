@@ -94,7 +94,7 @@ class RefundExpander final : public OrderExpander {
         follows_rules ? AskByRules(flow.terms()) : AskByScaling(flow, all, payers);
     if (!asked.ok()) return asked.status();
     if (asked->decline != Outcome::kCommitted) {
-      const LegPayment& named = follows_rules ? FirstOfChosenItem(first->front()) : first->front();
+      const LegPayment named = follows_rules ? FirstOfChosenItem(first->front()) : first->front();
       return Declined(asked->decline, *named.read, named.number);
     }
     if (absl::Status fits = ReplaceWholeAccounts(request_, state_, asked->amounts, payers, &options_);
@@ -104,7 +104,7 @@ class RefundExpander final : public OrderExpander {
   }
 
   /// The payment that a decline names.
-  const LegPayment& FirstOfChosenItem(const LegPayment& otherwise) const {
+  LegPayment FirstOfChosenItem(const LegPayment& otherwise) const {
     for (size_t i = 0; i < legs_.size(); ++i) {
       for (const std::string* key : {&legs_[i].id, &legs_[i].extras->name}) {
         if (!payments_[i].empty() && (request_.only.contains(*key) || request_.amounts.contains(*key)))

@@ -158,7 +158,7 @@ class Flow:
     def counted(self, amounts: Amounts, asset: str | None = None) -> "Flow":
         """If one payer alone exceeds the total of these amounts, the payers with the opposite sign do not count (rule 15)."""
         flow, nets = copy.copy(self), self.party_nets(amounts, asset)
-        if not self._order.transfers[0].customer and max(nets.values(), default=0) > max(0, nets.total()):
+        if not self._order.transfers[0].customer and max(nets.values(), default=0) > nets.total() > 0:
             flow.left_out = set(-nets)
         return flow
 
