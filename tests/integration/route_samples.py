@@ -417,6 +417,7 @@ class RouteSamples(unittest.TestCase):
             return f"/transactions/{target}/{verb}", {"id": self.new(), **fields}
         post, correct, cut_offs = "transfers:post", "transfers:correct", self.cut_offs[ledger]
         late_cut_off = cut_offs[len(cut_offs) * 3 // 4]  # many unsettled lines come before it, and many after it
+        fee = {"credit_account": "cards", "fixed": "1"}
         reads = [("listPostings", f"/accounts/{query}") for query in (
             "seller/postings?settlement=week-1", "rarely/postings?settlement=half&limit=10", "seller/postings?limit=30",
             "seller/postings?limit=30&order=newest_first")]
@@ -427,7 +428,7 @@ class RouteSamples(unittest.TestCase):
                 ("postTransfer", post, lambda: ("/transfers", next_payout()), 201),
                 ("postTransfer", post, lambda: ("/transfers", settlement("seller", cut_offs[1], id="week-1")), 200),
                 ("postTransfer", post, lambda: ("/transfers", settlement("seller", cut_offs[1])), 422),
-                ("postTransfer", post + " accounts:read", lambda: ("/transfers?dry_run=true", settlement("rarely", late_cut_off)), 200),
+                ("postTransfer", post + " accounts:read", lambda: ("/transfers?dry_run=true", settlement("rarely", late_cut_off, fee=fee)), 200),
                 ("postTransfers", post, lambda: ("/transfers/batch", {"transfers": [next_payout()]}), 200),
                 ("postHeldTransaction", post, lambda: follow_up(payout(), "post"), 201),
                 ("voidTransaction", post, lambda: follow_up(payout(), "void"), 201),

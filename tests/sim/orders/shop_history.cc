@@ -359,7 +359,7 @@ class OrderHistory {
 
   void Undo() {
     const auto at = refunds_.begin() + static_cast<std::ptrdiff_t>(random_.Below(refunds_.size()));
-    const Booked refund = *at;
+    const Booked refund = std::move(*at);
     refunds_.erase(at);
     const int64_t amount = DrawPart(refund);
     const ShopResponse undo = Act(refund.id, "refund", "", amount);
