@@ -80,7 +80,8 @@ class DeclaredOrders(Seller):
     def sell_return_and_pay_out(self, placement):
         self.start(placement, api_keys=[CHECKER])
         self.ask(201, "POST", "/transactions", {"id": "cart", "pending": True, **CART})
-        self.assertEqual(amounts(self.act("cart", "capture", "first", only=["rug"], final=False)), {"rug": 4000, "rug-fee": 200, "tax": 280, "coupon": 400})
+        first = self.act("cart", "capture", "first", only=["rug"], final=False)
+        self.assertEqual(amounts(first), {"rug": 4000, "rug-fee": 200, "tax": 280, "coupon": 400})
         before = self.passed(self.act("cart", "capture", "second"))
         self.refund("first~0", (409, "order_declared"), id="by-leg")
         self.act("first", "refund", "by-capture", (409, "order_declared"))
@@ -152,7 +153,8 @@ class DeclaredOrders(Seller):
         check = self.cluster.ledgerctl("transaction", "check", "--ledger", self.ledger, check=False)
         self.assertEqual(check.returncode, 5, check)
         self.assertEqual([name for name in ("right-back", "gain", "excess") if name in check.stdout], ["gain", "excess"], check.stdout)
-        self.assertEqual([self.get(f"/transactions/{order}")["related"][0]["warning"] for order, _ in wrong.values()], ["paid_by_gain", "exceeds_payment"])
+        self.assertEqual([self.get(f"/transactions/{order}")["related"][0]["warning"] for order, _ in wrong.values()],
+                         ["paid_by_gain", "exceeds_payment"])
         self.audit()
         self.passed(booked["excess"])
         self.resend_after(before, list(wrong))

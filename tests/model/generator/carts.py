@@ -19,7 +19,8 @@ def _legs(choose: Chooser) -> list[Json]:
     fee: Json = {"rate": choose.pick(("1/10", "29/1000"))} | choose.pick(({}, {"fixed": "30"}, {"min": "45"}))
     legs = [{"name": name, "debit_account": "guest", "credit_account": credit, "amount": choose.pick(("600", "999", "4017"))}
             for name, credit in zip(_ITEMS, ("checkout", "weaver", "potter"))]
-    return [*legs, _share("lamp-fee", "checkout", "takings", fee | {"of": "lamp"}), _share("payout", "checkout", "smith", {"of": "lamp", "rest": True}),
+    return [*legs, _share("lamp-fee", "checkout", "takings", fee | {"of": "lamp"}),
+            _share("payout", "checkout", "smith", {"of": "lamp", "rest": True}),
             _share("rug-fee", "weaver", "takings", fee | {"of": "rug"}),
             _share("tax", "guest", "excise", {"of": list(_ITEMS), "rate": choose.pick(("7/100", "19/100"))}),
             _share("coupon", "takings", "guest", {"of": ["lamp", "rug"], "amount": choose.pick(("100", "333"))})]

@@ -56,6 +56,6 @@ def replaced_on_both_sides(world: World, order: Transaction, asked: Amounts, pai
     fixed = {leg.debit for leg in root.transfers + root.standby if _is_share(leg) and "rest" in root.terms[leg.position]["share"]}
     fixed |= {key for leg in order.legs for side, key in leg.sides
               if (leg.customer == ("pays" if side == "debit" else "receives") if leg.customer else flow.party_of(leg, side))}
-    pays_itself = any(amount and places.get(leg.credit, (order.ledger, paid_by[leg]) if leg in paid_by else leg.credit) == places.get(leg.debit, leg.debit)
-                      for leg, amount in asked.items())
+    paying = {leg: places.get(leg.credit, (order.ledger, paid_by[leg]) if leg in paid_by else leg.credit) for leg in asked}
+    pays_itself = any(amount and paying[leg] == places.get(leg.debit, leg.debit) for leg, amount in asked.items())
     return None if len(places) < len(pairs) or not fixed.isdisjoint(places) or (places and pays_itself) else places

@@ -136,8 +136,9 @@ class _Expansion:
         if self.kind == "post" and "over_capture" not in self.fields and self.fields.get("amount", 0) > total:
             return Decline("amount_exceeds_pending", details)
         change = self._hold_change(flow, holds, held)
-        if "amount" in self.fields and (counted := flow.counted(held if isinstance(change, Decline) else self._first_try(flow, change, held))).left_out:
-            change = self._hold_change(flow := counted, holds, held)
+        if "amount" in self.fields:
+            flow = flow.counted(held if isinstance(change, Decline) else self._first_try(flow, change, held))
+            change = self._hold_change(flow, holds, held) if flow.left_out else change
         if isinstance(change, Decline):
             return change
         if flow.highest_net(change.amounts) > self._most_for_one_payer(change.amounts):

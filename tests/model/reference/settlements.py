@@ -50,7 +50,8 @@ def _failed(world: World, account: Account, previous: Transfer | None) -> dict[s
         payout = transfer.follows and transfer.payout
         if payout and payout.debit == account.key and not transfer.transaction.decline:
             is_rejection = transfer.kind == "void" and transfer.follows in payout.transaction.transfers
-            change = (transfer.original or payout).amount if is_rejection else {"refund": 1, "refund_reversal": -1}.get(transfer.type, 0) * transfer.amount
+            returned = {"refund": 1, "refund_reversal": -1}.get(transfer.type, 0) * transfer.amount
+            change = (transfer.original or payout).amount if is_rejection else returned
             name = payout.transaction.id or ""
             failed[name] = max(0, failed.get(name, 0) + change)
     return {name: amount for name, amount in failed.items() if amount}
@@ -98,7 +99,8 @@ def members(transfer: Transfer, is_own_ledger: bool) -> Json:
         previous = settlement.previous
         failed = sorted((name, str(amount)) for name, amount in settlement.failed.items())  # The voids of one batch have no order.
         document["settlement"] = {name: str(amount) for name, amount in settlement.sums.items()} | {
-            "previous": previous and previous.transaction.id, "after": previous and format_time(until_of(previous)), "until": transfer.fields["until"],
+            "previous": previous and previous.transaction.id, "after": previous and format_time(until_of(previous)),
+            "until": transfer.fields["until"],
             "failed": Matcher(str(failed), lambda found: sorted((one["id"], one["amount"]) for one in found or ()) == failed)}
     return document
 

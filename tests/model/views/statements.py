@@ -89,7 +89,8 @@ def _check_by_settlement(session: Session, account: Account, postings: list[Post
     for payout in session.sample(settlements.booked(session.world, account), 2):
         lines = [line for line in _lines(session, account, postings) if line["settlement"] == payout.transaction.id]
         order = session.random.choice(("oldest_first", "newest_first"))
-        _check(session, "by settlement", account, {"settlement": payout.transaction.id, "order": order}, lines if order == "oldest_first" else lines[::-1], {})
+        _check(session, "by settlement", account, {"settlement": payout.transaction.id, "order": order},
+               lines if order == "oldest_first" else lines[::-1], {})
 
 
 def _check_by_day(session: Session, ledger: Ledger, account: Account, postings: list[Posting]) -> None:

@@ -14,7 +14,8 @@ def _whole(session: Session, transaction: Transaction) -> Json:
     related = sorted((str(one.id), one.follows.id if one.follows else None, type_of(one.transfers)) for one in followers)
     items = [leg["name"] for leg in transaction.terms if "customer" in leg and "share" not in leg]
     return document | {
-        "item_names": items or None, "totals": totals, "transfers": [leg | sums for leg, sums in zip(document["transfers"], documents.leg_sums(transaction))],
+        "item_names": items or None,
+        "totals": totals, "transfers": [leg | sums for leg, sums in zip(document["transfers"], documents.leg_sums(transaction))],
         "related": Matcher(str(related), lambda found: sorted((one["id"], one.get("follows"), one.get("type")) for one in found or ()) == related)}
 
 
