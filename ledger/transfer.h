@@ -85,7 +85,8 @@ enum class CustomerRole : uint8_t {
 };
 
 /// What few transfers have.
-struct TransferExtras {  // NOLINT(clang-analyzer-optin.performance.Padding): grouped by level
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): grouped by format level
+struct TransferExtras {
   Amount paid = 0;                   // of a kReverse that is a part: what the original moved
   std::optional<Date> effective_on;  // its business day, in the place of `effective_at_us`
   std::optional<Date> concerns;      // of a correction: the day that it is about
