@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 from backups import Backup
+from business import day
 from cluster import Cluster, until
 import export_files
 from archive_setup import archive_config, keep_local
@@ -122,16 +123,36 @@ class DeclaredOrders(Seller):
         self.sell_return_and_pay_out("spread")
 
     def test_an_archived_order_and_payout_can_be_refunded(self):
-        self.start("spread", **archive_config(self.enterContext(tempfile.TemporaryDirectory())))
+        store = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "archive")
+        self.start("spread", **archive_config(str(store.parent)))
         self.ask(201, "POST", "/transactions", {"id": "cart", **CART})
         self.settle("week", now(), fee=FEE, pending=False)
         keep_local(self.cluster, 0)
         self.cluster.ledgerctl("archive", "wait", "--timeout", "90s")
+        away = store.rename(store.with_name("away"))
+        self.restart()
+        self.act("cart", "refund", "back", (503, "archive_unavailable"), transfers={"lamp": "2000"})
+        away.rename(store)
         self.restart()
         self.act("week", "refund", "returned", keep=["fee"])
         self.assertEqual(self.balance("shop"), 5370 - 79)
         self.assertEqual(amounts(self.act("cart", "refund", "back", transfers={"lamp": "2000"})),
                          {"lamp": 2000, "lamp-fee": 200, "payout": 1800, "tax": 140, "coupon": 200})
+        self.audit()
+
+    def test_an_order_with_a_leg_in_another_ledger_respects_its_closed_period(self):
+        self.start("spread")
+        sale = [leg("lamp", "alice", "shop", 6000) | {"credit_ledger": self.over_all_shards}, leg("tax", "alice", "tax", of="lamp", rate="5/100")]
+        dated = [one | {"effective_date": day(-10)} for one in sale]
+        self.ask(201, "POST", "/transactions", {"id": "cart", "customer": {"pays": ["lamp", "tax"]}, "transfers": dated})
+        own, self.ledger = self.ledger, self.over_all_shards
+        self.cluster.call("dc1", "POST", f"/v1/ledgers/{self.ledger}/periods", {"through": day(-5)})
+        until(lambda: self.get(f"/periods/{day(-5)}")["status"] == "closed", 30, "the period is closed")
+        self.ledger = own
+        self.act("cart", "refund", "late", (422, "period_closed"), amount="2100", effective_date=day(-6))
+        self.assertEqual(amounts(self.act("cart", "refund", "back", amount="2100")), {"lamp": 2000, "tax": 100})
+        self.ledger = self.over_all_shards
+        self.assertEqual((self.balance("shop", day(-5)), self.balance("shop")), (6000, 4000))
         self.audit()
 
     @needs_release("77e3273")

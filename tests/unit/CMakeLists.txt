@@ -62,7 +62,7 @@ paxledger_test(txn_shell_test unit AREA transactions SOURCES
   LIBS audit_core audit_proofs txn_shell_cluster)
 
 paxledger_test(payments_test unit AREA payments SOURCES
-  GROUP payments/kept_legs_test.cc payments/source_bodies_test.cc payments/stored_request_test.cc
+  GROUP payments/kept_legs_test.cc payments/order_limit_test.cc payments/source_bodies_test.cc payments/stored_request_test.cc
   GROUP payments/scenario_file.cc payments/scenarios_test.cc
   LIBS audit_core txn_shell_cluster)
 target_compile_definitions(payments_test PRIVATE PAXLEDGER_SCENARIOS="${PROJECT_SOURCE_DIR}/tests/scenarios")
@@ -71,7 +71,7 @@ paxledger_test(audit_test unit AREA audit SOURCES
   backup/age_test.cc audit/audit_corrections_test.cc audit/audit_documents_test.cc audit/audit_export_test.cc audit/audit_fold_test.cc
   audit/audit_jobs_test.cc audit/audit_signing_test.cc audit/auditor_test.cc base/merkle_test.cc audit/reconcile_test.cc
   audit/audit_annotations_test.cc audit/audit_orders_test.cc audit/audit_shares_test.cc audit/audit_refund_options_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
-  GROUP audit/audit_chart_rules_test.cc audit/audit_settlements_test.cc
+  GROUP audit/audit_chart_rules_test.cc audit/audit_declared_orders_test.cc audit/audit_settlements_test.cc
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
 paxledger_test(backup_test unit AREA backup SOURCES backup/backup_format_test.cc backup/backup_aws_test.cc backup/backup_copier_test.cc backup/backup_cut_test.cc

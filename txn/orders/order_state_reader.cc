@@ -9,6 +9,7 @@
 #include "ledger/checks.h"
 #include "ledger/payments/holds/set_shares.h"
 #include "ledger/payments/holds/source_draws.h"
+#include "ledger/payments/refunds/order_limit.h"
 #include "ledger/payments/refunds/refund_options.h"
 #include "ledger/payments/share_payers.h"
 #include "txn/orders/order_reader.h"
@@ -89,8 +90,12 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadOrders(const FollowUpRequest* 
   absl::StatusOr<OrderState> state;
   if (reads_rows && refunds) state = co_await ReadWithCaptures(key, scope);
   if (reads_rows && !refunds) state = co_await ReadHolds(key, scope);
-  if (!reads_rows || (form != BodyForm::kDerived && IsTooMuchToRead(state.status())))
+  if (!reads_rows) state = OrderState{*order, {}};
+  if (form != BodyForm::kDerived && IsTooMuchToRead(state.status())) {
+    const absl::Status allowed = CheckUnreadOrder(*order, *request, state.status());
+    if (!allowed.ok()) co_return allowed;
     state = OrderState{*order, {}};
+  }
   if (!state.ok()) co_return state;
   if (needs_payers && first.ok()) state->payers_of_shares = PayersOfShares(first->transaction);
   state->first_order_unread = first.status();
@@ -99,7 +104,12 @@ Task<absl::StatusOr<OrderState>> OrderReader::ReadOrders(const FollowUpRequest* 
       co_await ReadWithCaptures({target.ledger, first->transaction.id}, scope);
   if (!of_first.ok() && !IsTooMuchToRead(of_first.status())) co_return of_first;
   state->first_order_unread = of_first.status();
-  if (of_first.ok()) state->first_order = std::make_shared<const OrderState>(*std::move(of_first));
+  if (of_first.ok()) {
+    state->first_order = std::make_shared<const OrderState>(*std::move(of_first));
+  } else if (const absl::Status allowed = CheckUnreadOrder(*first, *request, of_first.status());
+             !allowed.ok()) {
+    co_return allowed;
+  }
   co_return state;
 }
 

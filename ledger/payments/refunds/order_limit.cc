@@ -154,6 +154,18 @@ absl::Status CheckOrderLimit(const OrderState& state, const FollowUpRequest& req
                          " more than they paid for it, after its discounts and earlier refunds");
 }
 
+absl::Status CheckUnreadOrder(const TransferRead& order, const FollowUpRequest& request,
+                              const absl::Status& why) {
+  if (request.kind != TransferKind::kReverse || request.over_refund || request.recorded ||
+      !HasShareThatPaysPayer(order))
+    return absl::OkStatus();
+  return InvalidField("amount", "cannot be checked against what was paid for the order " +
+                                    order.transaction.id +
+                                    " after its discounts, because its captures cannot be read (" +
+                                    std::string(why.message()) +
+                                    "). Nothing was changed. Book the refund as a new transaction");
+}
+
 void GuardOrderLimit(const OrderState& order, ShardOf shard_of, Derivation* derived) {
   std::set<std::string> guarded;
   for (const Guard& guard : derived->guards) guarded.insert(guard.id);

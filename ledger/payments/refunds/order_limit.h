@@ -28,6 +28,11 @@ bool IsLimitNear(const OrderState& order);
 absl::Status CheckOrderLimit(const OrderState& state, const FollowUpRequest& request,
                              const Transaction& body);
 
+/// For a request on `order`, or on what follows it, when its captures cannot be read. `why` is the error of that read.
+/// Errors: kInvalidArgument  a discount could take the request past the limit
+absl::Status CheckUnreadOrder(const TransferRead& order, const FollowUpRequest& request,
+                              const absl::Status& why);
+
 /// Adds guards on the payments of `order` that have none yet, so that two refunds cannot pass the limit together.
 void GuardOrderLimit(const OrderState& order, ShardOf shard_of, Derivation* derived);
 

@@ -41,6 +41,15 @@ class AuditSettlements : public testing::Test {
     return body;
   }
 
+  /// The rule is a tenth.
+  Transaction WithFee(Transaction body, Amount charged) const {
+    SettlementTerms terms = *body.transfers.front().extras->settlement;
+    terms.fee = {world.world, {.rate = {1, 10}}};
+    if (terms.figures.has_value()) terms.figures->fee = charged;
+    SetSettled(Boxed(std::move(terms)), body.transfers.front().amount - charged, &body);
+    return body;
+  }
+
   static Transaction Following(std::string id, const Transaction& followed, TransferKind kind,
                                Amount amount = 0) {
     const Transfer& of = followed.transfers.front();
@@ -101,6 +110,19 @@ TEST_F(AuditSettlements, ALineThatIsLeftOutIsFound) {
   ExpectSound();
   world.MustCommit(Settlement("payout", 999, 0, 1000));
   ExpectFinding("settlement main/payout does not match the lines");
+}
+
+TEST_F(AuditSettlements, AFeeThatFollowsItsRulePasses) {
+  if (!IsActive(Feature::kDeclaredOrders, TestLevel())) GTEST_SKIP() << "needs format level 14";
+  world.MustCommit(WithFee(Settlement("payout", 1000, 0, 1000), 90));
+  ExpectSound();
+}
+
+TEST_F(AuditSettlements, AWrongFeeIsFound) {
+  if (!IsActive(Feature::kDeclaredOrders, TestLevel())) GTEST_SKIP() << "needs format level 14";
+  EXPECT_EQ(world.Run(WithFee(Settlement("unruly", 1000, 0, 1000), 89)).kind, DecisionKind::kAborted);
+  world.MustCommit(WithFee(Settlement("payout", 500, 0, 1000), 40));
+  ExpectFinding("fee 90");
 }
 
 TEST_F(AuditSettlements, AWrongReserveIsFound) {
