@@ -193,8 +193,11 @@ class LineRefunds {
       return static_cast<Signed>(std::min(share, is_on_top ? kOrderSumMax : static_cast<Amount>(base)));
     };
     const Signed less = OpenOf(rule.less);
-    const Signed difference = open_[line] - by_rule(before, less);
-    return open_[line] - by_rule(after, less - SumAt(back, rule.less)) - Fraction(difference, after, before);
+    const Signed due = by_rule(before, less);
+    // What the share gave back for the excess of one item's chargeback is not taken from the other items.
+    const Signed of_excess = by_rule(before + (before - SumAt(open_, rule.of)), less) - due;
+    const Signed open = std::max(open_[line], std::min(open_[line] + of_excess, due));
+    return open - by_rule(after, less - SumAt(back, rule.less)) - Fraction(open - due, after, before);
   }
 
   /// Makes the shares of a pool give back exactly what the pool does.
