@@ -118,13 +118,13 @@ walk("support picks the items of a declared order, and a payout shows its fee", 
     { name: "lamp", ...leg("rider:cash", "driver:ada", 6000) },
     { name: "rug", ...leg("rider:cash", "driver:ben", 4000) },
     share("tax", "rider:cash", "revenue:other", { rate: "7/100" }),
-    share("coupon", "cost:rent", "rider:cash", { amount: "1000" }),
+    share("coupon", "bank:eur", "rider:cash", { amount: "1000" }),
   ];
   await cluster.must("POST", `${MAIN}/transactions`, { id: "cart", customer: { pays: ["lamp", "rug", "tax"], receives: ["coupon"] }, transfers });
   const page = await open("sam", "#/main/transaction/cart");
   await button(page, "Refund …").click();
   await button(page, /^Refund 97.00\sEUR/).waitFor();
-  await page.getByLabel(/^Refund lamp/).uncheck();
+  await page.getByRole("checkbox", { name: /^Refund lamp/ }).uncheck();
   await button(page, /^Refund 38.80\sEUR/).waitFor();
   assert.doesNotMatch(await sees(page.locator(".preview"), /rider:cash \+38.80 EUR.*driver:ben −40.00 EUR/), /driver:ada/);
   await check(page, "refund-items");
