@@ -30,6 +30,7 @@ class Episode:
     began: float
     ended: float
     remark: str = ""
+    is_lasting: bool = False  # in life, it goes on for as long as its rate says
 
 
 def hold(fault: Fault, target: Target, node: str, seconds: float) -> str:
@@ -121,7 +122,7 @@ def play(name: str, target: Target, node: str, seconds: float) -> Episode:
         node = an_owner(target, node)
     began = time.monotonic()
     remark = fault.play(fault, target, node, seconds)
-    episode = Episode(name, "all" if fault.of_all else node, began, time.monotonic(), remark)
+    episode = Episode(name, "all" if fault.of_all else node, began, time.monotonic(), remark, fault.play in (hold, flap))
     target.wait_ready()
     target.ledgerctl("cluster", "wait")
     return episode

@@ -45,7 +45,7 @@ def yearly(seconds: dict[int, Second], episodes: list[Episode], rates: dict[str,
         views.append({"requests": view[0], "client": view[1], "within_ms": view[2], "good": 1 - year.share_bad(seconds, set(seconds), view),
                       "lost_s": lost, "available": max(0, 1 - sum(lost.values()) / year.YEAR_S), "aim": AIMS[view[0]]})
     return {"year": views, "rates": {name: dataclasses.asdict(rate) for name, rate in rates.items()},
-            "unshown_s": sum(rate.a_year * rate.lasts_s for name, rate in rates.items() if name not in FAULTS)}
+            "unshown_s": sum(rate.a_year * rate.lasts_s for name, rate in rates.items() if name not in year.INJECTED)}
 
 
 def client_charts(seconds: dict[int, Second]) -> list[Chart]:

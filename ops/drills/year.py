@@ -6,13 +6,15 @@ import math
 from dataclasses import dataclass
 from pathlib import Path
 
-from faults import FAULTS, Episode, flap, hold
+from faults import FAULTS, Episode
 from payers import Second, View
 from target import DrillError
 
 YEAR_S = 31_557_600
 CALM_S = 30  # without a bad request, after which a fault is over
 QUIET = "no fault"
+# By any drill. These others are of `ops/drill failover`.
+INJECTED = {*FAULTS, "mute", "no-outbound", "no-inbound", "bridge", "narrow-link", "throttle", "stutter"}
 
 
 @dataclass(frozen=True)
@@ -29,7 +31,7 @@ def read_rates(path: Path) -> dict[str, Rate]:
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
         raise DrillError(f"{path}: each cause needs a_year and source, and may have lasts_s: {error}") from error
     for name, rate in rates.items():
-        if not (rate.a_year >= 0 and rate.lasts_s >= 0) or (name not in FAULTS and rate.lasts_s == 0):
+        if not (rate.a_year >= 0 and rate.lasts_s >= 0) or (name not in INJECTED and rate.lasts_s == 0):
             raise DrillError(f"{path}: {name}: numbers must not be negative, and a cause that the drill does not inject needs lasts_s above 0")
     return rates
 
@@ -59,13 +61,13 @@ def cost(seconds: dict[int, Second], span: range, view: View) -> float:
 def lost_seconds(seconds: dict[int, Second], episodes: list[Episode], rates: dict[str, Rate], view: View) -> dict[str, float]:
     """By cause, largest first. A fault counts with the worst of its episodes; what goes on failing while it lasts, for as long as it lasts
     in life. One that was not played is left out."""
-    lost = {name: rate.a_year * rate.lasts_s for name, rate in rates.items() if name not in FAULTS}
+    lost = {name: rate.a_year * rate.lasts_s for name, rate in rates.items() if name not in INJECTED}
     quiet = set(seconds)
     for episode, span in zip(episodes, spans(seconds, episodes, view)):
         quiet -= set(span)
         if rate := rates.get(episode.fault):
             each = cost(seconds, span, view)
-            if FAULTS[episode.fault].play in (hold, flap):
+            if episode.is_lasting:
                 # Without its last second, whose requests are saved or hit by its end.
                 settled = range(int((episode.began + episode.ended) / 2), int(episode.ended) - 1)
                 each += share_bad(seconds, settled, view) * max(0, rate.lasts_s - (episode.ended - episode.began))

@@ -57,6 +57,13 @@ class LosesADataCentreUnderLoad(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout.splitlines()[-1:]), (0, ["42 payments between two clusters, 2 audits, 0 problems"]),
                          done.stdout + done.stderr)
 
+    def test_the_failover_drill_checks_its_history(self):
+        words = ["failover", "stall,no-outbound", "--seconds", "3", "--longest", "60"]
+        done = subprocess.run([sys.executable, os.path.join(ROOT, "ops", "drill"), *words],
+                              env={**os.environ, "PAXLEDGER_BIN": BIN}, capture_output=True, text=True, timeout=300, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertRegex(done.stdout, r"(?s)\nstall( +\d+\.\d\d){4}\nno-outbound.*\d{3} payments and \d+ reads were checked: 0 problems\n$")
+
     def test_freeze(self):
         self.assert_promises(self.drill("freeze", "--saturate"))
 

@@ -28,7 +28,7 @@ def seconds(bad):
 
 class Year(unittest.TestCase):
     def lost(self, bad):
-        episodes = [Episode("crash", "dc1", 100, 110), Episode("crash", "dc2", 300, 310)]
+        episodes = [Episode("crash", "dc1", 100, 110, is_lasting=True), Episode("crash", "dc2", 300, 310, is_lasting=True)]
         return year.lost_seconds(seconds(bad), episodes, {"crash": year.Rate(4, 110, ""), "flood": year.Rate(0.01, 3600, "")}, VIEW)
 
     def test_the_worst_episode_counts_with_what_follows_it(self):
