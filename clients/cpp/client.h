@@ -38,7 +38,7 @@ struct ClientOptions {
   bool discover = true;
   /// Its nodes are used while they serve. Empty: those that answer soonest.
   std::string data_centre{};
-  /// A transfer or a read that takes far longer than usual, 50 ms at least, is asked of a second door too, within the retry budget. As after
+  /// A payment or a read that takes far longer than usual is sent to a second endpoint too (docs/reference/client-failover.md). As after
   /// any retry, its answer may say `replayed`.
   bool hedge = true;
   std::string proxy{};    // a forward proxy, as "http://USER:PASSWORD@HOST:PORT"; empty: none

@@ -110,13 +110,13 @@ func (k *call) run(ctx context.Context) error {
 			return k.givenUp(ctx)
 		}
 		var err error
-		switch got, silent := k.attempt(ctx, to, k.request.route.method, k.target); {
-		case silent != nil:
-			err = k.afterSilence(ctx, silent)
-		case got.status >= 200 && got.status < 300:
-			err = k.afterSuccess(ctx, to, got)
+		switch one := k.race(ctx, to); {
+		case one.silent != nil:
+			err = k.afterSilence(ctx, one.silent)
+		case one.got.status >= 200 && one.got.status < 300:
+			err = k.afterSuccess(ctx, one.at, one.got)
 		default:
-			err = k.afterError(ctx, to, got)
+			err = k.afterError(ctx, one.at, one.got)
 		}
 		again, goesOn := err.(retry)
 		if !goesOn {

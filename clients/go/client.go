@@ -23,6 +23,7 @@ type Client struct {
 	http      *http.Transport // not an http.Client, which would follow redirects
 	endpoints *endpoints
 	budget    *retryBudget
+	pace      *pace
 	combiner  *combiner
 	// background ends the probes and the discovery when the client is closed.
 	background context.Context
@@ -65,7 +66,7 @@ func NewClient(config Config) (*Client, error) {
 	}
 	config.AttemptTimeout = orDefault(config.AttemptTimeout, 5*time.Second)
 	config.ConnectTimeout = orDefault(config.ConnectTimeout, 2*time.Second)
-	client := &Client{config: config, endpoints: known, budget: newRetryBudget(), http: &http.Transport{
+	client := &Client{config: config, endpoints: known, budget: newRetryBudget(500, 50, 0.1), http: &http.Transport{
 		Proxy:               http.ProxyURL(proxy),
 		DialContext:         (&net.Dialer{Timeout: config.ConnectTimeout}).DialContext,
 		TLSClientConfig:     config.TLS,
@@ -73,6 +74,7 @@ func NewClient(config Config) (*Client, error) {
 		MaxIdleConnsPerHost: 100,
 		IdleConnTimeout:     20 * time.Second, // the server may close an older one
 	}}
+	client.pace = &pace{allowance: newRetryBudget(10, 1, 0.01)}
 	client.combiner = &combiner{groups: map[string][]part{}}
 	client.background, client.cancel = context.WithCancel(context.Background())
 	return client, nil

@@ -40,6 +40,8 @@ type Config struct {
 	Strict bool
 	// Combine lets payments that are ready at the same moment share an HTTP request. Each keeps its own result.
 	Combine bool
+	// DisableHedging keeps a call at its endpoint, even if that is late or silent, until the attempt times out.
+	DisableHedging bool
 }
 
 // ConfigFromEnv reads PAXLEDGER_ENDPOINTS, PAXLEDGER_CA, PAXLEDGER_PROXY, and PAXLEDGER_API_KEY or PAXLEDGER_API_KEY_FILE.

@@ -17,6 +17,9 @@ const (
 	restMin      = 250 * time.Millisecond
 	restMax      = 8 * time.Second
 	endpointsMax = 1024
+	outrunMax    = 3
+	avoidSlow    = 3 * time.Second
+	checkEvery   = time.Second
 )
 
 var (
@@ -45,6 +48,21 @@ type endpoint struct {
 	lastRank       int // that it admits
 	shedsUntil     time.Time
 	shedsAlone     bool // only this node is overloaded
+	heardAt        time.Time
+	checkAt        time.Time
+	outrun         int // how often in a row a hedge responded before it
+	outrunAt       time.Time
+}
+
+func (e *endpoint) isSlow() bool { return e.outrun >= outrunMax && time.Since(e.outrunAt) < avoidSlow }
+
+// takeCheck says whether the caller should probe an endpoint that is in use, because it has been silent for so long.
+func (e *endpoint) takeCheck(silence time.Duration) bool {
+	if e.failures > 0 || time.Now().Before(e.checkAt) || time.Since(e.heardAt) < silence {
+		return false
+	}
+	e.checkAt = time.Now().Add(checkEvery)
+	return true
 }
 
 func (e *endpoint) sheds(rank int) bool { return rank > e.lastRank && time.Now().Before(e.shedsUntil) }
@@ -148,13 +166,7 @@ func (s *endpoints) choose(tried map[*endpoint]bool, rank int) *endpoint {
 	var best []*endpoint
 	least := 0
 	for _, one := range s.all {
-		cost := 0
-		for _, isBad := range []bool{tried[one], one.failures > 0, one.isSpare, one.sheds(rank) && one.shedsAlone, !isNear(one)} {
-			cost *= 2
-			if isBad {
-				cost++
-			}
-		}
+		cost := costOf(tried[one], one.failures > 0, one.isSpare, one.isSlow(), one.sheds(rank) && one.shedsAlone, !isNear(one))
 		if best == nil || cost < least {
 			best, least = nil, cost
 		}
@@ -167,6 +179,35 @@ func (s *endpoints) choose(tried map[*endpoint]bool, rank int) *endpoint {
 	}
 	s.turn++
 	return best[s.turn%len(best)]
+}
+
+// costOf takes the drawbacks of an endpoint, the worst first.
+func costOf(drawbacks ...bool) (cost int) {
+	for _, isBad := range drawbacks {
+		cost *= 2
+		if isBad {
+			cost++
+		}
+	}
+	return cost
+}
+
+// chooseHedge prefers another data centre, because a fault may be that of a whole one. It also returns nil under overload.
+func (s *endpoints) chooseHedge(late *endpoint, tried map[*endpoint]bool) (best *endpoint) {
+	s.Lock()
+	defer s.Unlock()
+	cost := func(one *endpoint) int {
+		return costOf(one.isSpare, one.dataCentre == late.dataCentre, one.dataCentre != s.dataCentre)
+	}
+	for _, one := range s.all {
+		if time.Now().Before(one.shedsUntil) {
+			return nil
+		}
+		if !tried[one] && one.failures == 0 && !one.isSlow() && (best == nil || cost(one) < cost(best)) {
+			best = one
+		}
+	}
+	return best
 }
 
 func (s *endpoints) takeProbes() (due []*endpoint) {

@@ -77,6 +77,9 @@ func (c *Client) send(ctx context.Context, to *endpoint, x exchange) (*reply, *s
 		case got != nil && got.status < 300 && !got.isHTML():
 			to.failures, to.isProbing = 0, false
 		}
+		if got != nil {
+			to.heardAt = time.Now()
+		}
 		// These two are never shed, so they do not show the cutoff.
 		if got != nil && x.target != "/readyz" && x.target != "/v1/endpoints" {
 			to.noteCutoff(got.header.Get("Admission-Level"))

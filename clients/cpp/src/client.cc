@@ -569,7 +569,9 @@ void Client::Pool::Hedge(int64_t now_us) {
     if (!call->hedges) continue;                                       // it has become part of a large upload
     if (endpoints_[call->endpoint]->shedding.sheds(now_us)) continue;  // it is late for want of room
     const std::optional<size_t> other = UpEndpoint(Other(call->endpoint), now_us, call->endpoint);
-    if (!other.has_value() || !endpoints_[*other]->watch.up() || !budget_.TakeIfSpare(now_us)) continue;
+    if (!other.has_value() || !endpoints_[*other]->watch.up()) continue;
+    const bool is_due = endpoints_[call->endpoint]->watch.is_suspect() || hedging_.TakeAllowance(now_us);
+    if (!is_due || !budget_.TakeIfSpare(now_us)) continue;
     call->late_at = std::exchange(call->endpoint, *other);
     call->overlapped = true;
     ++call->places;
@@ -581,11 +583,9 @@ void Client::Pool::Hedge(int64_t now_us) {
 
 void Client::Pool::NotePace(const ClientCall& call, const ClientConnection& from) {
   const int64_t now_us = NowMicros();
-  if (now_us - from.began_us < hedging_.after_us()) {
-    endpoints_[from.endpoint]->watch.KeptUp();
-    if (call.late_at.has_value() && *call.late_at != from.endpoint)
-      endpoints_[*call.late_at]->watch.Outrun(now_us);
-  }
+  if (now_us - from.began_us < hedging_.after_us()) endpoints_[from.endpoint]->watch.KeptUp();
+  if (call.late_at.has_value() && *call.late_at != from.endpoint)
+    endpoints_[*call.late_at]->watch.Outrun(now_us);
   hedging_.Answered(now_us - from.began_us);
 }
 

@@ -46,10 +46,11 @@ class DoorWatch {
     mean_us_ += (took_us - mean_us_) / 8;
   }
 
-  /// It had a call for long that another endpoint then answered at once. After a few in a row it gets none for a while.
+  /// It had a call for long that another endpoint then answered first. After a few in a row it gets none for a while.
   void Outrun(int64_t now_us) {
     if (++outrun_ >= kOutrunMax) back_us_ = now_us + kShunUs;
   }
+  bool is_suspect() const { return outrun_ >= kOutrunMax; }
   void KeptUp() { outrun_ = 0; }
   /// The whole cluster has too much work: that it was late says nothing of it.
   void Excuse() { outrun_ = back_us_ = 0; }

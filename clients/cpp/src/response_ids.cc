@@ -56,6 +56,10 @@ const boost::json::value& FirstItem(const boost::json::value& batch, std::string
 
 }  // namespace
 
+bool HasOwnId(const ClientRequest& request) {
+  return !TextMember(ParseExactJson(request.body), "id").empty();
+}
+
 bool IsAboutOtherId(const ClientRequest& request, std::string_view body) {
   // The usual payment or batch is not parsed.
   const std::string_view first_sent = FirstIdMember(request.body);

@@ -21,17 +21,29 @@ export class RetryBudget {
 
   /** How long the retry has to wait. undefined: longer than `withinMs`, and nothing is taken. */
   take(withinMs: number): number | undefined {
-    const now = performance.now();
-    this.#add(((now - this.#filledAt) / 1000) * this.#options.perSecond);
-    this.#filledAt = now;
+    this.#refill();
     const waitMs = Math.max(0, ((1 - this.#left) / this.#options.perSecond) * 1000);
     if (waitMs >= withinMs) return undefined;
     this.#left -= 1;
     return waitMs;
   }
 
+  /** Takes nothing if less than that share of the budget would be left. */
+  takeNow(reserve: number): boolean {
+    this.#refill();
+    if (this.#left - 1 < reserve * this.#options.burst) return false;
+    this.#left -= 1;
+    return true;
+  }
+
   onAnswer(): void {
     this.#add(this.#options.perAnswer);
+  }
+
+  #refill(): void {
+    const now = performance.now();
+    this.#add(((now - this.#filledAt) / 1000) * this.#options.perSecond);
+    this.#filledAt = now;
   }
 
   #add(retries: number): void {

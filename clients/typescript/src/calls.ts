@@ -8,6 +8,7 @@ import { RetryBudget } from "./budget.js";
 import { Combiner } from "./combining.js";
 import { type Door, Doors } from "./doors.js";
 import { DeclinedError, NotDoneError, OutcomeUnknownError, ProblemError } from "./errors.js";
+import { Hedging, isQuick } from "./hedging.js";
 import { declinedId, expectedId, isOtherId } from "./ids.js";
 import type { CallOptions, ClientOptions } from "./options.js";
 import { afterUnsureAttempt, hasShape, isRecorded, isTestDouble, isWrite, type Shape, shapeOf } from "./outcomes.js";
@@ -94,6 +95,8 @@ const REJECTIONS_MAX = 3; // at least 2: an older server shows that a decline is
 const DOORS_AGAIN_MS = 500;
 const DOORS_REFUSED_MS = 30_000;
 const SHED_MS = 100;
+const CHECK_MS = 500;
+const HEDGE_BYTES_MAX = 64 << 10;
 const PROBE_SHARE = 0.01; // of what a level refuses is sent all the same
 
 function targetOf(request: Request): string {
@@ -126,6 +129,7 @@ export class Calls {
   readonly #agent: Agent;
   readonly #combiner: Combiner;
   readonly #budget: RetryBudget;
+  readonly #hedging: Hedging;
   #askDoorsAt = 0;
   #closed = false;
 
@@ -135,6 +139,7 @@ export class Calls {
     this.checks = new ArgumentChecks(options.strict === true);
     this.doors = new Doors(options.endpoints, options.dataCentre);
     this.#budget = new RetryBudget(options.retries);
+    this.#hedging = new Hedging(this.doors, this.#budget, (door) => this.#check(door));
     // Trusts an intermediate CA without its root. Older versions of Node ignore the option.
     const trust = { ca: options.ca, allowPartialTrustChain: Boolean(options.ca) };
     const pool = { keepAlive: true, timeout: IDLE_MS_MAX, ...trust, cert: options.certificate, key: options.privateKey };
@@ -171,8 +176,7 @@ export class Calls {
       trouble: "the call was aborted or the client was closed",
     };
     for (let attempts = 1; ; ++attempts) {
-      const door = await this.#admittingDoor(call);
-      const outcome = await this.#attempt(call, door, plan.method, call.target);
+      const { door, outcome } = await this.#race(call, await this.#admittingDoor(call));
       const next = "why" in outcome ? this.#judgeSilence(call, outcome) : await this.#judge(call, door, outcome);
       if (typeof next !== "number") return next as Answer<T>;
       if (!(await this.pause(attempts, next, call.deadline, plan.signal))) throw this.#givenUp(call);
@@ -208,6 +212,29 @@ export class Calls {
       if (performance.now() + SHED_MS >= call.deadline) throw this.#givenUp(call);
       await sleep(SHED_MS * (0.5 + Math.random() / 2));
     }
+  }
+
+  async #race(call: Call, first: Door): Promise<{ door: Door; outcome: Reply | Silence }> {
+    const { plan } = call;
+    const attempt = (door: Door) => this.#attempt(call, door, plan.method, call.target);
+    // A late copy of a write without an id could undo a later write.
+    const isSafe = !call.writes || plan.id !== undefined || plan.path.endsWith("/batch");
+    const isSmall = plan.sink === undefined && Buffer.byteLength(call.body ?? "") < HEDGE_BYTES_MAX;
+    if (this.#options.hedge === false || this.doors.all.length < 2 || !isSafe || !isSmall) return { door: first, outcome: await attempt(first) };
+    const settles = (outcome: Reply | Silence) => {
+      if ("why" in outcome || outcome.status === 202 || outcome.status === 429 || outcome.status >= 500) return false;
+      return outcome.status < 300 || !call.writes || isRecorded(outcome, problemOf(outcome));
+    };
+    const mayGoOn = () => !this.#closed && plan.signal?.aborted !== true && performance.now() < call.deadline;
+    const becomeUnsure = () => (call.unsure = true);
+    return await this.#hedging.race({ quick: isQuick(plan.method, call.target), met: call.met, attempt, settles, mayGoOn, becomeUnsure }, first);
+  }
+
+  /** Probes an endpoint that is in use. A gateway may have no /readyz, so only silence and 503 count. */
+  #check(door: Door): void {
+    void this.#send(door, "/readyz", { method: "GET", headers: {}, answerMs: CHECK_MS }).then((outcome) => {
+      if ("status" in outcome && outcome.status === 503) door.failed();
+    }, ignore);
   }
 
   async #attempt(call: Call, door: Door, method: string, target: string): Promise<Reply | Silence> {
@@ -249,6 +276,7 @@ export class Calls {
       return outcome;
     }
     door.lastingTrouble = undefined;
+    door.heardAt = performance.now();
     if (headerOf(outcome, "door-closing") === "true") door.failed();
     else if (outcome.status < 300 && !isHtml(outcome.headers)) door.failures = 0;
     // What is never shed says nothing of the caller's level.

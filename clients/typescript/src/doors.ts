@@ -4,6 +4,14 @@ import type { Received } from "./types.js";
 const REST_MS_MIN = 250;
 const REST_MS_MAX = 8000;
 const DOORS_MAX = 1024;
+const OUTRUN_MAX = 3;
+const AVOID_SLOW_MS = 3000;
+const CHECK_EVERY_MS = 1000;
+
+/** Takes the drawbacks of an endpoint, the worst first. */
+function costOf(...drawbacks: boolean[]): number {
+  return drawbacks.reduce((sum, bad) => 2 * sum + Number(bad), 0);
+}
 
 /** One node's HTTPS address, and what was heard of it. */
 export class Door {
@@ -17,12 +25,45 @@ export class Door {
   lastingTrouble: string | undefined;
   #level: Level | undefined;
   #levelUntil = 0;
+  heardAt = -Infinity;
+  #checkAt = 0;
+  /** How often in a row a hedge responded before it. */
+  #outrun = 0;
+  #outrunAt = 0;
 
   constructor(readonly origin: string, readonly isSeed: boolean) {}
 
   failed(): void {
     this.probeAt = performance.now() + Math.min(REST_MS_MIN * 2 ** this.failures, REST_MS_MAX);
     this.failures += 1;
+  }
+
+  keptUp(): void {
+    this.#outrun = 0;
+  }
+
+  wasOutrun(): void {
+    this.#outrun += 1;
+    this.#outrunAt = performance.now();
+  }
+
+  get isSuspect(): boolean {
+    return this.#outrun >= OUTRUN_MAX;
+  }
+
+  get isSlow(): boolean {
+    return this.isSuspect && performance.now() < this.#outrunAt + AVOID_SLOW_MS;
+  }
+
+  get isShedding(): boolean {
+    return performance.now() < this.#levelUntil;
+  }
+
+  /** Whether the caller should probe an endpoint that is in use, because it has been silent for so long. */
+  takeCheck(silenceMs: number): boolean {
+    if (this.failures > 0 || performance.now() < Math.max(this.#checkAt, this.heardAt + silenceMs)) return false;
+    this.#checkAt = performance.now() + CHECK_EVERY_MS;
+    return true;
   }
 
   noteLevel(level: Level | undefined): void {
@@ -69,14 +110,18 @@ export class Doors {
     if (this.all.every((door) => met.has(door))) met.clear();
     const isNear = (door: Door) => this.dataCentre !== undefined && door.dataCentre === this.dataCentre;
     const cost = (door: Door) =>
-      [met.has(door), door.failures > 0, door.spare, door.refusing(priority)?.ofDoor === true, !isNear(door)].reduce(
-        (sum, bad) => 2 * sum + Number(bad),
-        0,
-      );
+      costOf(met.has(door), door.failures > 0, door.spare, door.isSlow, door.refusing(priority)?.ofDoor === true, !isNear(door));
     const costs = this.all.map(cost);
     const least = Math.min(...costs);
     const best = this.all.filter((_, i) => costs[i] === least);
     return best[best.every(isNear) ? this.#turn++ % best.length : 0] as Door;
+  }
+
+  /** A fault may be that of a whole data centre, so another one comes first. undefined also under overload. */
+  chooseHedge(late: Door, met: Set<Door>): Door | undefined {
+    if (this.all.some((door) => door.isShedding)) return undefined;
+    const cost = (door: Door) => costOf(door.spare, door.dataCentre === late.dataCentre, door.dataCentre !== this.dataCentre);
+    return this.all.filter((door) => !met.has(door) && door.failures === 0 && !door.isSlow).sort((a, b) => cost(a) - cost(b))[0];
   }
 
   learn(list: Received<"DoorList">): void {

@@ -29,6 +29,8 @@ export interface ClientOptions {
   strict?: boolean | undefined;
   /** Lets the payments of one turn of the event loop share an HTTP request. Each keeps its own result. */
   combine?: boolean | undefined;
+  /** Also sends a call to a second endpoint if the first is late or silent; true. */
+  hedge?: boolean | undefined;
 }
 
 export interface CallOptions {

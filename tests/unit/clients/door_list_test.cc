@@ -75,17 +75,22 @@ TEST(Hedging, IsForSingleTransfersAndReads) {
   EXPECT_TRUE(fits(HttpMethod::kGet, "accounts/ada"));
   EXPECT_FALSE(fits(HttpMethod::kPost, "transfers", Repeat::kNever));
   EXPECT_FALSE(fits(HttpMethod::kPost, "transfers/batch"));
+  EXPECT_FALSE(fits(HttpMethod::kPost, "transfers/pay/refund")) << "it has no id";
+  EXPECT_TRUE(Hedging::Fits({.method = HttpMethod::kPost,
+                             .target = "/v1/ledgers/main/transactions/pay/refund",
+                             .body = R"({"id":"back"})"}));
+  EXPECT_TRUE(fits(HttpMethod::kGet, "accounts/ada/balance"));
   EXPECT_FALSE(fits(HttpMethod::kGet, "accounts?limit=1000"));
   EXPECT_FALSE(fits(HttpMethod::kPatch, "accounts/ada"));
 }
 
 TEST(Hedging, NamesACallOnceThatIsLaterThanUsual) {
   for (const auto& [usual_us, early_us, late_us] :
-       {std::tuple(2'000, 49'000, 50'000), std::tuple(300'000, 599'000, 700'000)}) {
+       {std::tuple(2'000, 49'000, 50'000), std::tuple(100'000, 199'000, 250'000),
+        std::tuple(900'000, 499'000, 500'000)}) {
     Hedging hedging;
     const auto call = std::make_shared<ClientCall>(), refused = std::make_shared<ClientCall>();
-    hedging.Watch(call);
-    EXPECT_EQ(hedging.NextLate(late_us), nullptr) << "nothing is usual yet";
+    EXPECT_EQ(hedging.after_us(), Hedging::kAfterUsMax) << "nothing is usual yet";
     for (int i = 0; i < Hedging::kAnswersMin; ++i) hedging.Answered(usual_us);
     refused->trouble = "503";
     hedging.Watch(refused);

@@ -12,7 +12,7 @@ from ._batches import run_batch
 from ._calls import Call, Session
 from ._combining import TIMED_OUT, Part
 from ._connections import HEADERS, PerProcess, http_request
-from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
+from ._effects import First, Reply, Send, Silence, Sleep, Start, Steps, silence_of, with_token
 from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
 
@@ -26,6 +26,7 @@ class AsyncTransport:
         self._session = PerProcess(session, Session.renewed)
         self._pools: PerProcess[dict[asyncio.AbstractEventLoop, httpx.AsyncClient]] = PerProcess({}, lambda _: {})
         self._background: set[asyncio.Task[None]] = set()
+        self._overtaken: set[asyncio.Task[Reply | Silence]] = set()
 
     @property
     def session(self) -> Session:
@@ -45,15 +46,24 @@ class AsyncTransport:
         self.session.is_closed = True
         # Not cancelled: older versions of httpx cannot close a pool after a cancelled request.
         await asyncio.gather(*(task for task in self._background if task.get_loop() is asyncio.get_running_loop()), return_exceptions=True)
-        await self._http.aclose()
+        overtaken = [task for task in self._overtaken if task.get_loop() is asyncio.get_running_loop() and task.cancel()]
+        await asyncio.gather(*overtaken, return_exceptions=True)
+        with contextlib.suppress(RuntimeError):
+            await self._http.aclose()
 
     async def run(self, steps: Steps[T]) -> T:
-        outcome = None
+        outcome: Any = None
+        started: list[asyncio.Task[Reply | Silence]] = []
         try:
             while True:
                 step, outcome = steps.send(outcome), None
                 if isinstance(step, Send):
                     outcome = await self._exchange(step)
+                elif isinstance(step, Start):
+                    outcome = asyncio.create_task(self._exchange(step.send))
+                    started.append(outcome)
+                elif isinstance(step, First):
+                    outcome = await self._first(step)
                 elif isinstance(step, Sleep):
                     await asyncio.sleep(step.seconds)
                 else:
@@ -63,6 +73,18 @@ class AsyncTransport:
             return result
         finally:
             steps.close()
+            for attempt in started:
+                self._overtaken.add(attempt)
+                attempt.add_done_callback(self._overtaken.discard)
+
+    async def _first(self, step: First) -> Any:
+        try:
+            done, _ = await asyncio.wait(step.futures, timeout=step.timeout, return_when=asyncio.FIRST_COMPLETED)
+        except asyncio.CancelledError:
+            for attempt in step.futures:
+                attempt.cancel()
+            raise
+        return next(iter(done), None)
 
     async def _current_token(self) -> str | None:
         token: Any = self._token() if callable(self._token) else self._token

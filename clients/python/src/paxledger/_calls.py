@@ -5,13 +5,15 @@ import math
 import random
 import re
 import time
+from collections.abc import Iterable
 from typing import Any
 
 from ._codec import Model, ResponseInfo, decoder
 from ._combining import Combiner
-from ._effects import Reply, Send, Silence, Sleep, Spawn, Steps, is_api_file, is_html, json_of
+from ._effects import First, Reply, Send, Silence, Sleep, Spawn, Start, Steps, is_api_file, is_html, json_of
 from ._endpoints import Endpoint, Endpoints, RetryBudget, rank_of
 from ._errors import ApiError, DeclinedError, NotDoneError, OutcomeUnknownError, PaxLedgerError, RejectedError
+from ._hedging import Pace, can_overlap, is_quick
 from ._json import loads
 from ._request import Request
 from .models import EndpointList, Problem
@@ -27,6 +29,8 @@ _REJECTIONS_MAX = 3  # at least 2: an older server shows that a decline is store
 _PAYMENT_PATH = re.compile(r"/v1/ledgers/[^/]+/(?:transfers|transactions)/([^/]+)")  # in the decline of a new payment
 _SHED_PAUSE = 0.1
 _PROBE_SHARE = 0.01  # of the requests above a cutoff are sent anyway
+_CHECK_TIMEOUT = 0.5
+_LATE_TICK = 0.05  # how often a late attempt is looked at
 
 
 @dataclasses.dataclass
@@ -39,11 +43,13 @@ class Session:
     attempt_timeout: float
     strict: bool
     combiner: Combiner
+    hedge: bool
+    pace: Pace = dataclasses.field(default_factory=Pace)
     budget: RetryBudget = dataclasses.field(default_factory=RetryBudget)
     is_closed: bool = False
 
     def renewed(self) -> "Session":
-        return dataclasses.replace(self, endpoints=self.endpoints.renewed(), combiner=self.combiner.renewed(), budget=RetryBudget())
+        return dataclasses.replace(self, endpoints=self.endpoints.renewed(), combiner=self.combiner.renewed(), pace=Pace(), budget=RetryBudget())
 
     def pause(self, attempts: int, least: float, deadline: float) -> Steps[bool]:
         """Waits before a retry, longer after each attempt. False: there is no time for one."""
@@ -54,17 +60,24 @@ class Session:
             yield Sleep(max(pause, wait))
         return wait is not None
 
-    def exchange(self, endpoint: Endpoint, send: Send) -> Steps[Reply | Silence]:
-        """Sends one request, and notes what the response says about the endpoint."""
+    def addressed(self, endpoint: Endpoint, send: Send) -> Send:
         books = {"Books-Id": self.endpoints.books_id} if self.endpoints.books_id else {}
-        outcome: Reply | Silence = yield dataclasses.replace(send, url=endpoint.origin + send.url, headers={**books, **send.headers})
+        return dataclasses.replace(send, url=endpoint.origin + send.url, headers={**books, **send.headers})
+
+    def exchange(self, endpoint: Endpoint, send: Send) -> Steps[Reply | Silence]:
+        return (yield from self.note(endpoint, send.url, (yield self.addressed(endpoint, send))))
+
+    def note(self, endpoint: Endpoint, target: str, outcome: Reply | Silence) -> Steps[Reply | Silence]:
+        """Notes what the outcome says about the endpoint."""
         endpoint.has_bad_certificate = isinstance(outcome, Silence) and outcome.is_bad_certificate
         if isinstance(outcome, Silence) or outcome.headers.get("door-closing") == "true":
             endpoint.failed()
         elif outcome.status < 300 and not is_html(outcome.headers):
             endpoint.failures = 0
         if isinstance(outcome, Reply):
-            if send.url not in ("/readyz", "/v1/endpoints"):  # these are never shed, so they do not show the cutoff
+            endpoint.heard_at = time.monotonic()
+            if target not in ("/readyz", "/v1/endpoints"):  # these are never shed, so they do not show the cutoff
+                self.budget.on_response()
                 endpoint.note_cutoff(outcome.headers.get("admission-level"))
             if self.discover and self.endpoints.take_discovery(outcome.headers.get("doors-version")):
                 yield Spawn(self._read_endpoints(endpoint))
@@ -76,6 +89,12 @@ class Session:
         finally:
             if endpoint.failures > 0 and endpoint.probe_at == math.inf:
                 endpoint.failed()
+
+    def check(self, endpoint: Endpoint) -> Steps[None]:
+        """Probes an endpoint that is in use. A gateway may have no /readyz, so only silence and 503 count."""
+        outcome = yield from self.exchange(endpoint, Send("GET", "/readyz", {}, None, _CHECK_TIMEOUT))
+        if isinstance(outcome, Reply) and outcome.status == 503:
+            endpoint.failed()
 
     def _read_endpoints(self, endpoint: Endpoint) -> Steps[None]:
         listed, again_after = None, 0.5
@@ -147,7 +166,10 @@ class Call:
         attempts = 0
         while True:
             endpoint = yield from self._admitting_endpoint()
-            outcome = yield from self._attempt(endpoint, self._request.route.method, self._target)
+            if self._session.hedge and len(self._session.endpoints.all) > 1 and can_overlap(self._request, self._content):
+                endpoint, outcome = yield from self._race(endpoint)
+            else:
+                outcome = yield from self._session.exchange(endpoint, self._attempt(self._request.route.method, self._target))
             if isinstance(outcome, Silence):
                 result = self._after_silence(outcome)
             elif 200 <= outcome.status < 300:
@@ -186,7 +208,58 @@ class Call:
             yield Sleep(_SHED_PAUSE * random.uniform(0.5, 1))
         raise self._given_up()
 
-    def _attempt(self, endpoint: Endpoint, method: str, target: str) -> Steps[Reply | Silence]:
+    def _race(self, endpoint: Endpoint) -> Steps[tuple[Endpoint, Reply | Silence]]:
+        """An attempt and its hedges. Gives the first outcome that settles the call, or else the last one."""
+        session, method, delay = self._session, self._request.route.method, self._session.pace.delay
+        quick, timeout, overlapped = is_quick(method, self._target), delay, False
+        running = {(yield Start(session.addressed(endpoint, self._attempt(method, self._target)))): (endpoint, time.monotonic())}
+        while True:
+            done = yield First(list(running), timeout)
+            timeout = _LATE_TICK
+            if done is None:
+                (endpoint, began), *others = running.values()
+                if not others and time.monotonic() - began >= delay and (hedge := (yield from self._hedge_for(endpoint, quick))):
+                    running[(yield Start(session.addressed(hedge, self._attempt(method, self._target))))] = hedge, time.monotonic()
+                    overlapped = True
+                continue
+            endpoint, began = running.pop(done)
+            outcome = yield from session.note(endpoint, self._target, done.result())
+            settles = self._settles(outcome)
+            # An attempt may carry on what another one began, so not even a 503 says that nothing happened.
+            had_no_effect = not outcome.sent if isinstance(outcome, Silence) else outcome.status // 100 == 4
+            self.unsure |= overlapped and (settles or not had_no_effect)
+            if settles and quick:
+                self._note_pace(endpoint, began, delay, running.values())
+            if settles or not running:
+                return endpoint, outcome
+
+    def _hedge_for(self, late: Endpoint, quick: bool) -> Steps[Endpoint | None]:
+        session = self._session
+        if (other := session.endpoints.choose_hedge(late, self._tried)) is None or session.is_closed or time.monotonic() >= self.deadline:
+            return None
+        if session.endpoints.take_check(late, session.pace.delay):
+            yield Spawn(session.check(late))
+        is_due = late.failures > 0 or (quick and (late.is_suspect or session.pace.allowance.take_now()))
+        if not is_due or not session.budget.take_now(reserve=0.5):
+            return None
+        self._tried.add(other)
+        return other
+
+    def _settles(self, outcome: Reply | Silence) -> bool:
+        """Whether no other attempt can have another outcome."""
+        if isinstance(outcome, Silence) or outcome.status in (202, 429) or outcome.status >= 500:
+            return False
+        return outcome.status < 300 or not self._request.writes or _error_of(outcome, None).recorded
+
+    def _note_pace(self, winner: Endpoint, began: float, delay: float, others: Iterable[tuple[Endpoint, float]]) -> None:
+        now = time.monotonic()
+        self._session.pace.record(now - began)
+        if now - began < delay:
+            winner.outrun = 0
+        for loser in (endpoint for endpoint, since in others if since < began):
+            loser.outrun, loser.outrun_at = loser.outrun + 1, now
+
+    def _attempt(self, method: str, target: str) -> Send:
         request = self._request
         content = None if method == "GET" else self._content
         limit = min(self._session.attempt_timeout, _ATTEMPT_MAX) + _upload_time(content)
@@ -201,10 +274,7 @@ class Call:
         own = {name.lower() for name in request.options.headers}
         headers = {name: value for name, value in headers.items() if name.lower() not in own} | dict(request.options.headers)
         timeout = _PIECE_TIMEOUT if request.sink else within + request.waits + _GRACE
-        outcome = yield from self._session.exchange(endpoint, Send(method, target, headers, content, timeout, request.sink))
-        if isinstance(outcome, Reply):
-            self._session.budget.on_response()
-        return outcome
+        return Send(method, target, headers, content, timeout, request.sink)
 
     def _after_silence(self, silence: Silence) -> _Retry:
         self._reason = f"the export is incomplete: {silence.reason}" if silence.has_written else silence.reason
@@ -239,7 +309,7 @@ class Call:
             raise self._given_up()
         # This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
         if re.fullmatch(r"/[!-~]*", location := reply.headers.get("location", "")):
-            yield from self._attempt(endpoint, "GET", location)
+            yield from self._session.exchange(endpoint, self._attempt("GET", location))
         return _Retry()
 
     def _after_foreign(self, endpoint: Endpoint, reply: Reply, how: str) -> _Retry:

@@ -126,13 +126,14 @@ class Client(ClientOperations):
         proxy: A forward proxy, as `http://USER:PASSWORD@HOST:PORT`.
         strict: Raise ValueError if an id, a ledger's name, or the amount of a capture or refund is None.
         combine: Let payments that are ready at the same moment share an HTTP request. Each keeps its own result.
+        hedge: Also send a call to a second endpoint if the first is late or silent.
     """
 
     def __init__(self, endpoints: Sequence[str], *, token: str | Callable[[], str] | None = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
                  discover: bool = True, timeout: float | None = None, attempt_timeout: float = 5, connect_timeout: float = 2,
-                 proxy: str | None = None, strict: bool = False, combine: bool = False) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
+                 proxy: str | None = None, strict: bool = False, combine: bool = False, hedge: bool = True) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine), hedge)
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(SyncTransport(session, token, pool, connect_timeout), {})
 
@@ -176,8 +177,8 @@ class AsyncClient(AsyncClientOperations):
     def __init__(self, endpoints: Sequence[str], *, token: AsyncToken = None, ca_file: _Path | None = None,
                  certificate_file: _Path | None = None, private_key_file: _Path | None = None, data_centre: str | None = None,
                  discover: bool = True, timeout: float | None = None, attempt_timeout: float = 5, connect_timeout: float = 2,
-                 proxy: str | None = None, strict: bool = False, combine: bool = False) -> None:
-        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine))
+                 proxy: str | None = None, strict: bool = False, combine: bool = False, hedge: bool = True) -> None:
+        session = Session(Endpoints(endpoints, data_centre), discover, timeout, attempt_timeout, strict, Combiner(combine), hedge)
         pool = pool_settings(_tls_context(ca_file, certificate_file, private_key_file), proxy)
         super().__init__(AsyncTransport(session, token, pool, connect_timeout), {})
 

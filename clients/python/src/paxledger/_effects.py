@@ -1,7 +1,7 @@
 """The retry logic is written once, as generators that yield what they need done. _sync.py and _async.py do it."""
 import dataclasses
 import ssl
-from collections.abc import Generator, Mapping
+from collections.abc import Generator, Mapping, Sequence
 from typing import Any, BinaryIO, TypeVar, Union
 
 import httpx
@@ -45,7 +45,22 @@ class Spawn:
     steps: "Steps[None]"
 
 
-Steps = Generator[Union[Send, Sleep, Spawn], Any, T]
+@dataclasses.dataclass(frozen=True)
+class Start:
+    """Begins `send` in the background. Gives a future of its Reply or Silence."""
+
+    send: Send
+
+
+@dataclasses.dataclass(frozen=True)
+class First:
+    """Gives one of the `futures` that is done, or None after `timeout` seconds."""
+
+    futures: Sequence[Any]
+    timeout: float
+
+
+Steps = Generator[Union[Send, Sleep, Spawn, Start, First], Any, T]
 
 
 @dataclasses.dataclass(frozen=True)

@@ -14,6 +14,8 @@ from .models import EndpointList
 _BUCKETS = 128
 _REST_MIN, _REST_MAX = 0.25, 8.0
 _ENDPOINTS_MAX = 1024
+_OUTRUN_MAX, _AVOID_SLOW = 3, 3.0
+_CHECK_EVERY = 1.0
 
 
 def rank_of(priority: int, mark: str | None) -> int | None:
@@ -41,6 +43,23 @@ class Endpoint:
     has_bad_certificate: bool = False
     cutoff: tuple[int, float, bool] = (0, 0, False)
     """The last rank that it admits, until when, and whether only this node is overloaded."""
+    heard_at: float = 0
+    check_at: float = 0
+    outrun: int = 0
+    """How often in a row a hedge responded before it."""
+    outrun_at: float = 0
+
+    @property
+    def is_suspect(self) -> bool:
+        return self.failures > 0 or self.outrun >= _OUTRUN_MAX
+
+    @property
+    def is_slow(self) -> bool:
+        return self.outrun >= _OUTRUN_MAX and time.monotonic() < self.outrun_at + _AVOID_SLOW
+
+    @property
+    def is_shedding(self) -> bool:
+        return time.monotonic() < self.cutoff[1]
 
     def failed(self) -> None:
         self.probe_at = time.monotonic() + min(_REST_MIN * 2 ** min(self.failures, 10), _REST_MAX)
@@ -54,8 +73,7 @@ class Endpoint:
             self.cutoff = (0, 0, False)
 
     def sheds(self, rank: int | None) -> bool:
-        last, until, _ = self.cutoff
-        return rank is not None and rank > last and time.monotonic() < until
+        return rank is not None and rank > self.cutoff[0] and self.is_shedding
 
 
 class Endpoints:
@@ -92,11 +110,29 @@ class Endpoints:
         with self._lock:
             if tried.issuperset(self.all):
                 tried.clear()
-            costs = [(one in tried, one.failures > 0, one.is_spare, one.sheds(rank) and one.cutoff[2], not is_near(one)) for one in self.all]
+            costs = [(one in tried, one.failures > 0, one.is_spare, one.is_slow, one.sheds(rank) and one.cutoff[2], not is_near(one))
+                     for one in self.all]
             least = min(costs)
             best = [one for one, cost in zip(self.all, costs) if cost == least]
             self._turn += 1
             return best[self._turn % len(best) if is_near(best[0]) else 0]
+
+    def choose_hedge(self, late: Endpoint, tried: set[Endpoint]) -> Endpoint | None:
+        """A fault may be that of a whole data centre, so another one comes first. None also under overload."""
+        if any(one.is_shedding for one in self.all):
+            return None
+        able = [one for one in self.all if one not in tried and one.failures == 0 and not one.is_slow]
+        able.sort(key=lambda one: (one.is_spare, one.data_centre == late.data_centre, one.data_centre != self._data_centre))
+        return able[0] if able else None
+
+    def take_check(self, endpoint: Endpoint, silence: float) -> bool:
+        """Whether the caller should probe an endpoint that is in use, because it has been silent for so long."""
+        with self._lock:
+            now = time.monotonic()
+            if endpoint.failures > 0 or now < max(endpoint.check_at, endpoint.heard_at + silence):
+                return False
+            endpoint.check_at = now + _CHECK_EVERY
+            return True
 
     def take_probes(self) -> list[Endpoint]:
         with self._lock:
@@ -134,24 +170,35 @@ class Endpoints:
 class RetryBudget:
     """Shared by all calls of a client. When it is empty, retries wait, so that a cluster in trouble is not hit harder."""
 
-    _BURST, _PER_SECOND, _PER_RESPONSE = 500.0, 50.0, 0.1
-
-    def __init__(self) -> None:
-        self._left = self._BURST
+    def __init__(self, burst: float = 500, per_second: float = 50, per_response: float = 0.1) -> None:
+        self._burst, self._per_second, self._per_response = burst, per_second, per_response
+        self._left = burst
         self._filled_at = time.monotonic()
         self._lock = threading.Lock()
+
+    def _refill(self) -> None:
+        now = time.monotonic()
+        self._left, self._filled_at = min(self._burst, self._left + (now - self._filled_at) * self._per_second), now
 
     def take(self, within: float) -> float | None:
         """How long the retry has to wait. None: longer than `within`, and nothing is taken."""
         with self._lock:
-            now = time.monotonic()
-            self._left, self._filled_at = min(self._BURST, self._left + (now - self._filled_at) * self._PER_SECOND), now
-            wait = max(0.0, (1 - self._left) / self._PER_SECOND)
+            self._refill()
+            wait = max(0.0, (1 - self._left) / self._per_second)
             if wait >= within:
                 return None
             self._left -= 1
             return wait
 
+    def take_now(self, reserve: float = 0) -> bool:
+        """Takes nothing if less than that share of the budget would be left."""
+        with self._lock:
+            self._refill()
+            if self._left - 1 < reserve * self._burst:
+                return False
+            self._left -= 1
+            return True
+
     def on_response(self) -> None:
         with self._lock:
-            self._left = min(self._BURST, self._left + self._PER_RESPONSE)
+            self._left = min(self._burst, self._left + self._per_response)

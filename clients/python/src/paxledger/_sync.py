@@ -13,9 +13,10 @@ from ._batches import run_batch
 from ._calls import Call, Session
 from ._combining import TIMED_OUT, Part
 from ._connections import HEADERS, PerProcess, http_request
-from ._effects import Reply, Send, Silence, Sleep, Steps, silence_of, with_token
+from ._effects import First, Reply, Send, Silence, Sleep, Start, Steps, silence_of, with_token
 from ._jobs import wait_for_job
 from ._request import Request, RequestOptions, Route, make_request
+from ._workers import Workers
 
 T = TypeVar("T")
 
@@ -27,6 +28,7 @@ class SyncTransport:
 
         self._token, self._connect_timeout = token, connect_timeout
         self._session, self._http = PerProcess(session, Session.renewed), PerProcess(new_pool(), new_pool)
+        self._workers = PerProcess(Workers(), lambda _: Workers())
 
     @property
     def session(self) -> Session:
@@ -34,15 +36,20 @@ class SyncTransport:
 
     def close(self) -> None:
         self.session.is_closed = True
-        self._http.get().close()
+        with contextlib.suppress(RuntimeError):  # older versions of httpx object to an attempt that a hedge has overtaken
+            self._http.get().close()
 
     def run(self, steps: Steps[T]) -> T:
-        outcome = None
+        outcome: Any = None
         try:
             while True:
                 step, outcome = steps.send(outcome), None
                 if isinstance(step, Send):
-                    outcome = self._exchange(step)
+                    outcome = self._exchange(step)()
+                elif isinstance(step, Start):
+                    outcome = self._workers.get().submit(self._exchange(step.send))
+                elif isinstance(step, First):
+                    outcome = next(iter(concurrent.futures.wait(step.futures, step.timeout, concurrent.futures.FIRST_COMPLETED).done), None)
                 elif isinstance(step, Sleep):
                     time.sleep(step.seconds)
                 else:
@@ -59,15 +66,17 @@ class SyncTransport:
         except RuntimeError:  # no thread can start; raising would hide that an attempt may have been booked
             self.run(steps)
 
-    def _exchange(self, send: Send) -> Reply | Silence:
+    def _exchange(self, send: Send) -> Callable[[], Reply | Silence]:
+        """Gets the token in the caller's thread. The result can run in another."""
         if send.has_token:
-            return self._send(send)
+            return lambda: self._send(send)
         # An exception from here would hide that an earlier attempt may have been booked.
         try:
             send = dataclasses.replace(send, headers=with_token(send.headers, self._token() if callable(self._token) else self._token))
         except Exception as error:
-            return Silence(f"no token: {error!r}")
-        return self._send_combined(send) or self._send(send)
+            silence = Silence(f"no token: {error!r}")
+            return lambda: silence
+        return lambda: self._send_combined(send) or self._send(send)
 
     def _send_combined(self, send: Send) -> Reply | Silence | None:
         """None: it must be sent alone."""

@@ -71,11 +71,16 @@ final class Call {
 
   <T> T run(JavaType type) {
     for (int attempts = 1;; attempts++) {
-      Node node = admittingNode();
+      Race race = new Race(transport, request, tried, () -> attempt(request.route.method(), request.target()));
+      Race.Ended ended = race.run(admittingNode(), deadlineMs);
+      isUnsure |= race.isUnsure;
+      Node node = ended.node();
+      Reply reply = ended.reply();
       long leastPauseMs = 0;
       try {
-        Reply reply = attempt(node, request.route.method(), request.target());
-        if (reply.status() / 100 == 2) {
+        if (reply == null) {
+          afterSilence(ended.silence());
+        } else if (reply.status() / 100 == 2) {
           Object result = resultOrNull(node, reply, type);
           if (result != null) {
             request.options.onResponse.accept(new ResponseInfo(reply.status(), "true".equals(reply.header("Idempotent-Replayed")),
@@ -150,7 +155,7 @@ final class Call {
     throw givenUp();
   }
 
-  private Reply attempt(Node node, String method, String target) throws Silence {
+  private Transport.Exchange attempt(String method, String target) {
     long waitsMs = request.waits.toMillis();
     byte[] content = "GET".equals(method) ? null : request.content;
     long withinMs = Math.max(Math.min(transport.attemptTimeoutMs + uploadMs(content), deadlineMs - waitsMs - Transport.nowMs()), ATTEMPT_MS_MIN);
@@ -164,9 +169,7 @@ final class Call {
     }
     headers.putAll(request.options.headers);
     long timeoutMs = request.sink == null ? withinMs + waitsMs + GRACE_MS : PIECE_MS;
-    Reply reply = transport.send(node, new Transport.Exchange(method, target, headers, content, timeoutMs, request.sink));
-    transport.budget.onResponse();
-    return reply;
+    return new Transport.Exchange(method, target, headers, content, timeoutMs, request.sink);
   }
 
   private void afterSilence(Silence silence) {
@@ -208,7 +211,7 @@ final class Call {
     // This read makes the server resolve the transaction. Its result is not used, because a 404 only means "not yet".
     String location = reply.header("Location");
     if (location != null && location.startsWith("/")) {
-      attempt(node, "GET", location);
+      transport.send(node, attempt("GET", location));
     }
     return null;
   }

@@ -84,6 +84,7 @@ public final class Client extends ClientOperations implements AutoCloseable {
     boolean isStrict;
     boolean combines;
     boolean discovers = true;
+    boolean hedges = true;
     Duration timeout;
     Duration attemptTimeout = Duration.ofSeconds(5);
     Duration connectTimeout = Duration.ofSeconds(2);
@@ -185,6 +186,12 @@ public final class Client extends ClientOperations implements AutoCloseable {
     /** Whether payments that are ready at the same moment share an HTTP request. Each keeps its own result. */
     public Builder combine(boolean value) {
       combines = value;
+      return this;
+    }
+
+    /** Also sends a call to a second endpoint if the first is late or silent. It is on by default. */
+    public Builder hedge(boolean value) {
+      hedges = value;
       return this;
     }
 

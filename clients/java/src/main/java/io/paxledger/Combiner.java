@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -32,7 +30,6 @@ final class Combiner {
       Pattern.compile("(?i)consistency-token|content-type|idempotency-key|request-id|request-timeout-ms|sandbox-outcome|traceparent|tracestate");
   private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1\\.1 (\\d{3})[^\r]*\r\n(.*?)\r\n\r\n");
 
-  private final Executor threads = Executors.newCachedThreadPool(Transport::newThread);
   private final Map<HttpRequest, List<Part>> groups = new HashMap<>();
   private volatile boolean isOn;
 
@@ -85,7 +82,7 @@ final class Combiner {
     }
     for (int at = 0; at < group.size(); at += PARTS_MAX) {
       List<Part> parts = group.subList(at, Math.min(at + PARTS_MAX, group.size()));
-      threads.execute(() -> send(to, outer, parts, transport));
+      transport.threads.execute(() -> send(to, outer, parts, transport));
     }
     return own.outcome();
   }

@@ -11,6 +11,9 @@ final class Node {
   private static final int BUCKETS = 128;
   private static final long REST_MS_MIN = 250;
   private static final int REST_DOUBLINGS_MAX = 5;
+  private static final int OUTRUN_MAX = 3;
+  private static final long AVOID_SLOW_MS = 3000;
+  private static final long CHECK_EVERY_MS = 1000;
   private static final Pattern CUTOFF = Pattern.compile("([0-4])\\.(\\d{1,3});ttl=(\\d{1,2})(;door)?");
 
   final String origin;
@@ -19,6 +22,7 @@ final class Node {
   /** It is draining or cordoned, or the cluster does not list it. */
   volatile boolean isSpare;
   volatile boolean hasBadCertificate;
+  volatile long heardAtMs = Long.MIN_VALUE;
   /** In a row. With any, it is used only if no other is left, until it has responded to a probe. */
   private int failures;
   private long probeAtMs;
@@ -26,6 +30,10 @@ final class Node {
   private int lastRank;
   private long shedsUntilMs = Long.MIN_VALUE;
   private boolean shedsAlone;
+  private long checkAtMs = Long.MIN_VALUE;
+  /** How often in a row a hedge responded before it. */
+  private int outrun;
+  private long outrunAtMs;
 
   Node(String origin, boolean isSeed) {
     this.origin = origin;
@@ -64,6 +72,32 @@ final class Node {
     }
   }
 
+  synchronized void keptUp() {
+    outrun = 0;
+  }
+
+  synchronized void wasOutrun() {
+    outrun++;
+    outrunAtMs = Transport.nowMs();
+  }
+
+  synchronized boolean isSuspect() {
+    return outrun >= OUTRUN_MAX;
+  }
+
+  synchronized boolean isSlow() {
+    return isSuspect() && Transport.nowMs() < outrunAtMs + AVOID_SLOW_MS;
+  }
+
+  /** Returns whether the caller should probe a node that is in use, because it has been silent for so long. */
+  synchronized boolean takeCheck(long silenceMs) {
+    if (failures > 0 || Transport.nowMs() < Math.max(checkAtMs, heardAtMs + silenceMs)) {
+      return false;
+    }
+    checkAtMs = Transport.nowMs() + CHECK_EVERY_MS;
+    return true;
+  }
+
   synchronized void noteCutoff(String header) {
     Matcher found = CUTOFF.matcher(header == null ? "" : header);
     shedsUntilMs = Long.MIN_VALUE;
@@ -74,8 +108,12 @@ final class Node {
     }
   }
 
+  synchronized boolean isShedding() {
+    return Transport.nowMs() < shedsUntilMs;
+  }
+
   synchronized boolean sheds(int rank) {
-    return rank > lastRank && Transport.nowMs() < shedsUntilMs;
+    return rank > lastRank && isShedding();
   }
 
   /** Returns whether it sheds the request although other nodes may not. */

@@ -5,10 +5,12 @@ import io.paxledger.model.EndpointList;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The configured endpoints in their order, then those that the cluster lists. Safe for several threads. */
@@ -57,10 +59,7 @@ final class Nodes {
     List<Node> best = new ArrayList<>();
     int least = Integer.MAX_VALUE;
     for (Node node : all) {
-      int cost = 0;
-      for (boolean isBad : new boolean[] {tried.contains(node), node.hasFailed(), node.isSpare, node.shedsAlone(rank), !isNear(node)}) {
-        cost = 2 * cost + (isBad ? 1 : 0);
-      }
+      int cost = costOf(tried.contains(node), node.hasFailed(), node.isSpare, node.isSlow(), node.shedsAlone(rank), !isNear(node));
       if (cost < least) {
         best.clear();
         least = cost;
@@ -70,6 +69,24 @@ final class Nodes {
       }
     }
     return best.get(isNear(best.get(0)) ? Math.floorMod(turn++, best.size()) : 0);
+  }
+
+  /** Prefers another data centre, because a fault may be that of a whole one. Also returns null under overload. */
+  Node chooseHedge(Node late, Set<Node> tried) {
+    if (all.stream().anyMatch(Node::isShedding)) {
+      return null;
+    }
+    return all.stream().filter(node -> !tried.contains(node) && !node.hasFailed() && !node.isSlow())
+        .min(Comparator.comparingInt(node -> costOf(node.isSpare, Objects.equals(node.dataCentre, late.dataCentre), !isNear(node)))).orElse(null);
+  }
+
+  /** Takes the drawbacks of a node, the worst first. */
+  private static int costOf(boolean... drawbacks) {
+    int cost = 0;
+    for (boolean isBad : drawbacks) {
+      cost = 2 * cost + (isBad ? 1 : 0);
+    }
+    return cost;
   }
 
   private boolean isNear(Node node) {

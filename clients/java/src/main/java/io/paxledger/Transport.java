@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +30,10 @@ import javax.net.ssl.SSLHandshakeException;
 /** What all calls of one client share: its connections, what it knows about the nodes, and its budget for retries. */
 final class Transport {
   final Nodes nodes;
-  final RetryBudget budget = new RetryBudget();
+  final RetryBudget budget = new RetryBudget(500, 50, 0.1);
+  final Pace pace = new Pace();
+  final ExecutorService threads = Executors.newCachedThreadPool(Transport::newThread);
+  final boolean hedges;
   /** Null for the default, which depends on the size of the request. */
   final Duration timeout;
   final long attemptTimeoutMs;
@@ -50,6 +55,7 @@ final class Transport {
     attemptTimeoutMs = settings.attemptTimeout.toMillis();
     token = settings.token;
     isStrict = settings.isStrict;
+    hedges = settings.hedges;
     proxy = settings.proxy;
     combiner = new Combiner(settings.combines);
     // The nodes' own addresses would bypass a gateway.
@@ -66,9 +72,12 @@ final class Transport {
     return Math.floorDiv(System.nanoTime(), 1_000_000);
   }
 
-  /** Makes the exchange, and notes what the response says about the node. */
   Reply send(Node to, Exchange exchange) throws Silence {
-    HttpRequest request = build(to, exchange);
+    return send(to, build(to, exchange), exchange);
+  }
+
+  /** Makes the exchange, and notes what the response says about the node. */
+  Reply send(Node to, HttpRequest request, Exchange exchange) throws Silence {
     Reply reply;
     try {
       reply = combiner.roundTrip(to, request, exchange, this);
@@ -80,6 +89,7 @@ final class Transport {
       throw silence;
     }
     to.hasBadCertificate = false;
+    to.heardAtMs = nowMs();
     if ("true".equals(reply.header("Door-Closing"))) {
       to.failed();
     } else if (reply.status() < 300 && !reply.isHtml()) {
@@ -87,10 +97,11 @@ final class Transport {
     }
     // These two are never shed, so they do not show the cutoff.
     if (!"/readyz".equals(exchange.target()) && !"/v1/endpoints".equals(exchange.target())) {
+      budget.onResponse();
       to.noteCutoff(reply.header("Admission-Level"));
     }
     if (discovers && nodes.takeDiscovery(reply.header("Doors-Version"))) {
-      inBackground(() -> discover(to));
+      threads.execute(() -> discover(to));
     }
     return reply;
   }
@@ -98,12 +109,22 @@ final class Transport {
   void probeFailedNodes() {
     for (Node node : nodes.all) {
       if (node.takeProbe()) {
-        inBackground(() -> {
+        threads.execute(() -> {
           getOrNull(node, "/readyz", 1000);
           node.endProbe();
         });
       }
     }
+  }
+
+  /** Probes a node that is in use. A gateway may have no /readyz, so only silence and 503 count. */
+  void check(Node node) {
+    threads.execute(() -> {
+      Reply reply = getOrNull(node, "/readyz", 500);
+      if (reply != null && reply.status() == 503) {
+        node.failed();
+      }
+    });
   }
 
   private void discover(Node at) {
@@ -120,17 +141,13 @@ final class Transport {
     }
   }
 
-  private static void inBackground(Runnable work) {
-    newThread(work).start();
-  }
-
-  static Thread newThread(Runnable work) {
+  private static Thread newThread(Runnable work) {
     Thread thread = new Thread(work, "paxledger");
     thread.setDaemon(true);
     return thread;
   }
 
-  private HttpRequest build(Node to, Exchange exchange) throws Silence {
+  HttpRequest build(Node to, Exchange exchange) throws Silence {
     // An exception from here would hide that an earlier attempt may have been booked.
     try {
       HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(to.origin + exchange.target())).method(exchange.method(),

@@ -1,0 +1,26 @@
+package io.paxledger;
+
+/** How long quick calls usually take, and how many hedges are left. Safe for several threads. */
+final class Pace {
+  private static final long DELAY_MS_MIN = 50;
+  private static final long DELAY_MS_MAX = 500;
+  private static final int SAMPLES = 16;
+
+  final RetryBudget allowance = new RetryBudget(10, 1, 0.01);
+  private int count;
+  private double meanMs;
+  private double deviationMs;
+
+  /** Returns after how long an attempt is late. */
+  synchronized long delayMs() {
+    return count < SAMPLES ? DELAY_MS_MAX : Math.min(Math.max((long) (2 * meanMs + 4 * deviationMs), DELAY_MS_MIN), DELAY_MS_MAX);
+  }
+
+  synchronized void record(long tookMs) {
+    allowance.onResponse();
+    long sampleMs = Math.min(tookMs, DELAY_MS_MAX);
+    count = Math.min(count + 1, SAMPLES);
+    deviationMs += (Math.abs(sampleMs - meanMs) - deviationMs) / SAMPLES;
+    meanMs += (sampleMs - meanMs) / count;
+  }
+}
