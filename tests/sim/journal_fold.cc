@@ -210,6 +210,7 @@ void JournalFold::Begin(ShardId shard, const Try& of, const Transaction& body) {
   if (body.derived.any()) expansions_.try_emplace(number, body);
   // An earlier attempt of the same body ends by it (transactions.md rule 3).
   if (of.attempt > 1) Leave(shard, {number.first, of.attempt - 1});
+  ignores_expiry_[{number.first, shard}] = body.submission->ignores_expiry;
   const Transfer& first = body.transfers.front();
   const int64_t began_us = body.submission->overdue_until_us;
   if (IsActive(Feature::kTenants, books.level) && !body.submission->ignores_expiry &&
@@ -341,7 +342,7 @@ Moved JournalFold::Carry(ShardId shard, BodyNo number, size_t i, const Moment& v
   const Transaction& body = bodies_.at(number);
   const Transfer& transfer = body.transfers[i];
   const HoldFold::Place place{shard, ShardOf(transfer.debit_account) == shard, voted.at,
-                              body.submission->ignores_expiry};
+                              ignores_expiry_.at({number, shard})};
   Moved moved;
   switch (transfer.kind) {
     case TransferKind::kMove:

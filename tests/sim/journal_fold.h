@@ -243,6 +243,8 @@ class JournalFold {
   std::map<std::pair<TryNo, std::string>, Sight> sights_;  // by try and account
   std::map<TryNo, FollowUpSight> follow_up_sights_;
   std::set<TryNo> met_overdue_hold_;  // on the debit account of their first transfer
+  /// By the last command that the shard voted on. The digest does not cover it, so two senders of one body can differ.
+  std::map<std::pair<BodyNo, ShardId>, bool> ignores_expiry_;
   std::map<std::string, std::vector<Effect>> effects_;
   std::map<BodyNo, Committed> committed_;
   std::map<std::pair<BodyNo, size_t>, Moved> moved_;  // by transfer
