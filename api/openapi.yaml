@@ -632,6 +632,9 @@ paths:
         duplicates. Events are kept for ever. After a restore from a backup, a cursor past the restore point returns 410 `books_restored`. Events after that
         point are no longer in the ledger. Continue from the error's `next_cursor`.
 
+        A node that cannot confirm that it has the latest events responds with 503 `unavailable`. That also ends a long poll, and a stream ends with a
+        `problem` message. Continue with your cursor at another endpoint. With `consistency=local`, you get the events that this node has, and `Staleness-Ms`.
+
         For long polling, set `wait`. To receive Server-Sent Events, send `Accept: text/event-stream`. The stream runs until either side closes it. The id
         of each message is the cursor after that event, so you can resume with `Last-Event-ID`. After 10 s without an event, the server sends a comment and
         the cursor.
@@ -669,6 +672,7 @@ paths:
           in: query
           description: The maximum number of seconds to wait for an event
           schema: {type: integer, format: int64, minimum: 0, maximum: 30, default: 0}
+        - $ref: "#/components/parameters/consistency"
         - name: Last-Event-ID
           in: header
           description: Resumes a stream. Use it instead of `cursor`
@@ -679,6 +683,7 @@ paths:
           description: A page or a stream of events
           headers:
             <<: *common-headers
+            Staleness-Ms: {$ref: "#/components/headers/Staleness-Ms"}
             X-Accel-Buffering: {$ref: "#/components/headers/X-Accel-Buffering"}
           content:
             application/json:

@@ -60,6 +60,8 @@ enum class Feature : uint8_t {
   kPlatformKeys = 14,
   /// An order can declare its customer's legs, and the limit of its refunds is guarded on every route (ADR 0075).
   kDeclaredOrders = 14,
+  /// Two nodes exchange messages on a connection that either of them dialled. It depends on their releases, not on the level in force (ADR 0076).
+  kPeerLinks = 14,
   /// A settlement can have a minimum, a fee, and a reserve on net earnings (ADR 0075).
   kPayouts = 14,
 };

@@ -10,7 +10,8 @@ paxledger_library(replication_driver
     driver/replica_state.cc rollback_guard/resume_guard.cc rollback_guard/start_inquiry.cc rollback_guard/stop_notes.cc
   GROUP
     recovery/backfill.cc recovery/catch_up.cc driver/command_router.cc driver/disk_watch.cc recovery/entry_fetch.cc
-    recovery/journal_repair.cc driver/log_row.cc driver/log_store.cc driver/peer_watch.cc driver/replica.cc driver/replica_hosting.cc
+    recovery/journal_repair.cc driver/log_row.cc driver/log_store.cc driver/peer_watch.cc
+    driver/owner_fitness.cc driver/replica.cc driver/replica_hosting.cc
     driver/replica_reads.cc driver/routing.cc recovery/row_pull.cc recovery/row_source.cc recovery/scrub.cc driver/shard_replica.cc
     recovery/snapshot_install.cc driver/state_health.cc recovery/catch_up_floor.cc recovery/catch_up_progress.cc recovery/readable_rows.cc)
 target_link_libraries(replication_driver PUBLIC replication_core PRIVATE base_log)
@@ -30,7 +31,7 @@ target_link_libraries(replication_store PUBLIC base_core base_log PRIVATE RocksD
 paxledger_protobuf(replication_net_proto HOT replication/net/peer.proto)
 target_link_libraries(replication_net_proto PUBLIC service_proto)
 
-paxledger_library(replication_codec net/message_rules.cc net/peer_codec.cc)
+paxledger_library(replication_codec net/message_rules.cc net/peer_codec.cc GROUP PLANTED net/peer_link.cc)
 target_link_libraries(replication_codec PUBLIC replication_core PRIVATE replication_net_proto)
 
 paxledger_library(replication_net net/find_addresses.cc net/guest.cc net/tls_greeting.cc net/tls_setup.cc net/tls_transport.cc)

@@ -256,7 +256,7 @@ auto Handle(NodeParts& to, const DigestsQuestion& q, Deadline) {
   return absl::StatusOr<DigestsAnswer>(to.digest_watch.Say(q));
 }
 auto Handle(NodeParts& to, ListQuestion q, Deadline until) { return to.reader.ListHere(std::move(q), until); }
-auto Handle(NodeParts& to, OutboxQuestion q, Deadline until) {
+auto Handle(NodeParts& to, OutboxQuestion q, ReadScope until) {
   return to.event_reader.ReadHere(std::move(q), until);
 }
 auto Handle(NodeParts& to, ChangesQuestion q, Deadline until) {

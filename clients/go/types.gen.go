@@ -5394,6 +5394,12 @@ type ListEventsParams struct {
 
 	// The maximum number of seconds to wait for an event.
 	Wait int64 `query:"wait"`
+
+	// `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a busy one. `snapshot`
+	// also shows every transfer that was acknowledged before the read began, and never delays a payment: use it for polling. `local`
+	// reads the replica in this data centre, which may be behind. A read by business day (`on`, `from_date`, `until_date`) is always
+	// a snapshot, and needs a majority. One of: strong, snapshot, local.
+	Consistency string `query:"consistency"`
 }
 
 // ReadTrialBalanceParams has the query parameters of ReadTrialBalance.

@@ -100,9 +100,18 @@ struct ShardNotice {
   LogIndex pruned{};  // entries up to here are in the archive, and no longer on the sender
 };
 
+/// What a node reports about itself, so that shards go to owners that can use them (ADR 0076).
+struct NodeCondition {
+  std::vector<ReplicaId> unreached;  // peers that are down, silent, deaf or jammed from here
+  uint32_t stalled_percent = 0;      // see StallMeter
+  friend bool operator==(const NodeCondition&, const NodeCondition&) = default;
+};
+
 /// Sent when a connection stands, when something of it changes, and now and then.
 struct Notices {
   std::vector<ShardNotice> shards;
+  bool has_condition = false;
+  NodeCondition condition{};
 };
 
 /// Whether the sender's disk takes writes. Said when that changes, and again and again while it does not.

@@ -54,7 +54,8 @@ void CommandRouter::Take(ReplicaId from, ForwardedCommands& forwarded) {
   bool behind = shard.log != nullptr && shard.log->chosen() < forwarded.chosen;
   if (behind) turn_.Step(shard, event::ToldChosen{from, forwarded.chosen});
   for (SharedBytes& bytes : forwarded.commands) {
-    PendingCommand command{std::move(bytes), forwarded.urgency, behind ? kHopsMax : forwarded.hops + 1};
+    PendingCommand command{std::move(bytes), forwarded.urgency,
+                           std::max(behind ? kHopsMax : 0, forwarded.hops + 1)};
     if (shard.log == nullptr || !shard.log->may_vote()) {
       RouteElsewhere(shard.id, std::move(command), 0);
     } else if (command.hops < kHopsMax && shard.OwnedElsewhere(options_.self)) {
@@ -85,10 +86,10 @@ void CommandRouter::RouteAnew(ShardReplica& shard) {
 
 // What went in a circle is dropped: whoever waits for it submits it again.
 void CommandRouter::RouteElsewhere(ShardId id, PendingCommand command, uint32_t attempt) {
-  if (command.hops >= kHopsMax) return;
+  if (command.hops >= kHopsBeforeDrop) return;
   Router::Choice choice = owners_.Choose(id, attempt);
-  if (attempt == 0 && choice.to != options_.self && owners_.HealthOf(choice.to) == Health::kUp) {
-    if (choice.takes_over) command.hops = kHopsMax - 1;
+  if (attempt == 0 && choice.to != options_.self && LooksWell(choice.to)) {
+    if (choice.takes_over) command.hops = std::max(command.hops, kHopsMax - 1);
     return Forward(choice.to, id, std::move(command));
   }
   std::vector<ReplicaId> hosts = HostsOf(id);
@@ -144,13 +145,12 @@ std::vector<ReplicaId> CommandRouter::HostsOf(ShardId id) const {
   std::erase(hosts, options_.self);
   auto rank = [&](ReplicaId replica) {
     bool up = ports_.transport->IsUp(replica);
-    bool suspected = owners_.HealthOf(replica) == Health::kSuspected;
+    bool suspected = !LooksWell(replica);
     return std::make_tuple(!up, suspected, !peers_.IsNear(replica), replica != shard.heard.owner.replica,
                            replica);
   };
   std::sort(hosts.begin(), hosts.end(), [&](ReplicaId a, ReplicaId b) { return rank(a) < rank(b); });
-  auto silent = std::find_if(hosts.begin(), hosts.end(),
-                             [this](ReplicaId host) { return owners_.HealthOf(host) != Health::kUp; });
+  auto silent = std::find_if(hosts.begin(), hosts.end(), [this](ReplicaId host) { return !LooksWell(host); });
   if (silent != hosts.begin()) hosts.erase(silent, hosts.end());
   return hosts;
 }
@@ -220,38 +220,57 @@ int64_t CommandRouter::ToMajority(const Configuration& members, int64_t (PeerWat
 }
 
 bool CommandRouter::UpdateHealth(int64_t now_us) {
-  const PeerWatch* quickest =
-      nullptr;  // in another data centre: who is behind the jam has none that is quick
-  for (const auto& [id, peer] : peers_.all()) {
-    if (peers_.IsNear(id) || peer.watch.Silent(now_us)) continue;
-    if (quickest == nullptr || peer.watch.round_trip_us() < quickest->round_trip_us()) quickest = &peer.watch;
-  }
+  const PeerWatch* reference = peers_.ReferenceLink(now_us);
   // In a single data centre, no other replica can take over from a slow peer. Sending everything again would only make it slower.
   const bool can_fail_over =
       std::ranges::any_of(peers_.all(), [this](const auto& peer) { return !peers_.IsNear(peer.first); });
   bool lost = false;
+  unreached_.clear();
   for (const auto& [id, peer] : peers_.all()) {
     const bool silent = can_fail_over && peer.watch.Silent(now_us);
-    const bool jammed = quickest != nullptr && peer.watch.JammedBeside(*quickest);
+    const bool jammed = reference != nullptr && peer.watch.JammedBeside(*reference);
     Health health =
         jammed || silent || !disk_.HasRoom(id) || spared_.contains(id) ? Health::kSuspected : Health::kUp;
     if (!ports_.transport->IsUp(id)) health = Health::kDown;
+    if (health == Health::kDown || jammed || silent) {
+      unreached_.push_back(id);
+      owners_.fitness().ForgetLinks(id);
+    }
     if (health == Health::kSuspected && owners_.HealthOf(id) == Health::kUp) Mark("replica.suspects");
     lost = owners_.SetHealth(id, health, now_us) || lost;
   }
   return lost;
 }
 
-// Rule 14: with the incarnation last heard from the receiver.
+bool CommandRouter::LooksWell(ReplicaId peer) const {
+  return owners_.HealthOf(peer) == Health::kUp && !owners_.fitness().IsReportedLost(peer);
+}
+
+bool CommandRouter::NoteCondition(ReplicaId node, const NodeCondition& condition, int64_t now_us) {
+  if (std::ranges::binary_search(unreached_, node)) return false;
+  const bool is_news = std::ranges::any_of(condition.unreached, [this](ReplicaId peer) {
+    return peers_.Find(peer) != nullptr && LooksWell(peer);
+  });
+  owners_.fitness().Note(node, condition, now_us);
+  return is_news;
+}
+
 void CommandRouter::HandOverNext(int64_t now_us) {
+  for (const Router::HandOver& next : owners_.LeaveIfUnfit(now_us)) {
+    Mark("replica.unfit_hands_over");
+    HandOver(next);
+  }
   if (spared_.contains(options_.self)) return HandOverAll();
-  std::optional<Router::HandOver> next = owners_.NextHandOver(now_us);
-  if (!next.has_value()) return;
-  ShardReplica& shard = shards_[next->shard];
-  const Peers::Peer* peer = peers_.Find(next->to);
+  if (const std::optional<Router::HandOver> next = owners_.NextHandOver(now_us)) HandOver(*next);
+}
+
+// Rule 14: with the incarnation last heard from the receiver.
+void CommandRouter::HandOver(const Router::HandOver& next) {
+  ShardReplica& shard = shards_[next.shard];
+  const Peers::Peer* peer = peers_.Find(next.to);
   if (peer == nullptr || shard.log == nullptr || !shard.log->owns_next()) return;
   Mark("replica.hands_over");
-  turn_.Step(shard, event::HandOver{Owner{next->to, peer->incarnation}});
+  turn_.Step(shard, event::HandOver{Owner{next.to, peer->incarnation}});
 }
 
 void CommandRouter::HandOverAll() {

@@ -57,6 +57,10 @@ class CommandRouter {
   void UpdateOwnDistances();
   /// How all peers look now. True: one was up and is no more.
   bool UpdateHealth(int64_t now_us);
+  /// The peers that were down, silent, deaf or jammed at the last `UpdateHealth`, in ascending order.
+  const std::vector<ReplicaId>& unreached() const { return unreached_; }
+  /// Also for this node itself. True: it has lost a peer that looked well from here.
+  bool NoteCondition(ReplicaId node, const NodeCondition& condition, int64_t now_us);
   /// Hands a shard over whose owner should be another, if it is time for that.
   void HandOverNext(int64_t now_us);
   /// Every shard that is owned here, each to one of the living.
@@ -70,11 +74,16 @@ class CommandRouter {
   /// Of a forwarded command: to a host, to the owner, who is none any more, and to the next one. One that has so many is proposed
   /// where it is, lest it go in a circle, and so is one that is to take the shard over.
   static constexpr uint32_t kHopsMax = 4;
+  /// A replica that cannot propose passes a command on until it has so many.
+  static constexpr uint32_t kHopsBeforeDrop = 2 * kHopsMax;
 
   int64_t ToMajority(const Configuration& members, int64_t (PeerWatch::*measure)() const) const;
   void Gather(ShardId shard, PendingCommand command);
   void RouteAnew(ShardReplica& shard);
   std::optional<ReplicaId> ElsewhereWithRoom(ShardId shard, uint32_t attempt) const;
+  /// It is up, and no other node has lost it. A link that carries little can look well although its node is congested.
+  bool LooksWell(ReplicaId peer) const;
+  void HandOver(const Router::HandOver& next);
   void Forward(ReplicaId to, ShardId shard, PendingCommand command);
 
   const ReplicaOptions& options_;
@@ -85,6 +94,7 @@ class CommandRouter {
   ReplicaTurn& turn_;
   Router owners_;
   std::set<ReplicaId> spared_;
+  std::vector<ReplicaId> unreached_;
   std::vector<std::vector<PendingCommand>> proposals_;  // of this turn, by shard
   ShardSet proposing_;                                  // includes every shard that has some
   std::map<std::pair<ReplicaId, uint64_t>, ForwardedCommands>

@@ -15,6 +15,7 @@ constexpr uint64_t kDistanceSamplesMin = 16;
 
 void PeerWatch::Connected(int64_t now_us) {
   heard_us_ = now_us;
+  echoed_us_ = now_us + round_trip_us_;
   window_began_us_ = now_us;
   longest_us_ = 0;
   mean_us_ = limits::kHeartbeatUs;
@@ -38,7 +39,18 @@ void PeerWatch::EndWindow(int64_t now_us) {
 }
 
 void PeerWatch::Excuse(int64_t stall_us, int64_t now_us) {
-  if (heard_us_ != 0) heard_us_ = std::min(now_us, heard_us_ + std::max<int64_t>(stall_us, 0));
+  if (heard_us_ == 0 || stall_us <= 0) return;
+  heard_us_ = std::min(now_us, heard_us_ + stall_us);
+  // It has heard nothing from here either, and says so until a new frame has gone there and back.
+  echoed_us_ = std::min(now_us + round_trip_us_, echoed_us_ + stall_us + round_trip_us_);
+}
+
+void PeerWatch::Echoed(int64_t held_us) { echoed_us_ = std::max(echoed_us_, heard_us_ - held_us); }
+
+// The deadline follows the gaps in the other direction, so this one gets a margin.
+bool PeerWatch::Silent(int64_t now_us) const {
+  return heard_us_ == 0 || now_us - heard_us_ > deadline_us() ||
+         unheard_us() > deadline_us() + limits::kHeartbeatUs;
 }
 
 void PeerWatch::RoundTrip(int64_t took_us) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -23,20 +24,25 @@ class PeerWatch {
   void Excuse(int64_t stall_us, int64_t now_us);
   /// A message of ours and its echo took so long; 0 or less, or absurdly long, is ignored.
   void RoundTrip(int64_t took_us);
+  /// When it sent the frame that was heard last, it had received nothing from here for so long.
+  void Echoed(int64_t held_us);
 
-  /// Never heard counts as silent for ever.
-  bool Silent(int64_t now_us) const { return heard_us_ == 0 || now_us - heard_us_ > deadline_us(); }
+  /// Nothing arrives from it, or what arrives shows that nothing gets there. Never heard counts as silent for ever.
+  bool Silent(int64_t now_us) const;
   /// How long it has been silent, less the excused time.
-  int64_t silence_us(int64_t now_us) const { return now_us - heard_us_; }
+  int64_t silence_us(int64_t now_us) const { return std::max(now_us - heard_us_, unheard_us()); }
+  /// For how long it had not heard this node, by its last frame.
+  int64_t unheard_us() const { return heard_us_ - echoed_us_; }
   int64_t deadline_us() const;
   /// Smoothed; 0: not measured yet.
   int64_t round_trip_us() const { return round_trip_us_; }
   /// The shortest round trip of the last 20 to 40 s, which leaves out the time in queues; 0: too few were measured.
   int64_t distance_us() const;
-  /// Its link is jammed: messages take a tenth of a second longer than they can, and far longer than those of `other`. Where all are slow,
+  /// Its link is jammed: messages take a tenth of a second longer than they can, and that delay is far above the one of `other`. Where all are slow,
   /// it is this node, or the load.
   bool JammedBeside(const PeerWatch& other) const {
-    return other.round_trip_us_ > 0 && round_trip_us_ - least_us_ > kJamUs + 8 * other.round_trip_us_;
+    return other.round_trip_us_ > 0 &&
+           round_trip_us_ - least_us_ > kJamUs + 8 * (other.round_trip_us_ - other.least_us_);
   }
 
  private:
@@ -45,6 +51,7 @@ class PeerWatch {
   void EndWindow(int64_t now_us);
 
   int64_t heard_us_ = 0;
+  int64_t echoed_us_ = 0;  // when a frame would have arrived that it sent as it last heard this node
   int64_t window_began_us_ = 0;
   int64_t longest_us_ = 0;  // silence within the window
   int64_t mean_us_ = 0;

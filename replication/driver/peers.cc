@@ -96,6 +96,18 @@ const Peers::Peer* Peers::Find(ReplicaId peer) const {
 
 bool Peers::IsNear(ReplicaId peer) const { return std::binary_search(near_.begin(), near_.end(), peer); }
 
+const PeerWatch* Peers::ReferenceLink(int64_t now_us) const {
+  std::map<ReplicaId, const PeerWatch*> slowest;  // by data centre
+  for (const auto& [id, peer] : peers_) {
+    if (IsNear(id) || peer.watch.Silent(now_us)) continue;
+    const PeerWatch*& link = slowest[DataCentreOfPeer(data_centres_, id)];
+    if (link == nullptr || peer.watch.round_trip_us() > link->round_trip_us()) link = &peer.watch;
+  }
+  const auto best =
+      std::ranges::min_element(slowest, {}, [](const auto& one) { return one.second->round_trip_us(); });
+  return best == slowest.end() ? nullptr : best->second;
+}
+
 void Peers::OnUp(ReplicaId id, Incarnation incarnation, int64_t now_us) {
   Peer& peer = peers_[id];
   peer.incarnation = incarnation;
@@ -115,10 +127,11 @@ void Peers::OnClock(ReplicaId id, int64_t wall_us, int64_t now_us) {
   peer.clock.Told(wall_us, now_us);
 }
 
-void Peers::OnRoundTrip(ReplicaId id, int64_t took_us) {
+void Peers::OnRoundTrip(ReplicaId id, int64_t took_us, int64_t held_us) {
   auto peer = peers_.find(id);
   if (peer == peers_.end()) return;
   peer->second.watch.RoundTrip(took_us);
+  peer->second.watch.Echoed(Bug("link.deaf_peer_counts") ? 0 : held_us);
   peer->second.frame_age_us = took_us;
   peer->second.clock.RoundTrip(took_us);
   // One clock hardly moves the median of many, so a large cluster updates it after several frames.
@@ -246,7 +259,8 @@ bool Peers::HeardLately(ReplicaId id) const {
   if (id == self_) return true;
   const Peer* peer = Find(id);
   if (peer == nullptr || peer->heard_at_us == 0) return false;
-  return ports_.clock->MonotonicMicros() - peer->heard_at_us <= kHeardWithinUs;
+  return std::max(ports_.clock->MonotonicMicros() - peer->heard_at_us, peer->watch.unheard_us()) <=
+         kHeardWithinUs;
 }
 
 bool Peers::HeardWhileRunning(ReplicaId id, int64_t until_us) const {

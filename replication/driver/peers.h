@@ -55,11 +55,14 @@ class Peers {
   /// Null: there is no such node.
   const Peer* Find(ReplicaId peer) const;
   bool IsNear(ReplicaId peer) const;
+  /// What a link must be compared with to count as jammed: the slowest link to the data centre that is best by that measure. A node that is
+  /// itself behind the jam has a slow link to each, and so suspects nobody. Null: no other data centre is heard.
+  const PeerWatch* ReferenceLink(int64_t now_us) const;
 
   void OnUp(ReplicaId peer, Incarnation incarnation, int64_t now_us);
   void OnDown(ReplicaId peer) { peers_[peer].heard_at_us = 0; }
   void OnClock(ReplicaId peer, int64_t wall_us, int64_t now_us);
-  void OnRoundTrip(ReplicaId peer, int64_t took_us);
+  void OnRoundTrip(ReplicaId peer, int64_t took_us, int64_t held_us);
   void OnWrite(ReplicaId peer, uint64_t number);
   /// The highest write that was heard of a process of `peer` before `process`.
   DiskWrite HeardBefore(ReplicaId peer, Incarnation process) const;

@@ -29,6 +29,8 @@ Task<absl::StatusOr<LogIndex>> Replica::ReadBarrier(ShardId shard, Deadline dead
 }
 
 bool Replica::HasQuorum() const { return state_->HasQuorum(); }
+bool Replica::IsHeard(ReplicaId node) const { return state_->IsHeard(node); }
+bool Replica::IsCutOff(ShardId shard) const { return state_->IsCutOff(state_->shards[shard]); }
 bool Replica::Hosts(ShardId shard) const { return state_->shards[shard].hosted(); }
 bool Replica::Serves(ShardId shard) const { return state_->shards[shard].Serves(); }
 std::vector<ShardId> Replica::Hosted() const {
@@ -109,6 +111,10 @@ void Replica::set_peer_lost_handler(std::function<void()> handler) {
   state_->peer_lost_handler = std::move(handler);
 }
 
+void Replica::set_dropped_handler(std::function<void(ShardId)> handler) {
+  state_->dropped_handler = std::move(handler);
+}
+
 void Replica::set_out_of_touch_handler(std::function<void()> handler) {
   state_->out_of_touch_handler = std::move(handler);
 }
@@ -152,7 +158,9 @@ void Replica::OnMessage(ReplicaId from, PeerMessage message) {
 void Replica::OnFrameEnd() { state_->Flush(); }
 void Replica::OnPeerUp(ReplicaId peer, Incarnation incarnation) { state_->OnPeerUp(peer, incarnation); }
 void Replica::OnPeerDown(ReplicaId peer) { state_->OnPeerDown(peer); }
-void Replica::OnRoundTrip(ReplicaId peer, int64_t took_us) { state_->peers.OnRoundTrip(peer, took_us); }
+void Replica::OnRoundTrip(ReplicaId peer, int64_t took_us, int64_t held_us) {
+  state_->peers.OnRoundTrip(peer, took_us, held_us);
+}
 void Replica::OnPeerClock(ReplicaId peer, const ClockReading& clock) { state_->OnPeerClock(peer, clock); }
 void Replica::OnPeerWrite(ReplicaId peer, uint64_t number) { state_->peers.OnWrite(peer, number); }
 void Replica::AdmitPeer(ReplicaId peer, const Greeting& greeting,

@@ -150,6 +150,10 @@ class Replica : public TransportListener {
   /// A majority of the members of every shard that is hosted here was heard within the last second, and of every other
   /// shard at least one.
   bool HasQuorum() const;
+  /// Messages have gone to the node and back within the last second. A stall of this process does not count.
+  bool IsHeard(ReplicaId node) const;
+  /// That is not true of a majority of the shard's members.
+  bool IsCutOff(ShardId shard) const;
   /// Errors: kUnavailable  for want of room on disks nothing can be begun here; says where
   absl::Status MayBegin() const;
 
@@ -259,8 +263,11 @@ class Replica : public TransportListener {
   void set_word_handler(std::function<void()> handler);
 
   /// Called on the strand when a peer's connection was lost, or a connected peer fell silent: commands that were sent to it
-  /// may never be chosen, and are better submitted again.
+  /// may never be chosen, and are better submitted again. Also called if `IsCutOff` may have become true, or a shard's members change.
   void set_peer_lost_handler(std::function<void()> handler);
+
+  /// Called on the strand when the replica of a shard is dropped: whoever waits for its entries must ask another host.
+  void set_dropped_handler(std::function<void(ShardId)> handler);
 
   /// Called on the strand when this replica lost its majority, or stood still itself for as long as that takes: what is
   /// applied here may be far behind by now.
@@ -292,7 +299,7 @@ class Replica : public TransportListener {
   void OnPeerDown(ReplicaId peer) override;
   void OnPeerClock(ReplicaId peer, const ClockReading& clock) override;
   void OnPeerWrite(ReplicaId peer, uint64_t number) override;
-  void OnRoundTrip(ReplicaId peer, int64_t took_us) override;
+  void OnRoundTrip(ReplicaId peer, int64_t took_us, int64_t held_us) override;
   void AdmitPeer(ReplicaId peer, const Greeting& greeting,
                  absl::AnyInvocable<void(Admission)> admitted) override;
   void OnSetBack() override;

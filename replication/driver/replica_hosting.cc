@@ -98,9 +98,8 @@ void Replica::State::Drop(ShardId id, absl::AnyInvocable<void()> done) {
   LogIndex left_at = std::max(shard.log->configuration().since, shard.log->silent_below());
   shard.dropping = true;
   shard.Leave();
-  while (!shard.reads.empty()) {
-    AnswerRead(shard, shard.reads.begin()->first, absl::UnavailableError("the shard is not hosted here"));
-  }
+  FailReads(shard, absl::UnavailableError("the shard is not hosted here"));
+  if (dropped_handler) dropped_handler(id);
   router.Drop(id);
   journal.Drop(id);
   auto after = std::make_shared<absl::AnyInvocable<void()>>(std::move(done));
@@ -135,6 +134,8 @@ absl::Status Replica::State::ChangeMembers(ShardId id, const MembershipChange& c
     return absl::FailedPreconditionError("the change is not for the configuration in force");
   }
   std::vector<Owner> heirs = router.HeirsOf(*after);
+  // A replica that joins cannot propose until it has learned and stored the change.
+  if (heirs.size() > 1) std::erase_if(heirs, [&](const Owner& heir) { return heir.replica == change.add; });
   Step(shard, event::ChangeMembers{change, heirs.empty() ? Owner{} : heirs.front()});
   return absl::OkStatus();
 }
@@ -213,7 +214,7 @@ void Replica::State::Rest(absl::AnyInvocable<void()> done) {
 }
 
 Notices Replica::State::OwnNotices() const {
-  Notices notices;
+  Notices notices{{}, true, condition_};
   for (const ShardReplica& shard : shards) {
     if (shard.hosted()) notices.shards.push_back(NoticeOf(shard));
   }
@@ -234,16 +235,31 @@ void Replica::State::SendNoticesToAll() {
   }
 }
 
+// A change of a link does not wait for the next notices, because members that disagree about it take shards from each other.
+void Replica::State::ReportCondition(int64_t now_us) {
+  const bool is_urgent = condition_.unreached != router.unreached();
+  condition_ = {router.unreached(), stalls_.percent()};
+  router.NoteCondition(options.self, condition_, now_us);
+  if (!is_urgent || !ready_) return;
+  for (const auto& [peer, unused] : peers.all()) {
+    if (ports.transport->IsUp(peer)) ports.transport->Send(peer, Notices{{}, true, condition_});
+  }
+  FlushSoon();
+}
+
 void Replica::State::TellOfChange(ShardReplica& shard) {
   shard.members_since = shard.log->configuration().since;
   router.owners().SetMembers(shard.id, shard.log->configuration().members);
   LearnOrNot(shard);
   for (const auto& [peer, unused] : peers.all()) ports.transport->Send(peer, Notices{{NoticeOf(shard)}});
+  if (peer_lost_handler) peer_lost_handler();  // a replica that leaves drops the commands that it has queued
   ArmTimer();
 }
 
 void Replica::State::Handle(ReplicaId from, Notices& notices) {
   if (!ready_) return;
+  bool has_lost_host =
+      notices.has_condition && router.NoteCondition(from, notices.condition, ports.clock->MonotonicMicros());
   for (ShardNotice& notice : notices.shards) {
     if (!shards.Has(notice.shard)) continue;
     ShardReplica& shard = shards[notice.shard];
@@ -252,6 +268,8 @@ void Replica::State::Handle(ReplicaId from, Notices& notices) {
     router.owners().NoteChosenAt(shard.id, from, notice.durable);
     router.owners().NoteDistance(shard.id, from, notice.quorum_distance_us);
     if (notice.members.since >= shard.heard.members.since) {
+      const auto has_left = [&notice](ReplicaId member) { return !notice.members.Contains(member); };
+      has_lost_host |= !shard.hosted() && std::ranges::any_of(shard.heard.members.members, has_left);
       shard.heard.members = std::move(notice.members);
       shard.heard.owner = notice.owner;
     }
@@ -262,6 +280,7 @@ void Replica::State::Handle(ReplicaId from, Notices& notices) {
       Step(shard, event::ToldChosen{from, notice.durable});
     }
   }
+  if (has_lost_host && peer_lost_handler) peer_lost_handler();  // see TellOfChange
 }
 
 // --- learners -------------------------------------------------------------------------------------------------------

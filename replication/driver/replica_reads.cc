@@ -62,6 +62,10 @@ void Replica::State::AnswerRead(ShardReplica& shard, ReadTicket ticket, absl::St
   read.done.Set(std::move(result));
 }
 
+void Replica::State::FailReads(ShardReplica& shard, const absl::Status& why) {
+  while (!shard.reads.empty()) AnswerRead(shard, shard.reads.begin()->first, why);
+}
+
 Task<absl::StatusOr<LogIndex>> Replica::State::ReadBarrier(ShardId id, Deadline deadline) {
   ShardReplica& shard = shards[id];
   if (!shard.hosted()) co_return absl::UnavailableError("the shard is not hosted here");

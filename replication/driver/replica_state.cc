@@ -53,6 +53,7 @@ Replica::State::State(ReplicaOptions replica_options, ReplicaPorts replica_ports
       notes_(options.stop_note_us),
       resumed_(ports, [this] { EndSetBack(); }) {
   if (ports.metrics == nullptr) return;
+  stalled_gauge_ = &ports.metrics->gauge("paxledger_event_loop_stalled_percent");
   entries_ = &ports.metrics->counter("paxledger_log_entries_total");
   commands_ = &ports.metrics->counter("paxledger_log_commands_total");
   log_bytes_ = &ports.metrics->counter("paxledger_log_bytes_total");
@@ -66,7 +67,8 @@ Replica::State::State(ReplicaOptions replica_options, ReplicaPorts replica_ports
 absl::Status Replica::State::Submit(ShardId id, MachineId machine, std::string_view bytes, Urgency urgency,
                                     uint32_t attempt) {
   const ShardReplica& shard = shards[id];
-  if (!HasQuorum(shard))
+  // A host in the own data centre is of no use if the whole data centre is cut off.
+  if (!HasQuorum(shard) || (!in_touch_ && IsCutOff(shard) && !HasQuorum()))
     return absl::UnavailableError("a majority of data centres has been unreachable for a second");
   if (absl::Status may = disk.Begin(shard.members().members); !may.ok()) return may;
   if (shard.hosted() && shard.log->queued_bytes() > limits::kShardQueueBytesMax) {
@@ -431,12 +433,19 @@ void Replica::State::UpdateHealth() {
     FlushSoon();
   }
   ExcuseOwnStall(now_us);
-  if (router.UpdateHealth(now_us) && peer_lost_handler) peer_lost_handler();
+  if (!router.UpdateHealth(now_us)) return;
+  // A learner may be waiting for the lost peer.
+  for (ShardReplica& shard : shards) {
+    if (shard.learn_at_us() != WakeTimes::kNever) shard.LearnAt(now_us);
+  }
+  if (peer_lost_handler) peer_lost_handler();
 }
 
 // Where this process itself stood still, the silence was not the peers'.
 void Replica::State::ExcuseOwnStall(int64_t now_us) {
-  int64_t stall_us = now_us - std::exchange(health_at_us_, now_us) - kHealthEveryUs;
+  const int64_t before_us = std::exchange(health_at_us_, now_us);
+  const int64_t stall_us = now_us - before_us - kHealthEveryUs;
+  if (before_us != 0) stalls_.Add(now_us - before_us, stall_us < kHealthEveryUs ? 0 : stall_us);
   if (stall_us < kHealthEveryUs) return;
   if (stall_us > Peers::kHeardWithinUs) LoseTouch();
   peers.Excuse(stall_us, now_us);
@@ -451,7 +460,11 @@ void Replica::State::WatchHealth() {
   } else {
     LoseTouch();
   }
-  router.HandOverNext(ports.clock->MonotonicMicros());
+  EndWaitsIfCutOff();
+  const int64_t now_us = ports.clock->MonotonicMicros();
+  ReportCondition(now_us);
+  if (stalled_gauge_ != nullptr) stalled_gauge_->Set(stalls_.percent());
+  router.HandOverNext(now_us);
   ports.executor->After(absl::Microseconds(kHealthEveryUs), [this] { WatchHealth(); });
 }
 
@@ -459,14 +472,34 @@ void Replica::State::LoseTouch() {
   if (std::exchange(in_touch_, false) && out_of_touch_handler) out_of_touch_handler();
 }
 
+void Replica::State::EndWaitsIfCutOff() {
+  const auto heard = static_cast<size_t>(
+      std::ranges::count_if(peers.all(), [this](const auto& peer) { return IsHeard(peer.first); }));
+  if (std::exchange(peers_heard_, heard) <= heard || Bug("replica.waits_when_cut_off")) return;
+  bool is_any_cut_off = false;
+  for (ShardReplica& shard : shards) {
+    if (!IsCutOff(shard)) continue;
+    is_any_cut_off = true;
+    FailReads(shard, absl::UnavailableError("a majority of data centres became unreachable"));
+  }
+  if (is_any_cut_off && peer_lost_handler) peer_lost_handler();
+}
+
 bool Replica::State::ClockIsUsable() const { return ports.guard == nullptr || ports.guard->usable(); }
 
 // After a stall of this process, a request can run before the health check and before the peers' waiting messages.
+bool Replica::State::IsHeard(ReplicaId member) const {
+  return peers.HeardWhileRunning(member,
+                                 std::min(ports.clock->MonotonicMicros(), health_at_us_ + kHealthEveryUs));
+}
+
+bool Replica::State::IsCutOff(const ShardReplica& shard) const {
+  const auto is_heard = [this](ReplicaId member) { return IsHeard(member); };
+  return std::cmp_less(std::ranges::count_if(shard.members().members, is_heard), shard.members().majority());
+}
+
 bool Replica::State::HasQuorum(const ShardReplica& shard) const {
-  const int64_t until_us = std::min(ports.clock->MonotonicMicros(), health_at_us_ + kHealthEveryUs);
-  const auto is_heard = [&](ReplicaId member) {
-    return peers.HeardWhileRunning(member, until_us) && !disk.IsInDoubt(member);
-  };
+  const auto is_heard = [this](ReplicaId member) { return IsHeard(member) && !disk.IsInDoubt(member); };
   return ready_ && ClockIsUsable() &&
          std::cmp_greater_equal(std::ranges::count_if(shard.members().members, is_heard),
                                 VotersNeeded(shard));

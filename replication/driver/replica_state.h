@@ -41,6 +41,8 @@ class Replica::State : public ReplicaTurn {
   Task<absl::StatusOr<LogIndex>> ReadBarrier(ShardId shard, Deadline deadline);
 
   bool HasQuorum() const;
+  bool IsHeard(ReplicaId member) const;
+  bool IsCutOff(const ShardReplica& shard) const;
   std::optional<HeldThrough> HeldAt(ShardId shard, ReplicaId replica) const;
   void Host(ShardId shard);
   bool MayDrop(ShardId shard) const;
@@ -92,6 +94,7 @@ class Replica::State : public ReplicaTurn {
   int64_t commit_us;  // moving average from proposal to applied, of entries proposed here
   std::function<void(ReplicaId, AppMessage)> app_handler;
   std::function<void()> peer_lost_handler;
+  std::function<void(ShardId)> dropped_handler;
   std::function<void()> out_of_touch_handler;
   std::function<void()> set_back_handler;
   std::function<void()> word_handler;
@@ -124,6 +127,7 @@ class Replica::State : public ReplicaTurn {
   void RunBarrier(ShardReplica& shard, BarrierEffects effects);
   std::optional<LogIndex> OwnBarrierAnswer(const ShardReplica& shard) const;
   Barrier::Local LocalOf(const ShardReplica& shard) const;
+  void FailReads(ShardReplica& shard, const absl::Status& why);
   void AnswerRead(ShardReplica& shard, ReadTicket ticket, absl::StatusOr<LogIndex> result);
 
   // A turn's end.
@@ -138,6 +142,7 @@ class Replica::State : public ReplicaTurn {
   Notices OwnNotices() const;
   void SendNotices(ReplicaId to, const Notices& notices);
   void SendNoticesToAll();
+  void ReportCondition(int64_t now_us);
   void TellOfChange(ShardReplica& shard);
   void EndSetBack();
   void LearnOrNot(ShardReplica& shard);
@@ -152,6 +157,7 @@ class Replica::State : public ReplicaTurn {
   void ExcuseOwnStall(int64_t now_us);
   void WatchHealth();
   void LoseTouch();
+  void EndWaitsIfCutOff();
   void TickBehind(int64_t now_us);
   void Wake();
   void WakeShard(ShardReplica& shard, int64_t now_us);
@@ -175,6 +181,10 @@ class Replica::State : public ReplicaTurn {
   int64_t health_at_us_ = 0;            // when the peers' health was looked at last
   int64_t notices_at_us_ = 0;           // when they are due again
   int64_t catch_up_at_us_ = INT64_MAX;  // likewise what goes on in the background
+  StallMeter stalls_;
+  NodeCondition condition_;  // as it was last reported
+  size_t peers_heard_ = 0;
+  Gauge* stalled_gauge_ = nullptr;
   Counter* entries_ = nullptr;
   Counter* commands_ = nullptr;
   Counter* log_bytes_ = nullptr;

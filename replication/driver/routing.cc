@@ -11,6 +11,10 @@ constexpr uint32_t kTriesOfSilent = 3;
 constexpr uint64_t kDistanceToleranceUs = 2'500;
 // In one call, so that a node with many shards spends little time on finding that all is well.
 constexpr uint32_t kHandOverLooksMax = 32;
+// How long a link must have been broken. When a node fails, its peers notice that up to 250 ms apart, and that must move no other shard.
+constexpr int64_t kBrokenForOwnerUs = 400'000;
+// A wrong heir costs less, and two members that do not reach each other take a shard from each other until they agree on the third.
+constexpr int64_t kBrokenForHeirUs = 100'000;
 }  // namespace
 
 Router::Router(ReplicaId self, const std::vector<ReplicaId>& members, uint32_t shards) : self_(self) {
@@ -55,6 +59,8 @@ bool Router::SetHealth(ReplicaId replica, Health health, int64_t now_us) {
   bool lost = known == Health::kUp;
   bool matters = lost || health == Health::kUp;
   known = health;
+  now_us_ = now_us;
+  if (health == Health::kDown) fitness_.Forget(replica);
   if (!matters) return false;
   changed_us_ = now_us;
   // In the order of the shards, so that others with the same view come to the same heirs.
@@ -96,7 +102,8 @@ void Router::Resolve(uint32_t number) {
   ReplicaId preferred = Preferred(ShardId{number});
   if (Up(preferred)) {
     Assign(shard, preferred);
-  } else if (!Up(shard.writer) || !Has(shard.members, shard.writer)) {
+  } else if (!Up(shard.writer) || !Has(shard.members, shard.writer) ||
+             GradeOf(shard, shard.writer, kBrokenForHeirUs) == OwnerFitness::Grade::kUnfit) {
     Assign(shard, FewestOf(shard, number));
   }
 }
@@ -114,7 +121,8 @@ ReplicaId Router::FewestOf(const Shard& shard, uint32_t number) const {
   ReplicaId best;
   for (size_t k = 0; k < shard.members.size(); ++k) {
     ReplicaId member = shard.members[(number + k) % shard.members.size()];
-    if (Up(member) && (best == ReplicaId{} || LoadOf(member) < LoadOf(best))) best = member;
+    if (!Up(member) || GradeOf(shard, member, kBrokenForHeirUs) == OwnerFitness::Grade::kUnfit) continue;
+    if (best == ReplicaId{} || LoadOf(member) < LoadOf(best)) best = member;
   }
   return best == ReplicaId{} ? self_ : best;
 }
@@ -128,14 +136,26 @@ bool Router::MayReceive(const Shard& shard, ReplicaId replica) const {
   if (replica == self_ || !Up(replica)) return false;
   if (!Has(shard.members, replica)) return false;
   auto known = shard.chosen_at.find(replica);
-  return known != shard.chosen_at.end() && known->second.value + kLagMax >= shard.chosen.value;
+  return known != shard.chosen_at.end() && known->second.value + kLagMax >= shard.chosen.value &&
+         IsFit(shard, replica);
+}
+
+OwnerFitness::Grade Router::GradeOf(const Shard& shard, ReplicaId replica, int64_t broken_for_us) const {
+  if (fitness_.AreAllFit()) return OwnerFitness::Grade::kFit;
+  std::vector<ReplicaId> up = shard.members;
+  std::erase_if(up, [this](ReplicaId member) { return !Up(member); });
+  return fitness_.Of(replica, shard.members, up, now_us_ - broken_for_us);
+}
+
+bool Router::IsFit(const Shard& shard, ReplicaId replica) const {
+  return GradeOf(shard, replica, kBrokenForOwnerUs) == OwnerFitness::Grade::kFit;
 }
 
 Router::Distance Router::DistanceOf(const Shard& shard, ReplicaId replica) const {
   uint64_t best_us = UINT64_MAX;
   uint64_t own_us = 0;
   for (ReplicaId member : shard.members) {
-    if (!Up(member)) continue;
+    if (!Up(member) || (member != replica && !IsFit(shard, member))) continue;
     const auto known = shard.distance_us.find(member);
     // An older release balances by count alone, so it would keep handing shards back to a far member.
     if (known == shard.distance_us.end() || known->second == 0) return Distance::kNear;
@@ -165,6 +185,24 @@ std::optional<ReplicaId> Router::ReceiverOf(const Shard& shard) const {
     fewest = load;
   }
   return receiver;
+}
+
+std::vector<Router::HandOver> Router::LeaveIfUnfit(int64_t now_us) {
+  now_us_ = now_us;
+  std::vector<HandOver> due;
+  if (fitness_.AreAllFit()) return due;
+  const auto count = static_cast<uint32_t>(shards_.size());
+  for (uint32_t k = 0; k < std::min(count, kHandOverLooksMax); ++k) {
+    const uint32_t number = std::exchange(fitness_turn_, (fitness_turn_ + 1) % count);
+    Resolve(number);
+    const Shard& shard = shards_[number];
+    if (shard.owner != self_ || GradeOf(shard, self_, kBrokenForOwnerUs) != OwnerFitness::Grade::kUnfit)
+      continue;
+    std::vector<ReplicaId> receivers = shard.members;
+    std::erase_if(receivers, [&](ReplicaId member) { return !MayReceive(shard, member); });
+    if (!receivers.empty()) due.push_back({ShardId{number}, receivers[number % receivers.size()]});
+  }
+  return due;
 }
 
 std::optional<Router::HandOver> Router::NextHandOver(int64_t now_us) {

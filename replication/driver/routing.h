@@ -7,6 +7,7 @@
 
 #include "base/strong_id.h"
 #include "replication/core/ballot.h"
+#include "replication/driver/owner_fitness.h"
 
 namespace paxledger {
 
@@ -36,6 +37,7 @@ struct ShardRouting {
 /// same view of owners name the same heirs, without a word between them. A lost replica that is back owns nothing: who owns at
 /// least two shards more than it hands one over, and then no other for a while (rule 14), so that it is not trampled down.
 /// A replica that is much farther from a majority than another hands its shards over, and receives none (ADR 0042).
+/// So does one that is unfit, and it does not wait between its shards (replication/driver/owner_fitness.h).
 /// Of shards in mode kPrimary the primary is the preferred owner: others hand them back to it, at the same pace.
 ///
 /// Pure: time is an input. Threads: one owner.
@@ -70,6 +72,8 @@ class Router {
   /// True: it was up and is no more, so that what was sent to it is better submitted again.
   bool SetHealth(ReplicaId replica, Health health, int64_t now_us);
   Health HealthOf(ReplicaId replica) const;
+  OwnerFitness& fitness() { return fitness_; }
+  const OwnerFitness& fitness() const { return fitness_; }
 
   /// `attempt` counts the caller's tries from 0. An owner that looks healthy and yet has nothing chosen is passed over from
   /// the fourth on, and then this replica proposes (consensus.md rule 12: that needs no proof of death).
@@ -78,6 +82,8 @@ class Router {
 
   /// The shard that this replica is to hand over now. Having said one it says none for kHandOverEveryUs.
   std::optional<HandOver> NextHandOver(int64_t now_us);
+  /// Looks at the next few shards. It replaces their unfit heirs, and returns those that this replica must hand over because it is unfit.
+  std::vector<HandOver> LeaveIfUnfit(int64_t now_us);
 
  private:
   struct Shard {
@@ -94,6 +100,8 @@ class Router {
   enum class Distance : uint8_t { kNear, kBetween, kFar };
 
   Distance DistanceOf(const Shard& shard, ReplicaId replica) const;
+  OwnerFitness::Grade GradeOf(const Shard& shard, ReplicaId replica, int64_t broken_for_us) const;
+  bool IsFit(const Shard& shard, ReplicaId replica) const;
   bool Up(ReplicaId replica) const { return HealthOf(replica) == Health::kUp; }
   static bool Has(const std::vector<ReplicaId>& members, ReplicaId replica);
   static bool HasPrimary(const Shard& shard);
@@ -108,9 +116,12 @@ class Router {
   std::vector<Shard> shards_;
   std::map<ReplicaId, Health> health_;
   std::map<ReplicaId, uint32_t> load_;  // shards that it writes
-  int64_t changed_us_ = 0;              // when a replica came or went
-  int64_t handed_over_us_ = 0;          // the last time
-  uint32_t turn_ = 0;                   // the shard to look at first
+  OwnerFitness fitness_;
+  int64_t now_us_ = 0;          // as last told
+  uint32_t fitness_turn_ = 0;   // the shard that LeaveIfUnfit looks at next
+  int64_t changed_us_ = 0;      // when a replica came or went
+  int64_t handed_over_us_ = 0;  // the last time
+  uint32_t turn_ = 0;           // the shard to look at first
 };
 
 }  // namespace paxledger

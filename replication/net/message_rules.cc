@@ -87,6 +87,7 @@ struct Rules {
   }
   absl::string_view operator()(const Notices& m) const {
     if (m.shards.size() > limits::kShardsMax) return "too many shards";
+    if (m.condition.stalled_percent > 100) return "a percentage above 100";
     bool sound = std::all_of(m.shards.begin(), m.shards.end(), [](const ShardNotice& notice) {
       return Reachable(notice.members.since) && Reachable(notice.durable) && Reachable(notice.whole) &&
              Reachable(notice.pruned);

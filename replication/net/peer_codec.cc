@@ -26,11 +26,12 @@ constexpr uint8_t kWrittenTag = (9 << 3) | 0;
 constexpr uint8_t kStandingTag = (10 << 3) | 0;
 constexpr uint8_t kWithheldTag = (11 << 3) | 0;
 constexpr uint8_t kUnconfirmedTag = (12 << 3) | 0;
+constexpr uint8_t kStandbyTag = (13 << 3) | 0;
 constexpr uint8_t kValueTag = (15 << 3) | 2;
 constexpr uint32_t kMessagesField = 3;
 constexpr uint32_t kHelloField = 4;
 constexpr uint32_t kRejectField = 5;
-constexpr size_t kFrameTailBytes = 2 + 4 * 9 + 11 + 2 + 2 * 11;
+constexpr size_t kFrameTailBytes = 2 + 4 * 9 + 11 + 2 + 2 * 11 + 2;
 constexpr size_t kReasonBytesMax = 1024;       // of a refusal, for the log
 constexpr size_t kPartsMax = size_t{1} << 19;  // of a frame
 // A scratch object that once held more messages than this is thrown away.
@@ -153,7 +154,11 @@ struct Messages {
            FIELD(owner_incarnation, m.owner.incarnation) && FIELD(quorum_distance_us, m.quorum_distance_us) &&
            FIELD(pruned, m.pruned) && !m.members.members.empty() && AreMembers(m.members.members);
   }
-  bool Both(Wire<wire::Notices>& w, Of<Notices>& m) { return MESSAGES(shards, m.shards, kPartsMax); }
+  bool Both(Wire<wire::Notices>& w, Of<Notices>& m) {
+    return MESSAGES(shards, m.shards, kPartsMax) && FIELD(has_condition, m.has_condition) &&
+           LIST(unreached, m.condition.unreached, limits::kNodesMax) &&
+           FIELD(stalled_percent, m.condition.stalled_percent);
+  }
   bool Both(Wire<wire::DiskNotice>& w, Of<DiskNotice>& m) {
     return FIELD(full, m.full) && FIELD(in_doubt, m.in_doubt);
   }
@@ -393,6 +398,10 @@ void FrameWriter::EndFrame(const FrameTimes& times) {
     out.U8(kUnconfirmedTag);
     out.Varint(static_cast<uint64_t>(times.unconfirmed_us));
   }
+  if (times.is_standby) {
+    out.U8(kStandbyTag);
+    out.U8(1);
+  }
   std::string length;
   ByteWriter(&length).U32(static_cast<uint32_t>(buffer_.size() - frame_at_ - kFrameHeadBytes));
   buffer_.replace(frame_at_, kFrameHeadBytes, length);
@@ -428,6 +437,7 @@ absl::Status FrameReader::Decode(std::string_view body, PeerFrame* frame) {
       known ? static_cast<ClockStanding>(from.clock_standing()) : ClockStanding::kStarting;
   frame->times.withheld_us = static_cast<int64_t>(from.withheld_us());
   frame->times.unconfirmed_us = static_cast<int64_t>(from.unconfirmed_us());
+  frame->times.is_standby = from.standby();
   frame->messages.clear();
   frame->hello.reset();
   frame->reject.reset();

@@ -55,6 +55,7 @@ struct FrameTimes {
   ClockStanding standing = ClockStanding::kUnguarded;
   int64_t withheld_us = 0;  // see ClockReading
   int64_t unconfirmed_us = 0;
+  bool is_standby = false;  // a heartbeat on the connection on which the sender sends no messages
 
   static FrameTimes Of(const ClockReading& clock) {
     return {.wall_us = clock.wall_us,

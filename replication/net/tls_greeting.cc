@@ -122,16 +122,16 @@ bool TlsTransport::State::IsGuest(const PeerHello& hello) const {
 
 void TlsTransport::State::SendHello(const ConnectionPtr& connection, ReplicaId to) {
   connection->frames.AddHello(HelloTo(to));
-  connection->frames.EndFrame(TimesFor(to));
+  connection->frames.EndFrame(TimesFor(*connection));
   StartWrite(connection);
 }
 
-void TlsTransport::State::Greeted(const ConnectionPtr& connection, Peer& peer, const PeerHello& hello) {
+void TlsTransport::State::Greeted(const ConnectionPtr& connection, Dialler role, Peer& peer,
+                                  const PeerHello& hello) {
   connection->greeted = true;
   connection->heard_us = clock_.MonotonicMicros();
   connection->incarnation = hello.lineage.incarnation;
   if (hello.lineage.incarnation != peer.incarnation) {
-    peer.echo_us = 0;
     // What was connected to the process before this one is dead, though its end may not have been heard. The number says nothing of which
     // was first: a disk that was put back counts on from where it stood.
     peer.incarnation = hello.lineage.incarnation;
@@ -144,7 +144,11 @@ void TlsTransport::State::Greeted(const ConnectionPtr& connection, Peer& peer, c
   }
   peer.process = hello.process;
   peer.levels = hello.lineage.levels;
-  peer.logged_problem.clear();
+  if (role == Dialler::kSelf) peer.logged_problem.clear();
+  connection->role = role;
+  peer.link.Open(role, std::min(peer.levels.max, lineage_.levels.max), connection->heard_us);
+  peer.connections.Set(peer.link.connections());
+  TellIfUp(peer);
 }
 
 asio::awaitable<Admission> TlsTransport::State::Admit(Self self, ReplicaId peer, Greeting greeting) {
@@ -282,9 +286,9 @@ asio::awaitable<void> TlsTransport::State::ServePeer(Self self, ConnectionPtr co
   PeerPtr peer = known->second;
   if (peer->accepted != nullptr) self->Close(*peer->accepted, "the node opened a new connection");
   peer->accepted = connection;
-  self->Greeted(connection, *peer, hello);
   self->SendHello(connection, hello.from);
-  if (!peer->up) {  // it is there: no need to wait for the next try
+  self->Greeted(connection, Dialler::kPeer, *peer, hello);
+  if (peer->link.connections() < 2) {  // it is there: no need to wait for the next try
     peer->backoff_us = 0;
     peer->retry.cancel();
   }
@@ -390,13 +394,7 @@ asio::awaitable<void> TlsTransport::State::Dial(Self self, PeerPtr peer, Connect
     co_await Refuse(self, connection, *std::move(reject));
     co_return;
   }
-  self->Greeted(connection, *peer, *frame.hello);
-  peer->up = true;
-  peer->gauge.Set(1);
-  Log(LogLevel::kInfo, "transport", "connected to a node")
-      .With("peer", peer->address.replica.value)
-      .With("incarnation", frame.hello->lineage.incarnation.value);
-  self->listener_->OnPeerUp(peer->address.replica, frame.hello->lineage.incarnation);
+  self->Greeted(connection, Dialler::kSelf, *peer, *frame.hello);
   co_await ReadFrames(self, connection);
 }
 

@@ -24,9 +24,7 @@ namespace {
 
 constexpr int64_t kTickMicros = limits::kHeartbeatUs / 2;
 constexpr int64_t kLateTickMicros = 500'000;
-// Messages leave on the connection that was dialled; on the one that was accepted a sign of life only keeps it open.
-constexpr int64_t kHeartbeatDialledMicros = limits::kHeartbeatUs - kTickMicros;
-constexpr int64_t kHeartbeatAcceptedMicros = 200'000;
+constexpr int64_t kGuestHeartbeatMicros = 200'000;
 constexpr int64_t kSilenceMaxMicros = 1'000'000;
 constexpr int64_t kGuestSilenceMaxMicros = 30'000'000;
 constexpr size_t kGreetingBytesMax = 2048 + Lineage::kBeforeMax * sizeof(uint64_t);
@@ -146,19 +144,20 @@ void TlsTransport::State::AddPeer(const PeerAddress& address) {
 
 void TlsTransport::State::Send(ReplicaId to, const PeerMessage& message) {
   auto it = peers_.find(to);
-  if (it == peers_.end() || !it->second->up) {
+  if (it == peers_.end() || it->second->carrier == nullptr) {
     messages_dropped_.Add();
     return;
   }
-  Connection& connection = *it->second->dialled;
+  Connection& connection = *it->second->carrier;
   if (connection.frames.bytes() + connection.writing.size() > limits::kPeerQueueBytesMax) {
     messages_dropped_.Add();
     return;
   }
-  if (connection.frames.building_bytes() > kFrameBytesTypical) connection.frames.EndFrame(TimesFor(to));
+  if (connection.frames.building_bytes() > kFrameBytesTypical)
+    connection.frames.EndFrame(TimesFor(connection));
   bool fits = connection.frames.Add(message);
   if (!fits && connection.frames.building()) {
-    connection.frames.EndFrame(TimesFor(to));
+    connection.frames.EndFrame(TimesFor(connection));
     fits = connection.frames.Add(message);
   }
   if (fits) {
@@ -172,35 +171,50 @@ void TlsTransport::State::Send(ReplicaId to, const PeerMessage& message) {
 
 void TlsTransport::State::Flush() {
   for (auto& [replica, peer] : peers_) {
-    if (!peer->up) continue;
-    if (peer->dialled->frames.building()) peer->dialled->frames.EndFrame(TimesFor(replica));
-    StartWrite(peer->dialled);
+    const ConnectionPtr& carrier = peer->carrier;
+    if (carrier == nullptr) continue;
+    if (carrier->frames.building()) carrier->frames.EndFrame(TimesFor(*carrier));
+    StartWrite(carrier);
   }
 }
 
-FrameTimes TlsTransport::State::TimesFor(ReplicaId to) const {
+FrameTimes TlsTransport::State::TimesFor(const Connection& connection) const {
   FrameTimes times = options_.read_clock != nullptr
                          ? FrameTimes::Of(options_.read_clock())
                          : FrameTimes{.wall_us = clock_.WallMicros(), .sent_us = clock_.MonotonicMicros()};
   if (options_.written != nullptr) times.written = options_.written();
-  auto it = peers_.find(to);
-  if (it != peers_.end() && it->second->echo_us != 0) {
-    times.echo_us = it->second->echo_us;
-    times.held_us = times.sent_us - it->second->echo_at_us;
-  }
+  if (connection.role.has_value()) peers_.at(connection.peer)->link.Stamp(*connection.role, &times);
   return times;
 }
 
-void TlsTransport::State::TakeTimes(ReplicaId from, Incarnation process, const FrameTimes& times) {
-  int64_t now_us = clock_.MonotonicMicros();
-  const int64_t round_trip_us = times.echo_us == 0 ? 0 : now_us - times.echo_us - times.held_us;
-  if (auto it = peers_.find(from); it != peers_.end()) {
-    it->second->echo_us = times.sent_us;
-    it->second->echo_at_us = now_us;
-    if (round_trip_us > 0) it->second->round_trip_us.Set(round_trip_us);
+void TlsTransport::State::TakeTimes(const Connection& connection, const FrameTimes& times) {
+  if (!connection.role.has_value()) return;
+  const PeerPtr peer = peers_.at(connection.peer);
+  const int64_t now_us = clock_.MonotonicMicros();
+  const PeerLink::Receipt receipt = peer->link.Take(*connection.role, times, now_us);
+  if (receipt.stale.has_value())
+    Close(*peer->connection(*receipt.stale), "the node uses its other connection");
+  TellIfUp(*peer);
+  if (!receipt.counts || Over(connection)) return;
+  listener_->OnPeerClock(connection.peer, times.ClocksOf(connection.incarnation));
+  if (times.echo_us != 0) {
+    const int64_t round_trip_us = now_us - times.echo_us - times.held_us;
+    if (round_trip_us > 0) peer->round_trip_us.Set(round_trip_us);
+    listener_->OnRoundTrip(connection.peer, round_trip_us, times.held_us);
   }
-  listener_->OnPeerClock(from, times.ClocksOf(process));
-  if (times.echo_us != 0) listener_->OnRoundTrip(from, round_trip_us);
+  // Frames of an older release can arrive before the listener is told that it is up.
+  if (peer->carrier != nullptr && times.written != 0) listener_->OnPeerWrite(connection.peer, times.written);
+}
+
+void TlsTransport::State::TellIfUp(Peer& peer) {
+  const std::optional<Dialler> carrier = peer.link.carrier();
+  if (peer.carrier != nullptr || !carrier.has_value() || peer.removed || stopped_) return;
+  peer.carrier = peer.connection(*carrier);
+  peer.gauge.Set(1);
+  Log(LogLevel::kInfo, "transport", "connected to a node")
+      .With("peer", peer.address.replica.value)
+      .With("incarnation", peer.carrier->incarnation.value);
+  listener_->OnPeerUp(peer.address.replica, peer.carrier->incarnation);
 }
 
 void TlsTransport::State::StartWrite(const ConnectionPtr& connection) {
@@ -231,16 +245,20 @@ void TlsTransport::State::Close(Connection& connection, std::string why) {
   connection.problem = std::move(why);
   ErrorCode ignored;
   connection.stream.next_layer().close(ignored);
-  auto it = peers_.find(connection.peer);
-  if (it == peers_.end()) return;
-  Peer& peer = *it->second;
-  if (peer.dialled.get() != &connection || !std::exchange(peer.up, false)) return;
-  peer.gauge.Set(0);
+  const std::optional<Dialler> role = std::exchange(connection.role, std::nullopt);
+  if (!role.has_value()) return;
+  const PeerPtr peer = peers_.at(connection.peer);
+  const bool carried = peer->link.Close(*role, clock_.MonotonicMicros());
+  peer->connections.Set(peer->link.connections());
+  if (!carried || peer->carrier == nullptr) return;
+  const ConnectionPtr carrier = std::move(peer->carrier);  // it may be `connection`
+  peer->gauge.Set(0);
   if (stopped_) return;
   Log(LogLevel::kInfo, "transport", "connection to a node lost")
       .With("peer", connection.peer.value)
       .With("why", connection.problem);
   listener_->OnPeerDown(connection.peer);
+  TellIfUp(*peer);
 }
 
 // Reading
@@ -283,6 +301,7 @@ asio::awaitable<std::optional<std::string_view>> TlsTransport::State::ReadBody(S
     }
     c.in_end += bytes;
     c.heard_us = self->clock_.MonotonicMicros();
+    if (c.role.has_value()) self->peers_.at(c.peer)->link.Hear(*c.role, c.heard_us);
     self->bytes_received_.Add(bytes);
   }
   co_return std::nullopt;
@@ -306,12 +325,7 @@ bool TlsTransport::State::HandleFrame(const ConnectionPtr& connection, std::stri
     Close(*connection, absl::StrCat("rejected: ", frame_.reject->reason));
     return false;
   }
-  TakeTimes(connection->peer, connection->incarnation, frame_.times);
-  // Frames of a new process may come before the listener was told that it is up.
-  auto peer = peers_.find(connection->peer);
-  const bool told = peer != peers_.end() && peer->second->up &&
-                    peer->second->dialled->incarnation == connection->incarnation;
-  if (told && frame_.times.written != 0) listener_->OnPeerWrite(connection->peer, frame_.times.written);
+  TakeTimes(*connection, frame_.times);
   for (PeerMessage& message : frame_.messages) {
     // What came before in this frame may have said that the sender is no peer any more.
     if (Over(*connection)) return false;
@@ -386,6 +400,8 @@ void TlsTransport::State::Tick(int64_t now_us, int64_t since_us) {
       const bool met = connection != nullptr && connection->greeted && !OwnLevels().Meet(peer->levels);
       if (met) Close(*connection, "the node's release does not support the cluster's format level");
     }
+    if (const std::optional<Dialler> stalled = peer->link.FindStalled())
+      Close(*peer->connection(*stalled), "silent, while the other connection to the node works");
     if (peer->dialled != nullptr) watched.push_back(peer->dialled);
   }
   for (const ConnectionPtr& connection : watched) {
@@ -406,11 +422,10 @@ void TlsTransport::State::Watch(const ConnectionPtr& connection, int64_t now_us,
     Close(c, "silent");
     return;
   }
-  auto it = peers_.find(c.peer);
-  bool dialled = it != peers_.end() && it->second->dialled == connection;
-  int64_t heartbeat_us = dialled ? kHeartbeatDialledMicros : kHeartbeatAcceptedMicros;
+  const int64_t heartbeat_us =
+      c.role.has_value() ? peers_.at(c.peer)->link.HeartbeatAfter(*c.role) : kGuestHeartbeatMicros;
   if (now_us - c.sent_us >= heartbeat_us && !c.write_under_way && !c.frames.building()) {
-    c.frames.EndFrame(TimesFor(c.peer));
+    c.frames.EndFrame(TimesFor(c));
     StartWrite(connection);
   }
 }

@@ -54,8 +54,8 @@ struct TlsTransportOptions {
   std::function<void(Guest guest, AppMessage message, std::function<void(AppMessage)> reply)> on_guest;
 };
 
-/// Frames of messages over mutual TLS. Each node dials every other and sends on the connection it dialled; a
-/// peer is up while that connection is greeted: both sides showed a certificate of the cluster's CA that
+/// Frames of messages over mutual TLS. Each node dials every other, and a peer is up while either connection can
+/// carry messages (replication/net/peer_link.h). For that, both sides showed a certificate of the cluster's CA that
 /// carries their name, agreed on protocol and cluster, and admitted each other's incarnation. A connection
 /// that was silent for a second is closed; a lost one is dialled again at once, then with pauses from 20 ms,
 /// doubling to a second. Each time a name is looked up anew, and all its addresses are tried. A connection on which something comes

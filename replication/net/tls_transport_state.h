@@ -22,6 +22,7 @@
 #include "base/check.h"
 #include "base/log.h"
 #include "replication/net/peer_codec.h"
+#include "replication/net/peer_link.h"
 #include "replication/net/tls_transport.h"
 
 namespace paxledger {
@@ -54,6 +55,7 @@ struct Connection {
   ReplicaId peer;  // none until it said hello, or from the start where we dialled
   Incarnation incarnation;
   std::optional<std::string> guest;  // its name, where it greeted and is no peer
+  std::optional<Dialler> role;       // while it is open in its peer's link
   bool greeted = false;
   bool closed = false;
   std::string problem;  // why it was closed
@@ -77,24 +79,26 @@ struct Peer {
       : address(std::move(a)),
         retry(context),
         gauge(metrics.gauge(Series("paxledger_peer_up"))),
+        connections(metrics.gauge(Series("paxledger_peer_connections"))),
         round_trip_us(metrics.gauge(Series("paxledger_peer_round_trip_us"))) {}
   std::string Series(const char* name) const {
     return absl::StrCat(name, "{peer=\"", address.replica.value, "\"}");
   }
+  const ConnectionPtr& connection(Dialler role) const { return role == Dialler::kSelf ? dialled : accepted; }
   PeerAddress address;
   ConnectionPtr dialled;
   ConnectionPtr accepted;
-  bool up = false;
+  PeerLink link;
+  ConnectionPtr carrier;    // as the listener was told; null: the peer is down
   bool removed = false;     // its dialling ends
   Incarnation incarnation;  // of the process that was admitted last, and its number
   uint64_t process = 0;
   Levels levels;
   int64_t backoff_us = 0;
-  int64_t echo_us = 0;     // the sender's time of its last frame...
-  int64_t echo_at_us = 0;  // ...and when that came
   asio::steady_timer retry;
   std::string logged_problem;
   Gauge& gauge;
+  Gauge& connections;
   Gauge& round_trip_us;
 };
 using PeerPtr = std::shared_ptr<Peer>;
@@ -160,7 +164,7 @@ class TlsTransport::State : public std::enable_shared_from_this<TlsTransport::St
   void Flush();
   bool IsUp(ReplicaId peer) const {
     auto it = peers_.find(peer);
-    return it != peers_.end() && it->second->up;
+    return it != peers_.end() && it->second->carrier != nullptr;
   }
 
  private:
@@ -200,12 +204,14 @@ class TlsTransport::State : public std::enable_shared_from_this<TlsTransport::St
   std::optional<PeerReject> Judge(Connection& connection, const PeerHello& hello);
   bool IsGuest(const PeerHello& hello) const;
   void AddPeer(const PeerAddress& address);
-  FrameTimes TimesFor(ReplicaId to) const;
-  void TakeTimes(ReplicaId from, Incarnation process, const FrameTimes& times);
+  FrameTimes TimesFor(const Connection& connection) const;
+  /// Closes the connection if the frame is out of order.
+  void TakeTimes(const Connection& connection, const FrameTimes& times);
+  void TellIfUp(Peer& peer);
   void SendHello(const ConnectionPtr& connection, ReplicaId to);
   /// False: what was received is no frame that a node sends. It is counted, and said.
   bool ReadFrame(Connection& connection, std::string_view body, PeerFrame* frame);
-  void Greeted(const ConnectionPtr& connection, Peer& peer, const PeerHello& hello);
+  void Greeted(const ConnectionPtr& connection, Dialler role, Peer& peer, const PeerHello& hello);
   bool HandleFrame(const ConnectionPtr& connection, std::string_view body);
   bool HandleGuestFrame(const ConnectionPtr& connection);
   void HandleReject(const PeerReject& reject, ReplicaId from);

@@ -19,7 +19,7 @@ class TransportListener {
   virtual void OnMessage(ReplicaId from, PeerMessage message) = 0;
   /// All messages of one received frame were handed over: time to send what they caused.
   virtual void OnFrameEnd() = 0;
-  /// A connection to `peer` was greeted, or the last one was lost.
+  /// Messages can be sent to `peer`, or some may have been lost. If another connection takes over, `OnPeerUp` follows in the same turn.
   virtual void OnPeerUp(ReplicaId peer, Incarnation incarnation) = 0;
   virtual void OnPeerDown(ReplicaId peer) = 0;
   /// The clocks of `peer` as they stood when it sent its last frame.
@@ -27,7 +27,8 @@ class TransportListener {
   /// The number of the newest write of votes that is durable at `peer` (consensus.md rule 22).
   virtual void OnPeerWrite(ReplicaId /*peer*/, uint64_t /*number*/) {}
   /// A frame of ours and the next one of `peer` took so long together, without the time in between.
-  virtual void OnRoundTrip(ReplicaId peer, int64_t took_us) = 0;
+  /// `held_us` is that time: for so long, the peer had received nothing from here.
+  virtual void OnRoundTrip(ReplicaId peer, int64_t took_us, int64_t held_us) = 0;
   /// A peer says hello. `admitted` is called later, on the strand. The newest process that was seen is durable before one is admitted.
   virtual void AdmitPeer(ReplicaId peer, const Greeting& greeting,
                          absl::AnyInvocable<void(Admission)> admitted) = 0;

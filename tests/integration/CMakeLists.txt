@@ -102,6 +102,7 @@ paxledger_process_test(ledgerctl_views_test.py AREA cli)
 
 paxledger_process_test(clients_test.py AREA clients ALONE NEEDS client_driver client_example)
 paxledger_process_test(combined_requests_test.py AREA clients SANITIZED NEEDS client_driver)
+paxledger_process_test(hedging_test.py AREA clients ALONE NEEDS client_driver client_example)
 paxledger_process_test(courier_test.py AREA clients FULL EXCEPT "^FrozenPayer")
 paxledger_process_test(gateway_responses_test.py AREA clients SANITIZED)
 paxledger_process_test(generated_client_test.py AREA clients FULL)
@@ -117,6 +118,7 @@ paxledger_process_test(rebalance_test.py AREA cluster FULL EXCEPT two_busy_tenan
 
 paxledger_process_test(clocks_test.py AREA consensus FULL NEEDS paxledger_clock_shim)
 paxledger_process_test(cluster_test.py AREA consensus SANITIZED)
+paxledger_process_test(cut_off_node_test.py AREA consensus SANITIZED)
 paxledger_process_test(drill_test.py AREA consensus ALONE FULL EXCEPT test_kill)
 paxledger_process_test(fault_drill_test.py AREA consensus ALONE FULL NEEDS paxledger_disk_shim tamper)
 paxledger_process_test(old_copies_test.py AREA consensus FULL)

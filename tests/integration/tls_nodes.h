@@ -53,7 +53,7 @@ struct Listener : TransportListener {
     ++downs;
   }
   void OnPeerClock(ReplicaId peer, const ClockReading& clock) override { clocks[peer] = clock.wall_us; }
-  void OnRoundTrip(ReplicaId peer, int64_t took_us) override { round_trips[peer] = took_us; }
+  void OnRoundTrip(ReplicaId peer, int64_t took_us, int64_t) override { round_trips[peer] = took_us; }
   void AdmitPeer(ReplicaId peer, const Greeting& greeting,
                  absl::AnyInvocable<void(Admission)> admitted) override {
     const Lineage& process = greeting.process;

@@ -29,7 +29,7 @@ paxledger_library(sim_world
     settings_fold.cc sim_cluster.cc sim_network.cc spending_fold.cc summary.cc workload.cc workload_days.cc workload_days_reads.cc
     workload_follow_ups.cc workload_observers.cc world.cc
   GROUP
-    archive_checker.cc damaged_block.cc sim_archive.cc
+    archive_checker.cc damaged_block.cc sim_archive.cc failover/grey_failure.cc
   GROUP
     sim_api.cc scale_run.cc
   GROUP COLD
@@ -42,7 +42,9 @@ paxledger_library(sim_scenes
     orders/order_clients.cc orders/order_history.cc orders/order_scene.cc orders/ride_scene.cc charts/chart_scene.cc charts/sum_check.cc annotation_scene.cc index_run_scene.cc
     settlements/settlement_history.cc settlements/settlement_scene.cc
   GROUP
-    orders/plan_scene.cc orders/shop_history.cc orders/shop_orders.cc orders/shop_scene.cc)
+    orders/plan_scene.cc orders/shop_history.cc orders/shop_orders.cc orders/shop_scene.cc
+  GROUP
+    failover/liveness_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -105,6 +107,7 @@ paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame AREA transactions --e
 foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing index-runs)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
+paxledger_simulation(Simulator.Scene.liveness AREA consensus --scene liveness --seeds 1..80)
 paxledger_simulation(Simulator.Scene.orders AREA payments --scene orders --seeds 1..100)
 paxledger_simulation(Simulator.Scene.rides AREA payments --scene rides --seeds 1..60)
 paxledger_simulation(Simulator.Scene.shops AREA payments --scene shops --seeds 1..60)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tests/sim/damaged_block.h"
+#include "tests/sim/failover/grey_failure.h"
 
 namespace paxledger::sim {
 
@@ -14,6 +15,7 @@ void Faults::Start() {
   Every(plan_.cut_every_us, "one-way cut", &Faults::CutLink);
   Every(plan_.partition_every_us, "partition", &Faults::Partition);
   Every(plan_.reset_every_us, "reset", &Faults::ResetConnection);
+  Every(plan_.grey_failure_every_us, "grey failure", &Faults::FailLinks);
   Every(plan_.clock_jump_every_us, "clock jump", &Faults::JumpClock);
   Every(plan_.wrong_source_every_us, "clock days ahead", &Faults::FollowWrongSource);
   Every(plan_.slow_disk_every_us, "slow disk", &Faults::SlowDisk);
@@ -217,6 +219,17 @@ void Faults::ResetConnection() {
   uint32_t a = AnyMachine();
   uint32_t b = AnyMachine();
   if (a != b) cluster_.network().Reset(a, b);
+}
+
+void Faults::FailLinks() {
+  GreyFailure failure{kLinkFaults[random_.Below(kLinkFaults.size())], AnyMachine(), {}};
+  const bool hits_all = random_.Chance(1, 2);
+  for (uint32_t peer = 1; peer <= cluster_.size(); ++peer) {
+    if (peer != failure.victim && (hits_all || random_.Chance(1, 2))) failure.peers.push_back(peer);
+  }
+  ++struck_[std::string(NameOf(failure.fault))];
+  failure.Begin(cluster_.network());
+  Later(UpTo(plan_.cut_us_max), [this, failure] { failure.End(cluster_.network()); });
 }
 
 void Faults::JumpClock() {

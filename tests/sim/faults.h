@@ -66,6 +66,7 @@ class Faults {
   void Partition();
   void Swizzle();
   void ResetConnection();
+  void FailLinks();
   void JumpClock();
   void FollowWrongSource();
   void SlowDisk();

@@ -33,6 +33,8 @@ void PlayCharts(uint64_t seed);
 void PlaySettlements(uint64_t seed);
 /// Patches of a transaction's annotations race from different data centres, while nodes die and are cut off.
 void PlayAnnotations(uint64_t seed);
+/// A fault of one node or data centre never heals. Every request at the others must end in time, and owners must come to rest.
+void PlayLiveness(uint64_t seed);
 /// A node crashes at each step of writing an index run.
 void PlayIndexRuns(uint64_t seed);
 
@@ -40,6 +42,7 @@ void PlayIndexRuns(uint64_t seed);
 inline bool PlayScene(std::string_view name, uint64_t seed) {
   const std::map<std::string_view, void (*)(uint64_t)> scenes = {{"overload", PlayOverload},
                                                                  {"releases", PlayReleases},
+                                                                 {"liveness", PlayLiveness},
                                                                  {"two-clusters", PlayTwoClusters},
                                                                  {"clocks", PlayClocks},
                                                                  {"orders", PlayOrders},

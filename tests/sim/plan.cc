@@ -468,6 +468,12 @@ void DrawHosts(Plan& plan, const SimOptions& options) {
   plan.host_crash_every_us = DrawInterval(random, 80, 3, 20);
 }
 
+// In every second seed. The scene with absent witnesses decides itself who reaches whom.
+void DrawGreyFailures(Plan& plan, const SimOptions& options) {
+  if (options.seed % 2 != 0 || options.profile == Profile::kCalm || plan.witnesses_absent) return;
+  plan.grey_failure_every_us = Random(options.seed ^ 0x96e7U).Between(1'500'000, 10'000'000);
+}
+
 }  // namespace
 
 Plan DrawPlan(const SimOptions& options, Random& random) {
@@ -519,6 +525,7 @@ Plan DrawPlan(const SimOptions& options, Random& random) {
       (options.archive || options.seed > kLastSeedWithoutArchive))
     DrawArchive(plan, options);
   DrawHosts(plan, options);
+  DrawGreyFailures(plan, options);
   return plan;
 }
 
@@ -552,6 +559,7 @@ std::string Plan::Describe() const {
   every(cut_every_us, "cut");
   every(partition_every_us, "partition");
   every(reset_every_us, "reset");
+  every(grey_failure_every_us, "grey failure");
   every(clock_jump_every_us, "clock jump");
   every(wrong_source_every_us, "clock days ahead");
   every(slow_disk_every_us, "slow disk");

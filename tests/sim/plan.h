@@ -77,6 +77,7 @@ struct Plan {
   int64_t partition_every_us = 0;  // a data centre from all others, or the links clogged one by one (swizzle)
   int64_t cut_us_max = 3'000'000;
   int64_t reset_every_us = 0;
+  int64_t grey_failure_every_us = 0;  // tests/sim/failover/grey_failure.h, for up to `cut_us_max`
   int64_t clock_jump_every_us = 0;
   int64_t clock_jump_us_max = 0;
   int64_t clock_skew_us_max = 0;           // steady

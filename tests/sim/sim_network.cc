@@ -103,16 +103,11 @@ SimNetwork::SimNetwork(Scheduler& scheduler, NetworkProfile profile, uint32_t no
   transports_.resize(nodes + 1);
   links_.resize((nodes + 1) * (nodes + 1));
   connections_.resize(links_.size());
+  for (size_t i = 0; i < connections_.size(); ++i) {
+    connections_[i].dialler = static_cast<uint32_t>(i / (nodes + 1));
+    connections_[i].target = static_cast<uint32_t>(i % (nodes + 1));
+  }
   messages_of_.resize(nodes + 1);
-}
-
-SimNetwork::Connection& SimNetwork::ConnectionOf(uint32_t a, uint32_t b) {
-  return connections_.at(std::min(a, b) * (nodes_ + 1) + std::max(a, b));
-}
-
-bool SimNetwork::SeesUp(uint32_t node, uint32_t peer) const {
-  const auto [lower, higher] = std::minmax(node, peer);
-  return higher <= nodes_ && connections_[lower * (nodes_ + 1) + higher].up[node < peer ? 0 : 1];
 }
 
 int64_t SimNetwork::Delay() {
@@ -125,7 +120,8 @@ void SimNetwork::Join(SimTransport& transport) {
   uint32_t node = transport.strand_.node();
   transports_[node] = &transport;
   for (uint32_t peer = 1; peer <= nodes_; ++peer) {
-    if (peer != node) Dial(node, peer);
+    if (peer == node) continue;
+    for (Connection* connection : Between(node, peer)) Dial(*connection);
   }
 }
 
@@ -133,49 +129,72 @@ void SimNetwork::Leave(uint32_t node, Death death) {
   transports_[node] = nullptr;
   for (uint32_t peer = 1; peer <= nodes_; ++peer) {
     if (peer == node) continue;
-    Connection& connection = ConnectionOf(node, peer);
-    connection.up[node < peer ? 0 : 1] = false;
-    LinkOf(peer, node).stalled.clear();
-    int64_t notice =
-        death == Death::kReset ? Delay() : random_.Between(profile_.idle_us_max / 2, profile_.idle_us_max);
-    uint64_t epoch = connection.epoch;
-    scheduler_.After(notice, EventKind::kConnection, nullptr,
-                     [this, node, peer, epoch] { LoseSide(peer, node, epoch); });
+    const int64_t notice_us = death == Death::kReset ? Delay() : Patience();
+    for (Connection* connection : Between(node, peer)) {
+      connection->EndOf(node).is_open = false;
+      connection->EndOf(peer).stalled.clear();
+      scheduler_.After(
+          notice_us, EventKind::kConnection, nullptr,
+          [this, connection, peer, epoch = connection->epoch] { LoseEnd(*connection, peer, epoch); });
+    }
   }
 }
 
 void SimNetwork::Pause(uint32_t node) {
   for (uint32_t peer = 1; peer <= nodes_; ++peer) {
-    if (peer != node) GiveUpWhenSilent(node, peer, ConnectionOf(node, peer).epoch);
+    if (peer == node) continue;
+    for (Connection* connection : Between(node, peer)) GiveUpWhenSilent(*connection, node);
   }
 }
 
 void SimNetwork::Cut(uint32_t from, uint32_t to) {
   LinkOf(from, to).cut = true;
-  GiveUpWhenSilent(from, to, ConnectionOf(from, to).epoch);
+  for (Connection* connection : Between(from, to)) GiveUpWhenSilent(*connection, from);
 }
 
-void SimNetwork::GiveUpWhenSilent(uint32_t from, uint32_t to, uint64_t epoch) {
-  int64_t patience = random_.Between(profile_.idle_us_max / 2, profile_.idle_us_max);
-  scheduler_.After(patience, EventKind::kConnection, nullptr, [this, from, to, epoch] {
-    SimTransport* silent = transports_[from];
-    bool still = LinkOf(from, to).cut || (silent != nullptr && silent->strand_.paused());
-    if (still && ConnectionOf(from, to).epoch == epoch) Reset(from, to);
-  });
+void SimNetwork::Block(uint32_t dialler, uint32_t target) {
+  DialledBy(dialler, target).blocked = true;
+  GiveUpWhenSilent(DialledBy(dialler, target), dialler);
+}
+
+void SimNetwork::GiveUpWhenSilent(Connection& connection, uint32_t from) {
+  scheduler_.After(
+      Patience(), EventKind::kConnection, nullptr, [this, &connection, from, epoch = connection.epoch] {
+        const SimTransport* silent = transports_[from];
+        const bool still = IsStuck(connection, from) || (silent != nullptr && silent->strand_.paused());
+        if (still && connection.epoch == epoch) Close(connection, connection.PeerOf(from));
+      });
 }
 
 void SimNetwork::Heal(uint32_t from, uint32_t to) {
-  Link& link = LinkOf(from, to);
-  if (!link.cut) return;
-  link.cut = false;
-  std::vector<Frame> stalled = std::move(link.stalled);
-  link.stalled.clear();
-  for (Frame& frame : stalled) Carry(from, to, std::move(frame));
+  LinkOf(from, to).cut = false;
+  for (Connection* connection : Between(from, to)) CarryStalled(*connection, from);
+}
+
+void SimNetwork::Unblock(uint32_t dialler, uint32_t target) {
+  Connection& connection = DialledBy(dialler, target);
+  connection.blocked = false;
+  for (const uint32_t from : {dialler, target}) CarryStalled(connection, from);
+}
+
+void SimNetwork::Degrade(uint32_t from, uint32_t to, int64_t delay_us, int64_t bytes_per_second) {
+  LinkOf(from, to).delay_us = delay_us;
+  LinkOf(from, to).bytes_per_second = bytes_per_second;
+}
+
+void SimNetwork::CarryStalled(Connection& connection, uint32_t from) {
+  if (IsStuck(connection, from)) return;
+  for (Frame& frame : std::exchange(connection.EndOf(from).stalled, {}))
+    Carry(connection, from, std::move(frame));
 }
 
 void SimNetwork::HealAll() {
   for (uint32_t from = 1; from <= nodes_; ++from) {
-    for (uint32_t to = 1; to <= nodes_; ++to) Heal(from, to);
+    for (uint32_t to = 1; to <= nodes_; ++to) {
+      Degrade(from, to, 0, 0);
+      Heal(from, to);
+      Unblock(from, to);
+    }
   }
 }
 
@@ -185,72 +204,68 @@ void SimNetwork::Calm() {
 }
 
 void SimNetwork::Reset(uint32_t a, uint32_t b) {
-  Connection& connection = ConnectionOf(a, b);
-  LinkOf(a, b).stalled.clear();
-  LinkOf(b, a).stalled.clear();
-  uint64_t epoch = connection.epoch;
+  for (Connection* connection : Between(a, b)) Close(*connection, a);
+}
+
+void SimNetwork::Close(Connection& connection, uint32_t node) {
+  for (End& end : connection.ends) end.stalled.clear();
   ++resets_;
-  LoseSide(a, b, epoch);
-  scheduler_.After(Delay(), EventKind::kConnection, nullptr, [this, a, b, epoch] { LoseSide(b, a, epoch); });
+  const uint64_t epoch = connection.epoch;
+  LoseEnd(connection, node, epoch);
+  scheduler_.After(IsStuck(connection, node) ? Patience() : Delay(), EventKind::kConnection, nullptr,
+                   [this, &connection, node, epoch] { LoseEnd(connection, connection.PeerOf(node), epoch); });
 }
 
-void SimNetwork::LoseSide(uint32_t node, uint32_t peer, uint64_t epoch) {
-  Connection& connection = ConnectionOf(node, peer);
-  bool& up = connection.up[node < peer ? 0 : 1];
+void SimNetwork::CloseSoon(Connection& connection, uint32_t node) {
+  scheduler_.After(0, EventKind::kConnection, nullptr, [this, &connection, node, epoch = connection.epoch] {
+    if (connection.epoch == epoch) Close(connection, node);
+  });
+}
+
+void SimNetwork::LoseEnd(Connection& connection, uint32_t node, uint64_t epoch) {
   if (connection.epoch != epoch) return;
-  if (up) {
-    up = false;
-    scheduler_.Note(EventKind::kConnection, node, peer, "connection lost");
-    SimTransport* transport = transports_[node];
-    if (transport != nullptr) {
-      transport->strand_.Take(
-          [transport, peer] { transport->listener_->OnPeerDown(ReplicaId{static_cast<uint16_t>(peer)}); });
-    }
+  if (std::exchange(connection.EndOf(node).is_open, false)) {
+    const uint32_t peer = connection.PeerOf(node);
+    scheduler_.Note(EventKind::kConnection, node, peer, "connection lost, dialled by", connection.dialler);
+    if (SimTransport* transport = transports_[node]; transport != nullptr)
+      transport->strand_.Take([=, role = connection.RoleAt(node)] { transport->OnClose(peer, role, epoch); });
   }
-  Dial(node, peer);
+  Dial(connection);
 }
 
-void SimNetwork::Dial(uint32_t a, uint32_t b) {
-  Connection& connection = ConnectionOf(a, b);
-  if (connection.dialling || (connection.up[0] && connection.up[1])) return;
+void SimNetwork::Dial(Connection& connection) {
+  if (connection.dialling || connection.is_open()) return;
   connection.dialling = true;
   int64_t delay = random_.Between(profile_.reconnect_us_min, profile_.reconnect_us_max);
-  scheduler_.After(delay, EventKind::kConnection, nullptr, [this, a, b] { Greet(a, b); });
+  scheduler_.After(delay, EventKind::kConnection, nullptr, [this, &connection] { Greet(connection); });
 }
 
-void SimNetwork::DialAgain(uint32_t a, uint32_t b) {
-  ConnectionOf(a, b).dialling = false;
-  Dial(a, b);
+void SimNetwork::DialAgain(Connection& connection) {
+  connection.dialling = false;
+  Dial(connection);
 }
 
-void SimNetwork::Greet(uint32_t a, uint32_t b) {
-  SimTransport* first = transports_[a];
-  SimTransport* second = transports_[b];
-  if (first == nullptr || second == nullptr) {  // whoever joins dials
-    ConnectionOf(a, b).dialling = false;
+void SimNetwork::Greet(Connection& connection) {
+  SimTransport* first = transports_[connection.dialler];
+  SimTransport* second = transports_[connection.target];
+  if (first == nullptr || second == nullptr || connection.is_open()) {  // whoever joins dials
+    connection.dialling = false;
     return;
   }
-  if (ConnectionOf(a, b).up[0] && ConnectionOf(a, b).up[1]) {
-    ConnectionOf(a, b).dialling = false;
-    return;
-  }
-  bool reachable =
-      !LinkOf(a, b).cut && !LinkOf(b, a).cut && !first->strand_.paused() && !second->strand_.paused();
+  bool reachable = !IsStuck(connection, connection.dialler) && !IsStuck(connection, connection.target) &&
+                   !first->strand_.paused() && !second->strand_.paused();
   if (reachable && (TellGone(*first, *second) || TellTooOld(*first, *second))) {
-    ConnectionOf(a, b).dialling = false;
+    connection.dialling = false;
     return;
   }
   reachable = reachable && first->Knows(second->id()) && second->Knows(first->id());
-  if (!reachable) {
-    DialAgain(a, b);
-    return;
-  }
+  if (!reachable) return DialAgain(connection);
   auto hello = std::make_shared<Hello>(Hello{first, second});
   // Each side lets its disk decide; a hello that is not answered in time is given up.
   scheduler_.After(profile_.idle_us_max, EventKind::kConnection, nullptr, [this, hello] {
     if (hello->over) return;
     hello->over = true;
-    DialAgain(hello->a->strand_.node(), hello->b->strand_.node());
+    DialAgain(DialledBy(hello->a->strand_.node(), hello->b->strand_.node()));
   });
   auto answer_about = [this, hello](SimTransport* other) {
     return [this, hello, other](Admission admitted) {
@@ -314,9 +329,10 @@ void SimNetwork::GreetingDone(Hello& hello) {
   SimTransport* second = hello.b;
   uint32_t a = first->strand_.node();
   uint32_t b = second->strand_.node();
+  Connection& connection = DialledBy(a, b);
   if (transports_[a] != first || transports_[b] != second || hello.refused != nullptr) {
     scheduler_.Note(EventKind::kConnection, a, b, "hello refused");
-    DialAgain(a, b);
+    DialAgain(connection);
     if (hello.refused == nullptr) return;
     const SimTransport& judge = hello.refused == first ? *second : *first;
     uint32_t refused = hello.refused->strand_.node();
@@ -329,25 +345,41 @@ void SimNetwork::GreetingDone(Hello& hello) {
     return;
   }
   if (!first->Knows(second->id()) || !second->Knows(first->id())) {
-    DialAgain(a, b);  // one of them left meanwhile, and is told so the next time
+    DialAgain(connection);  // one of them left meanwhile, and is told so the next time
     return;
   }
-  Connection& connection = ConnectionOf(a, b);
-  connection.dialling = false;
   // One side may still believe in the old connection; the new one tells it better.
-  LoseSide(a, b, connection.epoch);
-  LoseSide(b, a, connection.epoch);
-  ++connection.epoch;
-  connection.up[0] = connection.up[1] = true;
+  for (const uint32_t node : {a, b}) LoseEnd(connection, node, connection.epoch);
+  connection.dialling = false;
+  connection.epoch = ++epochs_;
+  connection.ends[0] = {true, second->lineage_.incarnation, 0, {}};
+  connection.ends[1] = {true, first->lineage_.incarnation, 0, {}};
   scheduler_.Note(EventKind::kConnection, a, b, "connected");
   on_connected(a, b);
-  first->strand_.Take([=] { first->listener_->OnPeerUp(second->id(), second->lineage_.incarnation); });
-  second->strand_.Take([=] { second->listener_->OnPeerUp(first->id(), first->lineage_.incarnation); });
+  Open(connection, *first, *second);
+  Open(connection, *second, *first);
+  // A fault may have begun during the greeting.
+  for (const uint32_t node : {a, b}) {
+    if (IsStuck(connection, node)) GiveUpWhenSilent(connection, node);
+  }
 }
 
-void SimNetwork::SendFrame(const SimTransport& sender, uint32_t to, std::vector<PeerMessage> messages) {
+void SimNetwork::Open(Connection& connection, SimTransport& at, const SimTransport& peer) {
+  const uint32_t node = at.strand_.node();
+  // What was connected to the process before this one is dead, though its end may not have been heard.
+  Connection& other = DialledBy(connection.target, connection.dialler);
+  if (other.EndOf(node).peer != peer.lineage_.incarnation) LoseEnd(other, node, other.epoch);
+  at.strand_.Take([&at, from = peer.strand_.node(), role = connection.RoleAt(node), epoch = connection.epoch,
+                   process = peer.lineage_] { at.OnOpen(from, role, epoch, process); });
+}
+
+void SimNetwork::SendFrame(SimTransport& sender, uint32_t to, Dialler role,
+                           std::vector<PeerMessage> messages) {
   const uint32_t from = sender.strand_.node();
-  if (!SeesUp(from, to)) {
+  SimTransport::Peer& peer = sender.links_[to];
+  Connection& connection = ConnectionOf(from, to, role);
+  peer.sent_at_us[static_cast<size_t>(role)] = scheduler_.now_us();
+  if (peer.epochs[static_cast<size_t>(role)] != connection.epoch || !connection.EndOf(from).is_open) {
     lost_ += messages.size();
     return;
   }
@@ -360,24 +392,20 @@ void SimNetwork::SendFrame(const SimTransport& sender, uint32_t to, std::vector<
   }
   if (profile_.reset_per_million > 0 && random_.Chance(profile_.reset_per_million, 1'000'000)) {
     lost_ += messages.size();
-    scheduler_.After(0, EventKind::kConnection, nullptr,
-                     [this, from, to, epoch = ConnectionOf(from, to).epoch] {
-                       if (ConnectionOf(from, to).epoch == epoch) Reset(from, to);
-                     });
-    return;
+    return CloseSoon(connection, from);
   }
   ++frames_;
   messages_ += messages.size();
   messages_of_[from] += messages.size();
   messages_of_[to] += messages.size();
-  Frame frame = Encode(messages, sender.Times());
-  frame.process = sender.lineage_.incarnation;
-  frame.epoch = ConnectionOf(from, to).epoch;
-  frame.sent_us = scheduler_.now_us();
-  if (LinkOf(from, to).cut) {
-    LinkOf(from, to).stalled.push_back(std::move(frame));
+  FrameTimes times = sender.Times();
+  peer.link.Stamp(role, &times);
+  Frame frame = Encode(messages, times);
+  frame.epoch = connection.epoch;
+  if (IsStuck(connection, from)) {
+    connection.EndOf(from).stalled.push_back(std::move(frame));
   } else {
-    Carry(from, to, std::move(frame));
+    Carry(connection, from, std::move(frame));
   }
 }
 
@@ -405,16 +433,17 @@ absl::Status SimNetwork::Decode(const Frame& frame) {
 
 bool SimNetwork::MakeUp(uint32_t from, uint32_t to, const PeerMessage& message) {
   SimTransport* sender = transports_[from];
-  if (sender == nullptr || !SeesUp(from, to) || LinkOf(from, to).cut) return false;
+  const std::optional<Dialler> role = sender == nullptr ? std::nullopt : sender->links_[to].link.carrier();
+  if (!role.has_value()) return false;
+  Connection& connection = ConnectionOf(from, to, *role);
+  if (!connection.EndOf(from).is_open || IsStuck(connection, from)) return false;
   Frame frame = Encode({message}, sender->Times());
-  frame.process = sender->lineage_.incarnation;
-  frame.epoch = ConnectionOf(from, to).epoch;
-  frame.sent_us = scheduler_.now_us();
+  frame.epoch = sender->links_[to].epochs[static_cast<size_t>(*role)];
   frame.made_up = true;
   if (const auto* forwarded = std::get_if<ForwardedCommands>(&message)) {
     for (const SharedBytes& command : forwarded->commands) made_up_.push_back(*command);
   }
-  Carry(from, to, std::move(frame));
+  Carry(connection, from, std::move(frame));
   return true;
 }
 
@@ -423,41 +452,90 @@ bool SimNetwork::WasMadeUp(std::string_view command) const {
                      [&](const std::string& whole) { return whole.find(command) != std::string::npos; });
 }
 
-void SimNetwork::Carry(uint32_t from, uint32_t to, Frame frame) {
-  Link& link = LinkOf(from, to);
+void SimNetwork::Carry(Connection& connection, uint32_t from, Frame frame) {
+  const uint32_t to = connection.PeerOf(from);
+  const Link& link = LinkOf(from, to);
+  int64_t& arrival_us = connection.EndOf(from).last_arrival_us;
   const int64_t far_us = from == profile_.far_node || to == profile_.far_node ? profile_.far_us : 0;
-  link.last_arrival_us = std::max(link.last_arrival_us, scheduler_.now_us() + Delay() + far_us);
-  scheduler_.At(
-      link.last_arrival_us, EventKind::kFrame, nullptr,
-      [this, from, to, frame = std::move(frame)]() mutable { Deliver(from, to, std::move(frame)); });
+  const int64_t earliest_us = scheduler_.now_us() + Delay() + far_us + link.delay_us;
+  arrival_us = std::max(arrival_us, earliest_us);
+  if (link.bytes_per_second > 0) {
+    arrival_us += static_cast<int64_t>(frame.bytes.size()) * 1'000'000 / link.bytes_per_second;
+    // What is scheduled cannot become faster when the link heals, so its backlog has a bound.
+    if (arrival_us - earliest_us > 2 * profile_.idle_us_max) return CloseSoon(connection, from);
+  }
+  scheduler_.At(arrival_us, EventKind::kFrame, nullptr,
+                [this, &connection, from, frame = std::move(frame)]() mutable {
+                  Deliver(connection, from, std::move(frame));
+                });
 }
 
-void SimNetwork::Deliver(uint32_t from, uint32_t to, Frame frame) {
-  if (transports_[to] == nullptr || ConnectionOf(from, to).epoch != frame.epoch || !SeesUp(to, from)) {
+void SimNetwork::Deliver(Connection& connection, uint32_t from, Frame frame) {
+  const uint32_t to = connection.PeerOf(from);
+  if (transports_[to] == nullptr || connection.epoch != frame.epoch || !connection.EndOf(to).is_open) {
     lost_ += frame.messages;
     return;
   }
   SimTransport* transport = transports_[to];
-  transport->strand_.Take([this, transport, from, to, frame = std::move(frame)]() mutable {
-    TransportListener& listener = *transport->listener_;
-    ReplicaId peer{static_cast<uint16_t>(from)};
+  transport->strand_.Take([this, transport, &connection, from, to, frame = std::move(frame)]() mutable {
+    const Dialler role = connection.RoleAt(to);
+    if (transport->links_[from].epochs[static_cast<size_t>(role)] != frame.epoch) return;
     if (!Decode(frame).ok()) {
       scheduler_.Note(EventKind::kFrame, to, from, "not a frame of a node");
-      scheduler_.After(0, EventKind::kConnection, nullptr, [this, from, to, epoch = frame.epoch] {
-        if (ConnectionOf(from, to).epoch == epoch) Reset(to, from);
-      });
-      return;
+      return transport->Abandon(from, role);
     }
-    listener.OnPeerClock(peer, frame_.times.ClocksOf(frame.process));
-    if (frame_.times.written != 0) listener.OnPeerWrite(peer, frame_.times.written);
-    // What the echo of a frame measures where both ways take as long.
-    listener.OnRoundTrip(peer, 2 * (scheduler_.now_us() - frame.sent_us));
+    if (!transport->OnFrame(from, role, frame_.times)) return;
     for (PeerMessage& message : frame_.messages) {
       std::visit(MessageNote{scheduler_, from, to}, message);
-      listener.OnMessage(peer, std::move(message));
+      transport->listener_->OnMessage(ReplicaId{static_cast<uint16_t>(from)}, std::move(message));
     }
-    listener.OnFrameEnd();
+    transport->listener_->OnFrameEnd();
   });
+}
+
+void SimTransport::OnOpen(uint32_t peer, Dialler role, uint64_t epoch, const Lineage& process) {
+  links_[peer].incarnation = process.incarnation;
+  links_[peer].epochs[static_cast<size_t>(role)] = epoch;
+  links_[peer].link.Open(role, std::min(process.levels.max, lineage_.levels.max), clock_.MonotonicMicros());
+  TellIfUp(peer);
+}
+
+void SimTransport::OnClose(uint32_t peer, Dialler role, uint64_t epoch) {
+  Peer& known = links_[peer];
+  if (known.epochs[static_cast<size_t>(role)] != epoch) return;
+  known.epochs[static_cast<size_t>(role)] = 0;
+  if (!known.link.Close(role, clock_.MonotonicMicros()) || !std::exchange(known.is_up, false)) return;
+  listener_->OnPeerDown(ReplicaId{static_cast<uint16_t>(peer)});
+  TellIfUp(peer);
+}
+
+void SimTransport::Abandon(uint32_t peer, Dialler role) {
+  const uint64_t epoch = links_[peer].epochs[static_cast<size_t>(role)];
+  SimNetwork::Connection& connection = network_->ConnectionOf(strand_.node(), peer, role);
+  if (connection.epoch == epoch) network_->CloseSoon(connection, strand_.node());
+  OnClose(peer, role, epoch);
+}
+
+void SimTransport::TellIfUp(uint32_t peer) {
+  const ReplicaId id{static_cast<uint16_t>(peer)};
+  Peer& known = links_[peer];
+  if (known.link.carrier().has_value() && Knows(id) && !std::exchange(known.is_up, true))
+    listener_->OnPeerUp(id, known.incarnation);
+}
+
+bool SimTransport::OnFrame(uint32_t from, Dialler role, const FrameTimes& times) {
+  const ReplicaId id{static_cast<uint16_t>(from)};
+  Peer& peer = links_[from];
+  const int64_t now_us = clock_.MonotonicMicros();
+  peer.link.Hear(role, now_us);
+  const PeerLink::Receipt receipt = peer.link.Take(role, times, now_us);
+  if (receipt.stale.has_value()) Abandon(from, *receipt.stale);
+  TellIfUp(from);
+  if (!receipt.counts) return false;
+  listener_->OnPeerClock(id, times.ClocksOf(peer.incarnation));
+  if (times.echo_us != 0) listener_->OnRoundTrip(id, now_us - times.echo_us - times.held_us, times.held_us);
+  if (peer.is_up && times.written != 0) listener_->OnPeerWrite(id, times.written);
+  return true;
 }
 
 void SimTransport::Listen(TransportListener& listener, Lineage lineage) {
@@ -470,20 +548,24 @@ void SimTransport::Listen(TransportListener& listener, Lineage lineage) {
 void SimTransport::MoveTo(SimNetwork& network) {
   for (uint32_t peer = 1; peer <= network_->nodes_; ++peer) {
     const ReplicaId id{static_cast<uint16_t>(peer)};
-    if (peer != strand_.node() && IsUp(id)) listener_->OnPeerDown(id);
+    if (std::exchange(links_[peer], {}).is_up) listener_->OnPeerDown(id);
   }
   Leave(SimNetwork::Death::kReset);
   network_ = &network;
+  links_.resize(network.nodes_ + 1);
   queued_.clear();
   network_->Join(*this);
 }
 
 void SimTransport::Beat() {
   for (uint32_t peer = 1; peer <= network_->nodes_; ++peer) {
-    if (!network_->SeesUp(strand_.node(), peer)) continue;
-    if (network_->scheduler_.now_us() - sent_at_us_[peer] < limits::kHeartbeatUs / 2) continue;
-    sent_at_us_[peer] = network_->scheduler_.now_us();
-    network_->SendFrame(*this, peer, {});
+    Peer& known = links_[peer];
+    if (const std::optional<Dialler> stalled = known.link.FindStalled()) Abandon(peer, *stalled);
+    for (const Dialler role : kDiallers) {
+      const int64_t idle_us = network_->scheduler_.now_us() - known.sent_at_us[static_cast<size_t>(role)];
+      if (known.epochs[static_cast<size_t>(role)] != 0 && idle_us >= known.link.HeartbeatAfter(role))
+        network_->SendFrame(*this, peer, role, {});
+    }
   }
   strand_.After(kBeat, [this] { Beat(); });
 }
@@ -496,8 +578,10 @@ void SimTransport::SetPeers(std::vector<PeerAddress> peers) {
   for (uint32_t node = 1; node <= network_->nodes_; ++node) {
     if (node == strand_.node()) continue;
     bool knows = Knows(ReplicaId{static_cast<uint16_t>(node)});
-    if (!knows && IsUp(ReplicaId{static_cast<uint16_t>(node)})) network_->Reset(strand_.node(), node);
-    if (knows) network_->Dial(strand_.node(), node);
+    if (!knows && links_[node].link.connections() > 0) network_->Reset(strand_.node(), node);
+    for (SimNetwork::Connection* connection : network_->Between(strand_.node(), node)) {
+      if (knows) network_->Dial(*connection);
+    }
   }
 }
 
@@ -517,8 +601,12 @@ void SimTransport::Send(ReplicaId to, PeerMessage message) {
 
 void SimTransport::Flush() {
   for (auto& [peer, messages] : std::exchange(queued_, {})) {
-    sent_at_us_[peer] = network_->scheduler_.now_us();
-    network_->SendFrame(*this, peer, std::move(messages));
+    const std::optional<Dialler> carrier = peer < links_.size() ? links_[peer].link.carrier() : std::nullopt;
+    if (carrier.has_value()) {
+      network_->SendFrame(*this, peer, *carrier, std::move(messages));
+    } else {
+      network_->lost_ += messages.size();
+    }
   }
 }
 

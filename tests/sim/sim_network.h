@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -12,6 +13,7 @@
 #include "base/random.h"
 #include "base/strong_id.h"
 #include "replication/net/peer_codec.h"
+#include "replication/net/peer_link.h"
 #include "replication/net/transport.h"
 #include "tests/sim/scheduler.h"
 
@@ -38,7 +40,7 @@ struct NetworkProfile {
 
 class SimTransport;
 
-/// The network between the nodes: a connection for each pair, which keeps order, and which breaks. A frame that meets a
+/// The network between the nodes. Each node dials each other, and a connection keeps order, and breaks. A frame that meets a
 /// cut link waits, as TCP's do, until the link is whole again or the connection is given up. What travels are the bytes of
 /// the production codec, so that nothing reaches a peer but through the wire format.
 /// Owns:    nothing; borrows the scheduler. Transports register themselves.
@@ -65,8 +67,13 @@ class SimNetwork {
   void Cut(uint32_t from, uint32_t to);
   void Heal(uint32_t from, uint32_t to);
   bool IsCut(uint32_t from, uint32_t to) const { return LinkOf(from, to).cut; }
+  /// Nothing gets through, in either direction, on a connection that `dialler` opens to `target`. A firewall rule does that.
+  void Block(uint32_t dialler, uint32_t target);
+  void Unblock(uint32_t dialler, uint32_t target);
+  /// Frames from `from` to `to` take `delay_us` longer, and each connection carries at most `bytes_per_second`. 0: as usual.
+  void Degrade(uint32_t from, uint32_t to, int64_t delay_us, int64_t bytes_per_second);
   void HealAll();
-  /// The connection between the two breaks; what was under way is lost.
+  /// Both connections between the two break; what was under way is lost.
   void Reset(uint32_t a, uint32_t b);
   /// `to` receives a message that `from` never sent, over the connection that they have. What no node says ends that, as it does
   /// with the real transport. False: they have none.
@@ -91,40 +98,61 @@ class SimNetwork {
   struct Frame {
     std::string bytes;  // docs/formats.md#peer-frames
     size_t messages = 0;
-    int64_t sent_us = 0;
     uint64_t epoch = 0;  // of the connection
     bool made_up = false;
-    Incarnation process{};  // that sent it
   };
   struct Link {  // one way
     bool cut = false;
-    int64_t last_arrival_us = 0;
+    int64_t delay_us = 0;
+    int64_t bytes_per_second = 0;
+  };
+  /// One node's end of a connection.
+  struct End {
+    bool is_open = false;
+    Incarnation peer;             // the process at the other end
+    int64_t last_arrival_us = 0;  // of what this end sends
     std::vector<Frame> stalled;
   };
   struct Connection {
-    uint64_t epoch = 0;           // 0: never
-    bool up[2] = {false, false};  // as the lower and the higher node see it
+    uint32_t dialler = 0;
+    uint32_t target = 0;
+    uint64_t epoch = 0;  // 0: never
+    std::array<End, 2> ends;
     bool dialling = false;
+    bool blocked = false;
+    End& EndOf(uint32_t node) { return ends[node == dialler ? 0 : 1]; }
+    uint32_t PeerOf(uint32_t node) const { return node == dialler ? target : dialler; }
+    Dialler RoleAt(uint32_t node) const { return node == dialler ? Dialler::kSelf : Dialler::kPeer; }
+    bool is_open() const { return ends[0].is_open && ends[1].is_open; }
   };
   Link& LinkOf(uint32_t from, uint32_t to) { return links_[from * (nodes_ + 1) + to]; }
   const Link& LinkOf(uint32_t from, uint32_t to) const { return links_[from * (nodes_ + 1) + to]; }
-  Connection& ConnectionOf(uint32_t a, uint32_t b);
-  bool SeesUp(uint32_t node, uint32_t peer) const;
-  void SendFrame(const SimTransport& sender, uint32_t to, std::vector<PeerMessage> messages);
+  Connection& DialledBy(uint32_t dialler, uint32_t target) {
+    return connections_.at(dialler * (nodes_ + 1) + target);
+  }
+  Connection& ConnectionOf(uint32_t node, uint32_t peer, Dialler role) {
+    return role == Dialler::kSelf ? DialledBy(node, peer) : DialledBy(peer, node);
+  }
+  std::array<Connection*, 2> Between(uint32_t a, uint32_t b) { return {&DialledBy(a, b), &DialledBy(b, a)}; }
+  bool IsStuck(const Connection& connection, uint32_t from) const {
+    return connection.blocked || LinkOf(from, connection.PeerOf(from)).cut;
+  }
+  void SendFrame(SimTransport& sender, uint32_t to, Dialler role, std::vector<PeerMessage> messages);
   Frame Encode(const std::vector<PeerMessage>& messages, const FrameTimes& times);
   /// Into `frame_`. Only what is made up may break a rule.
   absl::Status Decode(const Frame& frame);
-  void Carry(uint32_t from, uint32_t to, Frame frame);
-  void Deliver(uint32_t from, uint32_t to, Frame frame);
-  void Dial(uint32_t a, uint32_t b);
-  void DialAgain(uint32_t a, uint32_t b);
-  void Greet(uint32_t a, uint32_t b);
+  void Carry(Connection& connection, uint32_t from, Frame frame);
+  void CarryStalled(Connection& connection, uint32_t from);
+  void Deliver(Connection& connection, uint32_t from, Frame frame);
+  void Dial(Connection& connection);
+  void DialAgain(Connection& connection);
+  void Greet(Connection& connection);
   /// One of them knows that the other's number was given up, and told it so.
   bool TellGone(const SimTransport& a, const SimTransport& b);
   /// They have no common level, and the older one was told so.
   bool TellTooOld(const SimTransport& a, const SimTransport& b);
   struct Hello {
-    SimTransport* a;
+    SimTransport* a;  // it dials
     SimTransport* b;
     int answers = 0;
     SimTransport* refused = nullptr;
@@ -134,10 +162,16 @@ class SimNetwork {
   void GreetingDone(Hello& hello);
   /// What `from` says in its greeting, as `to` reads it.
   Greeting GreetingOf(const SimTransport& from, const SimTransport& to);
-  /// `node` learns that its connection to `peer` is gone.
-  void LoseSide(uint32_t node, uint32_t peer, uint64_t epoch);
-  void GiveUpWhenSilent(uint32_t from, uint32_t to, uint64_t epoch);
+  void Open(Connection& connection, SimTransport& at, const SimTransport& peer);
+  /// `node` closes the connection, and its peer learns that a moment later.
+  void Close(Connection& connection, uint32_t node);
+  void CloseSoon(Connection& connection, uint32_t node);
+  /// `node` learns that the connection is gone.
+  void LoseEnd(Connection& connection, uint32_t node, uint64_t epoch);
+  void GiveUpWhenSilent(Connection& connection, uint32_t from);
   int64_t Delay();
+  /// After which a silent connection is given up.
+  int64_t Patience() { return random_.Between(profile_.idle_us_max / 2, profile_.idle_us_max); }
 
   Scheduler& scheduler_;
   NetworkProfile profile_;
@@ -145,8 +179,9 @@ class SimNetwork {
   Random random_;
   std::vector<SimTransport*> transports_;  // by node; null: nobody listens
   std::vector<Link> links_;
-  std::vector<Connection> connections_;  // as `links_`, from the lower node to the higher
+  std::vector<Connection> connections_;  // as `links_`, from the dialler to its target
   std::vector<uint64_t> messages_of_;
+  uint64_t epochs_ = 0;
   uint64_t frames_ = 0;
   uint64_t messages_ = 0;
   uint64_t lost_ = 0;
@@ -158,13 +193,12 @@ class SimNetwork {
   PeerFrame frame_;  // that was decoded last
 };
 
-/// The transport of one incarnation of a node. Sends an empty frame every 200 ms, as the real one does, so that peers hear of
-/// each other.
+/// The transport of one incarnation of a node. It shares PeerLink with the real one, and sends the same heartbeats.
 /// Owns:    the messages not yet flushed.
 class SimTransport : public Transport {
  public:
   SimTransport(SimNetwork& network, SimExecutor& strand, Clock& clock)
-      : network_(&network), strand_(strand), clock_(clock) {}
+      : network_(&network), strand_(strand), clock_(clock), links_(network.nodes_ + 1) {}
 
   /// A number that was given up: whoever greets under it is told so.
   std::function<bool(ReplicaId)> is_gone = [](ReplicaId) { return false; };
@@ -185,11 +219,26 @@ class SimTransport : public Transport {
 
   void Send(ReplicaId to, PeerMessage message) override;
   void Flush() override;
-  bool IsUp(ReplicaId peer) const override { return network_->SeesUp(strand_.node(), peer.value); }
+  bool IsUp(ReplicaId peer) const override { return peer.value < links_.size() && links_[peer.value].is_up; }
   void SetPeers(std::vector<PeerAddress> peers) override;
 
  private:
   friend class SimNetwork;
+  /// What this process knows of a peer. It changes only on the strand.
+  struct Peer {
+    PeerLink link;
+    Incarnation incarnation;
+    bool is_up = false;
+    std::array<uint64_t, 2> epochs{};  // by Dialler; 0: closed
+    std::array<int64_t, 2> sent_at_us{};
+  };
+  void OnOpen(uint32_t peer, Dialler role, uint64_t epoch, const Lineage& process);
+  void OnClose(uint32_t peer, Dialler role, uint64_t epoch);
+  /// False: the frame is not for the listener.
+  bool OnFrame(uint32_t peer, Dialler role, const FrameTimes& times);
+  /// Closes a connection from here.
+  void Abandon(uint32_t peer, Dialler role);
+  void TellIfUp(uint32_t peer);
   void Beat();
   /// Whether it would greet `node`. All, until it was told who its peers are.
   bool Knows(ReplicaId node) const { return !peers_.has_value() || peers_->contains(node); }
@@ -209,7 +258,7 @@ class SimTransport : public Transport {
   Lineage lineage_;
   std::map<uint16_t, std::vector<PeerMessage>> queued_;
   std::optional<std::set<ReplicaId>> peers_;
-  std::map<uint32_t, int64_t> sent_at_us_;  // by peer
+  std::vector<Peer> links_;  // by node
 };
 
 }  // namespace paxledger::sim

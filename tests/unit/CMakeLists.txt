@@ -16,6 +16,7 @@ paxledger_test(replication_test unit AREA consensus SOURCES
   replication/membership_core_test.cc replication/message_rules_test.cc replication/peer_codec_test.cc replication/replication_core_test.cc
   replication/resume_watch_test.cc replication/routing_test.cc replication/start_inquiry_test.cc replication/state_health_test.cc
   base/turn_meter_test.cc replication/shard_schedule_test.cc
+  GROUP replication/owner_fitness_test.cc replication/peer_link_test.cc
   LIBS ledger_core replication_driver replication_net)
 
 # Has its own main(), which takes --rewrite.
@@ -58,7 +59,7 @@ paxledger_test(txn_shell_test unit AREA transactions SOURCES
   GROUP
     txn/orders/round_trips_test.cc txn/orders/settlement_shell_test.cc
   GROUP
-    txn/rare_situations_test.cc
+    txn/rare_situations_test.cc txn/write/failover_test.cc
   LIBS audit_core audit_proofs txn_shell_cluster)
 
 paxledger_test(payments_test unit AREA payments SOURCES
@@ -115,6 +116,7 @@ paxledger_add_test(JavaConstructors unit AREA clients COMMAND ${Python3_EXECUTAB
 set_tests_properties(JavaConstructors PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
 set(drill_figures ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ops/drill_figures_test.py)
 paxledger_add_test(DrillFigures unit AREA operations COMMAND ${drill_figures} Year Alerts)
+paxledger_add_test(HistoryChecker unit AREA operations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ops/history_checker_test.py)
 paxledger_add_test(AlertRules process AREA operations FULL COMMAND ${drill_figures} Prometheus)
 
 include(released_levels.cmake)

@@ -88,6 +88,9 @@ struct EventsRequest {
   std::optional<EventSpan> span{};
   /// Nothing is read: the outboxes of this node keep what is later, and need not keep more for webhooks.
   std::optional<LogTime> owed_after{};
+  /// Set for a feed that must not be behind. Its page has what a majority had chosen this long before the call, or before the end of a wait
+  /// without an event. If that cannot be confirmed, the call fails with kUnavailable.
+  std::optional<int64_t> current_within_us{};
 };
 
 struct CommittedEvent {
@@ -109,7 +112,8 @@ struct EventsPage {
   std::vector<QueuePosition> from;  // one per shard: where it began...
   std::vector<QueuePosition> next;  // ...and where to go on
   bool has_more = false;
-  uint32_t era = 0;  // of the books, as the API server knows it (api/v1/requests/cursors.h)
+  uint32_t era = 0;          // of the books, as the API server knows it (api/v1/requests/cursors.h)
+  int64_t staleness_us = 0;  // the age of the oldest shard's newest entry
   // Of a span, whose events are by time, then by shard and position:
   LogTime until{};            // it has all up to here
   LogTime latest{};           // events up to here are known to exist

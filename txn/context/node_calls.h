@@ -98,6 +98,7 @@ struct OutboxPage {
   QueuePosition next;                  // where to go on
   bool has_more = false;
   /// kLook: the time of the latest event that may be wanted; 0: none. kTake: no event up to here will be added.
+  /// kFeed: the shard's clock; 0 from an older release.
   LogTime until{};
   LogTime gone_until{};  // kLook: see EventsPage
   uint32_t passed = 0;

@@ -65,6 +65,10 @@ NodeContext::NodeContext(NodeOptions options, ReplicaPorts ports)
   }
   replica_.set_archive(&history_);
   replica_.set_peer_lost_handler([this] { AskAnew(); });
+  replica_.set_dropped_handler([this](ShardId shard) {
+    board_.Forget(shard);
+    AskAnew();
+  });
 }
 
 NodeContext::~NodeContext() { tasks_.Abandon(); }
@@ -72,6 +76,10 @@ NodeContext::~NodeContext() { tasks_.Abandon(); }
 void NodeContext::AskAnew() {
   ++peer_losses_;
   wakes_.WakeAll();
+}
+
+bool NodeContext::IsCutOff(const std::vector<ShardId>& shards) const {
+  return std::ranges::any_of(shards, [this](ShardId shard) { return replica_.IsCutOff(shard); });
 }
 
 void NodeContext::Distrust(ShardId shard) {
@@ -202,7 +210,12 @@ Task<absl::Status> NodeContext::Reach(ShardId shard, ReadScope scope) {
   co_return absl::OkStatus();
 }
 
-Task<absl::Status> NodeContext::ReachAtHost(ShardId shard, ReadScope scope) {
+Task<absl::Status> NodeContext::ReachAnywhere(ShardId shard, ReadScope scope) {
+  if (Hosts(shard)) {
+    const absl::Status reached = co_await Reach(shard, scope);
+    if (reached.ok() || Hosts(shard)) co_return reached;
+  }
+  if (passed_[shard.value].Serves(scope)) co_return absl::OkStatus();
   const absl::StatusOr<FollowUpsAnswer> none =
       co_await remote_.Ask(shard, FollowUpsQuestion{shard, {}}, scope);
   co_return none.status();
@@ -211,13 +224,7 @@ Task<absl::Status> NodeContext::ReachAtHost(ShardId shard, ReadScope scope) {
 Task<absl::Status> NodeContext::ReachAll(std::set<ShardId> shards, ReadScope scope) {
   if (shards.size() < 2) co_return absl::OkStatus();  // its first read does the same
   JoinAll all(tasks_, *ports_.executor);
-  for (const ShardId shard : shards) {
-    if (Hosts(shard)) {
-      all.Spawn(Reach(shard, scope));
-    } else if (!passed_[shard.value].Serves(scope)) {
-      all.Spawn(ReachAtHost(shard, scope));
-    }
-  }
+  for (const ShardId shard : shards) all.Spawn(ReachAnywhere(shard, scope));
   absl::Status failure = co_await all.Done();
   co_return failure;
 }
@@ -231,6 +238,7 @@ Task<absl::Status> NodeContext::BarrierAll(std::vector<ShardId> shards, Deadline
 
 Task<absl::Status> NodeContext::LearnVotes(std::vector<Tally*> tallies, std::vector<ShardId> shards,
                                            Freshness freshness, LogTime raise_to, Deadline deadline) {
+  std::vector<ShardId> asked = shards;
   std::vector<ShardId> elsewhere = shards;
   std::erase_if(elsewhere, [this](ShardId shard) { return Hosts(shard); });
   std::erase_if(shards, [&](ShardId shard) { return freshness == Freshness::kApplied || !Hosts(shard); });
@@ -238,6 +246,10 @@ Task<absl::Status> NodeContext::LearnVotes(std::vector<Tally*> tallies, std::vec
   for (ShardId shard : shards) all.Spawn(Reach(shard, deadline));
   all.Spawn(remote_.LearnVotes(tallies, std::move(elsewhere), freshness, raise_to, deadline));
   absl::Status failure = co_await all.Done();
+  // A shard has moved to another node meanwhile.
+  if (!std::ranges::all_of(shards, [this](ShardId shard) { return Hosts(shard); })) {
+    failure = co_await LearnVotes(tallies, std::move(asked), freshness, raise_to, deadline);
+  }
   for (Tally* tally : tallies) AskMachines(*this, *tally);
   co_return failure;
 }
@@ -246,16 +258,16 @@ Task<absl::Status> NodeContext::RaiseClock(ShardId shard, LogTime at, Deadline d
   Wakeup wakeup(wakes_);
   VoteBoard::ClockWatch watch(board_, shard, at, wakeup);
   std::string close = EncodeTxnCommand(CloseCommand{at});
-  for (uint32_t attempt = 0; machine(shard).clock() < at; ++attempt) {
+  for (uint32_t attempt = 0; Hosts(shard); ++attempt) {
+    if (machine(shard).clock() >= at) co_return absl::OkStatus();
     if (deadline.Passed(now_us()))
       co_return absl::DeadlineExceededError("timed out advancing the shard's clock");
     absl::Status submitted = Submit(shard, close, Urgency::kNow, attempt);
-    if (!submitted.ok() && attempt == 0) co_return submitted;
+    if (!submitted.ok() && (attempt == 0 || IsCutOff({shard}))) co_return submitted;
     bool raised = co_await wakeup.Wait(std::min(deadline.monotonic_us, now_us() + PatienceMicros()));
     (void)raised;
-    if (!Hosts(shard)) co_return absl::UnavailableError("the shard is served by other nodes now");
   }
-  co_return absl::OkStatus();
+  co_return absl::UnavailableError("the shard is served by other nodes now");
 }
 
 absl::StatusOr<RecordedBody> ReadBody(NodeContext& node, ShardId shard, const TransactionRecord& record) {

@@ -146,6 +146,8 @@ class NodeContext {
   /// Grows when a peer is lost or falls silent, or a machine here is distrusted: what waits for them is submitted again at once, routed
   /// anew, and asked of others. All waits end then.
   uint64_t peer_losses() const { return peer_losses_; }
+  /// This node has lost the majority of one of the shards, so no request should wait for it. All waits end when that becomes true.
+  bool IsCutOff(const std::vector<ShardId>& shards) const;
 
   /// See Replica::Submit.
   /// Errors: also kInvalidArgument  no shard could decode the command, so none would ever respond to it
@@ -159,6 +161,8 @@ class NodeContext {
   /// A read barrier of a hosted shard, unless the scope has passed one.
   /// Errors: as Replica::ReadBarrier
   Task<absl::Status> Reach(ShardId shard, ReadScope scope);
+  /// The same, wherever the shard is hosted.
+  Task<absl::Status> ReachAnywhere(ShardId shard, ReadScope scope);
   /// Runs the barriers of several shards at once, wherever they are hosted, so that the reads that follow do not wait for one each.
   /// Those reads still call Reach.
   Task<absl::Status> ReachAll(std::set<ShardId> shards, ReadScope scope);
@@ -182,7 +186,6 @@ class NodeContext {
 
  private:
   void AskAnew();
-  Task<absl::Status> ReachAtHost(ShardId shard, ReadScope scope);
   std::unique_ptr<ShardMachine> MakeMachine(ShardId shard);
   ShardMachine& MachineFor(ShardId shard);
 

@@ -89,7 +89,7 @@ bool RemoteShards::Hosts(ShardId shard) const { return node_.Hosts(shard); }
 
 std::vector<ReplicaId> RemoteShards::HostsOf(ShardId shard) const {
   std::vector<ReplicaId> hosts = node_.replica().HostsOf(shard);
-  std::erase_if(hosts, [this](ReplicaId host) { return !node_.ports().transport->IsUp(host); });
+  std::erase_if(hosts, [this](ReplicaId host) { return !IsReachable(host); });
   if (doubted_until_us_.empty()) return hosts;
   int64_t now_us = node_.now_us();
   auto doubted = [&](ReplicaId host) {
@@ -111,6 +111,10 @@ std::map<ReplicaId, std::vector<ShardId>> RemoteShards::ByHost(const std::vector
     if (!hosts.empty()) by_host[hosts[round % hosts.size()]].push_back(shard);
   }
   return by_host;
+}
+
+bool RemoteShards::IsReachable(ReplicaId host) const {
+  return node_.ports().transport->IsUp(host) && node_.replica().IsHeard(host);
 }
 
 void RemoteShards::Doubt(ReplicaId host) { doubted_until_us_[host] = node_.now_us() + kDoubtUs; }
@@ -250,7 +254,7 @@ void RemoteShards::SendQuestion(Inquiry& inquiry, ReplicaId host) {
 
 void RemoteShards::CloseLost(Inquiry& inquiry) {
   std::erase_if(inquiry.open, [&](const Inquiry::Sent& sent) {
-    if (node_.ports().transport->IsUp(sent.host)) return false;
+    if (IsReachable(sent.host)) return false;
     calls_.erase(sent.call);
     inquiry.meter.End(CallEnd::kLost, 0);
     inquiry.failure = absl::UnavailableError("the connection to the node that hosts the shard was lost");

@@ -105,6 +105,7 @@ class RemoteShards : public VoteSource {
 
   void SendWatch(uint64_t id, Watched& watched);
   void SendQuestion(Inquiry& inquiry, ReplicaId host);
+  bool IsReachable(ReplicaId host) const;
   void Doubt(ReplicaId host);
   CallMeter& MeterOf(const QuestionBody& question);
   /// Whether one more host may be asked now; takes what that costs from the budget.

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "absl/strings/str_cat.h"
 #include "base/async/join.h"
 #include "base/level.h"
 #include "base/mark.h"
@@ -159,8 +160,20 @@ Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
     co_return absl::InvalidArgumentError("there must be a position for each shard");
   std::optional<FeedWatch::Waiter> waiter;
   if (!request.wait.Passed(node_.now_us())) waiter.emplace(watch_, request.ledger);
-  while (true) {
-    absl::StatusOr<EventsPage> page = co_await Merge(request);
+  if (waiter.has_value() && request.current_within_us.has_value()) watch_.WatchForLag(request.wait);
+  for (uint64_t doubts = UINT64_MAX;;) {
+    std::optional<ReadScope> barriers;
+    // Events that end a wait need no new barrier, but the absence of events does.
+    const bool is_in_doubt = std::exchange(doubts, watch_.doubts()) != watch_.doubts();
+    if (request.current_within_us.has_value() && (is_in_doubt || request.wait.Passed(node_.now_us()))) {
+      const int64_t now_us = node_.now_us();
+      barriers = node_.NewScope(Deadline{now_us + FeedWatch::kLagMaxUs}, now_us - *request.current_within_us);
+    }
+    const uint64_t losses = node_.peer_losses();
+    absl::StatusOr<EventsPage> page = co_await Merge(request, barriers);
+    // A shard may have moved meanwhile.
+    if (absl::IsUnavailable(page.status()) && node_.peer_losses() != losses)
+      page = co_await Merge(request, barriers);
     if (!page.ok() || !page->events.empty() || !waiter.has_value() || request.wait.Passed(node_.now_us()) ||
         watch_.has_ended())
       co_return page;
@@ -174,7 +187,13 @@ Task<absl::StatusOr<EventsPage>> EventReader::Read(EventsRequest request) {
   }
 }
 
-Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, Deadline deadline) {
+Task<absl::StatusOr<OutboxPage>> EventReader::ReadHere(OutboxQuestion question, ReadScope scope) {
+  const Deadline deadline = scope;
+  // Another host may have run the barrier of this request.
+  if (question.step == OutboxQuestion::Step::kFeed && scope.known_index != LogIndex{}) {
+    const absl::Status reached = co_await node_.Reach(question.shard, scope);
+    if (!reached.ok()) co_return reached;
+  }
   if (!node_.Hosts(question.shard)) co_return MovedAway();
   if (question.step == OutboxQuestion::Step::kLook) {
     const auto look = [&] { return LookHere(question); };
@@ -195,6 +214,7 @@ Task<absl::StatusOr<OutboxPage>> EventReader::FeedHere(OutboxQuestion question) 
   const Outbox& outbox = node_.machine(question.shard).outbox();
   OutboxPage page;
   page.is_local_ledger = node_.machine(question.shard).IsLocalLedger(question.ledger);
+  page.until = node_.machine(question.shard).clock();
   page.from = question.from;
   const bool was_local =
       page.from == QueuePosition{} && !IsAlwaysRead(question.shard, question.ledger, node_.shards());
@@ -280,10 +300,12 @@ Task<absl::Status> EventReader::Refill(Merging* merging, Ahead* ahead) {
     question.from = given ? request.from[ahead->shard.value] : ahead->next;
     question.limit = static_cast<uint32_t>(skipped > 0 ? kReadAheadMax
                                                        : std::clamp(even_part, kReadAheadMin, kReadAheadMax));
-    absl::StatusOr<OutboxPage> read =
-        co_await AskShard(node_, ahead->shard, std::move(question), Soon(node_));
+    ReadScope scope = merging->barriers.value_or(Deadline{});
+    scope.monotonic_us = Soon(node_).monotonic_us;
+    absl::StatusOr<OutboxPage> read = co_await AskShard(node_, ahead->shard, std::move(question), scope);
     if (!read.ok()) co_return read.status();
     if (first) {
+      page.staleness_us = std::max(page.staleness_us, node_.wall_us() - read->until.value);
       page.from[ahead->shard.value] = read->from;
       page.next[ahead->shard.value] = read->from;
       merging->is_local_ledger = merging->is_local_ledger || read->is_local_ledger;
@@ -325,6 +347,20 @@ Task<absl::Status> EventReader::BeginInTurn(Merging* merging) {
   co_return absl::OkStatus();
 }
 
+Task<absl::Status> EventReader::Confirm(const Merging* merging) {
+  if (!merging->barriers.has_value()) co_return absl::OkStatus();
+  const ReadScope scope = *merging->barriers;
+  JoinAll all(node_.tasks(), *node_.ports().executor);
+  for (size_t i = merging->begun; i < merging->shards.size(); ++i)
+    all.Spawn(node_.ReachAnywhere(merging->shards[i].shard, scope));
+  const absl::Status reached = co_await all.Done();
+  if (reached.ok()) co_return reached;
+  Mark("feed.behind");
+  co_return absl::UnavailableError(
+      absl::StrCat("this node cannot confirm that it has the latest events (", reached.message(),
+                   "). Continue with the same cursor at another endpoint, or ask with consistency=local"));
+}
+
 Task<absl::Status> EventReader::BeginInParallel(Merging* merging) {
   JoinAll all(node_.tasks(), *node_.ports().executor);
   for (size_t i = 0; i < kShardsAskedAtOnce && merging->begun < merging->shards.size(); ++i)
@@ -340,19 +376,23 @@ Task<absl::Status> EventReader::Begin(Merging* merging) {
   if (may_be_local) {
     for (const ShardId shard : std::set{ShardOfRules(ledger, node_.shards()), ShardOfRecords(node_.shards())})
       merging->shards.push_back({shard});
-    const absl::Status read = co_await BeginInParallel(merging);
+    absl::Status read = co_await Confirm(merging);
+    if (read.ok()) read = co_await BeginInParallel(merging);
     if (!read.ok() || merging->is_local_ledger) co_return read;
   }
   for (ShardId shard; shard.value < node_.shards(); ++shard.value) {
     if (!may_be_local || !IsAlwaysRead(shard, ledger, node_.shards())) merging->shards.push_back({shard});
   }
+  const absl::Status confirmed = co_await Confirm(merging);
+  if (!confirmed.ok()) co_return confirmed;
   Task<absl::Status> reading = is_parallel ? BeginInParallel(merging) : BeginInTurn(merging);
   const absl::Status failure = co_await std::move(reading);
   co_return failure;
 }
 
-Task<absl::StatusOr<EventsPage>> EventReader::Merge(EventsRequest request) {
-  Merging merging{request};
+Task<absl::StatusOr<EventsPage>> EventReader::Merge(EventsRequest request,
+                                                    std::optional<ReadScope> barriers) {
+  Merging merging{request, barriers};
   EventsPage& page = merging.page;
   page.from.resize(node_.shards());
   page.next.resize(node_.shards());

@@ -31,7 +31,7 @@ class EventReader {
   /// Of the outbox of one shard, which is hosted here; its events without participants and with those assets
   /// only that the client named.
   /// Errors: kOutOfRange, kUnavailable
-  Task<absl::StatusOr<OutboxPage>> ReadHere(OutboxQuestion question, Deadline deadline);
+  Task<absl::StatusOr<OutboxPage>> ReadHere(OutboxQuestion question, ReadScope scope);
 
  private:
   /// What was read of one shard's outbox and not yet taken.
@@ -49,6 +49,7 @@ class EventReader {
   /// One page of a feed while it is being merged.
   struct Merging {
     const EventsRequest& request;
+    std::optional<ReadScope> barriers;  // nullopt: the shards are read as they are
     EventsPage page{};
     std::vector<Ahead> shards{};
     size_t begun = 0;              // of `shards`
@@ -61,9 +62,11 @@ class EventReader {
     void Enqueue(size_t index, size_t bytes_max);
   };
 
-  Task<absl::StatusOr<EventsPage>> Merge(EventsRequest request);
+  Task<absl::StatusOr<EventsPage>> Merge(EventsRequest request, std::optional<ReadScope> barriers);
   /// Reads the first events of every shard that can have any.
   Task<absl::Status> Begin(Merging* merging);
+  /// Runs the barriers of those of `merging->shards` that have not begun.
+  Task<absl::Status> Confirm(const Merging* merging);
   /// Reads from those of `merging->shards` that have not begun, several at a time.
   Task<absl::Status> BeginInParallel(Merging* merging);
   Task<absl::Status> BeginInTurn(Merging* merging);

@@ -8,11 +8,13 @@
 #include "base/mark.h"
 #include "txn/read/change_reader.h"
 #include "txn/shard/placement.h"
+#include "txn/shard/tables/closed_period.h"
 
 namespace paxledger {
 
 namespace {
 constexpr int64_t kPollEveryUs = 100'000;
+constexpr int64_t kCheckLagEveryUs = 1'000'000;
 }  // namespace
 
 FeedWatch::Waiter::Waiter(FeedWatch& watch, std::string_view ledger)
@@ -25,6 +27,22 @@ FeedWatch::Waiter::Waiter(FeedWatch& watch, std::string_view ledger)
 Task<void> FeedWatch::Waiter::Wait(Deadline deadline) {
   for (bool woken = watch_.has_ended_; !woken && !deadline.Passed(watch_.node_.now_us());)
     woken = co_await wakeup_.Wait(deadline.monotonic_us);
+}
+
+void FeedWatch::WatchForLag(Deadline until) {
+  if (node_.now_us() >= check_lag_until_us_) check_lag_at_us_ = node_.now_us() + kCheckLagEveryUs;
+  check_lag_until_us_ = std::max(check_lag_until_us_, until.monotonic_us);
+}
+
+// Every feed reads the shard of periods.
+Task<void> FeedWatch::CheckLag() {
+  check_lag_at_us_ = INT64_MAX;
+  const ShardId shard = ShardOfAccount(kBookOfPeriods, "", node_.shards());
+  const absl::Status reached = co_await node_.ReachAnywhere(shard, Deadline{node_.now_us() + kLagMaxUs});
+  check_lag_at_us_ = node_.now_us() + kCheckLagEveryUs;
+  if (reached.ok()) co_return;
+  ++doubts_;
+  WakeAll();
 }
 
 void FeedWatch::End() {
@@ -74,6 +92,8 @@ Task<void> FeedWatch::Run() {
       for (const ShardId shard : changed) LookAt(shard);
     }
     changed.clear();
+    if (node_.now_us() >= check_lag_at_us_ && node_.now_us() < check_lag_until_us_)
+      node_.tasks().Spawn(CheckLag());
     const bool woken = co_await applied.Wait(node_.now_us() + kPollEveryUs);
     (void)woken;
   }

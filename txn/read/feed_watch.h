@@ -16,6 +16,9 @@ class FeedWatch {
   using Waiters = std::multimap<std::string, Wakeup*>;  // by the clients' name of the ledger
 
  public:
+  /// A node is behind if a read barrier takes longer.
+  static constexpr int64_t kLagMaxUs = 2'000'000;
+
   explicit FeedWatch(NodeContext& node) : node_(node) {}
 
   /// Create it before you read the feed, so that no event falls between the read and the wait.
@@ -35,6 +38,11 @@ class FeedWatch {
     Waiters::iterator place_;
   };
 
+  /// Until then, it checks every second whether this node is behind, with one barrier for all who wait. If so, it wakes them.
+  void WatchForLag(Deadline until);
+  /// Grows each time that this check fails.
+  uint64_t doubts() const { return doubts_; }
+
   /// Ends all waits, now and later.
   void End();
   bool has_ended() const { return has_ended_; }
@@ -44,6 +52,7 @@ class FeedWatch {
   bool IsScanDue();
   void LookAt(ShardId shard);
   Task<void> PollRemote();
+  Task<void> CheckLag();
   void Wake(const std::vector<std::string>& ledgers);
   void WakeAll();
 
@@ -54,6 +63,9 @@ class FeedWatch {
   bool has_remote_shards_ = false;
   int64_t scan_at_us_ = 0;
   int64_t poll_at_us_ = 0;
+  int64_t check_lag_until_us_ = 0;
+  int64_t check_lag_at_us_ = 0;
+  uint64_t doubts_ = 0;
   bool has_ended_ = false;
 };
 

@@ -128,12 +128,14 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::ChangeHere(ChangeAccou
       may_have_proposed = true;
     } else {
       not_sent = submitted;
-      if (!may_have_proposed) break;
+      if (!may_have_proposed || node_.IsCutOff({shard})) break;
     }
     const int64_t patience_us = submitted.ok() ? node_.PatienceMicros() : kSubmitAgainUs;
     const int64_t until_us = std::min(deadline.monotonic_us, node_.now_us() + patience_us);
     std::optional<ChangeResult> result = watch.Take();
-    while (!result.has_value() && node_.now_us() < until_us && node_.Hosts(shard)) {
+    const uint64_t losses = node_.peer_losses();
+    while (!result.has_value() && node_.now_us() < until_us && node_.peer_losses() == losses &&
+           node_.Hosts(shard)) {
       bool applied = co_await wakeup.Wait(until_us);
       (void)applied;
       result = watch.Take();

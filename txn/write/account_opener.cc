@@ -243,7 +243,7 @@ Task<void> AccountOpener::Drive(std::unique_ptr<Batch> owned) {
     bool all_sent = SendOpen(batch, round);
     bool any_sent = std::any_of(batch.items.begin(), batch.items.end(),
                                 [](const Batch::Item& item) { return item.may_have_proposed; });
-    if (!any_sent) break;
+    if (!any_sent || (!all_sent && IsCutOff(batch))) break;
     int64_t patience_us = all_sent ? node_.PatienceMicros() : kSubmitAgainUs;
     int64_t until_us = std::min(batch.deadline_us, now_us + (patience_us << std::min(round, 3u)));
     while (batch.open > 0 && node_.now_us() < until_us && node_.peer_losses() == losses) {
@@ -255,6 +255,17 @@ Task<void> AccountOpener::Drive(std::unique_ptr<Batch> owned) {
     co_await OpenMoved(batch, std::move(moved));
   }
   Answer(batch);
+}
+
+bool AccountOpener::IsCutOff(const Batch& batch) const {
+  for (size_t i = 0; i < batch.items.size(); ++i) {
+    const Batch::Item& item = batch.items[i];
+    const LedgerKey& key = batch.requests[i].key;
+    const bool is_open = item.watch != nullptr && !item.watch->status().has_value();
+    if (is_open && !node_.replica().IsCutOff(ShardOfAccount(key.ledger, key.id, node_.shards())))
+      return false;
+  }
+  return true;
 }
 
 // Their shards are hosted here no more, or not to be trusted: nothing would be heard of them.

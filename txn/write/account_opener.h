@@ -44,6 +44,8 @@ class AccountOpener {
   void Answer(Batch& batch);
   bool AnswerHere(const OpenAccountRequest& request, OpenAccountResult* result);
   bool SendOpen(Batch& batch, uint32_t round);
+  /// This node has lost the majority of every shard that the batch still waits for.
+  bool IsCutOff(const Batch& batch) const;
   void GiveUpMoved(Batch& batch, std::vector<size_t>* moved);
   Task<void> OpenMoved(Batch& batch, std::vector<size_t> moved);
 

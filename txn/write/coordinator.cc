@@ -126,10 +126,11 @@ struct Coordinator::Run {
   // Something was handed to an acceptor whose outcome is not known: "nothing happened" may not be said (rule
   // 17).
   bool may_have_proposed = false;
-  absl::Status not_submitted;   // of the last Submit that failed
-  std::vector<ShardId> unsent;  // participants whose last Submit failed
-  bool begun_before = false;    // the id's home had voted on the attempt before it was sent from here
-  std::optional<Sending> sent;  // the first attempt, by a convoy, until votes are collected
+  absl::Status not_submitted;      // of the last Submit that failed
+  std::vector<ShardId> unsent;     // participants whose last Submit failed
+  bool begun_before = false;       // the id's home had voted on the attempt before it was sent from here
+  uint64_t losses_when_asked = 0;  // NodeContext::peer_losses at the last AskHere
+  std::optional<Sending> sent;     // the first attempt, by a convoy, until votes are collected
   uint32_t aborts = 0;
   Boxed<TryTimes> times;  // of one that came alone, until it is answered
 };
@@ -443,6 +444,7 @@ void Coordinator::AskHere(Run& run, Whom whom) {
   // What is recorded, as applied here, needs no entry to be told again.
   AskMachines(node_, run.tally());
   run.watch.AskHosts(whom);
+  run.losses_when_asked = node_.peer_losses();
   NoteOthers(run);
 }
 
@@ -488,11 +490,14 @@ Task<Coordinator::Collected> Coordinator::Collect(Run& run) {
     if (round > 0) {
       resubmissions_.Add();
       AskHere(run, Whom::kOthers);
+    } else if (!sent.has_value() && run.losses_when_asked != losses) {
+      AskHere(run, Whom::kSame);  // a shard may have left this node
     }
     if (round > 0 && Bug("txn.next_attempt_on_timeout")) run.tally().Restart(run.tally().of().attempt + 1);
     const bool was_sent = round == 0 && sent.has_value();
     if (!was_sent) Send(run, run.tally().Missing(), tries);
     if (!run.may_have_proposed) co_return Collected::kNothingProposed;
+    if (round > 0 || !run.unsent.empty()) ReleaseIfCutOff(run);
     const Sending sending = was_sent ? *sent : Sending{now_us, losses, node_.DrawPatienceMicros(tries)};
     losses = sending.peer_losses;
     const int64_t patience_us = sending.patience_us;
@@ -511,12 +516,21 @@ Task<Coordinator::Collected> Coordinator::Collect(Run& run) {
       if (run.unsent.empty() || !run.open() || node_.now_us() < again_at_us) continue;
       // Only where nothing was handed over: the others have all the patience that they need.
       Send(run, std::exchange(run.unsent, {}), tries);
+      ReleaseIfCutOff(run);
       again_us = std::min(2 * again_us, kSubmitAgainMaxUs);
       again_at_us = node_.now_us() + again_us;
     }
     if (node_.peer_losses() == losses) ++tries;
   }
   co_return Collected::kSettled;
+}
+
+// The run goes on without its callers, so that the transaction ends soon after the majority is back, and holds nothing until recovery.
+void Coordinator::ReleaseIfCutOff(Run& run) {
+  if (!run.open() || !node_.IsCutOff(run.tally().Missing())) return;
+  Mark("txn.unknown_when_cut_off");
+  run.first.batch->Answer(run.first.item, run.InDoubt());
+  for (const Caller& caller : std::exchange(run.joined, {})) caller.batch->Answer(caller.item, run.InDoubt());
 }
 
 void Coordinator::Send(Run& run, const std::vector<ShardId>& shards, uint32_t tries) {
@@ -584,6 +598,7 @@ Task<bool> Coordinator::GiveWay(Run& run) {
     run.times.Edit().blocker = blockers.front().of.key.id;
   do {
     co_await settler_.SettleAll(std::move(blockers), run.deadline_us);
+    if (node_.IsCutOff(run.tally().participants())) co_return false;
     bool in_time = co_await BackOff(run);
     if (!in_time) co_return false;
     // An attempt that the shards here would block again, as they stand now, is not worth its entries.

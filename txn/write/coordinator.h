@@ -98,6 +98,8 @@ class Coordinator : private Convoys::Owner {
   /// The outcome is not the doing of this run, as far as is known.
   bool IsReplay(Run& run);
   bool BoundElsewhere(Run& run);
+  /// Tells the callers that the outcome is unknown, if a vote cannot come because this node has lost a majority.
+  void ReleaseIfCutOff(Run& run);
   void Send(Run& run, const std::vector<ShardId>& shards, uint32_t tries);
   void Answer(Run& run, TransactionResult result);
   TransactionResult DecidedResult(Run& run);

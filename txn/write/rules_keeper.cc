@@ -137,6 +137,7 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
     all_entries.emplace(node_.board(), wakeup);
   }
   int64_t again_us = 0;
+  uint64_t losses = node_.peer_losses();
   for (uint32_t round = 0;;) {
     if (!node_.Hosts(shard)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
     const KeptRules& kept = node_.machine(shard).rules().Of(question.ledger);
@@ -144,9 +145,11 @@ Task<absl::StatusOr<KeptRules>> RulesKeeper::AnswerHere(RulesQuestion question, 
     if (scope.Passed(node_.now_us()))
       co_return absl::DeadlineExceededError("a shard did not apply the ledger's settings in time");
     // Also where the shard's clock had not passed the end of the period.
-    if (node_.now_us() >= again_us) {
+    if (std::exchange(losses, node_.peer_losses()) != node_.peer_losses() || node_.now_us() >= again_us) {
       absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);
       if (!submitted.ok() && round == 0) co_return submitted;
+      if (!submitted.ok() && node_.IsCutOff({shard}))
+        co_return absl::DeadlineExceededError("a majority of data centres became unreachable");
       ++round;
       again_us = node_.now_us() + node_.PatienceMicros();
     }

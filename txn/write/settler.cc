@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "base/mark.h"
 #include "txn/shard/limits.h"
@@ -18,6 +19,7 @@ constexpr int64_t kAskAgainUs = 1'000'000;  // a host may have forgotten who wat
 constexpr size_t kSweepTriesMax = 64;       // begun by one sweep
 constexpr size_t kSweepRunningMax = 512;    // while so many are driven, a sweep begins none
 constexpr int64_t kBarrierTimeUs = 2'000'000;
+constexpr int64_t kOrphanedAfterUs = 100'000;  // and four commits
 constexpr uint32_t kRoundsMax = 6;  // of Resolve, and of Finish; after them the next sweep begins again
 
 }  // namespace
@@ -32,6 +34,7 @@ struct Settler::Settlement {
   VoteBoard::TallyWatch watch;
   int64_t deadline_us;
   bool over = false;
+  int64_t blocks_since_us = 0;  // a write has waited for it since then; 0: none
   std::vector<Wakeup*> waiting;
 };
 
@@ -64,8 +67,8 @@ Task<Settler::Learned> Settler::Settle(Try of, std::vector<ShardId> participants
   Wakeup over(node_.wakes());
   std::shared_ptr<Settlement> settlement = Begin(of, std::move(participants), deadline_us, &over);
   while (!settlement->over && node_.now_us() < until_us) {
-    bool ended = co_await over.Wait(until_us);
-    (void)ended;
+    const bool ended = co_await over.Wait(until_us);
+    if (!ended && node_.IsCutOff(settlement->tally().participants())) break;
   }
   std::erase(settlement->waiting, &over);
   co_return Learned{settlement->tally().standing(), settlement->tally().decision()};
@@ -77,13 +80,18 @@ Task<void> Settler::SettleAll(std::vector<Blocker> blockers, int64_t until_us) {
   std::vector<std::shared_ptr<Settlement>> begun;
   for (const Blocker& blocker : blockers) {
     begun.push_back(Begin(blocker.of, blocker.participants, blocker.deadline_us, &over));
+    Settlement& settlement = *begun.back();
+    if (settlement.blocks_since_us == 0) settlement.blocks_since_us = node_.now_us();
   }
   auto all_over = [&begun] {
     return std::all_of(begun.begin(), begun.end(), [](const auto& settlement) { return settlement->over; });
   };
+  const auto is_cut_off = [this](const auto& one) {
+    return !one->over && node_.IsCutOff(one->tally().participants());
+  };
   while (!all_over() && node_.now_us() < until_us) {
-    bool ended = co_await over.Wait(until_us);
-    (void)ended;
+    const bool ended = co_await over.Wait(until_us);
+    if (!ended && std::ranges::any_of(begun, is_cut_off)) break;
   }
   for (std::shared_ptr<Settlement>& settlement : begun) std::erase(settlement->waiting, &over);
 }
@@ -136,6 +144,8 @@ Task<absl::Status> Settler::FinishHere(std::vector<Due> due, Deadline deadline) 
       status = absl::UnavailableError("the shard moved to another node meanwhile");
     } else if (!Holds(due[i])) {
       ++i;
+    } else if (node_.IsCutOff({due[i].shard})) {
+      status = absl::UnavailableError("a majority of data centres became unreachable");
     } else if (deadline.Passed(node_.now_us())) {
       status = absl::DeadlineExceededError("timed out waiting for decided transactions to be applied");
     } else {
@@ -168,7 +178,7 @@ Task<void> Settler::Learn(std::shared_ptr<Settlement> settlement) {
   uint64_t losses = node_.peer_losses();
   int64_t ask_at_us = node_.now_us() + (read.ok() ? kAskAgainUs : kSweepEveryUs);
   while (settlement->open()) {
-    int64_t overdue_us = node_.MonotonicOf(settlement->deadline_us) + limits::kRecoveryGraceUs;
+    const int64_t overdue_us = ResolveAt(*settlement);
     int64_t now_us = node_.now_us();
     if (now_us >= overdue_us) break;
     // Nobody waits for it any more, and it is not due: the sweep comes back to it.
@@ -189,6 +199,20 @@ Task<void> Settler::Learn(std::shared_ptr<Settlement> settlement) {
     bool changed = co_await settlement->watch.wakeup().Wait(node_.now_us() + node_.PatienceMicros());
     (void)changed;
   }
+}
+
+// Rule 18. A Resolve is safe at any time. It aborts only this attempt, and a coordinator that is alive makes the next one.
+int64_t Settler::ResolveAt(const Settlement& settlement) {
+  const int64_t overdue_us = node_.MonotonicOf(settlement.deadline_us) + limits::kRecoveryGraceUs;
+  NoteLosses();
+  const bool may_be_orphan = lost_at_us_ != 0 && node_.now_us() - lost_at_us_ < limits::kRequestTimeoutMaxUs;
+  if (settlement.blocks_since_us == 0 || !may_be_orphan) return overdue_us;
+  const int64_t commit_us = absl::ToInt64Microseconds(node_.replica().TypicalCommit());
+  return std::min(overdue_us, settlement.blocks_since_us + kOrphanedAfterUs + 4 * commit_us);
+}
+
+void Settler::NoteLosses() {
+  if (std::exchange(peer_losses_, node_.peer_losses()) != node_.peer_losses()) lost_at_us_ = node_.now_us();
 }
 
 Task<absl::Status> Settler::ReadVotes(Settlement& settlement) {
@@ -249,6 +273,7 @@ Task<void> Settler::Sweep() {
   for (;;) {
     bool stopped = co_await stop_.Wait(node_.now_us() + kSweepEveryUs);
     if (stopped) co_return;
+    NoteLosses();
     size_t budget = running_.size() < kSweepRunningMax ? kSweepTriesMax : 0;
     for (ShardId shard : node_.HostedShards()) SweepShard(shard, budget);
   }

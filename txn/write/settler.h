@@ -68,6 +68,9 @@ class Settler {
   std::shared_ptr<Settlement> Begin(const Try& of, std::vector<ShardId> participants, int64_t deadline_us,
                                     Wakeup* waiting = nullptr);
   Task<void> Drive(std::shared_ptr<Settlement> settlement);
+  /// When the votes that are still missing are replaced by Resolve, on the monotonic clock.
+  int64_t ResolveAt(const Settlement& settlement);
+  void NoteLosses();
   /// Behind a barrier of each shard whose vote is missing.
   Task<absl::Status> ReadVotes(Settlement& settlement);
   Task<void> Learn(std::shared_ptr<Settlement> settlement);
@@ -81,6 +84,8 @@ class Settler {
   NodeContext& node_;
   absl::flat_hash_map<TryName, std::shared_ptr<Settlement>> running_;
   Wakeup stop_;
+  uint64_t peer_losses_ = 0;
+  int64_t lost_at_us_ = 0;  // when a peer was last lost; 0: never
   Counter& settled_;
   Counter& resolves_;
   Counter& overdue_;

@@ -248,6 +248,7 @@ Task<absl::Status> TransactionReader::CatchUp(RecoveryToken token, std::optional
     }
     absl::Status submitted = node_.Submit(home, encoded, Urgency::kNow, round);
     if (!submitted.ok() && round == 0) co_return submitted;
+    if (!submitted.ok() && node_.IsCutOff({home})) break;
     bool changed = co_await watch.wakeup().Wait(
         std::min(deadline.monotonic_us, node_.now_us() + node_.PatienceMicros()));
     (void)changed;

@@ -23,6 +23,8 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kHeartbeatUs = 10'000'000;
+// A stream reads one page after the other, and a round trip before each would delay its events.
+constexpr int64_t kStreamCurrentWithinUs = 1'000'000;
 constexpr size_t kStreamPageEvents = 200;
 // A slow reader keeps its page in memory, so many streams get shorter pages.
 constexpr size_t kStreamPageEventsMin = 16;
@@ -198,6 +200,7 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
       co_return *std::move(refused);
   }
   query.request.filter = form.filter;
+  if (call.mode != ReadMode::kLocal) query.request.current_within_us = 0;
   if (form.filter.types != 0 || !form.filter.account.empty()) {
     if (std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call))
       co_return *std::move(refused);
@@ -212,8 +215,10 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
     size_t items = 0;
     for (const CommittedEvent& event : (*page)->events)
       items += std::max<size_t>(event.transaction.transfers.size(), 1);
-    auto render = [ledger = call.ledger, form, events = **std::move(page)] {
-      return RenderEvents(ledger, events, form);
+    auto render = [ledger = call.ledger, mode = call.mode, form, events = **std::move(page)] {
+      HttpResponse rendered = RenderEvents(ledger, events, form);
+      AddStaleness(mode, events.staleness_us, &rendered);
+      return rendered;
     };
     HttpResponse rendered = co_await RenderLargePage(context, call, items, std::move(render));
     co_return rendered;
@@ -233,7 +238,9 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
                                                kStreamPageEventsMin, kStreamPageEvents));
   query.request.start = EventsRequest::Start::kPositions;
   query.request.from = std::move((*probe)->from);
+  if (query.request.current_within_us.has_value()) query.request.current_within_us = kStreamCurrentWithinUs;
   HttpResponse response;
+  AddStaleness(call.mode, (*probe)->staleness_us, &response);
   response.content_type = "text/event-stream";
   // nginx would gather events until a buffer is full.
   response.AddHeader("X-Accel-Buffering", "no");

@@ -333,7 +333,10 @@ TEST(RouterPrimary, ThatLeftTheShardIsNone) {
 
 /// Heard every `every_us` for a while; returns when it was heard last.
 int64_t HearRegularly(PeerWatch& watch, int64_t from_us, int64_t every_us, int times) {
-  for (int i = 0; i < times; ++i) watch.Heard(from_us += every_us);
+  for (int i = 0; i < times; ++i) {
+    watch.Heard(from_us += every_us);
+    watch.Echoed(0);
+  }
   return from_us;
 }
 
@@ -356,6 +359,7 @@ TEST(PeerWatch, TellsAJamFromALongWayAndFromLoad) {
     return watch;
   };
   EXPECT_TRUE(with(1'000, 200'000).JammedBeside(with(1'000, 1'000)));
+  EXPECT_TRUE(with(25'000, 200'000).JammedBeside(with(25'000, 28'000))) << "distance is no delay";
   EXPECT_FALSE(with(200'000, 200'000).JammedBeside(with(1'000, 1'000)));
   EXPECT_FALSE(with(1'000, 200'000).JammedBeside(with(1'000, 50'000)));
   EXPECT_FALSE(with(1'000, 200'000).JammedBeside(PeerWatch()));

@@ -41,8 +41,9 @@ class CatchUpTest : public testing::Test {
   }
   /// All are ready and have the same state.
   void ExpectAllAgree() {
-    ASSERT_TRUE(
-        cluster_.RunUntil([&] { return IsReady(1) && IsReady(2) && IsReady(3) && cluster_.Settled(); }));
+    ASSERT_TRUE(cluster_.RunUntil([&] {
+      return IsReady(1) && IsReady(2) && IsReady(3) && cluster_.Settled() && cluster_.AllHearEachOther();
+    }));
   }
   bool IsReady(uint32_t id) {
     std::optional<bool> ready;
@@ -76,7 +77,6 @@ class CatchUpTest : public testing::Test {
     }
     return true;
   }
-  uint64_t BytesSent(uint32_t id) { return cluster_.Metric(id, "paxledger_rows_sent_bytes_total"); }
   /// A part of a state is here, and cannot be served yet.
   bool IsInstalling(uint32_t id) {
     bool begun = cluster_.Metric(id, "paxledger_snapshot_bytes_total") > 0;
@@ -132,13 +132,14 @@ TEST_F(CatchUpTest, ASourceThatDiesIsExchangedForAnother) {
   for (int round = 0; round < 8; ++round) {
     PayWithoutThird(40);
     uint64_t lost = cluster_.Hits("snapshot.source_lost");
-    uint64_t sent_before = BytesSent(1);
+    const uint32_t source = round % 4 < 2 ? 1 : 2;
+    cluster_.network().Cut(3 - source, 3);
     cluster_.StartNode(3);
     // In the middle of it: the old state is gone, and part of the new one is here.
     ASSERT_TRUE(cluster_.RunUntil([&] { return IsInstalling(3); }));
+    cluster_.network().HealAll();
     cluster_.RunFor(absl::Microseconds(300 * round));
     ASSERT_TRUE(IsInstalling(3)) << "round " << round;
-    uint32_t source = BytesSent(1) > sent_before ? 1 : 2;
     cluster_.Kill(source);
     cluster_.RunFor(absl::Milliseconds(50));
     ASSERT_TRUE(IsInstalling(3)) << "it was not this one that was asked";

@@ -211,7 +211,7 @@ class DigestWatchTest : public testing::Test {
     ASSERT_TRUE(cluster_.RunUntil([&] {
       cluster_.node(id).Ready([&ready](const absl::Status& status) { ready = ready || status.ok(); });
       cluster_.RunFor(absl::Milliseconds(1));
-      return ready;
+      return ready && cluster_.AllHearEachOther();
     }));
   }
   ShardComparison ComparisonAt(uint32_t id) {

@@ -56,6 +56,7 @@ TEST_P(Replays, AnAccountIsOpenedAgainByTheSameWordsWhateverWasChangedSince) {
     EXPECT_EQ(Open(via, spec).status, OpenStatus::kExists) << via;
     EXPECT_EQ(Open(via, changed).status, OpenStatus::kExistsWithOtherFields) << via;
   }
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.Settled(); }));
   EXPECT_EQ(Open(3, spec).account.spec.metadata, changed.metadata) << "it is shown as it is";
 }
 

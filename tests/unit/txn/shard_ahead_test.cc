@@ -185,7 +185,8 @@ TEST_P(ShardAhead, ASnapshotIncludesTheExpiryOfAnEarlierHold) {
   ASSERT_EQ(held.state, TransactionState::kCommitted);
   ASSERT_LT(held.committed_at, sold_at_);
   HandTo(cluster_, {shard}, CloseCommand{sold_at_});
-  ASSERT_TRUE(cluster_.RunUntil([&] { return cluster_.Hits("txn.hold_expired") > 0 && cluster_.Settled(); }));
+  ASSERT_TRUE(
+      cluster_.RunUntil([&] { return cluster_.MachineOf(shard).open_holds() == 0 && cluster_.Settled(); }));
   EXPECT_GT(SnapshotTimeOfMain(), sold_at_);
 }
 

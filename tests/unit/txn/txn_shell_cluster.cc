@@ -338,6 +338,15 @@ size_t ShellCluster::InDoubt() {
   return in_doubt;
 }
 
+bool ShellCluster::AllHearEachOther() {
+  for (uint32_t id = 1; id <= nodes(); ++id) {
+    for (ReplicaId peer{1}; peer.value <= nodes() && Alive(id); ++peer.value) {
+      if (Alive(peer.value) && !node(id).replica().IsHeard(peer)) return false;
+    }
+  }
+  return true;
+}
+
 bool ShellCluster::Settled() {
   if (InDoubt() != 0) return false;
   for (uint32_t shard = 0; shard < shards_; ++shard) {

@@ -141,6 +141,8 @@ class ShellCluster {
   size_t InDoubt();
   /// Nothing is in doubt, and all living nodes have equal digests.
   bool Settled();
+  /// A node is ready as soon as it hears a majority, so a test that kills another one next must wait for this.
+  bool AllHearEachOther();
 
  private:
   struct Machine {

@@ -2372,6 +2372,7 @@ class AsyncLedgerOperations(AsyncCaller):
         start: Literal["oldest", "newest"] | None = None,
         limit: int | None = None,
         wait: int | None = None,
+        consistency: Literal["strong", "snapshot", "local"] | None = None,
         options: RequestOptions | None = None,
     ) -> models.EventPage:
         """List or stream events. Requires the scope `events:read`. The feed contains every committed transaction once. Events of one
@@ -2389,6 +2390,10 @@ class AsyncLedgerOperations(AsyncCaller):
             cursor keeps its original choice.
             start: Where to start if you send no cursor.
             wait: The maximum number of seconds to wait for an event.
+            consistency: `strong` reads an account as it was at one instant of the request, and may briefly delay payments on a
+            busy one. `snapshot` also shows every transfer that was acknowledged before the read began, and never delays a
+            payment: use it for polling. `local` reads the replica in this data centre, which may be behind. A read by business
+            day (`on`, `from_date`, `until_date`) is always a snapshot, and needs a majority.
         """
         result: models.EventPage = await self._call(
             _routes.LIST_EVENTS,
@@ -2401,6 +2406,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "start": given(start),
                 "limit": given(limit),
                 "wait": given(wait),
+                "consistency": given(consistency),
             },
         )
         return result
