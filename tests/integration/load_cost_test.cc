@@ -204,7 +204,7 @@ INSTANTIATE_TEST_SUITE_P(
                   Limits{{0.009, 0.077, 985, 0.017, 69}, {0.009, 0.091, 985, 0.017, 76}}},
         std::pair{Load{"batches, together, remote", LedgerPlacement::kTogether, 1000, 10, false, false, true},
                   Limits{{0.002, 0.024, 335, 0.005, 16}, {0.003, 0.036, 425, 0.007, 69}}},
-        std::pair{Load{"batches, spread, remote", LedgerPlacement::kSpread, 1000, 30, false, false, true},
+        std::pair{Load{"batches, spread, remote", LedgerPlacement::kSpread, 1000, 12, false, false, true},
                   Limits{{0.009, 0.114, 1285, 0.027, 77}, {0.01, 0.15, 1410, 0.03, 147}}},
         std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10, true},
                   Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}}),

@@ -21,14 +21,15 @@ TEST(RareSituations, ATransferWithAllItsVotesIsNotReadAsInDoubtWhileOneIsSlowToC
   ShellCluster cluster(1, 2);
   const Transaction payment = FundedPaymentAcrossShards(cluster);
   const PrepareCommand prepare = PrepareOf(payment, 1, cluster.clock(2).WallMicros() + 60'000'000);
-  HandTo(cluster, {kOtherShard}, prepare);
+  HandTo(cluster, {kOtherShard, kHomeShard}, prepare);
   const uint32_t reader = cluster.HostIn(3, kHomeShard);
+  // The hosts stay reachable, but no response arrives during the first second of the read.
   for (const uint32_t data_centre : {1U, 2U, 3U}) {
     const uint32_t host = cluster.HostIn(data_centre, kOtherShard);
-    cluster.Pause(host);
-    cluster.strand(reader).After(absl::Milliseconds(1500), [&cluster, host] { cluster.Resume(host); });
+    cluster.network().Degrade(reader, host, 550'000, 0);
+    cluster.network().Degrade(host, reader, 550'000, 0);
+    cluster.strand(reader).After(absl::Milliseconds(900), [&cluster] { cluster.network().HealAll(); });
   }
-  HandTo(cluster, {kHomeShard}, prepare);
   const absl::StatusOr<TransferRead> read = cluster.ReadTransaction(reader, payment.id);
   ASSERT_TRUE(read.ok()) << read.status();
   EXPECT_EQ(read->result.state, TransactionState::kCommitted);

@@ -205,6 +205,8 @@ TEST(TxnRemote, AHostThatStandsStillIsPassedOver) {
   cluster.Fund(kAlice, 1000);
   cluster.Fund(kBob, 0);
   Settle(cluster);
+  ASSERT_TRUE(cluster.RunUntil([&] { return cluster.AllHearEachOther(); }));
+  cluster.RunFor(absl::Milliseconds(100));  // for the nodes' reports of that
   uint32_t gateway = GatewayOf(cluster, ShardId{0});
   cluster.Pause(cluster.HostIn(1, ShardId{0}));
   int64_t began_us = cluster.clock(1).MonotonicMicros();

@@ -212,7 +212,7 @@ TEST_P(TxnShell, AHotAccountNearItsLimitPaysExactlyWhatItHas) {
 
 TEST_P(TxnShell, TwoGatewaysWithTheSameTransfersHaveOneEffect) {
   uint64_t joined = 0;
-  for (uint64_t seed = 1; seed <= 5; ++seed) {
+  for (uint64_t seed = 1; seed <= 15; ++seed) {
     ShellCluster cluster(seed, GetParam());
     cluster.Fund(kAlice, 30);
     cluster.Fund(kBob, 0);
@@ -224,7 +224,7 @@ TEST_P(TxnShell, TwoGatewaysWithTheSameTransfersHaveOneEffect) {
           payments, LogTime{}, cluster.In(via, absl::Seconds(20)),
           [&results, via](std::vector<TransactionResult> r) { results[via] = std::move(r); });
       // So that some come to an attempt that is under way.
-      cluster.RunFor(absl::Milliseconds(3 * (seed - 1)));
+      cluster.RunFor(absl::Milliseconds(3 * ((seed - 1) % 5)));
     }
     ASSERT_TRUE(cluster.RunUntil([&] { return results.size() == 3; }));
     int committed = 0;

@@ -184,6 +184,8 @@ TEST_F(SettlementShell, ALineThatIsCommittedButNotFinishedIsCovered) {
 }
 
 TEST_F(SettlementShell, APaymentInDoubtDelaysOnlyASettlementThatDependsOnIt) {
+  // While the nodes connect, they report peers as lost, and a blocking try is then ended early (transactions.md rule 7).
+  cluster.RunFor(absl::Microseconds(limits::kRequestTimeoutMaxUs) + absl::Seconds(2));
   const LogTime until = Earn(100);
   const LogTime later = Earn(50);
   const Transaction stuck = Payment(IdAt(ShardId{1}, "stuck"), driver, bank, 30);
