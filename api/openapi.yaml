@@ -6336,7 +6336,7 @@ components:
         paid_by:
           description: |
             By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of accounts must have
-            `pays_refunds`
+            `pays_refunds`. In a declared order, it replaces that credit account in every leg of the refund
           type: object
           minProperties: 1
           maxProperties: 1000

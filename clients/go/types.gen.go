@@ -4538,7 +4538,7 @@ type TransactionRefund struct {
 	Keep []string `json:"keep,omitempty"`
 
 	// By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
-	// accounts must have `pays_refunds`.
+	// accounts must have `pays_refunds`. In a declared order, it replaces that credit account in every leg of the refund.
 	PaidBy map[string]string `json:"paid_by,omitempty"`
 
 	// Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`.

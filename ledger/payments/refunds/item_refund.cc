@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <ranges>
+#include <set>
 #include <utility>
 
 #include "ledger/payments/follow_up_bodies.h"
@@ -58,20 +60,22 @@ class LineRefunds {
   /// `room`: the most that each leg may give back. It is 0 for a kept leg, and for an item that is left alone.
   LineRefunds(const OrderTerms& terms, const Amounts& open, Amounts room, const RefundedLegs& legs)
       : lines_(terms.lines), leg_room_(std::move(room)), deducted_(lines_.size()) {
-    std::vector<bool> is_frozen;
     for (size_t i = 0; i < lines_.size(); ++i) {
       const OrderTerms::Line& line = lines_[i];
       const auto in = [](const std::vector<bool>& flags) {
         return [&flags](size_t at) { return flags[at]; };
       };
       const std::optional<ShareRule>& rule = line.rule;
-      is_frozen.push_back((!line.legs.empty() && std::ranges::all_of(line.legs, in(legs.kept))) ||
-                          (rule.has_value() && std::ranges::all_of(rule->of, in(is_frozen))));
+      is_frozen_.push_back((!line.legs.empty() && std::ranges::all_of(line.legs, in(legs.kept))) ||
+                           (rule.has_value() && std::ranges::all_of(rule->of, in(is_frozen_))));
       is_concerned_.push_back(rule.has_value() ? std::ranges::any_of(rule->of, in(is_concerned_))
                                                : std::ranges::any_of(line.legs, in(legs.selected)));
       open_.push_back(SumAt(open, line.legs));
-      room_.push_back(is_frozen[i] ? 0 : std::clamp<Signed>(open_[i], 0, SumAt(leg_room_, line.legs)));
+      room_.push_back(is_frozen_[i] ? 0 : std::clamp<Signed>(open_[i], 0, SumAt(leg_room_, line.legs)));
       if (!rule.has_value()) items_.push_back(i);
+      for (size_t n = 0; IsOnTop(i) && n < rule->of.size(); ++n) {
+        if (IsOnTop(rule->of[n])) bases_on_top_.insert(rule->of[n]);
+      }
       if (const std::optional<size_t> pool = terms.deducted_from[i]; rule.has_value() && pool.has_value()) {
         if (rule->is_rest) rests_.push_back({i, rule->of, *pool});
         if (!rule->is_rest) deducted_[*pool].push_back(i);
@@ -86,8 +90,10 @@ class LineRefunds {
 
   /// A pool gives back only what its shares can, so that a kept share lowers its own items. Call it once, before the functions below.
   void FitPools() {
-    for (const Rest& rest : std::views::reverse(rests_))
+    for (const Rest& rest : std::views::reverse(rests_)) {
+      SpareOtherItems(rest);
       LowerTo(room_[rest.line] + SumAt(room_, deducted_[rest.pool]), rest.of, &room_);
+    }
   }
 
   Signed Net(const Amounts& lines) const {
@@ -143,6 +149,58 @@ class LineRefunds {
     size_t pool;
   };
 
+  using Lines = std::set<size_t>;
+
+  /// The sum of the pool's kept shares, by those of `rest.of` that they depend on.
+  std::map<Lines, Signed> KeptShares(const Rest& rest) const {
+    std::map<Lines, Signed> kept;
+    const std::vector<size_t>& shares = deducted_[rest.pool];
+    if (std::ranges::none_of(shares, [this](size_t share) { return is_frozen_[share]; })) return kept;
+    std::map<size_t, Lines> bases;
+    for (const size_t line : rest.of) bases[line] = {line};
+    for (const size_t share : shares) {
+      Lines& own = bases[share];
+      for (const size_t line : lines_[share].rule->of) own.insert(bases[line].begin(), bases[line].end());
+      if (is_frozen_[share]) kept[own] += std::max<Signed>(0, open_[share]);
+    }
+    return kept;
+  }
+
+  /// What each share of the pool that is not kept would give back, if these lines of `rest.of` ended at 0.
+  Amounts SharesWithout(const Lines& emptied, const Rest& rest) const {
+    Amounts back(lines_.size());
+    for (const size_t line : emptied) back[line] = std::max<Signed>(0, open_[line]);
+    for (const size_t share : deducted_[rest.pool]) {
+      back[share] = std::clamp<Signed>(ShareBack(share, *lines_[share].rule, back, Leftovers::kGoBack), 0,
+                                       room_[share]);
+    }
+    return back;
+  }
+
+  /// A kept share is not made up for by the tax, fee or rest of an item that it does not depend on.
+  void SpareOtherItems(const Rest& rest) {
+    const std::map<Lines, Signed> kept = KeptShares(rest);
+    if (kept.empty()) return;
+    Lines lines;
+    for (const size_t line : rest.of) {
+      if (room_[line] > 0) lines.insert(line);
+    }
+    const Amounts of_refunded = SharesWithout(lines, rest);
+    Signed all_kept = 0;
+    for (const auto& [bases, amount] : kept) {
+      Signed within = 0;
+      for (const auto& [others, more] : kept) within += std::ranges::includes(bases, others) ? more : 0;
+      const std::vector<size_t> own(bases.begin(), bases.end());
+      LowerTo(std::max<Signed>(0, OpenOf(own) - within), own, &room_);
+      lines.insert(bases.begin(), bases.end());
+      all_kept += amount;
+    }
+    const Signed of_rest = OpenOf({lines.begin(), lines.end()}) - all_kept -
+                           SumAt(SharesWithout(lines, rest), deducted_[rest.pool]);
+    room_[rest.line] = std::clamp<Signed>(of_rest, 0, room_[rest.line]);
+    for (const size_t share : deducted_[rest.pool]) room_[share] = of_refunded[share];
+  }
+
   Amounts ItemsAt(Signed step) const {
     Amounts items = room_;
     LowerTo(step, items_, &items);
@@ -155,8 +213,25 @@ class LineRefunds {
     Amounts back = Follow(items, room, leftovers);
     Signed excess = Net(back) - amount;
     if (excess == 0) return back;
+    // A fee comes before its VAT, so that the VAT follows it.
+    for (const size_t fee : std::views::reverse(bases_on_top_)) {
+      if (excess <= 0) break;
+      const auto is_enough = [&](Signed most) {
+        room[fee] = most;
+        return Net(Follow(items, room, leftovers)) >= amount;
+      };
+      Signed low = 0;
+      Signed high = back[fee] == 0 || is_enough(0) ? 0 : back[fee];
+      while (low + 1 < high) {
+        const Signed middle = low + (high - low) / 2;
+        (is_enough(middle) ? high : low) = middle;
+      }
+      room[fee] = high;
+      back = Follow(items, room, leftovers);
+      excess = Net(back) - amount;
+    }
     for (size_t i = lines_.size(); i-- > 0 && excess > 0;) {
-      if (!lines_[i].rule.has_value() || lines_[i].customer != CustomerRole::kPays) continue;
+      if (!IsOnTop(i)) continue;
       const Signed less = std::min(excess, back[i]);
       room[i] = back[i] - less;
       excess -= less;
@@ -205,11 +280,18 @@ class LineRefunds {
     Signed left = SumAt(*back, rest.of);
     for (const size_t share : deducted_[rest.pool]) left -= (*back)[share] = std::min((*back)[share], left);
     left -= (*back)[rest.line] = std::min(left, room[rest.line]);
-    for (const size_t share : std::views::reverse(deducted_[rest.pool])) {
-      const Signed more = std::min(left, room[share] - (*back)[share]);
-      (*back)[share] += more;
-      left -= more;
+    for (const bool is_concerned : {true, false}) {
+      for (const size_t share : std::views::reverse(deducted_[rest.pool])) {
+        const Signed more =
+            is_concerned_[share] == is_concerned ? std::min(left, room[share] - (*back)[share]) : 0;
+        (*back)[share] += more;
+        left -= more;
+      }
     }
+  }
+
+  bool IsOnTop(size_t line) const {
+    return lines_[line].rule.has_value() && lines_[line].customer == CustomerRole::kPays;
   }
 
   Signed OpenOf(const std::vector<size_t>& lines) const {
@@ -223,7 +305,9 @@ class LineRefunds {
   Amounts open_;  // by line, as is `room_`
   Amounts room_;
   std::vector<bool> is_concerned_;  // it is a selected item, or depends on one
+  std::vector<bool> is_frozen_;     // it is kept, or depends only on such lines
   std::vector<size_t> items_;
+  Lines bases_on_top_;                         // shares on top that others are computed from
   std::vector<Rest> rests_;                    // a pool comes before the pools of its shares
   std::vector<std::vector<size_t>> deducted_;  // by pool, without the rests
 };
@@ -320,6 +404,16 @@ class DeclaredRefund {
     return std::ranges::all_of(lines->items(), [&](size_t i) { return lines->room(i) >= wanted[i]; });
   }
 
+  /// What is left of a second refund of the whole payment, after the excess of earlier chargebacks. So two halves of an excess equal the whole.
+  Amounts OpenAgain() const {
+    Amounts left = captured_;
+    for (size_t i = 0; i < left.size(); ++i) {
+      left[i] += std::min<Signed>(0, open_[i]);
+      if (left[i] < 0) return captured_;
+    }
+    return left;
+  }
+
   /// Takes all that is open, and splits the excess like refunds of what was captured.
   absl::StatusOr<Amounts> Chargeback(const LineRefunds& open, const LineRefunds& paid) const {
     const Signed whole = paid.Net(paid.All());
@@ -328,12 +422,20 @@ class DeclaredRefund {
       return InvalidField(
           "over_refund",
           "cannot be used, because the customer paid nothing for the items that the request concerns");
-    const Signed excess = amount - open.Net(open.All());
+    Signed excess = amount - open.Net(open.All());
     if (excess <= 0) return Exactly(open, amount);
+    LineRefunds again = LinesOf(OpenAgain());
+    again.FitPools();
+    Amounts of_open = open.ByLeg(open.All());
+    if (const Signed part = std::min(excess, again.Net(again.All())); part > 0) {
+      const absl::StatusOr<Amounts> more = Exactly(again, part);
+      if (!more.ok()) return more;
+      for (size_t i = 0; i < of_open.size(); ++i) of_open[i] += (*more)[i];
+      excess -= part;
+    }
     absl::StatusOr<Amounts> legs =
         excess % whole == 0 ? Amounts(open_.size()) : Exactly(paid, excess % whole);
     if (!legs.ok()) return legs;
-    const Amounts of_open = open.ByLeg(open.All());
     const Amounts of_paid = paid.ByLeg(paid.All());
     for (size_t i = 0; i < legs->size(); ++i) {
       if (of_paid[i] != 0 && excess / whole > static_cast<Signed>(kOrderSumMax) / of_paid[i])
@@ -362,17 +464,18 @@ class DeclaredRefund {
       }
     }
     const DeclaredRefund again(excess, order_, terms_, legs_);
-    LineRefunds paid = again.LinesOf(captured_);
-    if (!again.LimitToListed(&paid))
-      return InvalidField("transfers",
-                          "exceeds what is left of an item by more than its whole price: record the "
-                          "chargeback in several requests");
-    const Amounts more = paid.ByLeg(paid.All(LineRefunds::Leftovers::kStay));
-    for (size_t i = 0; i < legs.size(); ++i) legs[i] += more[i];
-    if (NetOfLegs(legs) < 0)
+    for (const Amounts& basis : {OpenAgain(), captured_}) {
+      LineRefunds paid = again.LinesOf(basis);
+      if (!again.LimitToListed(&paid)) continue;
+      const Amounts more = paid.ByLeg(paid.All(LineRefunds::Leftovers::kStay));
+      for (size_t i = 0; i < legs.size(); ++i) legs[i] += more[i];
+      if (NetOfLegs(legs) >= 0) return legs;
       return InvalidField("transfers",
                           "would make the refund charge the customer: refund more items with it");
-    return legs;
+    }
+    return InvalidField("transfers",
+                        "exceeds what is left of an item by more than its whole price: record the "
+                        "chargeback in several requests");
   }
 
   Signed NetOfLegs(const Amounts& legs) const {

@@ -4129,7 +4129,8 @@ class AsyncLedgerOperations(AsyncCaller):
             keep: The names or ids of legs that are not refunded. The other legs pay the whole `amount`. Only an order with
             `customer` takes it together with `transfers`.
             paid_by: By leg name or id, the account that pays the leg's part in place of its credit account. The account's class
-            in the chart of accounts must have `pays_refunds`.
+            in the chart of accounts must have `pays_refunds`. In a declared order, it replaces that credit account in every leg
+            of the refund.
             over_refund: Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or
             `pending`.
             recorded: Books the amounts in `transfers` without the order's share rules and guards, as after a restore. Requires

@@ -950,7 +950,7 @@ class TransactionRefund(TypedDict, total=False):
     """
     paid_by: Mapping[str, Text]
     """By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
-    accounts must have `pays_refunds`.
+    accounts must have `pays_refunds`. In a declared order, it replaces that credit account in every leg of the refund.
     """
     over_refund: bool
     """Lets a chargeback exceed what is refundable. Requires `force`, and cannot be combined with `rest` or `pending`."""

@@ -128,7 +128,8 @@ public final class TransactionRefund extends RequestObject {
 
   /**
    * By leg name or id, the account that pays the leg's part in place of its credit account. The account's class in the chart of
-   * accounts must have <code>pays_refunds</code>.
+   * accounts must have <code>pays_refunds</code>. In a declared order, it replaces that credit account in every leg of the
+   * refund.
    */
   public TransactionRefund paidBy(Map<String, String> value) {
     set("paid_by", value);
