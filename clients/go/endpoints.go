@@ -17,7 +17,7 @@ const (
 	restMin      = 250 * time.Millisecond
 	restMax      = 8 * time.Second
 	endpointsMax = 1024
-	outrunMax    = 3
+	streak       = 3
 	avoidSlow    = 3 * time.Second
 	checkEvery   = time.Second
 )
@@ -51,10 +51,26 @@ type endpoint struct {
 	heardAt        time.Time
 	checkAt        time.Time
 	outrun         int // how often in a row a hedge responded before it
-	outrunAt       time.Time
+	late           int // how often in a row it responded late; calls that overlap count once
+	laggedAt       time.Time
 }
 
-func (e *endpoint) isSlow() bool { return e.outrun >= outrunMax && time.Since(e.outrunAt) < avoidSlow }
+func (e *endpoint) isSlow() bool {
+	return (e.outrun >= streak || e.late >= streak) && time.Since(e.laggedAt) < avoidSlow
+}
+
+// noteTime notes a response. It returns false if this endpoint alone may be late, so that the time must not count as usual.
+func (e *endpoint) noteTime(began time.Time, delay time.Duration) bool {
+	if time.Since(began) < delay {
+		e.outrun, e.late = 0, 0
+		return true
+	}
+	isOnTrial := e.late > 0 && e.late < streak
+	if !began.Before(e.laggedAt) {
+		e.late, e.laggedAt = e.late+1, time.Now()
+	}
+	return !isOnTrial
+}
 
 // takeCheck says whether the caller should probe an endpoint that is in use, because it has been silent for so long.
 func (e *endpoint) takeCheck(silence time.Duration) bool {

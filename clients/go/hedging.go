@@ -38,14 +38,14 @@ func (p *pace) delay() time.Duration {
 	if p.count < paceSamples {
 		return delayMax
 	}
-	return shorter(longer(2*p.mean+4*p.deviation, delayMin), delayMax)
+	return shorter(longer(p.mean+longer(p.mean, 4*p.deviation), delayMin), delayMax)
 }
 
 func (p *pace) record(took time.Duration) {
-	p.allowance.onResponse()
+	took = shorter(took, p.delay())
 	p.Lock()
 	defer p.Unlock()
-	took, p.count = shorter(took, delayMax), shorter(p.count+1, paceSamples)
+	p.count = shorter(p.count+1, paceSamples)
 	p.deviation += ((took - p.mean).Abs() - p.deviation) / paceSamples
 	p.mean += (took - p.mean) / p.count
 }
@@ -114,7 +114,7 @@ func (k *call) hedgeFor(running map[*endpoint]time.Time, delay time.Duration, qu
 		}
 		var checks, hasFailed, isSuspect bool
 		c.endpoints.locked(func() {
-			checks, hasFailed, isSuspect = late.takeCheck(delay), late.failures > 0, late.outrun >= outrunMax
+			checks, hasFailed, isSuspect = late.takeCheck(delay), late.failures > 0, late.outrun >= streak
 		})
 		if checks {
 			go c.check(late)
@@ -140,15 +140,14 @@ func (k *call) settles(got *reply) bool {
 }
 
 func (k *call) notePace(winner *endpoint, running map[*endpoint]time.Time, delay time.Duration) {
-	took := time.Since(running[winner])
-	k.client.pace.record(took)
+	k.client.pace.allowance.onResponse()
 	k.client.endpoints.locked(func() {
-		if took < delay {
-			winner.outrun = 0
+		if winner.noteTime(running[winner], delay) {
+			k.client.pace.record(time.Since(running[winner]))
 		}
 		for loser, began := range running {
 			if began.Before(running[winner]) {
-				loser.outrun, loser.outrunAt = loser.outrun+1, time.Now()
+				loser.outrun, loser.laggedAt = loser.outrun+1, time.Now()
 			}
 		}
 	})

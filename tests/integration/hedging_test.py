@@ -127,6 +127,16 @@ class Hedging(unittest.TestCase):
             until(lambda: payer.pay(4) and len(payer.first.received) >= 2 and not payer.hedges(), 30, "it gets calls again")
         self.with_each_library(scenario)
 
+    def test_an_endpoint_is_left_although_no_hedge_beats_it(self):
+        def scenario(payer):
+            payer.first.delay = payer.second.delay = 0.1
+            payer.pay(40)
+            until(lambda: payer.pay(4) and len(payer.first.received) >= 2 and not payer.hedges(), 30, "the new time is usual")
+            payer.first.delay = 0.29  # a hedge starts after 0.2 s, and takes 0.1 s
+            self.assertEqual(payer.pay(20), ["posted"] * 20)
+            self.assertIn(len(payer.first.received), range(1, 8))
+        self.with_each_library(scenario)
+
     def test_hedges_are_limited_when_every_endpoint_is_late(self):
         def scenario(payer):
             began, hedges = time.monotonic(), 0

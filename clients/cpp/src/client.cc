@@ -583,10 +583,11 @@ void Client::Pool::Hedge(int64_t now_us) {
 
 void Client::Pool::NotePace(const ClientCall& call, const ClientConnection& from) {
   const int64_t now_us = NowMicros();
-  if (now_us - from.began_us < hedging_.after_us()) endpoints_[from.endpoint]->watch.KeptUp();
+  if (endpoints_[from.endpoint]->watch.NoteTime(from.began_us, hedging_.after_us(), now_us))
+    hedging_.Record(now_us - from.began_us);
   if (call.late_at.has_value() && *call.late_at != from.endpoint)
     endpoints_[*call.late_at]->watch.Outrun(now_us);
-  hedging_.Answered(now_us - from.began_us);
+  hedging_.Answered();
 }
 
 /// Notes what went wrong last, and says it where the call has taken long already.

@@ -51,9 +51,22 @@ class DoorWatch {
     if (++outrun_ >= kOutrunMax) back_us_ = now_us + kShunUs;
   }
   bool is_suspect() const { return outrun_ >= kOutrunMax; }
-  void KeptUp() { outrun_ = 0; }
+  /// It responded to a call that is late after `delay_us`. Late calls that overlap count once.
+  /// Returns false if it alone may be late, so that the time must not count as usual.
+  bool NoteTime(int64_t began_us, int64_t delay_us, int64_t now_us) {
+    if (now_us - began_us < delay_us) {
+      outrun_ = late_ = 0;
+      return true;
+    }
+    const bool is_on_trial = late_ > 0 && late_ < kOutrunMax;
+    if (began_us >= late_us_) {
+      late_us_ = now_us;
+      if (++late_ >= kOutrunMax) back_us_ = now_us + kShunUs;
+    }
+    return !is_on_trial;
+  }
   /// The whole cluster has too much work: that it was late says nothing of it.
-  void Excuse() { outrun_ = back_us_ = 0; }
+  void Excuse() { outrun_ = late_ = back_us_ = 0; }
 
   /// For so long, up to now, the client was too busy to read answers: that says nothing of the endpoint.
   void NobodyListened(int64_t for_us, int64_t now_us) {
@@ -121,6 +134,8 @@ class DoorWatch {
   bool doubted_ = false;
   int64_t under_way_ = 0;
   int64_t outrun_ = 0;
+  int64_t late_ = 0;           // responses in a row
+  int64_t late_us_ = 0;        // when the last of them came
   int64_t busy_since_us_ = 0;  // since when at least one request has been under way
   int64_t heard_us_ = 0;
   int64_t mean_us_ = 0;  // of the time that answers take, and their deviation

@@ -16,7 +16,7 @@
 namespace paxledger {
 
 /// Says which calls are late enough to be sent to a second endpoint (docs/reference/client-failover.md). An endpoint behind a slow link
-/// responds to its probes, so only a faster response from another one shows that it is slow. Pure: time is an input.
+/// responds to its probes, so only the time of its responses shows that it is slow. Pure: time is an input.
 /// Units:   microseconds of the monotonic clock.
 class Hedging {
  public:
@@ -41,17 +41,18 @@ class Hedging {
 
   /// In the order of `sent_us`.
   void Watch(const std::shared_ptr<ClientCall>& call) { watched_.push_back(call); }
-  /// The attempt that ended such a call took so long.
-  void Answered(int64_t took_us) {
-    allowance_.OnAnswer();
-    took_us = std::min(took_us, kAfterUsMax);
+  /// Such a call has ended.
+  void Answered() { allowance_.OnAnswer(); }
+  /// The attempt that ended it took so long.
+  void Record(int64_t took_us) {
+    took_us = std::min(took_us, after_us());
     answers_ = std::min(answers_ + 1, kAnswersMin);
     deviation_us_ += (std::abs(took_us - mean_us_) - deviation_us_) / kAnswersMin;
     mean_us_ += (took_us - mean_us_) / answers_;
   }
   int64_t after_us() const {
-    return answers_ < kAnswersMin ? kAfterUsMax
-                                  : std::clamp(2 * mean_us_ + 4 * deviation_us_, kAfterUsMin, kAfterUsMax);
+    if (answers_ < kAnswersMin) return kAfterUsMax;
+    return std::clamp(mean_us_ + std::max(mean_us_, 4 * deviation_us_), kAfterUsMin, kAfterUsMax);
   }
   /// Pays for a hedge of a call at an endpoint that is not known to be slow.
   bool TakeAllowance(int64_t now_us) { return allowance_.TakeIfAny(now_us); }

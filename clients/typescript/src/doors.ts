@@ -4,7 +4,7 @@ import type { Received } from "./types.js";
 const REST_MS_MIN = 250;
 const REST_MS_MAX = 8000;
 const DOORS_MAX = 1024;
-const OUTRUN_MAX = 3;
+const STREAK = 3;
 const AVOID_SLOW_MS = 3000;
 const CHECK_EVERY_MS = 1000;
 
@@ -29,7 +29,9 @@ export class Door {
   #checkAt = 0;
   /** How often in a row a hedge responded before it. */
   #outrun = 0;
-  #outrunAt = 0;
+  /** How often in a row it responded late. Calls that overlap count once. */
+  #late = 0;
+  #laggedAt = 0;
 
   constructor(readonly origin: string, readonly isSeed: boolean) {}
 
@@ -38,21 +40,31 @@ export class Door {
     this.failures += 1;
   }
 
-  keptUp(): void {
-    this.#outrun = 0;
+  /** Notes a response. False: it may be this endpoint alone that is late, so the time must not count as usual. */
+  noteTime(began: number, delayMs: number): boolean {
+    if (performance.now() - began < delayMs) {
+      this.#outrun = this.#late = 0;
+      return true;
+    }
+    const isOnTrial = this.#late > 0 && this.#late < STREAK;
+    if (began >= this.#laggedAt) {
+      this.#late += 1;
+      this.#laggedAt = performance.now();
+    }
+    return !isOnTrial;
   }
 
   wasOutrun(): void {
     this.#outrun += 1;
-    this.#outrunAt = performance.now();
+    this.#laggedAt = performance.now();
   }
 
   get isSuspect(): boolean {
-    return this.#outrun >= OUTRUN_MAX;
+    return this.#outrun >= STREAK;
   }
 
   get isSlow(): boolean {
-    return this.isSuspect && performance.now() < this.#outrunAt + AVOID_SLOW_MS;
+    return Math.max(this.#outrun, this.#late) >= STREAK && performance.now() < this.#laggedAt + AVOID_SLOW_MS;
   }
 
   get isShedding(): boolean {

@@ -78,7 +78,8 @@ export class Hedging {
 
   /** An attempt is late after so long. */
   #delayMs(): number {
-    return this.#count < SAMPLES ? DELAY_MS_MAX : Math.min(Math.max(2 * this.#meanMs + 4 * this.#deviationMs, DELAY_MS_MIN), DELAY_MS_MAX);
+    if (this.#count < SAMPLES) return DELAY_MS_MAX;
+    return Math.min(Math.max(2 * this.#meanMs, this.#meanMs + 4 * this.#deviationMs, DELAY_MS_MIN), DELAY_MS_MAX);
   }
 
   #hedgeFor({ quick, met }: Racer, late: Door, delayMs: number): Door | undefined {
@@ -93,11 +94,10 @@ export class Hedging {
 
   #notePace(winner: Door, running: Map<Door, { began: number }>, delayMs: number): void {
     const began = running.get(winner)?.began ?? 0;
-    const tookMs = performance.now() - began;
-    if (tookMs < delayMs) winner.keptUp();
     for (const [loser, other] of running) if (other.began < began) loser.wasOutrun();
-    const sampleMs = Math.min(tookMs, DELAY_MS_MAX);
     this.#allowance.onAnswer();
+    if (!winner.noteTime(began, delayMs)) return;
+    const sampleMs = Math.min(performance.now() - began, this.#delayMs());
     this.#count = Math.min(this.#count + 1, SAMPLES);
     this.#deviationMs += (Math.abs(sampleMs - this.#meanMs) - this.#deviationMs) / SAMPLES;
     this.#meanMs += (sampleMs - this.#meanMs) / this.#count;

@@ -91,7 +91,7 @@ TEST(Hedging, NamesACallOnceThatIsLaterThanUsual) {
     Hedging hedging;
     const auto call = std::make_shared<ClientCall>(), refused = std::make_shared<ClientCall>();
     EXPECT_EQ(hedging.after_us(), Hedging::kAfterUsMax) << "nothing is usual yet";
-    for (int i = 0; i < Hedging::kAnswersMin; ++i) hedging.Answered(usual_us);
+    for (int i = 0; i < Hedging::kAnswersMin; ++i) hedging.Record(usual_us);
     refused->trouble = "503";
     hedging.Watch(refused);
     hedging.Watch(call);
@@ -104,13 +104,26 @@ TEST(Hedging, NamesACallOnceThatIsLaterThanUsual) {
 TEST(DoorWatch, ShunsAServerThatOthersOutrunThreeTimesInARow) {
   DoorWatch watch;
   watch.Outrun(1);
-  watch.KeptUp();
+  EXPECT_TRUE(watch.NoteTime(0, 100, 1));
   watch.Outrun(1);
   watch.Outrun(1);
   EXPECT_EQ(watch.SharePerThousand(2), 1000);
   watch.Outrun(1);
   EXPECT_EQ(watch.SharePerThousand(DoorWatch::kShunUs), 0);
   EXPECT_EQ(watch.SharePerThousand(1 + DoorWatch::kShunUs + DoorWatch::kReturnUs), 1000);
+}
+
+TEST(DoorWatch, ShunsAServerThatIsLateThreeTimesInARow) {
+  DoorWatch watch;
+  EXPECT_TRUE(watch.NoteTime(1'000, 100, 1'200));
+  for (int overlapping = 0; overlapping < 5; ++overlapping) EXPECT_FALSE(watch.NoteTime(1'100, 100, 1'300));
+  EXPECT_FALSE(watch.NoteTime(1'300, 100, 1'500));
+  EXPECT_EQ(watch.SharePerThousand(1'500), 1000);
+  EXPECT_FALSE(watch.NoteTime(1'500, 100, 1'700));
+  EXPECT_EQ(watch.SharePerThousand(DoorWatch::kShunUs), 0);
+  EXPECT_FALSE(watch.is_suspect()) << "its hedges still need the allowance";
+  EXPECT_TRUE(watch.NoteTime(1'700, 100, 1'900))
+      << "if it is used all the same, every endpoint may be slower";
 }
 
 }  // namespace

@@ -253,11 +253,11 @@ class Call:
 
     def _note_pace(self, winner: Endpoint, began: float, delay: float, others: Iterable[tuple[Endpoint, float]]) -> None:
         now = time.monotonic()
-        self._session.pace.record(now - began)
-        if now - began < delay:
-            winner.outrun = 0
+        self._session.pace.allowance.on_response()
+        if winner.note_time(began, delay):
+            self._session.pace.record(now - began)
         for loser in (endpoint for endpoint, since in others if since < began):
-            loser.outrun, loser.outrun_at = loser.outrun + 1, now
+            loser.outrun, loser.lagged_at = loser.outrun + 1, now
 
     def _attempt(self, method: str, target: str) -> Send:
         request = self._request

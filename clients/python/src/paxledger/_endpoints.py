@@ -14,7 +14,7 @@ from .models import EndpointList
 _BUCKETS = 128
 _REST_MIN, _REST_MAX = 0.25, 8.0
 _ENDPOINTS_MAX = 1024
-_OUTRUN_MAX, _AVOID_SLOW = 3, 3.0
+_STREAK, _AVOID_SLOW = 3, 3.0
 _CHECK_EVERY = 1.0
 
 
@@ -47,15 +47,17 @@ class Endpoint:
     check_at: float = 0
     outrun: int = 0
     """How often in a row a hedge responded before it."""
-    outrun_at: float = 0
+    late: int = 0
+    """How often in a row it responded late. Calls that overlap count once."""
+    lagged_at: float = 0
 
     @property
     def is_suspect(self) -> bool:
-        return self.failures > 0 or self.outrun >= _OUTRUN_MAX
+        return self.failures > 0 or self.outrun >= _STREAK
 
     @property
     def is_slow(self) -> bool:
-        return self.outrun >= _OUTRUN_MAX and time.monotonic() < self.outrun_at + _AVOID_SLOW
+        return max(self.outrun, self.late) >= _STREAK and time.monotonic() < self.lagged_at + _AVOID_SLOW
 
     @property
     def is_shedding(self) -> bool:
@@ -64,6 +66,16 @@ class Endpoint:
     def failed(self) -> None:
         self.probe_at = time.monotonic() + min(_REST_MIN * 2 ** min(self.failures, 10), _REST_MAX)
         self.failures += 1
+
+    def note_time(self, began: float, delay: float) -> bool:
+        """Notes a response. False: it may be this endpoint alone that is late, so the time must not count as usual."""
+        now, is_on_trial = time.monotonic(), 0 < self.late < _STREAK
+        if now - began < delay:
+            self.outrun = self.late = 0
+            return True
+        if began >= self.lagged_at:
+            self.late, self.lagged_at = self.late + 1, now
+        return not is_on_trial
 
     def note_cutoff(self, header: str | None) -> None:
         found = re.fullmatch(r"([0-4])\.(\d{1,3});ttl=(\d{1,2})(;door)?", header or "")

@@ -34,11 +34,10 @@ class Pace:
     @property
     def delay(self) -> float:
         """An attempt is late after so many seconds."""
-        return _DELAY_MAX if self._count < _SAMPLES else min(max(2 * self._mean + 4 * self._deviation, _DELAY_MIN), _DELAY_MAX)
+        return _DELAY_MAX if self._count < _SAMPLES else min(max(2 * self._mean, self._mean + 4 * self._deviation, _DELAY_MIN), _DELAY_MAX)
 
     def record(self, took: float) -> None:
-        self.allowance.on_response()
         with self._lock:
-            took, self._count = min(took, _DELAY_MAX), min(self._count + 1, _SAMPLES)
+            took, self._count = min(took, self.delay), min(self._count + 1, _SAMPLES)
             self._deviation += (abs(took - self._mean) - self._deviation) / _SAMPLES
             self._mean += (took - self._mean) / self._count

@@ -11,7 +11,7 @@ final class Node {
   private static final int BUCKETS = 128;
   private static final long REST_MS_MIN = 250;
   private static final int REST_DOUBLINGS_MAX = 5;
-  private static final int OUTRUN_MAX = 3;
+  private static final int STREAK = 3;
   private static final long AVOID_SLOW_MS = 3000;
   private static final long CHECK_EVERY_MS = 1000;
   private static final Pattern CUTOFF = Pattern.compile("([0-4])\\.(\\d{1,3});ttl=(\\d{1,2})(;door)?");
@@ -33,7 +33,9 @@ final class Node {
   private long checkAtMs = Long.MIN_VALUE;
   /** How often in a row a hedge responded before it. */
   private int outrun;
-  private long outrunAtMs;
+  /** How often in a row it responded late. Calls that overlap count once. */
+  private int late;
+  private long laggedAtMs = Long.MIN_VALUE;
 
   Node(String origin, boolean isSeed) {
     this.origin = origin;
@@ -72,21 +74,32 @@ final class Node {
     }
   }
 
-  synchronized void keptUp() {
-    outrun = 0;
+  /** Notes a response. Returns false if this node alone may be late, so that the time must not count as usual. */
+  synchronized boolean noteTime(long beganMs, long delayMs) {
+    if (Transport.nowMs() - beganMs < delayMs) {
+      outrun = 0;
+      late = 0;
+      return true;
+    }
+    boolean isOnTrial = late > 0 && late < STREAK;
+    if (beganMs >= laggedAtMs) {
+      late++;
+      laggedAtMs = Transport.nowMs();
+    }
+    return !isOnTrial;
   }
 
   synchronized void wasOutrun() {
     outrun++;
-    outrunAtMs = Transport.nowMs();
+    laggedAtMs = Transport.nowMs();
   }
 
   synchronized boolean isSuspect() {
-    return outrun >= OUTRUN_MAX;
+    return outrun >= STREAK;
   }
 
   synchronized boolean isSlow() {
-    return isSuspect() && Transport.nowMs() < outrunAtMs + AVOID_SLOW_MS;
+    return Math.max(outrun, late) >= STREAK && Transport.nowMs() < laggedAtMs + AVOID_SLOW_MS;
   }
 
   /** Returns whether the caller should probe a node that is in use, because it has been silent for so long. */

@@ -13,12 +13,12 @@ final class Pace {
 
   /** Returns after how long an attempt is late. */
   synchronized long delayMs() {
-    return count < SAMPLES ? DELAY_MS_MAX : Math.min(Math.max((long) (2 * meanMs + 4 * deviationMs), DELAY_MS_MIN), DELAY_MS_MAX);
+    long usualMs = (long) (meanMs + Math.max(meanMs, 4 * deviationMs));
+    return count < SAMPLES ? DELAY_MS_MAX : Math.min(Math.max(usualMs, DELAY_MS_MIN), DELAY_MS_MAX);
   }
 
   synchronized void record(long tookMs) {
-    allowance.onResponse();
-    long sampleMs = Math.min(tookMs, DELAY_MS_MAX);
+    long sampleMs = Math.min(tookMs, delayMs());
     count = Math.min(count + 1, SAMPLES);
     deviationMs += (Math.abs(sampleMs - meanMs) - deviationMs) / SAMPLES;
     meanMs += (sampleMs - meanMs) / count;

@@ -124,10 +124,9 @@ final class Race {
     boolean hadNoEffect = ended.reply() == null ? !ended.silence().sent : ended.reply().status() / 100 == 4;
     isUnsure |= attempts > 1 && (settles || !hadNoEffect);
     if (settles && isQuick) {
-      long tookMs = Transport.nowMs() - beganMs;
-      transport.pace.record(tookMs);
-      if (tookMs < delayMs) {
-        ended.node().keptUp();
+      transport.pace.allowance.onResponse();
+      if (ended.node().noteTime(beganMs, delayMs)) {
+        transport.pace.record(Transport.nowMs() - beganMs);
       }
       running.entrySet().stream().filter(loser -> loser.getValue().beganMs() < beganMs).forEach(loser -> loser.getKey().wasOutrun());
     }
