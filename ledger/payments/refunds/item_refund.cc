@@ -185,7 +185,7 @@ class LineRefunds {
     for (const size_t line : rest.of) {
       if (room_[line] > 0) lines.insert(line);
     }
-    const Amounts of_refunded = SharesWithout(lines, rest);
+    Lines emptied = lines;
     Signed all_kept = 0;
     for (const auto& [bases, amount] : kept) {
       Signed within = 0;
@@ -193,12 +193,15 @@ class LineRefunds {
       const std::vector<size_t> own(bases.begin(), bases.end());
       LowerTo(std::max<Signed>(0, OpenOf(own) - within), own, &room_);
       lines.insert(bases.begin(), bases.end());
+      if (OpenOf(own) <= within)
+        emptied.insert(bases.begin(), bases.end());  // only the kept shares are left of them
       all_kept += amount;
     }
     const Signed of_rest = OpenOf({lines.begin(), lines.end()}) - all_kept -
                            SumAt(SharesWithout(lines, rest), deducted_[rest.pool]);
     room_[rest.line] = std::clamp<Signed>(of_rest, 0, room_[rest.line]);
-    for (const size_t share : deducted_[rest.pool]) room_[share] = of_refunded[share];
+    const Amounts of_emptied = SharesWithout(emptied, rest);
+    for (const size_t share : deducted_[rest.pool]) room_[share] = of_emptied[share];
   }
 
   Amounts ItemsAt(Signed step) const {
@@ -337,6 +340,10 @@ class DeclaredRefund {
       return WithAmounts(request_.amounts.empty() ? Chargeback(open, paid) : ChargebackByItem(open),
                          std::move(refund));
     auto amount = static_cast<Signed>(request_.amount);
+    if (IsCutShort(open)) {
+      refund.decline = Outcome::kRefundExceedsPayment;
+      return refund;
+    }
     if (amount == 0 && request_.amounts.empty() && std::ranges::count(all, 0) == std::ssize(all)) {
       refund.decline = Outcome::kAlreadyReversed;
       return refund;
@@ -406,12 +413,31 @@ class DeclaredRefund {
 
   /// What is left of a second refund of the whole payment, after the excess of earlier chargebacks. So two halves of an excess equal the whole.
   Amounts OpenAgain() const {
-    Amounts left = captured_;
-    for (size_t i = 0; i < left.size(); ++i) {
-      left[i] += std::min<Signed>(0, open_[i]);
-      if (left[i] < 0) return captured_;
+    Amounts excess = captured_;
+    for (size_t i = 0; i < excess.size(); ++i) {
+      if (-open_[i] > captured_[i]) return captured_;
+      if (!terms_.LineOf(i).rule.has_value()) excess[i] = std::max<Signed>(0, -open_[i]);
     }
+    LineRefunds earlier(terms_, captured_, std::move(excess), legs_);
+    earlier.FitPools();
+    const Amounts taken = earlier.ByLeg(earlier.All(LineRefunds::Leftovers::kStay));
+    Amounts left = captured_;
+    for (size_t i = 0; i < left.size(); ++i) left[i] -= std::max(taken[i], -open_[i]);
     return left;
+  }
+
+  /// The excess of a chargeback of other items has taken the shares that a selected item would need.
+  bool IsCutShort(const LineRefunds& open) const {
+    if (request_.only.empty() || !request_.keep.empty() || request_.amount != 0 || request_.rest)
+      return false;
+    return std::ranges::any_of(open.items(),
+                               [&](size_t i) {
+                                 const std::vector<size_t>& legs = terms_.lines[i].legs;
+                                 return !legs.empty() && std::ranges::all_of(legs, [this](size_t leg) {
+                                   return legs_.selected[leg];
+                                 }) && open.room(i) < SumAt(open_, legs);
+                               }) &&
+           std::ranges::min(open_) < 0;
   }
 
   /// Takes all that is open, and splits the excess like refunds of what was captured.
