@@ -122,6 +122,17 @@ class DeclaredOrders(Seller):
     def test_in_a_spread_ledger(self):
         self.sell_return_and_pay_out("spread")
 
+    def test_a_decline_does_not_call_a_kept_fee_refunded(self):
+        self.start("together")
+        items = ["phone", "case"]
+        self.ask(201, "POST", "/transactions", {"id": "cart", "customer": {"pays": items}, "transfers": [
+            leg("phone", "alice", "via", 3000), leg("case", "alice", "via", 200), leg("fee", "via", "fees", of=items, rate="10/100"),
+            leg("payout", "via", "shop", of=items, rest=True)]})
+        self.act("cart", "refund", "case", only=["case"], keep=["fee"])
+        self.assertEqual(amounts(self.act("cart", "refund", "phone", only=["phone"], keep=["fee"]))["phone"], 2680)
+        declined = self.act("cart", "refund", "more", (422, "refund_exceeds_payment"), only=["phone"], keep=["fee"], amount="1")
+        self.has(declined, paid="2680", refunded="2680", refundable="0")
+
     def test_an_archived_order_and_payout_can_be_refunded(self):
         store = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "archive")
         self.start("spread", **archive_config(str(store.parent)))

@@ -335,7 +335,7 @@ class DeclaredRefund {
     const Amounts all =
         open.All(request_.amounts.empty() ? LineRefunds::Leftovers::kGoBack : LineRefunds::Leftovers::kStay);
     const Signed refundable = std::clamp<Signed>(open.Net(all), 0, limit);
-    ItemRefund refund{{}, Outcome::kCommitted, Details(paid, refundable)};
+    ItemRefund refund{{}, Outcome::kCommitted, Details(paid, open, refundable)};
     if (request_.over_refund)
       return WithAmounts(request_.amounts.empty() ? Chargeback(open, paid) : ChargebackByItem(open),
                          std::move(refund));
@@ -510,11 +510,22 @@ class DeclaredRefund {
     return net;
   }
 
-  RefundDetails Details(const LineRefunds& paid, Signed refundable) const {
+  RefundDetails Details(const LineRefunds& paid, const LineRefunds& open, Signed refundable) const {
     const auto shown = [](Signed amount) { return static_cast<Amount>(std::max<Signed>(0, amount)); };
     if (request_.only.empty() && request_.keep.empty()) {
       const Signed left = request_.amounts.empty() ? refundable : NetOfLegs(open_);
       return {shown(NetOfLegs(captured_)), shown(NetOfLegs(captured_) - NetOfLegs(open_)), shown(left)};
+    }
+    LineRefunds done = paid;
+    bool is_held_back = false;  // by the refunds of other items of its pool
+    for (const size_t i : paid.items()) {
+      const Signed refunded = SumAt(captured_, terms_.lines[i].legs) - SumAt(open_, terms_.lines[i].legs);
+      is_held_back = is_held_back || paid.room(i) - open.room(i) > refunded;
+      done.LimitItem(i, refunded);
+    }
+    if (is_held_back && request_.amounts.empty()) {
+      const Signed refunded = done.Net(done.All(LineRefunds::Leftovers::kStay));
+      return {shown(refunded + refundable), shown(refunded), shown(refundable)};
     }
     const Signed of_items = paid.Net(paid.All());
     Amounts excess;
