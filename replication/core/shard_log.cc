@@ -178,6 +178,8 @@ void ShardLog::On(const event::PeerUp& e, Effects& out) {
   for (const Batch& batch : batches_) {
     if (batch.index > Next(chosen_)) SendTo(e.peer, batch.index, SlotAt(batch.index), Reason::kAsk, out);
   }
+  // A fetch may have been lost with the old connection.
+  if (e.peer == peer_chosen_at_ && std::exchange(fetched_at_us_, 0) != 0) MaybeFetch(out);
 }
 
 void ShardLog::On(const event::Retired&, Effects& out) {

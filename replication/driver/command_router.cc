@@ -129,7 +129,12 @@ void CommandRouter::Propose() {
 }
 
 void CommandRouter::Send() {
-  for (auto& [key, forwarded] : forwards_) ports_.transport->Send(key.first, std::move(forwarded));
+  if (forwards_.empty()) return;
+  const int64_t now_us = ports_.clock->MonotonicMicros();
+  for (auto& [key, forwarded] : forwards_) {
+    forwarded_at_us_[key.first] = now_us;
+    ports_.transport->Send(key.first, std::move(forwarded));
+  }
   forwards_.clear();
 }
 
@@ -243,13 +248,20 @@ bool CommandRouter::UpdateHealth(int64_t now_us) {
 }
 
 bool CommandRouter::LooksWell(ReplicaId peer) const {
-  return owners_.HealthOf(peer) == Health::kUp && !owners_.fitness().IsReportedLost(peer);
+  const OwnerFitness& fitness = owners_.fitness();
+  return owners_.HealthOf(peer) == Health::kUp && !fitness.IsReportedLost(peer) &&
+         !fitness.Misses(peer, options_.self);
 }
 
 bool CommandRouter::NoteCondition(ReplicaId node, const NodeCondition& condition, int64_t now_us) {
   if (std::ranges::binary_search(unreached_, node)) return false;
-  const bool is_news = std::ranges::any_of(condition.unreached, [this](ReplicaId peer) {
-    return peers_.Find(peer) != nullptr && LooksWell(peer);
+  const OwnerFitness& fitness = owners_.fitness();
+  // It may have passed commands from here on, over a link that has failed or has been replaced since.
+  const auto forwarded = forwarded_at_us_.find(node);
+  const bool is_relay = forwarded != forwarded_at_us_.end() && now_us - forwarded->second < kRelayUs;
+  const bool is_news = std::ranges::any_of(peers_.all(), [&](const auto& peer) {
+    const bool misses = std::ranges::count(condition.unreached, peer.first) > 0;
+    return misses != fitness.Misses(node, peer.first) && (is_relay || (misses && LooksWell(peer.first)));
   });
   owners_.fitness().Note(node, condition, now_us);
   return is_news;

@@ -59,7 +59,7 @@ class CommandRouter {
   bool UpdateHealth(int64_t now_us);
   /// The peers that were down, silent, deaf or jammed at the last `UpdateHealth`, in ascending order.
   const std::vector<ReplicaId>& unreached() const { return unreached_; }
-  /// Also for this node itself. True: it has lost a peer that looked well from here.
+  /// Also for this node itself. True: commands from here may have been lost on one of its links.
   bool NoteCondition(ReplicaId node, const NodeCondition& condition, int64_t now_us);
   /// Hands a shard over whose owner should be another, if it is time for that.
   void HandOverNext(int64_t now_us);
@@ -76,6 +76,7 @@ class CommandRouter {
   static constexpr uint32_t kHopsMax = 4;
   /// A replica that cannot propose passes a command on until it has so many.
   static constexpr uint32_t kHopsBeforeDrop = 2 * kHopsMax;
+  static constexpr int64_t kRelayUs = 1'000'000;  // after that, a coordinator repeats its commands anyway
 
   int64_t ToMajority(const Configuration& members, int64_t (PeerWatch::*measure)() const) const;
   void Gather(ShardId shard, PendingCommand command);
@@ -95,6 +96,7 @@ class CommandRouter {
   Router owners_;
   std::set<ReplicaId> spared_;
   std::vector<ReplicaId> unreached_;
+  std::map<ReplicaId, int64_t> forwarded_at_us_;        // the last time, by receiver
   std::vector<std::vector<PendingCommand>> proposals_;  // of this turn, by shard
   ShardSet proposing_;                                  // includes every shard that has some
   std::map<std::pair<ReplicaId, uint64_t>, ForwardedCommands>

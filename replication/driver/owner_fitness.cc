@@ -54,11 +54,20 @@ void OwnerFitness::Forget(ReplicaId node) {
   troubled_.erase(node);
 }
 
+bool OwnerFitness::Misses(ReplicaId reporter, ReplicaId peer) const {
+  const auto report = reports_.find(reporter);
+  if (report == reports_.end()) return false;
+  const auto outage = report->second.outages.find(peer);
+  return outage != report->second.outages.end() && outage->second.until_us == INT64_MAX;
+}
+
 bool OwnerFitness::IsReportedLost(ReplicaId node) const {
+  const auto reports_on = [this](ReplicaId peer) {
+    return std::ranges::count_if(troubled_, [&](ReplicaId reporter) { return Misses(reporter, peer); });
+  };
+  // A node behind a bad link misses all its peers, which says nothing about them.
   return std::ranges::any_of(troubled_, [&](ReplicaId reporter) {
-    const std::map<ReplicaId, Outage>& outages = reports_.at(reporter).outages;
-    const auto outage = outages.find(node);
-    return outage != outages.end() && outage->second.until_us == INT64_MAX;
+    return Misses(reporter, node) && reports_on(reporter) <= reports_on(node);
   });
 }
 

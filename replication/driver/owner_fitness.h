@@ -39,7 +39,9 @@ class OwnerFitness {
   /// Its next process may be of an older release.
   void Forget(ReplicaId node);
 
-  /// Some node says that it does not reach this one now.
+  /// By its last report, `reporter` does not reach `peer`.
+  bool Misses(ReplicaId reporter, ReplicaId peer) const;
+  /// Some node says that it does not reach this one now, and that node is not missed by even more nodes itself.
   bool IsReportedLost(ReplicaId node) const;
   /// If true, every member of every shard is fit.
   bool AreAllFit() const { return troubled_.empty(); }

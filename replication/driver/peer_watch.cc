@@ -14,8 +14,10 @@ constexpr uint64_t kDistanceSamplesMin = 16;
 }  // namespace
 
 void PeerWatch::Connected(int64_t now_us) {
+  // A peer that is heard, but does not hear this node, is no better on its other connection.
+  const bool stays_deaf = now_us - heard_us_ <= deadline_us() && unheard_us() > kDeadlineMaxUs;
   heard_us_ = now_us;
-  echoed_us_ = now_us + round_trip_us_;
+  if (!stays_deaf) echoed_us_ = now_us + round_trip_us_;
   window_began_us_ = now_us;
   longest_us_ = 0;
   mean_us_ = limits::kHeartbeatUs;

@@ -8,6 +8,8 @@
 namespace paxledger {
 namespace {
 constexpr uint32_t kTriesOfSilent = 3;
+// An unfit replica is itself the likely cause of the silence, and its Prepare would only disturb the others.
+constexpr uint32_t kTriesOfSilentIfUnfit = 8;
 constexpr uint64_t kDistanceToleranceUs = 2'500;
 // In one call, so that a node with many shards spends little time on finding that all is well.
 constexpr uint32_t kHandOverLooksMax = 32;
@@ -61,7 +63,8 @@ bool Router::SetHealth(ReplicaId replica, Health health, int64_t now_us) {
   known = health;
   now_us_ = now_us;
   if (health == Health::kDown) fitness_.Forget(replica);
-  if (!matters) return false;
+  // A suspected peer still gets commands if no other is better, and they are lost with its connection.
+  if (!matters) return health == Health::kDown;
   changed_us_ = now_us;
   // In the order of the shards, so that others with the same view come to the same heirs.
   for (uint32_t shard = 0; shard < shards_.size(); ++shard) Resolve(shard);
@@ -93,7 +96,10 @@ ReplicaId Router::Preferred(ShardId id) const {
 
 Router::Choice Router::Choose(ShardId id, uint32_t attempt) const {
   const Shard& shard = shards_.at(id.value);
-  ReplicaId to = attempt >= kTriesOfSilent ? self_ : shard.writer;
+  const bool is_patient =
+      attempt < kTriesOfSilent || (attempt < kTriesOfSilentIfUnfit &&
+                                   GradeOf(shard, self_, kBrokenForHeirUs) == OwnerFitness::Grade::kUnfit);
+  const ReplicaId to = is_patient ? shard.writer : self_;
   return {to, shard.owner != ReplicaId{} && to != shard.owner};
 }
 

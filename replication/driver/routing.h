@@ -69,14 +69,14 @@ class Router {
   void NoteChosenAt(ShardId shard, ReplicaId replica, LogIndex chosen);
   /// The round trip from `replica` to the nearest majority of the shard's members; 0: unknown.
   void NoteDistance(ShardId shard, ReplicaId replica, uint64_t distance_us);
-  /// True: it was up and is no more, so that what was sent to it is better submitted again.
+  /// True: it was up and is no more, or its connection is lost, so that what was sent to it is better submitted again.
   bool SetHealth(ReplicaId replica, Health health, int64_t now_us);
   Health HealthOf(ReplicaId replica) const;
   OwnerFitness& fitness() { return fitness_; }
   const OwnerFitness& fitness() const { return fitness_; }
 
   /// `attempt` counts the caller's tries from 0. An owner that looks healthy and yet has nothing chosen is passed over from
-  /// the fourth on, and then this replica proposes (consensus.md rule 12: that needs no proof of death).
+  /// the fourth on (later, if this replica is unfit), and then this replica proposes (consensus.md rule 12: that needs no proof of death).
   Choice Choose(ShardId shard, uint32_t attempt) const;
   ReplicaId Preferred(ShardId shard) const;
 

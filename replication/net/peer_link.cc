@@ -50,6 +50,9 @@ void PeerLink::ChooseCarrier() {
 PeerLink::Receipt PeerLink::Take(Dialler connection, const FrameTimes& times, int64_t now_us) {
   if (can_switch_) At(connection).is_usable = true;
   ChooseCarrier();
+  // Only a whole frame shows a backlog, so that a large one gets through even on a narrow link.
+  At(connection).sent_us = times.sent_us;
+  At(connection).has_backlog = At(Other(connection)).sent_us - times.sent_us > kBacklogMaxUs;
   // An older release does not mark its standby frames.
   if (times.is_standby || (!can_switch_ && connection == Dialler::kSelf))
     return {Bug("link.standby_is_a_sign_of_life")};
@@ -68,7 +71,8 @@ std::optional<Dialler> PeerLink::FindStalled() {
   const std::optional<Dialler> before = std::exchange(lagging_, std::nullopt);
   if (!can_switch_ || connections() < 2) return std::nullopt;
   for (const Dialler connection : kDiallers) {
-    if (At(Other(connection)).heard_us - At(connection).heard_us > kLagMaxUs) lagging_ = connection;
+    if (At(connection).has_backlog || At(Other(connection)).heard_us - At(connection).heard_us > kLagMaxUs)
+      lagging_ = connection;
   }
   if (!lagging_.has_value() || lagging_ != before) return std::nullopt;
   Mark("link.connection_stalled");

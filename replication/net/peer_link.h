@@ -19,6 +19,8 @@ class PeerLink {
  public:
   /// A connection is given up if the other one has been heard this much later.
   static constexpr int64_t kLagMaxUs = 200'000;
+  /// So is one whose frames arrive this much later than those of the other. Fetching what is missing is quicker than such a backlog.
+  static constexpr int64_t kBacklogMaxUs = 4'000'000;
 
   struct Receipt {
     bool counts = false;             // the listener gets the frame
@@ -33,7 +35,7 @@ class PeerLink {
   void Hear(Dialler connection, int64_t now_us) { At(connection).heard_us = now_us; }
   /// A whole frame has arrived after the handshake.
   Receipt Take(Dialler connection, const FrameTimes& times, int64_t now_us);
-  /// Call it at each tick. Returns the connection that the caller must close, because it is silent and the other is not.
+  /// Call it at each tick. Returns the connection that the caller must close, because it is silent or far behind, and the other is not.
   std::optional<Dialler> FindStalled();
 
   /// Adds the echo to a frame that leaves now.
@@ -49,6 +51,8 @@ class PeerLink {
     bool is_open = false;
     bool is_usable = false;  // the peer has admitted this process on it
     int64_t heard_us = 0;
+    int64_t sent_us = 0;  // of its last frame, on the peer's clock
+    bool has_backlog = false;
   };
   Connection& At(Dialler connection) { return connections_[static_cast<size_t>(connection)]; }
   void ChooseCarrier();

@@ -44,7 +44,7 @@ paxledger_library(sim_scenes
   GROUP
     orders/plan_scene.cc orders/shop_history.cc orders/shop_orders.cc orders/shop_scene.cc
   GROUP
-    failover/liveness_scene.cc)
+    failover/liveness_scene.cc orders/overtaken_refund_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -104,7 +104,7 @@ paxledger_add_test(Simulator.SeedsOfAnArchive simulator AREA simulator NEEDS led
 paxledger_seeds(ArchivesOfShortDays 35 80 --archive --profile days --seconds 8 --transfers 100)
 paxledger_seeds(ArchivesOfTwoNodesInEach 5 40 --archive --nodes-per-dc 2 --seconds 15 --transfers 150)
 paxledger_simulation(Simulator.BothFormsOfABatchAreTheSame AREA transactions --equivalence 100)
-foreach(scene overload releases two-clusters clocks overtaken-read abandoned-closing index-runs)
+foreach(scene overload releases two-clusters clocks overtaken-read overtaken-refund abandoned-closing index-runs)
   paxledger_simulation(Simulator.Scene.${scene} --scene ${scene} --seeds 1..3)
 endforeach()
 paxledger_simulation(Simulator.Scene.liveness AREA consensus --scene liveness --seeds 1..80)

@@ -17,6 +17,8 @@ void PlayTwoClusters(uint64_t seed);
 void PlayClocks(uint64_t seed);
 /// A transfer takes effect on an account while a strong read of it waits for the vote on another.
 void PlayOvertakenRead(uint64_t seed);
+/// A capture overtakes the refund of the rest of its order, whose other shard has a clock that is ahead.
+void PlayOvertakenRefund(uint64_t seed);
 /// The node that closes a period dies, and nobody asks again.
 void PlayAbandonedClosing(uint64_t seed);
 /// Captures, voids, adjustments, expiries and refunds of one order race from different data centres, while nodes die and are cut off.
@@ -54,6 +56,7 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"settlements", PlaySettlements},
                                                                  {"index-runs", PlayIndexRuns},
                                                                  {"overtaken-read", PlayOvertakenRead},
+                                                                 {"overtaken-refund", PlayOvertakenRefund},
                                                                  {"abandoned-closing", PlayAbandonedClosing}};
   const auto scene = scenes.find(name);
   if (scene != scenes.end()) scene->second(seed);

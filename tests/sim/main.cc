@@ -50,7 +50,7 @@ constexpr char kUsage[] =
     "alone\n"
     "ledger-sim --scene "
     "overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders|charts|index-runs|"
-    "liveness|"
+    "liveness|overtaken-refund|"
     "annotations|rides|shops|plans|settlements "
     "--seeds "
     "A..B  see fleet_scenes.h\n"

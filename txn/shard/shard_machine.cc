@@ -308,6 +308,8 @@ LogTime ShardMachine::clock() const { return state_->shard.clock; }
 
 LogTime ShardMachine::strict_since() const { return state_->shard.strict_since; }
 
+const FenceTable& ShardMachine::fences() const { return state_->shard.fences; }
+
 FenceTable::Fences ShardMachine::FencesOn(const LedgerKey& account) const {
   return state_->shard.fences.On(Key(account));
 }

@@ -151,6 +151,7 @@ class ShardMachine : public StateMachine {
   /// The time of the shard's first entry of level 7; 0: it has had none.
   LogTime strict_since() const;
   FenceTable::Fences FencesOn(const LedgerKey& account) const;
+  const FenceTable& fences() const;
   /// The spending windows that a payment from the account would meet at `at`. The account exists, and has limits.
   absl::StatusOr<SpendingWindows> WindowsOf(const LedgerKey& account, LogTime at);
   /// nullptr: no such account. The pointer is good until the next call.

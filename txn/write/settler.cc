@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/mark.h"
+#include "ledger/encoding.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -21,6 +22,21 @@ constexpr size_t kSweepRunningMax = 512;    // while so many are driven, a sweep
 constexpr int64_t kBarrierTimeUs = 2'000'000;
 constexpr int64_t kOrphanedAfterUs = 100'000;  // and four commits
 constexpr uint32_t kRoundsMax = 6;  // of Resolve, and of Finish; after them the next sweep begins again
+
+int64_t OrphanedAfterMicros(NodeContext& node) {
+  return kOrphanedAfterUs + 4 * absl::ToInt64Microseconds(node.replica().TypicalCommit());
+}
+
+// Rule 10c: the reader may have been on the lost node. If it is alive, this costs it another round.
+void LiftOldFences(NodeContext& node, ShardId shard) {
+  const LogTime now = std::max(node.machine(shard).clock(), LogTime{node.wall_us()});
+  node.machine(shard).fences().ForEachReadFence(now, [&](std::string_view account, LogTime since) {
+    if (now.value - since.value < OrphanedAfterMicros(node)) return;
+    Mark("txn.orphaned_fence_lifted");
+    const FenceCommand lift{SplitLedgerKey(account), FenceAction::kLift, since};
+    node.Submit(shard, EncodeTxnCommand(lift), Urgency::kNow, 0).IgnoreError();
+  });
+}
 
 }  // namespace
 
@@ -207,8 +223,7 @@ int64_t Settler::ResolveAt(const Settlement& settlement) {
   NoteLosses();
   const bool may_be_orphan = lost_at_us_ != 0 && node_.now_us() - lost_at_us_ < limits::kRequestTimeoutMaxUs;
   if (settlement.blocks_since_us == 0 || !may_be_orphan) return overdue_us;
-  const int64_t commit_us = absl::ToInt64Microseconds(node_.replica().TypicalCommit());
-  return std::min(overdue_us, settlement.blocks_since_us + kOrphanedAfterUs + 4 * commit_us);
+  return std::min(overdue_us, settlement.blocks_since_us + OrphanedAfterMicros(node_));
 }
 
 void Settler::NoteLosses() {
@@ -275,7 +290,11 @@ Task<void> Settler::Sweep() {
     if (stopped) co_return;
     NoteLosses();
     size_t budget = running_.size() < kSweepRunningMax ? kSweepTriesMax : 0;
-    for (ShardId shard : node_.HostedShards()) SweepShard(shard, budget);
+    const bool has_lost_peer = lost_at_us_ != 0 && node_.now_us() - lost_at_us_ < FenceTable::kReadFenceUs;
+    for (ShardId shard : node_.HostedShards()) {
+      if (has_lost_peer) LiftOldFences(node_, shard);
+      SweepShard(shard, budget);
+    }
   }
 }
 

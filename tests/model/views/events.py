@@ -18,7 +18,8 @@ def check_events(session: Session, ledger: Ledger) -> None:
     for selection in dict.fromkeys(selections):
         path = f"/{ledger.id}/events"
         query = {"types": "all" if selection.types == TYPES else selection.types and ",".join(selection.types), "account": selection.account,
-                 "cross_ledger": None if selection.cross_ledger else "false"}
+                 "cross_ledger": None if selection.cross_ledger else "false",
+                 "consistency": None if session.old_release else random.choice((None, "local"))}
         context = f"GET {with_query(path, query)}"
         found = await_events(session, "feed", context, selection, lambda: session.items("feed", path, query, repeat_query=True))
         for shard in {event["shard"] for event in found}:

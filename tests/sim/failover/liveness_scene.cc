@@ -17,15 +17,13 @@ namespace {
 constexpr int64_t kLongestUs = 750'000;
 // A node takes a second of silence as the loss of its majority.
 constexpr int64_t kLongestWhenCutOffUs = 1'200'000;
-// A node behind a narrow link still wins an entry now and then, and a request that it was given waits for its first repetition.
-constexpr int64_t kLongestBesideNarrowLinkUs = 1'500'000;
 constexpr int64_t kThinkUs = 20'000;
 constexpr absl::Duration kTimeout = absl::Seconds(10);
 constexpr absl::Duration kPhase = absl::Seconds(3);
 constexpr uint32_t kClientsPerNode = 2;
 
-enum class NodeFault : uint8_t { kKill, kPause, kThrottle, kMove };
-constexpr size_t kNodeFaults = 4;
+enum class NodeFault : uint8_t { kKill, kPause, kThrottle, kMove, kResets };
+constexpr size_t kNodeFaults = 5;
 
 class Liveness {
  public:
@@ -95,6 +93,7 @@ class Liveness {
       if (Is(NodeFault::kKill)) cluster_.Kill(victim);
       if (Is(NodeFault::kPause)) cluster_.Pause(victim);
       if (Is(NodeFault::kThrottle)) Throttle(victim);
+      if (Is(NodeFault::kResets)) ResetAgainAndAgain(victim);
       if (kind_ < 2 * kLinkFaults.size()) FailLinks(victim, kind_ % 2 == 0 ? 0 : other);
     }
   }
@@ -111,7 +110,6 @@ class Liveness {
     const bool is_slow = failure.fault == LinkFault::kSlow || failure.fault == LinkFault::kNarrow;
     const bool can_dial = failure.fault == LinkFault::kNoOutbound || failure.fault == LinkFault::kNoInbound;
     is_victim_lagging_ = only == 0 && !can_dial;
-    if (failure.fault == LinkFault::kNarrow) healthy_us_max_ = kLongestBesideNarrowLinkUs;
     if (can_dial || only != 0) victim_us_max_ = healthy_us_max_;
     if (is_victim_lagging_ && !is_slow) victim_us_max_ = kLongestWhenCutOffUs;
   }
@@ -122,6 +120,15 @@ class Liveness {
     cluster_.scheduler().After(120'000, EventKind::kFault, nullptr,
                                [this, victim] { cluster_.Resume(victim); });
     cluster_.scheduler().After(130'000, EventKind::kFault, nullptr, [this, victim] { Throttle(victim); });
+  }
+
+  void ResetAgainAndAgain(uint32_t victim) {
+    is_victim_lagging_ = true;
+    for (uint32_t peer = 1; peer <= cluster_.nodes(); ++peer) {
+      if (IsHealthy(peer)) cluster_.network().Reset(victim, peer);
+    }
+    cluster_.scheduler().After(random_.Between(200'000, 500'000), EventKind::kFault, nullptr,
+                               [this, victim] { ResetAgainAndAgain(victim); });
   }
 
   /// Every replica of two shards goes to the other node of its data centre.
@@ -184,7 +191,9 @@ class Liveness {
   }
 
   void ExpectInTime(const Request& request, const absl::Status& status) const {
-    const int64_t took_us = cluster_.now_us() - request.began_us;
+    // The silence of a node that is cut off begins with the fault.
+    const bool is_cut_off = !IsHealthy(request.node) && victim_us_max_ == kLongestWhenCutOffUs;
+    const int64_t took_us = cluster_.now_us() - std::max(request.began_us, is_cut_off ? began_us_ : 0);
     Expect(took_us <= (IsHealthy(request.node) ? healthy_us_max_ : victim_us_max_),
            absl::StrCat(request.what, " r", request.number, " at node ", request.node, " took ",
                         took_us / 1000, " ms (", status.ToString(), ")"));

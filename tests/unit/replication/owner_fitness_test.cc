@@ -93,5 +93,17 @@ TEST(StallMeter, TellsThrottlingFromOnePauseAndForgetsItSlowly) {
   EXPECT_EQ(throttled.percent(), 0U);
 }
 
+TEST(OwnerFitness, ANodeThatBothPeersMissIsNotBelievedAboutThem) {
+  OwnerFitness fitness;
+  const ReplicaId lost{1};
+  const ReplicaId second{2};
+  const ReplicaId third{3};
+  fitness.Note(lost, {{second, third}, 0}, 0);
+  EXPECT_TRUE(fitness.IsReportedLost(second));
+  for (const ReplicaId healthy : {second, third}) fitness.Note(healthy, {{lost}, 0}, 0);
+  EXPECT_TRUE(fitness.IsReportedLost(lost));
+  EXPECT_FALSE(fitness.IsReportedLost(second));
+}
+
 }  // namespace
 }  // namespace paxledger

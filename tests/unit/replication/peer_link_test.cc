@@ -48,6 +48,18 @@ TEST(PeerLink, ASilentConnectionIsLeftOnlyIfTheOtherIsHeard) {
   EXPECT_EQ(link.carrier(), kTheirs);
 }
 
+TEST(PeerLink, ABacklogIsLeftButNotWhileAFrameIsArriving) {
+  PeerLink link = BothOpen();
+  const int64_t now_us = 2 * PeerLink::kBacklogMaxUs;
+  for (const Dialler connection : kDiallers) link.Hear(connection, now_us);
+  link.Take(kOurs, StandbyAt(now_us), now_us);
+  link.FindStalled();
+  EXPECT_EQ(link.FindStalled(), std::nullopt);
+  EXPECT_TRUE(link.Take(kTheirs, SentAt(2), now_us).counts);
+  link.FindStalled();
+  EXPECT_EQ(link.FindStalled(), kTheirs);
+}
+
 TEST(PeerLink, ASilentConnectionTakesOverOnlyOnceItIsHeardAgain) {
   PeerLink link = BothOpen();
   EXPECT_TRUE(link.Close(kOurs, 1'000'000));

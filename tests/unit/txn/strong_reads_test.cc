@@ -30,7 +30,18 @@ class StrongReads : public testing::Test {
   const std::string bob_ = AccountOn(kBehind);
 };
 
+TEST_F(StrongReads, APaymentDoesNotWaitForTheFenceOfALostNode) {
+  cluster_.RunFor(absl::Seconds(2));
+  const LogTime until{cluster_.clock(2).WallMicros() + FenceTable::kReadFenceUs};
+  HandTo(cluster_, {kAhead}, FenceCommand{{"main", alice_}, FenceAction::kBlockWrites, until});
+  cluster_.Kill(3);
+  EXPECT_EQ(cluster_.Pay(1, "pay", alice_, bob_, 1, absl::Milliseconds(750)).state,
+            TransactionState::kCommitted);
+  EXPECT_GT(cluster_.Hits("txn.orphaned_fence_lifted"), 0U);
+}
+
 TEST_F(StrongReads, AFenceOfAReaderThatDiedDelaysAPaymentAndExpires) {
+  cluster_.RunFor(absl::Seconds(2));  // the start counts as a loss of peers
   const LogTime until{cluster_.clock(2).WallMicros() + 30'000'000};
   HandTo(cluster_, {kAhead}, FenceCommand{{"main", alice_}, FenceAction::kBlockWrites, until});
   const FenceTable::Fences fences = cluster_.MachineOf(kAhead).FencesOn({"main", alice_});

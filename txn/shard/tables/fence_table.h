@@ -41,6 +41,12 @@ class FenceTable {
     const auto found = fences_.find(account);
     return found == fences_.end() ? Fences{} : found->second;
   }
+  /// Calls `visit(account, since)` for each read fence that blocks writes at `at`.
+  void ForEachReadFence(LogTime at, const auto& visit) const {
+    for (const auto& [account, fences] : fences_) {
+      if (fences.BlockWrites(at)) visit(account, fences.writes_since);
+    }
+  }
   /// Applies a FenceCommand with the time `named`, in an entry of the time `now`.
   void Apply(std::string_view account, FenceAction action, LogTime named, LogTime now);
   void LiftPlanFence(std::string_view account);
