@@ -22,7 +22,7 @@ constexpr int64_t kSampleMaxUs = 2'000'000;
 constexpr uint32_t kHedgeDoublingsMax = 3;
 constexpr double kRepeatsAtOnce = 100;
 constexpr double kRepeatsPerSecond = 10;
-constexpr double kRepeatsPerAnswer = 0.1;
+constexpr double kRepeatsPerAnswer = 0.05;  // more would pile up, and be spent just as an overload ends
 constexpr int64_t kDoubtUs = 1'000'000;
 
 void Average(int64_t sample_us, int64_t* average_us) {

@@ -109,7 +109,7 @@ TEST(Router, KeepsAnHeirWhileShardsAreTakenOver) {
 TEST(Router, SaysWhenSomebodyWasLost) {
   Router router = AllUp(R(1), 3, 3);
   EXPECT_TRUE(router.SetHealth(R(2), Health::kSuspected, 1));
-  EXPECT_FALSE(router.SetHealth(R(2), Health::kDown, 2)) << "that was told when it was suspected";
+  EXPECT_TRUE(router.SetHealth(R(2), Health::kDown, 2)) << "it may have got commands while it was suspected";
   EXPECT_FALSE(router.SetHealth(R(2), Health::kUp, 3));
   EXPECT_TRUE(router.SetHealth(R(2), Health::kDown, 4));
 }

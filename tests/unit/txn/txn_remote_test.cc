@@ -125,6 +125,7 @@ TEST(TxnRemote, AWatchOfAGatewayThatDiedIsForgotten) {
 
 TEST(TxnRemote, AReplayNeedsNoEntry) {
   ShellCluster cluster(1, kTwo);
+  cluster.RunFor(absl::Seconds(1));  // while the first links come up, commands are repeated
   cluster.Fund(kAlice, 1000);
   cluster.Fund(kBob, 0);
   std::string within = PlacedTransactionId("within", ShardId{0});
