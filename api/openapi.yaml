@@ -5504,8 +5504,18 @@ components:
         columns: {type: array, items: {type: string}}
         lacking: {type: array, items: {type: string, enum: [debit, credit, asset, amount]}, description: Options that you still have to set}
         asked_options: {type: array, items: {type: string}, description: "The options that can resolve `why`, without their dashes"}
-        findings: {type: array, items: {type: string}, description: Inconsistencies in the file's balances}
+        findings: {type: array, items: {type: string}, description: "Where the file's balances, totals or account differ from its rows or from earlier imports"}
         plan: {$ref: "#/components/schemas/ImportPlan"}
+        checks: {type: array, items: {$ref: "#/components/schemas/StatementCheck"}, description: "Which checks passed, failed or were not possible"}
+
+    StatementCheck:
+      description: A check of what a statement says about itself
+      type: object
+      required: [name, status]
+      properties:
+        name: {type: string, description: "`account`, `complete`, `continuous` or `consistent`. A reconciliation also has `proof` and `current`"}
+        status: {type: string, enum: [passed, failed, not_possible]}
+        reason: {type: string, description: Why the check failed or was not possible}
 
     ImportPlan:
       type: object

@@ -13,10 +13,12 @@ target_link_libraries(files_built_in_profiles PRIVATE base_core)
 paxledger_library(files_core
   cells/amount.cc cells/column_hints.cc cells/currency.cc cells/day.cc cells/mapping.cc cells/number.cc cells/patterns.cc
   cells/template.cc cells/text.cc cells/words.cc cells/zone.cc
+  claims/bank_account.cc claims/checks.cc claims/claims.cc
   formats/bai2.cc formats/camt.cc formats/delimited.cc formats/encoding.cc formats/formats.cc formats/mt940.cc formats/ofx.cc
   formats/spool.cc formats/table.cc formats/workbook.cc formats/xml.cc formats/zip.cc payments/payment.cc payments/payment_list.cc
   payments/imported_transfers.cc payments/posting.cc profiles/profile.cc rows/apply_profile.cc
-  rows/checks/census.cc rows/checks/qualifier_columns.cc rows/checks/skipped_rows.cc rows/checks/summary_rows.cc rows/checks/unused_columns.cc
+  rows/checks/census.cc rows/checks/qualifier_columns.cc rows/checks/skipped_rows.cc rows/checks/summary_rows.cc rows/checks/unbooked_rows.cc
+  rows/checks/unused_columns.cc rows/file_claims.cc rows/own_account.cc payments/import_claims.cc
   rows/balances.cc rows/file.cc rows/footer.cc rows/header.cc rows/reader.cc rows/rejects.cc rows/roles.cc rows/row.cc
   rows/row_amounts.cc rows/row_selection.cc rows/survey.cc)
 target_sources(files_core PRIVATE $<TARGET_OBJECTS:files_built_in_profiles>)

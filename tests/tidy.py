@@ -47,7 +47,7 @@ COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}, "clust
 
 # Rooms of a folder, in their order: each may include itself and those before it. What lies in the folder itself is its last room.
 ROOMS = {
-    "files": ("cells", "formats", "profiles", "rows", "payments"),
+    "files": ("cells", "claims", "formats", "profiles", "rows", "payments"),
     "txn": ("shard", "segments", "context", "write", "read", "index", "orders", "days", "balances", "compare", "archive"),
     "backup": ("format", "snapshots", "writer", "replay", "verify", "resend", "archive"),
     "warehouse": ("windows", "follower", "destinations", "verify"),

@@ -43,6 +43,7 @@ _WITH_MARKETPLACES = {
 _AFTER_RELEASE_77E3273 = {
     "ApprovalRequest": "partly_hidden",
     "ApprovalRules": "platform_keys",
+    "ImportPreview": "checks",
     "ProposedTransfer": "min_amount fee recorded_fee",
     "RelatedTransaction": "warning",
     "Reserve": "of",

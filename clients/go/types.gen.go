@@ -1817,10 +1817,13 @@ type ImportPreview struct {
 	// The options that can resolve `why`, without their dashes.
 	AskedOptions []string `json:"asked_options,omitempty"`
 
-	// Inconsistencies in the file's balances.
+	// Where the file's balances, totals or account differ from its rows or from earlier imports.
 	Findings []string `json:"findings,omitempty"`
 
 	Plan *ImportPlan `json:"plan,omitempty"`
+
+	// Which checks passed, failed or were not possible.
+	Checks []StatementCheck `json:"checks,omitempty"`
 }
 
 // ImportRecord is part of a request.
@@ -4155,6 +4158,19 @@ type Spending struct {
 func (v Spending) MarshalJSON() ([]byte, error) {
 	type plain Spending
 	return marshalWithNulls(plain(v), v.NullFields)
+}
+
+// StatementCheck is part of a response.
+// A check of what a statement says about itself.
+type StatementCheck struct {
+	// `account`, `complete`, `continuous` or `consistent`. A reconciliation also has `proof` and `current`.
+	Name string `json:"name"`
+
+	// One of: passed, failed, not_possible.
+	Status string `json:"status"`
+
+	// Why the check failed or was not possible.
+	Reason string `json:"reason,omitempty"`
 }
 
 // StatementLine is part of a response.

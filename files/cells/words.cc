@@ -131,7 +131,8 @@ Summary SummaryOf(std::string_view cell) {
     add(Summary::kOpening,
         "broughtforward openingbalance beginningbalance startingbalance previousbalance "
         "balancebroughtforward anfangssaldo "
-        "altersaldo alterkontostand soldeinitial anciensolde saldoinicial saldoanterior saldoiniziale "
+        "altersaldo alterkontostand letzterkontostand soldeinitial anciensolde saldoinicial saldoanterior "
+        "saldoiniziale "
         "beginsaldo saldopoczatkowe");
     add(Summary::kClosing,
         "carriedforward closingbalance endingbalance balancecarriedforward endsaldo schlusssaldo neuersaldo "
@@ -166,6 +167,36 @@ bool SpeaksOfTotal(std::string_view cell) {
                  "total totals subtotal sum summe gesamt insgesamt gesamtsumme gesamtbetrag zwischensumme "
                  "tagessumme monatssumme somme totale "
                  "totaal subtotaal suma razem");
+}
+
+bool IsWordForBalance(std::string_view cell) {
+  return Listed(Key(cell.substr(0, cell.find_first_of(kDigits))), "balance saldo kontostand solde");
+}
+
+bool IsWordForHold(std::string_view cell) {
+  constexpr size_t kBytesMax = 16;
+  return cell.size() <= kBytesMax && Listed(Key(cell),
+                                            "hold onhold pending authorization authorisation vorgemerkt "
+                                            "ausstehend enattente pendiente pendente blokada");
+}
+
+AccountLabel AccountLabelOf(std::string_view key) {
+  if (Listed(key,
+             "auftragskonto ibanauftragskonto ibanbban ownaccount myaccount ouraccount owniban eigeneskonto "
+             "eigenrekening"))
+    return AccountLabel::kOwn;
+  const auto has_any = [key](std::string_view parts) {
+    return std::ranges::any_of(Split(parts, " "), [key](std::string_view part) { return Holds(key, part); });
+  };
+  if (has_any("counter tegen gegen contra payee payer beneficiar recipient empfanger partner") &&
+      has_any("iban account rekening konto"))
+    return AccountLabel::kCounterparty;
+  return Listed(key,
+                "iban account accountnumber accountno accountnr bankaccount konto kontonummer kontonr "
+                "girokonto rekening rekeningnummer "
+                "compte numerodecompte cuenta numerodecuenta conto numerrachunku")
+             ? AccountLabel::kEither
+             : AccountLabel::kNone;
 }
 
 bool TitlesWhatIsNotDone(std::string_view cell) {

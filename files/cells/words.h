@@ -54,6 +54,13 @@ Summary SummaryOf(std::string_view cell);
 bool IsJustSummary(std::string_view cell);
 /// Anywhere in it: "Net total", "Total March".
 bool SpeaksOfTotal(std::string_view cell);
+/// "Balance" or "Saldo", which can also label a total. A date may follow.
+bool IsWordForBalance(std::string_view cell);
+/// The whole cell says that a payment is not booked yet: "HOLD".
+bool IsWordForHold(std::string_view cell);
+/// Whose bank account a column or a label names.
+enum class AccountLabel : uint8_t { kNone, kEither, kOwn, kCounterparty };
+AccountLabel AccountLabelOf(std::string_view key);
 /// Of the title of a part of a table: "Pending transactions".
 bool TitlesWhatIsNotDone(std::string_view cell);
 /// Of a column of amounts: "Amount (cents)".

@@ -95,6 +95,7 @@ class Bai2Reader {
                        " (2 is a deletion, 3 a correction, 4 a test); only status 1 is supported"));
     day_ = ParseIsoDay(day);
     currency_ = currency.empty() ? "USD" : currency;
+    modifier_ = modifier;
     table_.intraday = table_.intraday || modifier == "3";
     return day_.has_value() ? absl::OkStatus() : Wrong(Quoted(day) + " is not a valid date");
   }
@@ -107,6 +108,7 @@ class Bai2Reader {
     Statement& statement = table_.statements.back();
     if (statement.currency.empty()) statement.currency = currency_;
     statement.first_day = statement.last_day = day_;
+    if (Listed(modifier_, "1 3")) statement.finality = Finality::kInterim;
     if (const uint32_t own = DecimalsOf(statement.currency); own != 2 && !decimals_.has_value())
       return AskFor("bai2-decimals", "line ", line_, ": banks write ", statement.currency, " with ", own,
                     " decimals or with 2, depending on the bank: add --bai2-decimals");
@@ -119,7 +121,11 @@ class Bai2Reader {
       totals_.back() += *amount;
       if (!written.empty() && Listed(type, "010 015"))
         (type == "010" ? statement.opening : statement.closing) = InUnits(*amount);
-      TakeField(&record);  // the count
+      const std::optional<int> count = SmallNumber(TakeField(&record));
+      // The totals of an intraday report also count the details of earlier reports.
+      if (!written.empty() && Listed(type, "100 400") && modifier_ != "3")
+        statement.totals.push_back({type == "100" ? StatedTotal::Of::kCredits : StatedTotal::Of::kDebits,
+                                    InUnits(*amount), count == 0 ? std::nullopt : count});
       TakeFunds(&record);
     }
     return absl::OkStatus();
@@ -162,6 +168,7 @@ class Bai2Reader {
   std::vector<Number> totals_;
   std::optional<Day> day_;
   std::string currency_;
+  std::string modifier_;  // 1 and 3: interim
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -72,6 +73,7 @@ class CamtReader {
         {"/BkToCstmrAcctRptV01/Rpt", "camt.052"},
         {"/BkToCstmrDbtCdtNtfctn/Ntfctn", "camt.054"}};
     if (first_path_.empty()) first_path_ = element.path;
+    if (Holds(element.path, "/GrpHdr/MsgPgntn/")) ReadPagination(element, &message_);
     for (const auto& [message, format] : kMessages) {
       std::string_view path = element.path;
       if (!Holds(path, message)) continue;
@@ -80,6 +82,7 @@ class CamtReader {
       table_.intraday = table_.intraday || format != "camt.053";
       if (!std::exchange(within_, true)) {
         if (absl::Status begun = table_.Begin({element.line}); !begun.ok()) return begun;
+        table_.statements.back().countings.resize(4);  // also by entry, instead of by detail
       }
       return InStatement(path, element);
     }
@@ -88,33 +91,83 @@ class CamtReader {
   const std::string& first_path() const { return first_path_; }
 
  private:
+  static void ReadPagination(const XmlElement& element, Claims* claims) {
+    if (element.path.ends_with("/PgNb")) claims->page = SmallNumber(Trim(element.text));
+    if (element.path.ends_with("/LastPgInd")) claims->has_next_page = Listed(Trim(element.text), "false 0");
+    claims->opens_midway = claims->page.value_or(1) > 1;
+  }
+
+  void EndSummary(const Fields& summary) {
+    using enum StatedTotal::Of;
+    std::vector<StatedTotal>& totals = table_.statements.back().totals;
+    for (const auto& [of, name] : {std::pair(kDebits, "TtlDbtNtries"), std::pair(kCredits, "TtlCdtNtries"),
+                                   std::pair(kEntries, "TtlNtries")})
+      totals.push_back({of, Number::Parse(summary.Get(Cat(name, "/Sum"))),
+                        SmallNumber(summary.Get(Cat(name, "/NbOfNtries")))});
+    totals.push_back(
+        {kNet, Number::Parse(summary.Get("TtlNtries/TtlNetNtry/Amt", "TtlNtries/TtlNetNtryAmt"))});
+    std::erase_if(
+        totals, [](const StatedTotal& total) { return !total.sum.has_value() && !total.count.has_value(); });
+  }
+
   absl::Status InStatement(std::string_view path, const XmlElement& element) {
     if (Take(&path, "/Ntry/NtryDtls/TxDtls/")) return detail_.Add(path, element);
     if (path == "/Ntry/NtryDtls/TxDtls") return EndDetail(std::exchange(detail_, {}), element.line);
-    if (Take(&path, "/Ntry/") || Take(&path, "/Bal/")) return fields_.Add(path, element);
+    if (Take(&path, "/Ntry/") || Take(&path, "/Bal/") || Take(&path, "/TxsSummry/"))
+      return fields_.Add(path, element);
     if (path == "/Ntry") return EndEntry(std::exchange(fields_, {}), element.line);
     if (path == "/Bal") return EndBalance(std::exchange(fields_, {}), element.line);
     Statement& statement = table_.statements.back();
     if (path == "/Acct/Id/IBAN" || path == "/Acct/Id/Othr/Id") statement.account = Trim(element.text);
     if (path == "/Acct/Ccy") statement.currency = Trim(element.text);
     if (path == "/FrToDt/FrDtTm") statement.first_day = ParseIsoDay(element.text);
-    if (path == "/FrToDt/ToDtTm") statement.last_day = ParseIsoDay(element.text);
+    if (path == "/FrToDt/ToDtTm") period_end_ = Trim(element.text);
+    if (path == "/ElctrncSeqNb" || (path == "/LglSeqNb" && !statement.number.has_value()))
+      statement.number = SmallNumber(Trim(element.text));
+    if (Holds(path, "Pgntn/")) ReadPagination(element, &statement);
+    if (path == "/TxsSummry") EndSummary(std::exchange(fields_, {}));
     return path.empty() ? EndStatement(statement) : absl::OkStatus();
   }
 
   absl::Status EndBalance(const Fields& balance, uint64_t line) {
     const std::string type = balance.Get("Tp/CdOrPrtry/Cd", "Tp/Cd");
-    if (!Listed(type, "OPBD PRCD CLBD")) return absl::OkStatus();
+    if (!Listed(type, "OPBD PRCD CLBD ITBD")) return absl::OkStatus();
     const std::optional<Number> amount = balance.Signed("Amt");
     if (!amount.has_value())
       return Unreadable("line ", line, ", Bal: ", Quoted(balance.Get("Amt")),
                         " is not a valid amount, or has no CdtDbtInd");
     Statement& statement = table_.statements.back();
     if (statement.currency.empty()) statement.currency = balance.Get("Amt@");
-    (type == "CLBD" ? statement.closing : statement.opening) = amount;
-    if (type == "CLBD" && !statement.last_day.has_value())
-      statement.last_day = ParseIsoDay(balance.Date("Dt"));
+    if (type == "ITBD") {
+      interim_.emplace_back(*amount, balance.Date("Dt"));
+    } else {
+      (type == "CLBD" ? statement.closing : statement.opening) = amount;
+    }
+    if (type == "CLBD") closed_at_ = balance.Date("Dt");
     return absl::OkStatus();
+  }
+
+  /// The balances at the edges of a page, and that of an intraday report.
+  void TakeInterimBalances(Statement& statement) {
+    const std::vector<std::pair<Number, std::string>> interim = std::exchange(interim_, {});
+    statement.finality = !statement.closing.has_value() ? Finality::kInterim
+                         : table_.format == "camt.053"  ? Finality::kFinal
+                                                        : Finality::kLatest;
+    if (interim.empty()) return;
+    const bool closes = !statement.closing.has_value();
+    if (closes) std::tie(statement.closing, closed_at_) = interim.back();
+    if (closes ? interim.size() > 1 : statement.opens_midway) statement.opening = interim.front().first;
+  }
+
+  /// Midnight is the start of a day for some banks, and stands for the whole day for others. The date of the closing balance decides.
+  void EndPeriod(Statement& statement) {
+    const std::string end = std::exchange(period_end_, "");
+    const std::string closed_at = std::exchange(closed_at_, "");
+    statement.last_day = ParseIsoDay(end.empty() ? closed_at : end);
+    const bool closes_on_that_day =
+        !Holds(closed_at, "T00:00:00") && ParseIsoDay(closed_at) >= statement.last_day;
+    if (Holds(end, "T00:00:00") && statement.first_day < statement.last_day && !closes_on_that_day)
+      statement.last_day = statement.last_day.value_or(0) - 1;
   }
 
   absl::Status EndDetail(const Fields& detail, uint64_t line) {
@@ -177,6 +230,9 @@ class CamtReader {
     const std::string state = entry.Get("Sts/Cd", "Sts", "Sts/Prtry");
     const bool reversal = Listed(entry.Get("RvslInd"), "true 1");
     if (reversal && state == "BOOK") reversed_ += *amount;
+    has_reversals_ = has_reversals_ || reversal;
+    if (state == "BOOK") table_.statements.back().countings[2].Add(*amount);
+    table_.statements.back().countings[3].Add(*amount);
     std::vector<Entry> rows = RowsOf(entry, *amount, line);
     for (size_t i = 0; i < rows.size(); ++i) {
       Entry row = std::move(rows[i]);
@@ -204,14 +260,29 @@ class CamtReader {
 
   absl::Status EndStatement(Statement& statement) {
     within_ = false;
+    if (!statement.page.has_value()) {
+      statement.page = message_.page;
+      statement.opens_midway = message_.opens_midway && table_.statements.size() == 1;
+      statement.has_next_page = message_.has_next_page;
+      // Only the last statement of a message can go on in the next.
+      if (continued_.has_value()) table_.statements[*continued_].has_next_page = false;
+      continued_ = table_.statements.size() - 1;
+    }
+    TakeInterimBalances(statement);
+    EndPeriod(statement);
+    // Banks count a reversal on either side.
+    if (std::exchange(has_reversals_, false))
+      std::erase_if(statement.totals,
+                    [](const StatedTotal& total) { return total.of != StatedTotal::Of::kEntries; });
     const Number reversed = std::exchange(reversed_, {});
     if (!statement.opening.has_value() || !statement.closing.has_value() || reversed.sign() == 0)
       return absl::OkStatus();
     const Number moved = *statement.closing - *statement.opening;
-    if (moved == statement.moved) return absl::OkStatus();
-    if (moved != statement.moved - reversed - reversed)
+    const Number listed = statement.moved.value_or(Number());
+    if (moved == listed) return absl::OkStatus();
+    if (moved != listed - reversed - reversed)
       return Unreadable("line ", statement.line, ": the balances differ by ", moved.Text(),
-                        ", but the entries add up to ", statement.moved.Text(),
+                        ", but the entries add up to ", listed.Text(),
                         "; they do not match even if the sign of the reversals is inverted");
     statement.reversals_turned = true;
     statement.moved = moved;
@@ -222,7 +293,12 @@ class CamtReader {
   std::string first_path_;
   bool within_ = false;  // a statement
   uint64_t entries_ = 0;
+  Claims message_;                   // its pagination
+  std::optional<size_t> continued_;  // the statement that took that last
+  std::string period_end_, closed_at_;
+  std::vector<std::pair<Number, std::string>> interim_;  // balances with their dates
   Number reversed_;
+  bool has_reversals_ = false;
   Fields fields_;  // of an entry or a balance
   Fields detail_;
   std::vector<Entry> details_;

@@ -112,16 +112,22 @@ class Mt940Reader {
     const std::string_view first = Trim(field.substr(0, field.find('\n')));
     if (tag.starts_with("25")) account_ = first;
     if (tag == "20") return End();
+    if (tag.starts_with("28")) number_ = first;
     if (tag == "34F" && !within_) {
       table_.format = "MT942";
       table_.intraday = within_ = true;
-      return table_.Begin(
-          {line, account_,
-           std::string(first.substr(0, std::min<size_t>(3, first.find_first_not_of(kCapitals))))});
+      has_floor_limit_ = false;
+      if (absl::Status begun = Begin(line); !begun.ok()) return begun;
+      table_.statements.back().currency =
+          first.substr(0, std::min<size_t>(3, first.find_first_not_of(kCapitals)));
     }
+    if (tag == "34F")
+      has_floor_limit_ = has_floor_limit_ || first.find_first_of("123456789") != std::string_view::npos;
+    // The totals also count the entries below the floor limit, which are not listed.
+    if (tag.starts_with("90") && within_ && !has_floor_limit_) ReadTotal(tag, first);
     if (tag.starts_with("60")) {
       if (absl::Status ended = End(); !ended.ok()) return ended;
-      if (absl::Status begun = table_.Begin({line, account_}); !begun.ok()) return begun;
+      if (absl::Status begun = Begin(line); !begun.ok()) return begun;
       within_ = true;
     } else if (tag != "61" && !tag.starts_with("62")) {
       return absl::OkStatus();
@@ -143,6 +149,24 @@ class Mt940Reader {
   }
 
  private:
+  absl::Status Begin(uint64_t line) {
+    const std::string field = std::exchange(number_, "");
+    std::string_view page = field;
+    const std::string_view number = TakeUntil(&page, "/");
+    return table_.Begin({.line = line,
+                         .account = account_,
+                         .number = SmallNumber(Trim(number)),
+                         .page = SmallNumber(Trim(page)),
+                         .finality = Finality::kInterim});
+  }
+
+  void ReadTotal(std::string_view tag, std::string_view text) {
+    const std::optional<int> count = SmallNumber(TakeAll(&text, kDigits));
+    TakeAll(&text, kCapitals);
+    table_.statements.back().totals.push_back(
+        {tag == "90C" ? StatedTotal::Of::kCredits : StatedTotal::Of::kDebits, TakeAmount(&text), count});
+  }
+
   bool ReadBalance(std::string_view tag, std::string_view text) {
     const bool debit = Take(&text, "D");
     if (!debit && !Take(&text, "C")) return false;
@@ -153,6 +177,8 @@ class Mt940Reader {
     within_ = tag.starts_with("60");
     if (within_) statement.currency = currency;
     (within_ ? statement.opening : statement.closing) = debit ? -*amount : *amount;
+    (within_ ? statement.opens_midway : statement.has_next_page) = tag.ends_with('M');
+    if (!within_) statement.finality = Finality::kFinal;
     (within_ ? opened_ : statement.last_day) = ValueDay(digits);
     if (!within_ && opened_.has_value() && opened_ < statement.last_day) statement.first_day = *opened_ + 1;
     return true;
@@ -181,7 +207,7 @@ class Mt940Reader {
     Entry& entry = entry_.emplace();
     entry.line = line;
     entry.amount = (debit != reversal ? -*amount : *amount).Text();
-    entry.date = DayText(*booked);
+    if (!mmdd.empty()) entry.date = DayText(*booked);
     entry.value_date = DayText(*value);
     entry.code = type;
     entry.reference = Trim(TakeUntil(&references, "//"));
@@ -194,7 +220,9 @@ class Mt940Reader {
 
   Table& table_;
   std::string account_;
+  std::string number_;   // and the page, of the statement that begins next
   bool within_ = false;  // a statement
+  bool has_floor_limit_ = false;
   std::optional<Day> opened_;
   std::optional<Entry> entry_;
 };

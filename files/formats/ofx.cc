@@ -84,7 +84,7 @@ class OfxReader {
     if (begins_entry || begins_statement || tag == "/OFX") whole_ = tag == "/OFX";
     if (tag == "MESSAGE") message_ = value;
     if (Listed(tag, "LEDGERBAL AVAILBAL CURRENCY ORIGCURRENCY")) aggregate_ = tag;
-    if (begins_statement) return table_.Begin({line});
+    if (begins_statement) return table_.Begin({.line = line, .finality = Finality::kLatest});
     if (table_.statements.empty() && !(begins_entry && Bug("files.entry_outside_statement")))
       return begins_entry ? Unreadable("line ", line, ": an entry is outside a statement (STMTRS)")
                           : absl::OkStatus();
@@ -128,6 +128,7 @@ class OfxReader {
       end_day_ = ParseIsoDay(end).value_or(0);
       statement.last_day = std::max(statement.first_day.value_or(0),
                                     end_day_ - (Holds(end, "T23:59") ? 0 : 1));  // the last whole day
+      if (Holds(end, "T23:59")) statement.finality = Finality::kFinal;
     }
     // Many banks state the balance at the time of the download, which says nothing about the end of the list.
     if (tag == "DTASOF" && aggregate_ == "LEDGERBAL" && statement.last_day.has_value() &&

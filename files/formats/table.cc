@@ -26,6 +26,7 @@ absl::Status Table::Add(const Record& record) {
   out.Varint(record.statement);
   out.U8(record.reversal);
   out.U8(record.unended);
+  out.U8(record.has_only_value_date ? 1 : 0);
   out.Bytes(record.kinds);
   out.Bytes(record.element);
   out.Bytes(record.batch_total);
@@ -41,14 +42,19 @@ absl::Status Table::Add(const Record& record) {
 
 absl::Status Table::Add(Entry entry) {
   Statement& statement = statements.back();
-  ++statement.entries;
-  if (entry.state == "booked") statement.moved += Number::Parse(entry.amount).value_or(Number());
+  const Number amount = Number::Parse(entry.amount).value_or(Number());
+  if (entry.state == "booked") {
+    statement.moved = statement.moved.value_or(Number()) + amount;
+    statement.countings[0].Add(amount);
+  }
+  statement.countings[1].Add(amount);
   for (std::string* id : {&entry.reference, &entry.end_to_end_id, &entry.bank_id, &entry.batch_id}) {
     if (Listed(Key(*id), "nonref notprovided")) id->clear();
   }
   if (entry.reference.empty()) entry.reference = entry.end_to_end_id;
   if (entry.currency.empty()) entry.currency = statement.currency;
-  if (entry.date.empty()) entry.date = entry.value_date;
+  const bool has_only_value_date = entry.date.empty();
+  if (has_only_value_date) entry.date = entry.value_date;
   return Add(Record{entry.line,
                     {entry.amount, entry.currency, entry.date, entry.value_date, entry.reference,
                      entry.end_to_end_id, entry.bank_id, entry.batch_id, entry.counterparty, entry.text,
@@ -58,13 +64,16 @@ absl::Status Table::Add(Entry entry) {
                     statements.size() - 1,
                     entry.reversal,
                     false,
+                    has_only_value_date,
                     entry.batch_total});
 }
 
-absl::Status Table::Begin(Statement statement) {
+absl::Status Table::Begin(Claims claims) {
   if (statements.size() == kStatementsMax)
-    return Unreadable("line ", statement.line, ": more than ", kStatementsMax, " statements; split the file");
-  statements.push_back(std::move(statement));
+    return Unreadable("line ", claims.line, ": more than ", kStatementsMax, " statements; split the file");
+  claims.moved = Number();
+  claims.countings.resize(2);
+  statements.push_back({std::move(claims)});
   return absl::OkStatus();
 }
 
@@ -74,6 +83,7 @@ void Table::Load(std::string_view item, Record* record) const {
   record->statement = in.Varint();
   record->reversal = in.U8() != 0;
   record->unended = in.U8() != 0;
+  record->has_only_value_date = in.U8() != 0;
   record->kinds = in.Bytes();
   record->element = in.Bytes();
   record->batch_total = in.Bytes();

@@ -11,6 +11,7 @@
 #include "files/cells/day.h"
 #include "files/cells/number.h"
 #include "files/cells/template.h"
+#include "files/claims/claims.h"
 #include "files/formats/encoding.h"
 #include "files/formats/spool.h"
 
@@ -33,7 +34,8 @@ struct Record {
   std::string element{};  // "Ntry[3]"
   uint64_t statement = 0;
   bool reversal = false;
-  bool unended = false;       // the file ends within its line
+  bool unended = false;  // the file ends within its line
+  bool has_only_value_date = false;
   std::string batch_total{};  // of the bank's entry, if this record is one of its several details
 
   Kind KindOf(size_t column) const {
@@ -41,15 +43,8 @@ struct Record {
   }
 };
 
-/// What frames the entries of one account.
-struct Statement {
-  uint64_t line = 0;
-  std::string account{};
-  std::string currency{};
-  std::optional<Number> opening{}, closing{};
-  std::optional<Day> first_day{}, last_day{};
-  Number moved{};  // by its booked entries
-  uint64_t entries = 0;
+/// What frames the entries of one account. Its first two countings are of the booked rows and of all rows.
+struct Statement : Claims {
   bool has_later_balance = false;  // in place of a closing balance
   bool reversals_turned = false;   // the bank gave them the direction of what they take back
 };
@@ -76,7 +71,7 @@ class Table {
   [[nodiscard]] absl::Status Add(const Record& record);
   /// To the last statement.
   [[nodiscard]] absl::Status Add(Entry entry);
-  [[nodiscard]] absl::Status Begin(Statement statement);
+  [[nodiscard]] absl::Status Begin(Claims claims);
 
   /// Until `each` says false. It gets the position that `At` takes.
   void ForEach(absl::FunctionRef<bool(Record&, uint64_t position)> each) const;

@@ -63,8 +63,22 @@ std::optional<RowMark> BalanceMark(const File& file, const std::optional<Number>
   const std::string& account =
       file.statement.empty() ? file.table.statements.front().account : file.statement;
   return RowMark{.kin = ReadBigEndian64(Sha256("balance of " + account).view()),
-                 .says = ReadBigEndian64(Sha256(balance->Text(0)).view()),
+                 .says = ImportedClaims::HashOf(*balance),
                  .by_bank = true};
+}
+
+/// The claims of an import are cut into marks with this kin, which older releases ignore.
+constexpr std::string_view kClaimsKin = "claims  ";
+constexpr size_t kClaimsBytesInMark = RowMark::kBytes - kClaimsKin.size() - 1;
+
+std::string ClaimMarks(std::string_view claims) {
+  std::string marks;
+  while (!claims.empty()) {
+    std::string part(TakeBytes(&claims, kClaimsBytesInMark));
+    part.resize(kClaimsBytesInMark);
+    marks += Cat(kClaimsKin, part, "\1");
+  }
+  return marks;
 }
 
 bool IsJudged(const Payment& payment) {
@@ -136,16 +150,28 @@ std::string PaymentList::SeriesOf(std::string_view source) const {
 }
 
 bool PaymentList::Recall(std::string_view marks) {
+  const std::optional<RowMark> opening = BalanceMark(file_, balances_.opening);
+  std::string claims;
   while (marks.size() >= RowMark::kBytes) {
     const std::string_view bytes = TakeBytes(&marks, RowMark::kBytes);
     const RowMark mark = RowMark::Decode(bytes);
-    if (days_.has_value() && (mark.by_bank || (mark.day >= days_->first && mark.day <= days_->second)))
+    if (bytes.starts_with(kClaimsKin)) {
+      claims += bytes.substr(kClaimsKin.size(), kClaimsBytesInMark);
+    } else if (opening.has_value() && mark.kin == opening->kin) {
+      earlier_.RecallBalance(mark.number, mark.day, mark.says);
+    } else if (days_.has_value() &&
+               (mark.by_bank || (mark.day >= days_->first && mark.day <= days_->second))) {
       recalled_.Add(mark.kin, bytes);
+    }
   }
+  earlier_.Recall(claims);
   return marks.empty();
 }
 
-void PaymentList::Forget() { recalled_ = Buckets(payments_, file_.table.size()); }
+void PaymentList::Forget() {
+  recalled_ = Buckets(payments_, file_.table.size());
+  earlier_ = {};
+}
 
 void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
   struct Equals {
@@ -200,8 +226,8 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
 void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment) {
   uint64_t count = verdict.count;
   const bool at_an_end = payment->day == days_->first || payment->day == days_->second;
-  const bool part_of_day =
-      file_.rejects || (at_an_end && (verdict.moved != 0 || short_days_.contains(payment->day)));
+  const bool part_of_day = file_.rejects || (at_an_end && !checks_.is_correction &&
+                                             (verdict.moved != 0 || short_days_.contains(payment->day)));
   if (verdict.earlier > 0 && !payment->distinct && part_of_day) {
     count += verdict.earlier;
     SetAside(payment, Standing::kDoubtful, "in_doubt",
@@ -224,26 +250,11 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
   }
 }
 
-void PaymentList::FindMissingStatement() {
-  const std::optional<RowMark> opening = BalanceMark(file_, balances_.opening);
-  if (!opening.has_value() || !balances_.opening.has_value() || !days_.has_value()) return;
-  std::optional<Day> before;
-  bool connects = false;
-  ForMarks(recalled_.Reader(recalled_.Of(opening->kin)),
-           [&, days = *days_, opens = *opening](const RowMark& closing) {
-             if (closing.kin != opens.kin) return;
-             connects = connects || closing.says == opens.says ||
-                        (closing.day >= days.first && closing.number <= days.second);
-             if (closing.day < days.first) before = std::max<Day>(before.value_or(0), closing.day);
-           });
-  if (before.has_value() && !connects)
-    missing_statement_ =
-        Cat("the statement opens with ", balances_.opening->Text(), ", but the one that was imported up to ",
-            DayText(*before), " closed with another balance: import the statement between them");
-}
-
 void PaymentList::Settle(Doubts doubts) {
-  FindMissingStatement();
+  checks_ = earlier_.Check(file_, balances_);
+  // They come first, so that they are in one record.
+  if (days_.has_value()) new_marks_.Append(ClaimMarks(ImportedClaims::Encode(balances_)));
+  const uint64_t claims_bytes = new_marks_.size();
   Buckets verdicts(payments_, file_.table.size());
   std::vector<SpoolReader> readers;
   for (size_t bucket = 0; bucket < rows_.size(); ++bucket) {
@@ -285,6 +296,7 @@ void PaymentList::Settle(Doubts doubts) {
     return true;
   });
   std::optional<RowMark> closing = BalanceMark(file_, balances_.closing);
+  if (new_marks_.size() == claims_bytes) new_marks_ = payments_.Another();
   if (closing.has_value() && days_.has_value() && new_marks_.size() > 0) {
     closing->number = static_cast<uint32_t>(days_->first);
     closing->day = static_cast<uint32_t>(days_->second);

@@ -10,6 +10,7 @@
 #include "absl/functional/function_ref.h"
 #include "files/cells/text.h"
 #include "files/payments/buckets.h"
+#include "files/payments/import_claims.h"
 #include "files/payments/payment.h"
 #include "files/rows/balances.h"
 
@@ -43,15 +44,14 @@ class PaymentList {
   /// What was recalled so far.
   void Forget();
   void Settle(Doubts doubts);
-  /// After Settle: a message if the opening balance does not continue an earlier import. The rows are still right.
-  const std::string& missing_statement() const { return missing_statement_; }
+  /// After Settle.
+  const ImportChecks& checks() const { return checks_; }
   /// In parts of about 1 MiB, until `each` says false.
   void ForNewMarks(absl::FunctionRef<bool(std::string_view)> each) const;
   void ForEach(Order order, absl::FunctionRef<bool(Payment)> each) const;
 
  private:
   struct Verdict;
-  void FindMissingStatement();
   void Judge(size_t bucket, Buckets* verdicts);
   void Count(const Verdict& verdict, Doubts doubts, Payment* payment);
 
@@ -60,7 +60,8 @@ class PaymentList {
   Buckets rows_, recalled_;
   Spool new_marks_;
   Balances balances_;
-  std::string missing_statement_;
+  ImportedClaims earlier_;
+  ImportChecks checks_;
   uint64_t size_ = 0, sum_ = 0;
   std::optional<std::pair<Day, Day>> days_;
   std::set<Day> short_days_;  // of which an earlier import had a row that this file has not

@@ -1,7 +1,6 @@
 #include "files/rows/balances.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "files/cells/text.h"
@@ -12,36 +11,36 @@ namespace {
 constexpr size_t kFindingsMax = 20;
 constexpr size_t kAlternativesMax = 64;
 
-std::string Unbalanced(const Number& opening, const Number& moved, const Number& closing) {
-  return Cat("the opening balance of ", opening.Text(), " plus the rows is ", (opening + moved).Text(),
-             ", but the closing balance is ", closing.Text(), ": rows that total ",
-             (closing - opening - moved).Text(), " are missing");
-}
-
 }  // namespace
 
-void BalanceCheck::Stated(Summary which, const std::optional<Number>& balance, std::optional<Day> day) {
+void RunningBalance::Stated(Summary which, const std::optional<Number>& balance, std::optional<Day> day) {
   // An opening balance may bear the day before, unless a month begins with it.
   if (which == Summary::kOpening && day.has_value() && !first_day_.has_value())
     first_day_ = *day + (DayText(*day).ends_with("-01") ? 0 : 1);
   if (which == Summary::kClosing && day.has_value()) last_day_ = std::max(last_day_, day);
   if (which == Summary::kOpening && !opening_.has_value()) opening_ = balance;
   if (which == Summary::kClosing) closing_ = balance;
+  if (which != Summary::kBalanceOfADay || !balance.has_value()) return;
+  if (dated_.size() == 2) dated_.pop_back();
+  dated_.push_back({*balance, day, rows_, !has_seen_table_});
 }
 
-void BalanceCheck::Link(Chain& chain, const Number& base, const Row& row) const {
+void RunningBalance::Link(Chain& chain, const Number& base, const Row& row) const {
   if (!chain.first.has_value()) chain.first = base;
   if (chain.last.has_value() && base != *chain.last && std::ranges::count(chain.alternatives, base) == 0 &&
       ++chain.gaps <= kFindingsMax)
     chain.findings.push_back(
         Cat(file_.Cite(row.record, kBalance), ": the running balance is off by ", (base - *chain.last).Text(),
             ": an earlier row is missing or duplicated, or was skipped although it moved money"));
+  chain.took_alternative =
+      chain.took_alternative || (chain.last != base && std::ranges::count(chain.alternatives, base) > 0);
   chain.last = base;
   chain.alternatives.clear();
 }
 
-void BalanceCheck::LeaveOut(const Row& row) {
-  whole_ = false;
+void RunningBalance::LeaveOut(const Row& row) {
+  whole_ = whole_ && row.other_currency;
+  has_other_currency_ = has_other_currency_ || row.other_currency;
   // A row in another currency has a balance of its own, or none that counts.
   if (row.other_currency && !row.balance.has_value()) return;
   if (!row.other_currency && !row.unbooked.has_value()) {
@@ -65,7 +64,8 @@ void BalanceCheck::LeaveOut(const Row& row) {
   }
 }
 
-void BalanceCheck::See(Row* row) {
+void RunningBalance::See(Row* row) {
+  has_seen_table_ = true;
   if (row->summary != Summary::kNone) return Stated(row->summary, row->balance, row->day);
   if (row->standing == Standing::kRefused || row->code == "not_taken") LeaveOut(*row);
   if (row->standing != Standing::kPayment && row->code != "zero") return;
@@ -77,79 +77,94 @@ void BalanceCheck::See(Row* row) {
                ": this row repeats the row above, with the same balance, so it is a duplicate";
     return;
   }
-  if (row->day.has_value()) (top_day_.has_value() ? bottom_day_ : top_day_) = row->day;
-  if (!file_.table.statements.empty()) {
-    if (std::exchange(statement_, row->record.statement) != row->record.statement) sum_ = Number();
-    sum_ += row->amount;
-    if (const std::optional<Number>& opening = file_.table.statements[statement_].opening)
-      row->balance = *opening + sum_;
-    return;
+  if (row->day.has_value()) {
+    (top_day_.has_value() ? bottom_day_ : top_day_) = row->day;
+    earliest_day_ = std::min(earliest_day_.value_or(*row->day), *row->day);
+    latest_day_ = std::max(latest_day_, row->day);
   }
+  ++rows_;
   if (row->balance.has_value()) Link(up_, *row->balance + sum_, *row);
   sum_ += row->BalanceChange(file_);
   if (row->balance.has_value()) Link(down_, *row->balance - sum_, *row);
 }
 
-Balances BalanceCheck::OfStatements() const {
-  Balances balances;
-  const auto find = [&](const Statement& statement, const std::string& what) {
-    if (balances.findings.size() < kFindingsMax)
-      balances.findings.push_back(Cat("line ", statement.line, ": ", what));
-  };
-  std::vector<const Statement*> meant;
-  for (const Statement& statement : file_.table.statements) {
-    const bool other_currency =
-        !file_.Code().empty() && !statement.currency.empty() && statement.currency != file_.Code();
-    if (!other_currency && (file_.statement.empty() || statement.account == file_.statement))
-      meant.push_back(&statement);
+void RunningBalance::TakeDatedBalance(const DatedBalance& stated, Balances* balances) const {
+  const bool is_below = stated.rows_above == rows_;
+  const bool has_days = earliest_day_ != latest_day_;
+  if (!stated.day.has_value()) {
+    if (is_below && (opening_.has_value() || (has_days && !balances->newest_first)) &&
+        !balances->closing.has_value())
+      balances->closing = stated.amount;
+    return;
   }
-  if (std::ranges::all_of(meant, [](const Statement* one) { return one->last_day.has_value(); }))
-    std::ranges::sort(meant, {}, [](const Statement* one) { return std::pair(one->last_day, one); });
-  std::map<std::string, std::optional<Number>> closed;
-  for (const Statement* one : meant) {
-    const Statement& statement = *one;
-    const std::optional<Number> before =
-        std::exchange(closed[Cat(statement.account, " ", statement.currency)], statement.closing);
-    if (before.has_value() && statement.opening.has_value() && before != statement.opening)
-      find(statement, Cat("the statement opens with ", statement.opening->Text(),
-                          ", but the previous statement closed with a balance of ", before->Text(),
-                          ": a statement is missing or duplicated"));
-    if (statement.opening.has_value() && statement.closing.has_value() &&
-        *statement.opening + statement.moved != *statement.closing)
-      find(statement, Unbalanced(*statement.opening, statement.moved, *statement.closing));
+  if (stated.day < earliest_day_ && !balances->opening.has_value()) balances->opening = stated.amount;
+  const bool is_after_rows =
+      stated.day > latest_day_ || (stated.day == latest_day_ &&
+                                   (is_below || (stated.rows_above == 0 && (has_days || stated.is_heading))));
+  if (!is_after_rows) return;
+  // The balance on the day of a download can include rows after those that were asked for.
+  const bool is_later = last_day_.has_value() ? stated.day > last_day_
+                                              : stated.day > latest_day_ && balances->closing.has_value() &&
+                                                    balances->closing != stated.amount;
+  balances->has_later_balance = is_later && !balances->closing.has_value();
+  if (is_later) return;
+  balances->closing = stated.amount;
+  balances->has_running_balance = false;
+  balances->last_day = std::max(balances->last_day, stated.day);
+}
+
+Balances RunningBalance::End() const {
+  Balances balances{.first_day = first_day_, .last_day = last_day_};
+  balances.newest_first =
+      up_.gaps != down_.gaps ? up_.gaps < down_.gaps : bottom_day_.has_value() && bottom_day_ < top_day_;
+  const Chain& chain = balances.newest_first ? up_ : down_;
+  for (const std::string& finding : chain.findings)
+    balances.failures.push_back({Failure::Cause::kRows, finding});
+  const bool has_order =
+      up_.gaps != down_.gaps || bottom_day_ != top_day_ || sum_.sign() != 0 || up_.first == down_.first;
+  const bool is_whole = whole_ && !chain.took_alternative;
+  if (is_whole && !has_order && !opening_.has_value() && !closing_.has_value())
+    balances.if_reversed = up_.first;
+  if (is_whole && chain.last.has_value() && (has_order || balances.if_reversed.has_value())) {
+    balances.opening = balances.newest_first ? *chain.last - sum_ : chain.first;
+    balances.closing = balances.newest_first ? chain.first : *chain.last + sum_;
+    balances.has_running_balance = true;
   }
-  if (closed.size() != 1) return balances;
-  balances.opening = meant.front()->opening;
-  balances.first_day = meant.front()->first_day;
-  balances.closing = meant.back()->closing;
-  balances.last_day = meant.back()->last_day;
+  // A stated balance does not say which of several currencies it is of.
+  if (is_whole && !has_other_currency_) {
+    if (opening_.has_value()) balances.opening = opening_;
+    if (closing_.has_value()) {
+      balances.closing = closing_;
+      balances.has_running_balance = false;
+    }
+    for (size_t i = 0; i < dated_.size() && !closing_.has_value(); ++i)
+      TakeDatedBalance(dated_[i], &balances);
+    if (!balances.has_running_balance && balances.if_reversed.has_value()) {
+      if (balances.if_reversed == balances.closing) balances.opening = balances.closing;
+      balances.if_reversed.reset();
+    }
+  }
+  Claims& claims = balances.statements.emplace_back();
+  claims.first_day = first_day_.has_value() ? first_day_ : earliest_day_;
+  claims.last_day = std::max(balances.last_day, latest_day_);
+  std::tie(claims.opening, claims.closing) = std::tie(balances.opening, balances.closing);
+  claims.finality = Finality::kLatest;
+  if (chain.gaps == 0) claims.moved = sum_;
   return balances;
 }
 
-Balances BalanceCheck::End() const {
-  Balances balances = OfStatements();
-  balances.newest_first =
-      up_.gaps != down_.gaps ? up_.gaps < down_.gaps : bottom_day_.has_value() && bottom_day_ < top_day_;
-  if (!file_.table.statements.empty()) return balances;
-  balances.first_day = first_day_;
-  balances.last_day = last_day_;
-  const Chain& chain = balances.newest_first ? up_ : down_;
-  balances.findings = chain.findings;
-  if (!whole_) return balances;
-  const bool has_order =
-      up_.gaps != down_.gaps || bottom_day_ != top_day_ || sum_.sign() != 0 || up_.first == down_.first;
-  if (!has_order && !opening_.has_value() && !closing_.has_value()) balances.if_reversed = up_.first;
-  if (chain.last.has_value() && (has_order || balances.if_reversed.has_value())) {
-    balances.opening = balances.newest_first ? *chain.last - sum_ : *chain.first;
-    balances.closing = balances.newest_first ? *chain.first : *chain.last + sum_;
-  }
-  if (opening_.has_value()) balances.opening = opening_;
-  if (closing_.has_value()) balances.closing = closing_;
-  const bool stated = (opening_.has_value() || closing_.has_value()) && balances.opening.has_value() &&
-                      balances.closing.has_value();
-  if (stated && chain.gaps == 0 && *balances.opening + sum_ != *balances.closing)
-    balances.findings.push_back(Unbalanced(*balances.opening, sum_, *balances.closing));
-  return balances;
+CheckableClaims Balances::Checkable() const {
+  const auto has_balance = [](const Claims& one) {
+    return one.opening.has_value() || one.closing.has_value();
+  };
+  const auto confirms_rows = [](const Claims& one) {
+    return (one.opening.has_value() && one.closing.has_value()) ||
+           (!one.totals.empty() && !one.countings.empty());
+  };
+  return {.account = std::ranges::any_of(statements, [](const Claims& one) { return !one.account.empty(); }),
+          .rows = !statements.empty() && std::ranges::all_of(statements, confirms_rows),
+          .balance = std::ranges::any_of(statements, has_balance),
+          .has_earlier_balance = std::ranges::count_if(statements, has_balance) > 1};
 }
 
 }  // namespace paxledger::files

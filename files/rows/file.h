@@ -58,11 +58,12 @@ struct File {
   std::map<std::string, bool> moves_by_balance{};  // by StatusAndType (row_selection.h)
   Patterns credit_words{}, debit_words{}, footer{}, ignored{};
   Template fee_direction{}, zone_of_row{};
-  bool source_from_header = false;      // a profile that the user did not name gave the option `source`
-  std::optional<uint64_t> totals_at{};  // the position of a table of totals that ends the file
-  std::string currency{};               // that the header names, or a line above it
-  std::string statement{};              // the account that is meant; empty: all
-  bool turned = false;                  // the template of the amount begins with a minus
+  bool source_from_header = false;         // a profile that the user did not name gave the option `source`
+  std::optional<uint64_t> totals_at{};     // the position of a table of totals that ends the file
+  std::string currency{};                  // that the header names, or a line above it
+  std::string statement{};                 // the account that is meant; empty: all
+  std::optional<size_t> account_column{};  // of the bank account that a row belongs to
+  bool turned = false;                     // the template of the amount begins with a minus
   bool both_marks = false;  // CR and DR are written, so that an amount without either says too little
   std::optional<size_t>
       other_side{};  // a column beside the amount's that has amounts just where that has none
@@ -70,7 +71,10 @@ struct File {
   absl::TimeZone zone{};
   std::map<uint64_t, SummaryRow> summary_rows{};  // by position
   uint64_t last_amount_at = 0;                    // the position of the last record that has one
-  std::vector<std::string> notes{};               // for people: what was found, and from what
+  std::set<uint64_t> item_rows{};                 // positions of rows that only list the parts of a payment
+  std::optional<std::pair<uint64_t, uint64_t>>
+      unconfirmed{};                 // the first and last position of the newest rows, which lack a balance
+  std::vector<std::string> notes{};  // for people: what was found, and from what
 
   bool Has(Role role) const { return !roles[role].empty(); }
   bool Proposed(Role role) const { return !given.Has(kRoles[role]); }

@@ -3,12 +3,15 @@
 #include <algorithm>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "files/cells/currency.h"
 #include "files/cells/text.h"
 
 namespace paxledger::files {
 namespace {
+
+constexpr size_t kUnlistedTotalsMax = 8;
 
 /// Without the empty cells at the end.
 std::span<const std::string> UsedCells(const Record& record) {
@@ -47,15 +50,15 @@ bool IsTableOfTotals(const File& file, const Record& labels, const Record& numbe
              values, [](const std::string& cell) { return ParseAmountCell(cell).has_value(); });
 }
 
-TotalsCheck::TotalsCheck(const File& file, const RowReader& reader)
+StatedTotals::StatedTotals(const File& file, const RowReader& reader)
     : file_(file),
       reader_(reader),
-      totals_{Total{std::string(file.mapping.Get("total-credits"))},
-              Total{std::string(file.mapping.Get("total-debits"))}} {
+      totals_{Total{std::string(file.mapping.Get("total-credits")), {StatedTotal::Of::kCredits}},
+              Total{std::string(file.mapping.Get("total-debits")), {StatedTotal::Of::kDebits}}} {
   for (const Record& record : file.above) SeeLine(record);
 }
 
-std::optional<Number> TotalsCheck::StatedIn(const Record& record, std::string_view where) const {
+std::optional<Number> StatedTotals::StatedIn(const Record& record, std::string_view where) const {
   const bool other_currency = std::ranges::any_of(record.cells, [&](const std::string& cell) {
     return !file_.Code().empty() && IsCurrency(cell) && !MayBeCurrency(cell, file_.Code());
   });
@@ -76,35 +79,45 @@ std::optional<Number> TotalsCheck::StatedIn(const Record& record, std::string_vi
   return std::nullopt;
 }
 
-void TotalsCheck::SeeLine(const Record& record) {
+void StatedTotals::SeeLine(const Record& record) {
   for (Total& total : totals_) {
     if (total.where.empty()) continue;
     if (const std::optional<Number> stated = StatedIn(record, total.where)) {
-      total.stated = stated->Abs();
-      total.place = file_.Place(record);
+      total.stated.sum = stated->Abs();
+      total.stated.place = file_.Place(record);
     }
     if (&total == &totals_.back() || totals_.back().where.empty()) line_before_ = record.cells;
   }
 }
 
-void TotalsCheck::See(const Row& row) {
-  if (totals_[0].where.empty() && totals_[1].where.empty()) return;
+void StatedTotals::See(const Row& row) {
+  const bool has_rows = rows_[0].credit_count + rows_[0].debit_count > 0;
   if (row.standing == Standing::kPayment || row.standing == Standing::kDoubtful) {
-    totals_[row.amount.sign() < 0 ? 1 : 0].sum += row.amount.Abs();
+    rows_[0].Add(row.amount);
+    rows_[1].Add(row.amount + row.fee);
+    // A total between payments is that of some group of rows, and one at the top then may be too.
+    if (has_rows && std::exchange(follows_total_, false)) unlisted_.clear();
   } else if (Listed(row.code, "note total")) {
     SeeLine(row.record);
-  } else if (!row.other_currency && (row.standing == Standing::kRefused || row.code == "not_taken")) {
-    comparable_ = false;
+    follows_total_ = follows_total_ || (row.code == "total" && has_rows);
+    if (row.total.has_value() && unlisted_.size() < kUnlistedTotalsMax)
+      unlisted_.push_back({.sum = row.total, .place = file_.Place(row.record)});
+  } else if (!Listed(row.code, "header balance zero")) {
+    has_skipped_amounts_ = true;
+    if (!row.other_currency && (row.standing == Standing::kRefused || row.code == "not_taken"))
+      comparable_ = false;
   }
 }
 
-void TotalsCheck::AddFindings(std::vector<std::string>* findings) const {
+void StatedTotals::AddTo(Claims* claims) const {
+  if (!comparable_) return;
   for (const Total& total : totals_) {
-    if (!comparable_ || !total.stated.has_value() || total.stated == total.sum) continue;
-    findings->push_back(Cat(total.place, ": the file states ",
-                            &total == totals_.data() ? "credits" : "debits", " of ", total.stated->Text(),
-                            ", but its rows total ", total.sum.Text(), ": rows are missing or were changed"));
+    if (total.stated.sum.has_value()) claims->totals.push_back(total.stated);
   }
+  claims->countings = {rows_[0]};
+  if (!claims->totals.empty() || has_skipped_amounts_) return;
+  claims->totals = unlisted_;
+  claims->countings.push_back(rows_[1]);
 }
 
 }  // namespace paxledger::files

@@ -15,21 +15,19 @@ bool IsMarkedAsFooter(const File& file, const Record& record);
 /// Whether `labels` and `numbers`, the last two records, are a small table of totals, as in a WeChat Pay bill.
 bool IsTableOfTotals(const File& file, const Record& labels, const Record& numbers);
 
-/// Compares the totals that `total-credits` and `total-debits` point to with the rows. Borrows both arguments.
-class TotalsCheck {
+/// Collects the totals that a table states, and those of its rows. Borrows both arguments.
+class StatedTotals {
  public:
-  TotalsCheck(const File& file, const RowReader& reader);
+  StatedTotals(const File& file, const RowReader& reader);
 
   void See(const Row& row);
-  /// Adds a finding for each total that differs. There are none if rows were rejected or left out by `take`.
-  void AddFindings(std::vector<std::string>* findings) const;
+  /// Adds nothing if rows were rejected or left out by `take`.
+  void AddTo(Claims* claims) const;
 
  private:
   struct Total {
-    std::string where;  // the option's value
-    Number sum{};       // of the rows, without a sign
-    std::optional<Number> stated{};
-    std::string place{};
+    std::string where;  // the value of `total-credits` or `total-debits`
+    StatedTotal stated;
   };
   void SeeLine(const Record& record);
   std::optional<Number> StatedIn(const Record& record, std::string_view where) const;
@@ -38,7 +36,11 @@ class TotalsCheck {
   const RowReader& reader_;
   std::array<Total, 2> totals_;  // credits, debits
   Cells line_before_;
+  std::vector<StatedTotal> unlisted_;  // rows such as "Total", above or below all payments
+  std::array<RowTotals, 2> rows_{};    // before and after their fees
+  bool follows_total_ = false;
   bool comparable_ = true;
+  bool has_skipped_amounts_ = false;  // which a row "Total" may count
 };
 
 }  // namespace paxledger::files

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <utility>
 
@@ -16,8 +15,10 @@
 #include "files/cells/zone.h"
 #include "files/formats/formats.h"
 #include "files/rows/apply_profile.h"
-#include "files/rows/footer.h"
+#include "files/rows/checks/checks.h"
+#include "files/rows/file_claims.h"
 #include "files/rows/header.h"
+#include "files/rows/own_account.h"
 #include "files/rows/rejects.h"
 #include "files/rows/row_selection.h"
 #include "files/rows/survey.h"
@@ -34,27 +35,6 @@ void AddOrderOfFormat(Mapping* mapping) {
   }
   if (std::ranges::count(kDateOrders, order) > 0 && !format.starts_with("%Y-"))
     mapping->Propose("date-order", order);
-}
-
-absl::Status ChooseStatement(File* file) {
-  if (file->table.statements.empty()) return absl::OkStatus();
-  if (file->table.intraday && file->purpose == Purpose::kImport && !file->mapping.On("intraday"))
-    return AskFor("intraday", "the day's statement will repeat the entries of this ", file->table.format,
-                  ": import that statement instead, or add --intraday");
-  const std::string requested = Key(file->mapping.Get("statement"));
-  std::set<std::string> accounts;
-  for (const Statement& statement : file->table.statements) {
-    accounts.insert(statement.account);
-    if (!requested.empty() && Key(statement.account) == requested) file->statement = statement.account;
-  }
-  const auto by_account = [&](Role role) {
-    return std::ranges::count(file->roles[role].columns(), file->header.size() - 1) > 0;
-  };
-  if (requested.empty() ? accounts.size() == 1 || by_account(kDebit) || by_account(kCredit)
-                        : !file->statement.empty())
-    return absl::OkStatus();
-  return AskFor("statement", "the file covers the accounts ", Clipped(absl::StrJoin(accounts, ", "), 1000),
-                ": select one with --statement");
 }
 
 absl::Status BindTemplate(const File& file, std::string_view option, Template* bound) {
@@ -139,7 +119,8 @@ absl::StatusOr<File> Inspect(std::string name, const Spool& bytes, Mapping mappi
   AddOrderOfFormat(&mapping);
   absl::StatusOr<File> file = OpenWithProfile(name, bytes, std::move(mapping), purpose);
   if (!file.ok()) return failure(file.status());
-  for (const auto step : {ReadWordOptions, ReadZone, FindRoles, ReadRowOptions, ChooseStatement, Survey}) {
+  for (const auto step : {ReadWordOptions, ReadZone, CheckClosingBalanceOption, FindRoles, ReadRowOptions,
+                          ChooseAccount, Survey, ChooseAccountByBalances, FindUnbookedRows}) {
     if (const absl::Status done = step(&*file); !done.ok()) return failure(WithEncodingDoubt(*file, done));
   }
   if (!bytes.status().ok()) return failure(bytes.status());
@@ -148,13 +129,7 @@ absl::StatusOr<File> Inspect(std::string name, const Spool& bytes, Mapping mappi
 
 Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each) {
   RowReader reader(file);
-  BalanceCheck check(file);
-  TotalsCheck totals(file, reader);
-  for (const Record& record : file.above) {
-    const auto [which, balance] = reader.BalanceIn(record);
-    check.Stated(which, balance);
-    if (const auto period = reader.PeriodIn(record)) check.StatedPeriod(*period);
-  }
+  FileClaims claims(file, reader);
   uint64_t next = 0;
   if (!absl::SimpleAtoi(ToAbsl(file.mapping.Get("row-base")), &next)) next = 1;
   std::optional<Row> held;  // its text may go on
@@ -163,7 +138,7 @@ Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each) {
     // Blank ones count too: the ids of earlier imports depend on it.
     const uint64_t number = next++;
     if (std::ranges::all_of(record.cells, &std::string::empty)) return true;
-    if (!file.statement.empty() && record.cells.back() != file.statement) return true;
+    if (!file.statement.empty() && IsOfOtherAccount(file, record)) return true;
     if (held.has_value()) {
       if (const std::string more = reader.Continuation(record); !more.empty()) {
         if (held->texts[kText].size() < kFieldBytesMax) AddText(&held->texts[kText], more);
@@ -176,14 +151,11 @@ Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each) {
     row.position = position;
     if (!absl::SimpleAtoi(ToAbsl(RejectCell(file, record, kRejectRow)), &row.number)) row.number = number;
     reader.Read(fields, &row);
-    check.See(&row);
-    totals.See(row);
+    claims.See(&row);
     return wanted;
   });
   if (wanted && held.has_value()) each(*held);
-  Balances balances = check.End();
-  totals.AddFindings(&balances.findings);
-  return balances;
+  return claims.End();
 }
 
 std::vector<std::string> Describe(const File& file) {

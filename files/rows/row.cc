@@ -26,6 +26,12 @@ std::optional<Day> DayBy(const DayCell& cell, std::optional<DateOrder> order) {
   return cell.by_order[OrderOf(cell, order)];
 }
 
+/// "Total" or "Total debits", but not "Total VAT".
+bool NamesTotalOfRows(std::string_view cell) {
+  const std::vector<std::string> words = Pieces(cell);
+  return IsJustSummary(cell) || (words.size() == 2 && RoleOfName(Key(words[1])).value_or(kFee) <= kAmountOut);
+}
+
 }  // namespace
 
 void RowReader::Sums::Add(const Number& amount) {
@@ -85,23 +91,35 @@ std::optional<Day> RowReader::DayIn(const Record& record, Role role) const {
   return DayBy(file_.DayOf(record, role).value_or(DayCell()), order_);
 }
 
-std::optional<std::pair<Day, Day>> RowReader::PeriodIn(const Record& record) const {
+std::vector<Day> RowReader::DaysAmongWords(const Record& record) const {
   std::vector<Day> days;
   const std::string line = absl::StrJoin(record.cells, " ");
   for (std::string_view word : Split(line, " ")) {
+    if (word.ends_with(':')) word.remove_suffix(1);
     const DayCell cell = word.find_first_of("./-") == std::string_view::npos
                              ? DayCell()
                              : ParseDayCell(word).value_or(DayCell());
     const bool open = !order_.has_value() && cell.by_order[kDmy] != cell.by_order[kMdy];
     if (const std::optional<Day> day = DayBy(cell, order_); day.has_value() && !open) days.push_back(*day);
   }
+  return days;
+}
+
+std::optional<Day> RowReader::DayAmongWords(const Record& record) const {
+  const std::vector<Day> days = DaysAmongWords(record);
+  return days.size() == 1 ? std::optional(days.front()) : std::nullopt;
+}
+
+std::optional<std::pair<Day, Day>> RowReader::PeriodIn(const Record& record) const {
+  const std::vector<Day> days = DaysAmongWords(record);
   return days.size() == 2 && days[0] <= days[1] ? std::optional(std::pair(days[0], days[1])) : std::nullopt;
 }
 
 std::pair<Summary, std::optional<Number>> RowReader::BalanceIn(const Record& record) const {
   std::pair<Summary, std::optional<Number>> found{Summary::kNone, std::nullopt};
   for (size_t i = 0; i < record.cells.size(); ++i) {
-    found.first = std::max(found.first, SummaryOf(record.cells[i]));
+    found.first = std::max(found.first, IsWordForBalance(record.cells[i]) ? Summary::kBalanceOfADay
+                                                                          : SummaryOf(record.cells[i]));
     if (const std::optional<Number> amount = Decided(AmountIn(record, i))) found.second = amount;
   }
   return found;
@@ -220,6 +238,17 @@ bool RowReader::IsNoTotal(Row* row) const {
   const bool proven = has_day ? sums && SpeaksOfTotal(*word)
                               : sums || (all_.rows == 1 && all_.Make(file_.turned ? -amount : amount));
   if (!bare && !(proven && (gaps || !has_id))) return true;
+  const auto is_made = [this](const Number& stated) {
+    return std::ranges::any_of(std::array{&all_, &part_, &of_day_},
+                               [&](const Sums* some) { return some->Make(file_.turned ? -stated : stated); });
+  };
+  if (const std::optional<Number> stated = BalanceIn(record).second; !proven && IsWordForBalance(*word)) {
+    if (stated.has_value() && (!is_made(*stated) || DayAmongWords(record).has_value()))
+      return SkipBalance(Summary::kBalanceOfADay, *word, row);
+  } else if (amount.sign() != 0 && NamesTotalOfRows(*word) &&
+             (all_.Make(file_.turned ? -amount : amount) || (!proven && !is_made(amount)))) {
+    row->total = amount;
+  }
   row->balance.reset();
   return Skip(row, "total", file_.Place(record), ": ", Quoted(*word), " is a total",
               proven ? "" : "; the payments above it add up to " + (all_.credits + all_.debits).Text());
@@ -230,6 +259,7 @@ bool RowReader::SkipBalance(Summary summary, const std::string& word, Row* row) 
   const Number amount = MovedBy(record);
   row->summary = summary;
   row->day = DayIn(record, kDate);
+  if (!row->day.has_value() && summary == Summary::kBalanceOfADay) row->day = DayAmongWords(record);
   const bool stated = Decided(file_.AmountOf(record, kAmount)).has_value() ||
                       Decided(file_.AmountOf(record, kAmountOut)).has_value();
   if (!row->balance.has_value()) row->balance = stated ? amount : BalanceIn(record).second;
@@ -314,6 +344,10 @@ bool RowReader::ReadDay(Role role, Row* row) const {
       row->status_column = file_.roles[role].columns().front();
       return Skip(row, "not_done", file_.Cite(row->record, role), ": no money has moved");
     }
+    if (text.empty() && file_.roles[role].is_one_column() && file_.table.statements.empty() && !file_.rejects)
+      return Refuse(row, "invalid_date", file_.Cite(row->record, role),
+                    ": the date is missing; if such rows are not booked yet, add --skip '",
+                    Template::Of(file_.roles[role].columns().front(), file_.header), "='");
     if (text.empty() || (text.size() == 5 && SmallNumber(text).has_value()))
       return Refuse(row, "invalid_date", file_.Cite(row->record, role),
                     text.empty() ? ": the date is missing"
@@ -370,12 +404,39 @@ void RowReader::DoubtSummary(Row* row) const {
     if (repeats && SpeaksOfTotal(cell)) return true;
     if (summary != Summary::kTotal) return summary != Summary::kNone;
     return sums || (last && !varies(kDate)) ||
-           ((last || all_.rows == 0) && Listed(Key(cell), "balance saldo kontostand solde"));
+           ((last || all_.rows == 0) && !HasDigit(cell) && IsWordForBalance(cell));
   };
   if (std::ranges::any_of(cells, may_be) ||
       (sums && cells.size() > 1 && std::ranges::count_if(cells, IsFilled) == 1))
     Settle(row, Standing::kDoubtful, "in_doubt", file_.Cite(row->record, kAmount),
            " may be a total or a balance rather than a payment");
+}
+
+std::string RowReader::WhyPending(const Row& row) const {
+  const auto is_listed = [&](const RowRule& rule) {
+    return rule.moves.Match(Tidy(rule.key.Render(row.record.cells, 0)));
+  };
+  if (row.balance.has_value() || file_.purpose == Purpose::kAccounts ||
+      std::ranges::any_of(file_.rules, is_listed))
+    return "";
+  if (const auto& newest = file_.unconfirmed;
+      newest.has_value() && newest->first <= row.position && row.position <= newest->second)
+    return file_.Place(row.record) + " has no balance, unlike all earlier rows, so it is probably pending";
+  for (const Role role : {kReference, kBankId}) {
+    if (IsWordForHold(row.texts[role]))
+      return file_.Cite(row.record, role) + " suggests that the row is pending";
+  }
+  return "";
+}
+
+// A later file has a pending row again, often with another date and text. A reconciliation can wait for that file.
+bool RowReader::MovesMoney(Row* row) const {
+  if (file_.item_rows.contains(row->position))
+    return Skip(row, "item", file_.Place(row->record), " has no net amount, and is an item of the payment ",
+                Quoted(row->texts[kBankId]));
+  const std::string why = WhyPending(*row);
+  const bool lacks_date = file_.Has(kDate) && !why.empty() && file_.TextOf(row->record, kDate).empty();
+  return why.empty() || (file_.purpose == Purpose::kImport && !lacks_date) || Skip(row, "pending", why);
 }
 
 bool RowReader::IsNoListedSummary(Row* row) const {
@@ -430,6 +491,11 @@ void RowReader::Read(size_t fields, Row* row) {
       row->texts[role] = Tidy(file_.roles[role].Render(row->record.cells, row->number));
   }
   row->balance = Decided(file_.AmountOf(row->record, kBalance));
+  if (row->record.has_only_value_date) {
+    const Statement& statement = file_.table.statements[row->record.statement];
+    if (statement.closing.has_value() && DayIn(row->record, kDate) > statement.last_day)
+      row->booked_by = statement.last_day;
+  }
   const bool by_people = file_.table.statements.empty() && !file_.rejects;
   if (by_people && (!IsNoFooter(row) || !IsRow(row) || !IsNoTotal(row) || !IsNoTotalInOtherColumn(row))) {
     if (row->code == "total") part_ = of_day_ = {};
@@ -442,10 +508,13 @@ void RowReader::Read(size_t fields, Row* row) {
   ++records_;
   if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row) || !IsNoListedSummary(row))
     return;
+  if (by_people && !MovesMoney(row)) return;
   if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
     SettleZero(row);
   } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
     DoubtSummary(row);
+    if (const std::string why = WhyPending(*row); !why.empty())
+      Settle(row, Standing::kDoubtful, "in_doubt", why);
   }
   balance_above_ = row->balance;
   change_above_ = row->BalanceChange(file_);

@@ -31,8 +31,10 @@ struct Row {
   Number fee;     // likewise, so that a charge has a minus
   std::optional<Number> balance;
   Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
+  std::optional<Number> total;       // that the row states, unless it is that of only some rows
   std::optional<Day> day, value_day;
-  std::optional<int64_t> at_us;                  // where the file has the time too
+  std::optional<Day> booked_by;  // the end of its statement, if the row has only a value date after that
+  std::optional<int64_t> at_us;  // where the file has the time too
   std::array<std::string, kRoles.size()> texts;  // of the roles from kReference on
 
   bool other_currency = false;
@@ -56,6 +58,8 @@ class RowReader {
   std::string Continuation(const Record& record) const;
   /// The first and the last day of a line such as "Period: 2026-03-01 to 2026-03-31".
   std::optional<std::pair<Day, Day>> PeriodIn(const Record& record) const;
+  /// The only date among the words of a line.
+  std::optional<Day> DayAmongWords(const Record& record) const;
   /// Of a line such as "Opening balance;1.000,00", in whatever columns.
   std::pair<Summary, std::optional<Number>> BalanceIn(const Record& record) const;
   /// The cell's value by the file's decimal mark and unit, with the sign that the cell has by itself.
@@ -79,6 +83,7 @@ class RowReader {
   /// Whether two rows or more make `amount`: those above, or those below a first row.
   bool IsSum(const Number& amount, const Row& row) const;
   bool MovesBalance(const Row& row, const Number& amount) const;
+  std::vector<Day> DaysAmongWords(const Record& record) const;
   std::optional<Day> DayIn(const Record& record, Role role) const;
   std::optional<absl::TimeZone> ZoneOf(const Record& record) const;
   /// With a minus for a charge. nullopt: neither `fee-direction` nor `charges` says which it is.
@@ -93,6 +98,9 @@ class RowReader {
   bool IsNoTotalInOtherColumn(Row* row) const;
   bool IsNoListedSummary(Row* row) const;
   bool SkipBalance(Summary summary, const std::string& word, Row* row) const;
+  /// Empty: nothing suggests that the bank has not booked it yet.
+  std::string WhyPending(const Row& row) const;
+  bool MovesMoney(Row* row) const;
   bool IsWhole(size_t fields, Row* row) const;
   bool IsTaken(Row* row) const;
   bool ReadCell(Role role, Row* row, std::optional<AmountCell>* cell) const;

@@ -356,9 +356,11 @@ class Surveyor {
  private:
   absl::Status CheckMoney() {
     // An import that only proposes its amount books nothing. Rejects were checked with the file that they came from.
-    if (!file_.table.statements.empty() || file_.rejects || file_.purpose == Purpose::kAccounts ||
-        (file_.purpose == Purpose::kImport && file_.Proposed(kAmount)))
+    if (!file_.table.statements.empty() || file_.rejects || file_.purpose == Purpose::kAccounts)
       return absl::OkStatus();
+    if (absl::Status amount = CheckAmountIsNoBalance(file_);
+        !amount.ok() || (file_.purpose == Purpose::kImport && file_.Proposed(kAmount)))
+      return amount;
     ColumnCensus census = std::move(census_).End();
     census.may_skip = census.may_skip || states_.MaySkip(file_);
     Signs signs = Signs::kUnproven;

@@ -15,6 +15,7 @@
 #include "files/cells/bounds.h"
 #include "files/cells/text.h"
 #include "files/cells/zone.h"
+#include "files/payments/import_claims.h"
 #include "files/payments/payment.h"
 #include "files/profiles/profile.h"
 #include "files/rows/reader.h"
@@ -42,7 +43,7 @@ std::string RowsOf(std::string_view format, const std::string& bytes) {
   const auto lines =
       static_cast<uint64_t>(1 + std::ranges::count(bytes, '\n') + std::ranges::count(bytes, '\r'));
   std::string rows;
-  Read(*file, [&](const Row& row) {
+  const Balances balances = Read(*file, [&](const Row& row) {
     const bool exotic = !file->table.encoding.name.starts_with("UTF");  // its line ends may be other bytes
     Check(exotic || row.record.line <= lines, "a place is in the file");
     Check(format != "camt" || !row.record.cells[0].empty(), "every row of an entry has its amount");
@@ -52,7 +53,30 @@ std::string RowsOf(std::string_view format, const std::string& bytes) {
     rows += Cat(payment.id, " ", payment.cause, "\n");
     return true;
   });
+  ImportedClaims earlier;
+  earlier.Recall(ImportedClaims::Encode(balances));
+  for (const std::string& finding : earlier.Check(*file, balances).findings)
+    Check(IsUtf8(finding), "a finding is UTF-8");
   return rows;
+}
+
+void CheckAnyClaims(std::string_view bytes) {
+  ImportedClaims().Recall(bytes);
+  std::vector<Claims> statements;
+  for (ByteReader in(bytes); in.ok() && statements.size() < 8;) {
+    Claims& claims = statements.emplace_back(ReadClaims(in));
+    claims.file = statements.size() / 2;
+    claims.moved = Number();
+    std::string written;
+    ByteWriter out(&written);
+    WriteClaims(out, claims);
+    ByteReader again(written);
+    const Claims read = ReadClaims(again);
+    Check(again.ok() && read.last_day == claims.last_day && read.closing == claims.closing,
+          "claims are read as they were written");
+  }
+  for (const Failure& failure : CheckClaims(statements))
+    Check(std::max(failure.statement, failure.other) < statements.size(), "a failure names a statement");
 }
 
 }  // namespace
@@ -103,6 +127,7 @@ void CheckAnyFile(std::string_view format, const uint8_t* data, size_t size) {
 
 void CheckAnyCell(const uint8_t* data, size_t size) {
   const std::string_view text = Begin(data, size);
+  CheckAnyClaims(text);
   if (const absl::StatusOr<Mapping> mapping = Mapping::Parse(text);
       mapping.ok() && size < kMappingBytesMax / 2)
     Check(Mapping::Parse(mapping->Text()).value_or(Mapping()).values() == mapping->values(),
@@ -115,6 +140,7 @@ void CheckAnyCell(const uint8_t* data, size_t size) {
       Check(IsUtf8(profile->Resolve(layout, header).Text()), "a profile gives UTF-8");
     Check(profile->Recognise({}) == nullptr, "no layout fits an empty header");
   }
+  Check(IsSameAccount(text, text), "a bank account is the same as itself");
   Check(Patterns(Cat(text, ",*")).Match("a"), "a * matches any text");
   const std::optional<absl::TimeZone> zone = ParseZoneCell(text);
   Check(!zone.has_value() || std::abs(zone->At(absl::UnixEpoch()).offset) < 86'400,

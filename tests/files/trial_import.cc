@@ -40,8 +40,8 @@ TrialImport TryImport(const std::string& bytes, std::string_view options, std::s
     }
     return true;
   });
-  if (result.problem.empty() && !list.balances().findings.empty())
-    result.problem = list.balances().findings.front();
+  if (result.problem.empty() && !list.checks().findings.empty())
+    result.problem = list.checks().findings.front();
   return result;
 }
 

@@ -117,7 +117,7 @@ class Preview(unittest.TestCase):
         gap = "date,amount,balance\n2026-03-01,1.00,1.00\n2026-03-02,1.00,2.00\n2026-03-03,1.00,9.00\n2026-03-04,1.00,10.00\n"
         for data, options, status, words in (
                 (HEAD + TEA, BANK, "asks", "--amount"), (HEAD + TEA, {**TABLE, "asset": "euro"}, "asks", "asset"),
-                (HEAD + "2026-03-02,tea,1.500\n", TABLE, "asks", "--decimal"), (gap, TABLE, "asks", "balances do not match"),
+                (HEAD + "2026-03-02,tea,1.500\n", TABLE, "asks", "--decimal"), (gap, TABLE, "asks", "balances do not add up"),
                 ("amount,fee\n5,1\n", {**TABLE, "fee": "{fee}"}, "asks", "--fee-account"), (b"%PDF-1.7\n\0\1", TABLE, "unreadable", "PDF"),
                 (b"", TABLE, "unreadable", "empty"), (HEAD + 20_001 * TEA, TABLE, "unreadable", "more than 20000 rows")):
             with self.subTest(words):

@@ -174,11 +174,8 @@ absl::Status CheckComplete(const files::File& file) {
 /// Of a settled list. Errors: as above
 absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const files::File& file,
                                        const files::PaymentList& list) {
-  // Without ids, a page that is there twice would be paid twice.
-  if (!list.balances().findings.empty() && !file.Has(files::kId) && request.doubts == Doubts::kLeave)
-    return files::AskFor(
-        "take-doubtful",
-        "the file's balances do not match its rows. Download it again, or add --take-doubtful");
+  if (!list.checks().objection.empty() && request.doubts == Doubts::kLeave)
+    return files::AskFor("take-doubtful", list.checks().objection);
   std::string rows = "[";
   absl::Status status;
   list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
@@ -222,9 +219,8 @@ absl::Status AddPreview(JsonFields& to, const PreviewRequest& request, const fil
   list.Settle(request.doubts);
   const absl::StatusOr<std::string> rows = RenderRows(request, file, list);
   AddStatus(to, rows.status());
-  std::vector<std::string> findings = list.balances().findings;
-  if (!list.missing_statement().empty()) findings.push_back(list.missing_statement());
-  to.TextList("findings", findings);
+  to.TextList("findings", list.checks().findings)
+      .List("checks", list.checks().results, files::AppendCheckJson);
   if (!rows.ok()) return absl::OkStatus();
   std::vector<std::string> records;
   list.ForNewMarks([&](std::string_view marks) {

@@ -20,6 +20,11 @@ interface Pattern extends Pick<Upload, "ready"> {
   mapping?: Mapping;
 }
 
+/** A closing balance belongs to one file. */
+function forOtherFiles(text?: string): Mapping {
+  return Object.fromEntries(Object.entries(parseMapping(text)).filter(([name]) => name !== "closing-balance"));
+}
+
 /** Earlier imports first: with their mapping a row gets the id that it had. */
 async function readPatterns(ledger: string, signal: AbortSignal): Promise<Pattern[]> {
   const imports = await get("/v1/ledgers/{ledger}/imports", { ledger, limit: 20 }, { signal });
@@ -27,8 +32,8 @@ async function readPatterns(ledger: string, signal: AbortSignal): Promise<Patter
   const newest = <T,>(all: T[], key: (one: T) => string) => all.filter((one, index) => all.findIndex((other) => key(other) === key(one)) === index);
   const earlier = imports.data.map(({ record }) => record as Schemas["ImportRecord"]).filter(({ mapping }) => parseMapping(mapping).credit);
   return [
-    ...newest(earlier, ({ mapping }) => mapping).map(({ file, mapping }) => ({ name: oneLine(`${file.replace(/.*\//, "")} (account ${parseMapping(mapping).credit})`), mapping: parseMapping(mapping) })),
-    ...newest(shared.map(({ record }) => record as Schemas["MappingRecord"]), ({ name }) => name).map(({ name, text }) => ({ name: `Shared: ${name}`, mapping: parseMapping(text) })),
+    ...newest(earlier, ({ mapping }) => mapping).map(({ file, mapping }) => ({ name: oneLine(`${file.replace(/.*\//, "")} (account ${parseMapping(mapping).credit})`), mapping: forOtherFiles(mapping) })),
+    ...newest(shared.map(({ record }) => record as Schemas["MappingRecord"]), ({ name }) => name).map(({ name, text }) => ({ name: `Shared: ${name}`, mapping: forOtherFiles(text) })),
   ];
 }
 

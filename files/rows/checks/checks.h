@@ -24,6 +24,12 @@ enum class Signs : uint8_t { kUnproven, kProven };
 /// With `by-balance`, it records instead which kinds of rows change the balance.
 [[nodiscard]] absl::Status CheckSkippedRows(const ColumnCensus& census, File* file);
 
+/// Asks if the amount is the running balance of an unused column.
+[[nodiscard]] absl::Status CheckAmountIsNoBalance(const File& file);
+
+/// Fills in `file->item_rows` and `file->unconfirmed`. It does not fail.
+[[nodiscard]] absl::Status FindUnbookedRows(File* file);
+
 /// Fills in `file->summary_rows`.
 /// Errors: kFailedPrecondition  the file lists balances, and is too long to find them all
 [[nodiscard]] absl::Status FindSummaryRows(File* file);

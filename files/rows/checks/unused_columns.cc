@@ -384,6 +384,39 @@ class UnusedColumns {
 
 }  // namespace
 
+absl::Status CheckAmountIsNoBalance(const File& file) {
+  constexpr size_t kStepsMin = 2;
+  if (!file.roles[kAmount].is_one_column() || file.Has(kAmountOut) || !file.IsOfOneAccount())
+    return absl::OkStatus();
+  const RowReader reader(file);
+  const size_t amount = file.roles[kAmount].columns().front();
+  std::vector<std::array<size_t, 2>> fits(file.header.size());  // steps: oldest first, newest first
+  size_t steps = 0;
+  std::optional<Record> above;
+  file.ForEachRecord([&](const Record& record, uint64_t, size_t) {
+    const std::optional<Number> value = reader.Decided(AmountIn(record, amount));
+    if (!value.has_value()) return true;
+    const std::optional<Record> before = std::exchange(above, record);
+    if (!before.has_value()) return true;
+    const Number step = *value - reader.Decided(AmountIn(*before, amount)).value_or(Number());
+    bool goes_on = false;
+    for (size_t i = 0; i < fits.size() && step.sign() != 0; ++i) {
+      if (fits[i][0] == steps && reader.Decided(AmountIn(record, i)) == step) ++fits[i][0];
+      if (fits[i][1] == steps && reader.Decided(AmountIn(*before, i)) == -step) ++fits[i][1];
+      goes_on = goes_on || std::ranges::max(fits[i]) > steps;
+    }
+    return ++steps < ColumnCensus::kLeadingRows && goes_on;
+  });
+  for (size_t i = 0; i < fits.size() && steps >= kStepsMin; ++i) {
+    if (std::ranges::max(fits[i]) == steps && !file.Reads(i) && !file.IsIgnored(i))
+      return AskFor("amount balance ignore", "column ", Quoted(file.header[amount]),
+                    " is a running balance, because it changes by ", Quoted(file.header[i]),
+                    " in every row: add --amount '", Template::Of(i, file.header), "' --balance '",
+                    Template::Of(amount, file.header), "'");
+  }
+  return absl::OkStatus();
+}
+
 absl::Status CheckUnusedColumns(const ColumnCensus& census, File* file, Signs* signs) {
   return UnusedColumns(census, file).Run(signs);
 }

@@ -229,15 +229,15 @@ std::string WithoutQuotes(const std::string& report) {
 ExitCode Finish(const Arguments& arguments, const ImportRun& run, const ImportReport& report) {
   using enum RowOutcome::Kind;
   const bool dry = arguments.Given("dry-run");
-  std::vector<std::string> findings = run.list.balances().findings;
-  if (!run.list.missing_statement().empty())
-    Complain("%s: %s\n", kName, findings.emplace_back(run.list.missing_statement()));
+  const files::ImportChecks& checks = run.list.checks();
+  const std::vector<std::string>& findings = checks.findings;
   std::string json;
   {
     JsonFields to(&json);
     report.AddTo(to);
     to.TextIfAny("mapping_name", arguments.Get("mapping"))
         .TextList("findings", findings)
+        .List("checks", checks.results, files::AppendCheckJson)
         .Flag("dry_run", dry);
   }
   report.TellRows();
@@ -281,11 +281,8 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
   if (*overlaps) return ReportUsage(kName, files::AskAboutImportWithoutProfile(run.file));
   run.list.Settle(takes_all ? Doubts::kTake : Doubts::kLeave);
   if (const absl::Status shown = Preview(run.file, run.list); !shown.ok()) return ReportReading(kName, shown);
-  // Without ids, a page that is there twice would be paid twice.
-  if (!run.list.balances().findings.empty() && !run.file.Has(files::kId) && !takes_all)
-    status = files::Unreadable(
-        "the file's balances do not add up; nothing was booked. Download the file again, or add "
-        "--take-doubtful");
+  if (!run.list.checks().objection.empty() && !takes_all)
+    status = files::Unreadable(run.list.checks().objection);
   ImportReport report(run.file, arguments.Get("rejects"), arguments.Get("report"));
   if (status.ok()) status = CheckCountedIds(run);
   if (status.ok() && !dry) status = run.SetUp(accounts, &report.result());

@@ -195,7 +195,8 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
            balances.opening.has_value() && balances.closing.has_value() && balances.findings.empty()
                ? "; the file's balances add up"
                : "");
-  for (const std::string& finding : balances.findings) Complain("  %s\n", finding);
+  for (const std::string& finding : list.checks().findings) Complain("  %s\n", finding);
+  for (const std::string& line : files::DescribeChecks(list.checks().results)) Complain("  %s\n", line);
   return file.table.spool().status();
 }
 

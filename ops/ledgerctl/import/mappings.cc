@@ -118,7 +118,10 @@ absl::Status SaveMapping(const Arguments& arguments, const std::string& text) {
     std::error_code ignored;  // writing says it
     std::filesystem::create_directories(MappingFolder(), ignored);
   }
-  return WriteSpool(PathOf(name), files::Spool(text));
+  absl::StatusOr<files::Mapping> mapping = files::Mapping::Parse(text);
+  if (!mapping.ok() || !mapping->Has("closing-balance")) return WriteSpool(PathOf(name), files::Spool(text));
+  mapping->Forget("closing-balance");  // it is of one file
+  return WriteSpool(PathOf(name), files::Spool(mapping->Text()));
 }
 
 absl::Status WriteSpool(const std::string& path, const files::Spool& bytes) {

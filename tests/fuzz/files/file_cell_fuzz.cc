@@ -1,4 +1,4 @@
-// Amounts, days, templates and mappings.
+// Amounts, days, templates, mappings and stored claims.
 #include "tests/files/any_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {

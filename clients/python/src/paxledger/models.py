@@ -1777,6 +1777,17 @@ class ImportPlan(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class StatementCheck(Model):
+    """A check of what a statement says about itself."""
+    name: str
+    """`account`, `complete`, `continuous` or `consistent`. A reconciliation also has `proof` and `current`."""
+    status: str
+    """One of: passed, failed, not_possible."""
+    reason: str | None = None
+    """Why the check failed or was not possible."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ImportPreview(Model):
     status: str
     """`ready`: `plan` lists the transfers. `asks`: you must set an option. `unreadable`: the file cannot be used. One of: ready,
@@ -1794,8 +1805,10 @@ class ImportPreview(Model):
     asked_options: list[str] | None = None
     """The options that can resolve `why`, without their dashes."""
     findings: list[str] | None = None
-    """Inconsistencies in the file's balances."""
+    """Where the file's balances, totals or account differ from its rows or from earlier imports."""
     plan: ImportPlan | None = None
+    checks: list[StatementCheck] | None = None
+    """Which checks passed, failed or were not possible."""
 
 
 @dataclass(frozen=True, kw_only=True)

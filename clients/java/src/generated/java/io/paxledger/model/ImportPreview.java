@@ -15,8 +15,9 @@ import java.util.List;
  * @param columns May be null.
  * @param lacking Options that you still have to set. May be null.
  * @param askedOptions The options that can resolve <code>why</code>, without their dashes. May be null.
- * @param findings Inconsistencies in the file's balances. May be null.
+ * @param findings Where the file's balances, totals or account differ from its rows or from earlier imports. May be null.
  * @param plan May be null.
+ * @param checks Which checks passed, failed or were not possible. May be null.
  */
 public record ImportPreview(
     @JsonProperty("status") String status,
@@ -27,7 +28,22 @@ public record ImportPreview(
     @JsonProperty("lacking") List<String> lacking,
     @JsonProperty("asked_options") List<String> askedOptions,
     @JsonProperty("findings") List<String> findings,
-    @JsonProperty("plan") ImportPlan plan) {
+    @JsonProperty("plan") ImportPlan plan,
+    @JsonProperty("checks") List<StatementCheck> checks) {
+  /** Leaves the newer fields null. */
+  public ImportPreview(
+      String status,
+      String why,
+      List<String> reading,
+      String mapping,
+      List<String> columns,
+      List<String> lacking,
+      List<String> askedOptions,
+      List<String> findings,
+      ImportPlan plan) {
+    this(status, why, reading, mapping, columns, lacking, askedOptions, findings, plan, null);
+  }
+
   /** Leaves the newer fields null. */
   public ImportPreview(
       String status,
@@ -38,6 +54,6 @@ public record ImportPreview(
       List<String> lacking,
       List<String> findings,
       ImportPlan plan) {
-    this(status, why, reading, mapping, columns, lacking, null, findings, plan);
+    this(status, why, reading, mapping, columns, lacking, null, findings, plan, null);
   }
 }
