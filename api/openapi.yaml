@@ -2476,7 +2476,7 @@ paths:
       operationId: listAuditReports
       x-route: {handler: GetAuditReports, scope: "audit:read", priority: background}
       summary: List audit reports
-      description: Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its newest 100 reports.
+      description: Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its newest 100 reports, and its last full replay that passed.
       tags: [operations]
       responses: &audit-reports
         "200":
@@ -2498,7 +2498,7 @@ paths:
       summary: Start an audit
       description: |
         Requires the scope `audit:run`. Starts a job that audits what was added since the node's last report, and writes a new one.
-        Poll the `Location` for progress. Returns 503 if the node
+        That report has `incremental`, and its `builds_on` names the previous passed report of this route. Poll the `Location` for progress. Returns 503 if the node
         has too little disk space. The `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as the
         job's node is reachable and still has it.
       tags: [operations]

@@ -117,13 +117,14 @@ absl::StatusOr<std::string> ReportDesk::Audit(JobRun& run, const std::string& or
   const absl::StatusOr<std::unique_ptr<Scratch>> opened = OpenState(folder_ + "/state");
   if (!opened.ok()) return absl::FailedPreconditionError(opened.status().message());
   Scratch& state = **opened;
-  const std::string previous = state.saved().substr(0, 2 * sizeof(Digest));
   NodePages all_pages(service_, clock_, run);
   PagesWithinRoom pages(all_pages, [this] { return FindRoom(2); });
   Auditor auditor(pages, state,
                   [&run](const Auditor::Progress& progress) { run.Progress(progress.entries, progress.of); });
   auditor.ReportOnly(ledger);
-  absl::StatusOr<AuditReport> report = auditor.Run(state.saved().substr(previous.size()));
+  // The saved state begins with the id of its report, which may be in another store.
+  absl::StatusOr<AuditReport> report =
+      auditor.Run(state.saved().substr(std::min(state.saved().size(), 2 * sizeof(Digest))));
   if (!pages.status().ok()) return pages.status();
   if (!state.status().ok()) return absl::FailedPreconditionError(state.status().message());
   if (!report.ok()) return report.status();
@@ -133,15 +134,17 @@ absl::StatusOr<std::string> ReportDesk::Audit(JobRun& run, const std::string& or
            !report->indexes.data_centres.contains(replica.data_centre);
   });
   if (lacks_a_replica && report->verdict == Verdict::kPass) report->verdict = Verdict::kIncomplete;
-  if (auditor.resumed()) report->builds_on = previous;
+  ReportStore of_ledger = ReportsOf(ledger);
+  ReportStore& store = ledger.empty() ? reports_ : of_ledger;
+  report->incremental = auditor.resumed();
+  if (report->incremental) report->builds_on = store.NewestPassed();
   report->made_at_us = clock_.WallMicros();
   report->seconds = static_cast<double>(clock_.MonotonicMicros() - began_us) / 1e6;
   report->ordered_by = ordered_by;
   if (!ledger.empty()) HideOtherLedgers(&*report);
-  const absl::StatusOr<StoredReport> stored =
-      ledger.empty() ? reports_.Add(*report) : ReportsOf(ledger).Add(*report);
+  const absl::StatusOr<StoredReport> stored = store.Add(*report);
   if (!stored.ok()) return stored.status();
-  // If this fails, the next report builds on an earlier one.
+  // If this fails, the next audit resumes from an earlier one.
   if (report->verdict == Verdict::kPass) state.Save(stored->id + auditor.Save()).IgnoreError();
   return stored->id;
 }

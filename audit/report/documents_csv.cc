@@ -80,6 +80,7 @@ void AppendChecked(const AuditReport& report, std::string* out) {
   if (!report.ordered_by.empty()) Row("ordered_by").Set(kName, report.ordered_by).AppendTo(out);
   if (report.access_notes != 0)
     Row("access_notes").Set(kCount, absl::StrCat(report.access_notes)).AppendTo(out);
+  if (report.incremental) Row("incremental").Set(kText, "true").AppendTo(out);
   if (!report.builds_on.empty()) Row("builds_on").Set(kText, report.builds_on).AppendTo(out);
   for (const std::string& what : report.not_checked) Row("not_checked").Set(kText, what).AppendTo(out);
   for (const Finding& finding : report.findings) {

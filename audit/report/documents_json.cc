@@ -135,6 +135,7 @@ std::string ReportJson(const AuditReport& report) {
     absl::StrAppendFormat(fields.Value("seconds"), "%.3f", report.seconds);
     fields.TextIfAny("ordered_by", report.ordered_by);
     if (const int64_t at_us = BalancesAt(report); at_us != 0) fields.Text("balances_at", TimeText(at_us));
+    if (report.incremental) fields.Flag("incremental", true);
     fields.TextIfAny("builds_on", report.builds_on);
     if (const IndexFacts& indexes = report.indexes; !indexes.data_centres.empty()) {
       JsonFields to(fields.Value("indexes"));

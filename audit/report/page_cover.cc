@@ -41,8 +41,9 @@ void AppendScope(const AuditReport& report, std::string* out) {
   Fact("Period", PeriodText(report), out);
   if (const int64_t at_us = BalancesAt(report); at_us != 0)
     Fact("Balances as of", Moment(at_us) + " UTC, the time of the newest journal entry that was read", out);
-  if (!report.builds_on.empty())
-    Fact("Builds on", "Report " + Code(report.builds_on) + ", which covers the earlier journal entries", out);
+  if (report.incremental)
+    Fact("Replay", "Incremental: earlier audits checked the older journal entries", out);
+  if (!report.builds_on.empty()) Fact("Builds on", "Report " + Code(report.builds_on), out);
   Fact("Requested by", report.ordered_by.empty() ? "Not recorded" : Code(report.ordered_by), out);
   Fact("Created",
        absl::StrCat(Moment(report.made_at_us), " UTC, in data centre ", Code(report.data_centre), ", in ",

@@ -176,7 +176,8 @@ struct AuditReport {
   uint64_t uncleared_total = 0;
   std::vector<UnclearedFacts> uncleared{};  // the oldest of them, oldest first
   IndexFacts indexes{};
-  std::string builds_on{};  // the id of the report that covers the earlier entries; empty: this one read all
+  bool incremental = false;  // only the entries since an earlier audit were replayed
+  std::string builds_on{};   // if so, the previous passed report in the same store; empty: there is none
 };
 
 /// Removes from the report of one ledger what its findings and transactions in flight say about others. The verdict stays.

@@ -7,6 +7,7 @@
 #include <iterator>
 #include <optional>
 
+#include "absl/strings/match.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_split.h"
 #include "audit/report/documents.h"
@@ -49,6 +50,8 @@ std::optional<StoredReport> FromName(const std::string& name) {
   return report;
 }
 
+bool HasPassed(const StoredReport& report) { return report.verdict == VerdictName(Verdict::kPass); }
+
 }  // namespace
 
 std::string SignedText(std::string_view report_id) {
@@ -80,7 +83,7 @@ absl::StatusOr<StoredReport> ReportStore::Add(const AuditReport& report) {
   if (!SyncFolder(made).ok()) return Refused(made);
   const bool there = fs::exists(PathOf(stored), failure);  // the same report, made again
   if (!there && !MoveFile(made, PathOf(stored)).ok()) return Refused(PathOf(stored));
-  ForgetOld();
+  ForgetOld(report.builds_on);
   return stored;
 }
 
@@ -97,6 +100,12 @@ std::vector<StoredReport> ReportStore::List() const {
   return reports;
 }
 
+std::string ReportStore::NewestPassed() const {
+  const std::vector<StoredReport> reports = List();
+  const auto found = std::ranges::find_if(reports, HasPassed);
+  return found == reports.end() ? "" : found->id;
+}
+
 absl::StatusOr<std::string> ReportStore::Read(std::string_view id, ReportForm form) const {
   const std::vector<StoredReport> reports = List();
   auto report =
@@ -111,10 +120,24 @@ absl::StatusOr<std::string> ReportStore::Read(std::string_view id, ReportForm fo
   return bytes;
 }
 
-void ReportStore::ForgetOld() {
+// Both fields come before the lists of a report. Older releases wrote only `builds_on`.
+bool ReportStore::IsFullReplay(const StoredReport& report) const {
+  constexpr std::streamsize kHeadBytes = 16 << 10;
+  std::string head(kHeadBytes, '\0');
+  std::ifstream file(fs::path(PathOf(report)) / FileOf(ReportForm::kJson), std::ios::binary);
+  return file.read(head.data(), kHeadBytes).gcount() > 0 && !absl::StrContains(head, R"("incremental":)") &&
+         !absl::StrContains(head, R"("builds_on":)");
+}
+
+void ReportStore::ForgetOld(std::string_view except_id) {
   const std::vector<StoredReport> reports = List();
+  if (reports.size() <= limits::kReportsKept) return;
+  const auto full = std::ranges::find_if(
+      reports, [this](const StoredReport& report) { return HasPassed(report) && IsFullReplay(report); });
   std::error_code failure;
-  for (size_t i = limits::kReportsKept; i < reports.size(); ++i) fs::remove_all(PathOf(reports[i]), failure);
+  for (auto old = reports.begin() + limits::kReportsKept; old != reports.end(); ++old) {
+    if (old != full && old->id != except_id) fs::remove_all(PathOf(*old), failure);
+  }
 }
 
 }  // namespace paxledger::audit

@@ -27,7 +27,8 @@ struct StoredReport {
 /// Format:  docs/proofs.md
 std::string SignedText(std::string_view report_id);
 
-/// Reports as they were made, for ever the same: each is a folder, which comes into being whole. The newest kReportsKept stay.
+/// Reports as they were made, for ever the same: each is a folder, which comes into being whole. The newest kReportsKept stay,
+/// and so does the last full replay that passed.
 /// Owns:    the folder. Borrows the signer.
 /// Threads: any.
 /// Units:   microseconds since the Unix epoch.
@@ -42,13 +43,16 @@ class ReportStore {
   [[nodiscard]] absl::StatusOr<StoredReport> Add(const AuditReport& report);
   /// Newest first.
   std::vector<StoredReport> List() const;
+  /// Its id; empty: no report has passed.
+  std::string NewestPassed() const;
   /// Errors: kNotFound  there is no such report, or it is not signed
   ///         kDataLoss  it is not any more what it was
   [[nodiscard]] absl::StatusOr<std::string> Read(std::string_view id, ReportForm form) const;
 
  private:
   std::string PathOf(const StoredReport& report) const;
-  void ForgetOld();
+  bool IsFullReplay(const StoredReport& report) const;
+  void ForgetOld(std::string_view except_id);
 
   std::string folder_;
   const Signer* signer_;

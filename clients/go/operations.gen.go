@@ -719,7 +719,7 @@ func (c *Client) ReadAuditStatus(ctx context.Context, params *ReadAuditStatusPar
 var routeListAuditReports = &route{method: "GET", path: "/v1/audit/reports", writes: false, identity: identityItself, shape: shapeList, accepts202: false, priority: 4}
 
 // ListAuditReports calls GET /v1/audit/reports. List audit reports. Requires the scope `audit:read`. The list covers all data
-// centres, newest first. Each node keeps its newest 100 reports.
+// centres, newest first. Each node keeps its newest 100 reports, and its last full replay that passed.
 func (c *Client) ListAuditReports(ctx context.Context, options ...Option) (*ListAuditReportsResult, error) {
 	return callForStruct[ListAuditReportsResult](ctx, c, request{route: routeListAuditReports, options: options})
 }
@@ -727,9 +727,10 @@ func (c *Client) ListAuditReports(ctx context.Context, options ...Option) (*List
 var routeRunAudit = &route{method: "POST", path: "/v1/audit/reports", writes: true, identity: identityHeader, shape: shapeResource, accepts202: true, priority: 4}
 
 // RunAudit calls POST /v1/audit/reports. Start an audit. Requires the scope `audit:run`. Starts a job that audits what was added
-// since the node's last report, and writes a new one. Poll the `Location` for progress. Returns 503 if the node has too little
-// disk space. The `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as
-// the job's node is reachable and still has it.
+// since the node's last report, and writes a new one. That report has `incremental`, and its `builds_on` names the previous
+// passed report of this route. Poll the `Location` for progress. Returns 503 if the node has too little disk space. The
+// `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's node is
+// reachable and still has it.
 func (c *Client) RunAudit(ctx context.Context, options ...Option) (*Job, error) {
 	return callForStruct[Job](ctx, c, request{route: routeRunAudit, body: struct{}{}, options: options})
 }

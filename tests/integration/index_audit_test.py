@@ -146,7 +146,8 @@ class IndexAudit(unittest.TestCase):
         self.pay("books", "later", "2021-02-01")
         second, full = report(), report("full-reports")
         self.assertEqual(second["builds_on"], first["id"])
-        self.assertNotIn("builds_on", full)
+        self.assertTrue(second["incremental"])
+        self.assertFalse({"builds_on", "incremental"} & full.keys())
         self.assertEqual(second["assets"], full["assets"])
 
 

@@ -76,6 +76,7 @@ void Print(const std::string& id, const boost::json::object& report) {
   for (const boost::json::value& what : JsonArray(report, "not_checked")) {
     if (what.is_string()) Say("not checked: %s\n", std::string(what.get_string()));
   }
+  if (report.contains("incremental")) Say("replay: incremental\n");
   if (report.contains("builds_on")) Say("builds on: %s\n", JsonText(report, "builds_on"));
   Say("report: %s\nverdict: %s\n", id, JsonText(report, "verdict"));
 }

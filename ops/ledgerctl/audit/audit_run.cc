@@ -227,6 +227,7 @@ ExitCode RunAudit(const Arguments& arguments) {
     }
     if (!report.ok()) return ReportFailure(kName, report.status());
     report->seconds = progress.seconds();
+    report->incremental = auditor.resumed();
     // Of books that are wrong nothing is kept, so that the next audit says so again.
     const bool passed = report->verdict == audit::Verdict::kPass;
     const absl::Status kept =

@@ -108,6 +108,24 @@ TEST_F(ReportsTest, AnAuditIsAJobLikeAnyOther) {
   EXPECT_EQ(Get("/v1/audit/reports/none").status, 404);
 }
 
+TEST_F(ReportsTest, AReportBuildsOnOneThatItsReaderCanGet) {
+  std::string id;
+  const auto report = [&](const std::string& route) {
+    id = ValueOf(AwaitJob(door_.Ask(HandlerDoor::Request("POST", route, "{}"))), R"("result":{"report":")");
+    return Get(route + "/" + id).body;
+  };
+  const std::string of_cluster = "/v1/audit/reports";
+  const std::string of_ledger = "/v1/ledgers/main/audit/reports";
+  ASSERT_THAT(report(of_cluster),
+              testing::AllOf(HasSubstr(R"("verdict":"pass")"), Not(HasSubstr("incremental"))));
+  const std::string first_of_cluster = id;
+  EXPECT_THAT(report(of_ledger),
+              testing::AllOf(HasSubstr(R"("incremental":true)"), Not(HasSubstr("builds_on"))));
+  const std::string first_of_ledger = id;
+  EXPECT_EQ(ValueOf(report(of_cluster), R"("builds_on":")"), first_of_cluster);
+  EXPECT_EQ(ValueOf(report(of_ledger), R"("builds_on":")"), first_of_ledger);
+}
+
 TEST_F(ReportsTest, AnAuditThatIsAskedForTwiceIsMadeOnce) {
   for (const std::string& key : {std::string("audit-1"), std::string(64, 'a')}) {
     HttpRequest request = HandlerDoor::Request("POST", "/v1/audit/reports", "{}");

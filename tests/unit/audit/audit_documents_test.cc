@@ -200,5 +200,21 @@ TEST_F(ReportStoreTest, TheNewestStay) {
   EXPECT_EQ(reports.back().made_at_us, 4);
 }
 
+TEST_F(ReportStoreTest, TheLastFullReplayThatPassedStays) {
+  ReportStore store(folder_, nullptr);
+  const auto kept = static_cast<int64_t>(limits::kReportsKept);
+  for (int64_t i = 1; i <= kept + 5; ++i) {
+    AuditReport report = Small(i);
+    if (i == 3) report.verdict = Verdict::kFail;
+    if (i > 3) report.builds_on = store.NewestPassed();
+    report.incremental = i > 4;  // the fourth is of an older release
+    ASSERT_TRUE(store.Add(report).ok());
+  }
+  ASSERT_EQ(store.List().size(), limits::kReportsKept + 1);
+  EXPECT_EQ(store.List().back().made_at_us, 2);
+  ASSERT_TRUE(store.Add(Small(kept + 6)).ok());
+  EXPECT_EQ(store.List().size(), limits::kReportsKept) << "a newer full replay takes its place";
+}
+
 }  // namespace
 }  // namespace paxledger::audit

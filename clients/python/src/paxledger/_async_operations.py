@@ -383,7 +383,7 @@ class AsyncClientOperations(AsyncCaller):
         options: RequestOptions | None = None,
     ) -> models.ListAuditReportsResult:
         """List audit reports. Requires the scope `audit:read`. The list covers all data centres, newest first. Each node keeps its
-        newest 100 reports.
+        newest 100 reports, and its last full replay that passed.
 
         GET /v1/audit/reports
         """
@@ -399,9 +399,9 @@ class AsyncClientOperations(AsyncCaller):
         options: RequestOptions | None = None,
     ) -> models.Job:
         """Start an audit. Requires the scope `audit:run`. Starts a job that audits what was added since the node's last report, and
-        writes a new one. Poll the `Location` for progress. Returns 503 if the node has too little disk space. The
-        `Idempotency-Key` becomes the job's id. Repeating the key in any data centre returns the same job, as long as the job's
-        node is reachable and still has it.
+        writes a new one. That report has `incremental`, and its `builds_on` names the previous passed report of this route. Poll
+        the `Location` for progress. Returns 503 if the node has too little disk space. The `Idempotency-Key` becomes the job's
+        id. Repeating the key in any data centre returns the same job, as long as the job's node is reachable and still has it.
 
         POST /v1/audit/reports
         """

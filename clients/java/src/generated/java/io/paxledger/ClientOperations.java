@@ -335,7 +335,7 @@ public abstract class ClientOperations {
 
   /**
    * List audit reports. Requires the scope <code>audit:read</code>. The list covers all data centres, newest first. Each node
-   * keeps its newest 100 reports. Calls <code>GET /v1/audit/reports</code>.
+   * keeps its newest 100 reports, and its last full replay that passed. Calls <code>GET /v1/audit/reports</code>.
    */
   public ListAuditReportsResult listAuditReports() {
     return listAuditReports(new RequestOptions());
@@ -343,7 +343,7 @@ public abstract class ClientOperations {
 
   /**
    * List audit reports. Requires the scope <code>audit:read</code>. The list covers all data centres, newest first. Each node
-   * keeps its newest 100 reports. Calls <code>GET /v1/audit/reports</code>.
+   * keeps its newest 100 reports, and its last full replay that passed. Calls <code>GET /v1/audit/reports</code>.
    */
   public ListAuditReportsResult listAuditReports(RequestOptions options) {
     return Call.run(transport, new Request(Routes.LIST_AUDIT_REPORTS, options), Json.type(ListAuditReportsResult.class));
@@ -351,7 +351,8 @@ public abstract class ClientOperations {
 
   /**
    * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that audits what was added since the node's last
-   * report, and writes a new one. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
+   * report, and writes a new one. That report has <code>incremental</code>, and its <code>builds_on</code> names the previous
+   * passed report of this route. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
    * The <code>Idempotency-Key</code> becomes the job's id. Repeating the key in any data centre returns the same job, as long as
    * the job's node is reachable and still has it. Calls <code>POST /v1/audit/reports</code>.
    */
@@ -361,7 +362,8 @@ public abstract class ClientOperations {
 
   /**
    * Start an audit. Requires the scope <code>audit:run</code>. Starts a job that audits what was added since the node's last
-   * report, and writes a new one. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
+   * report, and writes a new one. That report has <code>incremental</code>, and its <code>builds_on</code> names the previous
+   * passed report of this route. Poll the <code>Location</code> for progress. Returns 503 if the node has too little disk space.
    * The <code>Idempotency-Key</code> becomes the job's id. Repeating the key in any data centre returns the same job, as long as
    * the job's node is reachable and still has it. Calls <code>POST /v1/audit/reports</code>.
    */
