@@ -13,8 +13,6 @@ constexpr uint32_t kBetweenPercent = 20;
 constexpr uint32_t kBetweenTimes = 2;
 constexpr uint32_t kUnfitPercent = 40;
 constexpr uint32_t kUnfitTimes = 3;
-// The links of a node that returns come back one by one. That must not make the first peer look better than the others.
-constexpr int64_t kOutageKeptUs = 4'000'000;
 
 }  // namespace
 

@@ -31,6 +31,8 @@ class OwnerFitness {
  public:
   /// The gap between kFit and kUnfit keeps a shard from moving back and forth.
   enum class Grade : uint8_t { kFit, kBetween, kUnfit };
+  /// The links of a node that returns come back one by one. That must not make the first peer look better than the others.
+  static constexpr int64_t kOutageKeptUs = 4'000'000;
 
   /// Also for this node itself.
   void Note(ReplicaId node, const NodeCondition& condition, int64_t now_us);

@@ -245,6 +245,7 @@ void Peers::JudgeEarlier(ReplicaId peer, absl::AnyInvocable<void(Admission)> adm
 
 void Peers::Excuse(int64_t stall_us, int64_t now_us) {
   for (auto& [id, peer] : peers_) peer.watch.Excuse(stall_us, now_us);
+  if (stall_us > kHeardWithinUs / 2) reconnect_by_us_ = now_us + kHeardWithinUs;
 }
 
 std::optional<uint32_t> Peers::LevelOf(ReplicaId id) const {
@@ -266,7 +267,10 @@ bool Peers::HeardLately(ReplicaId id) const {
 bool Peers::HeardWhileRunning(ReplicaId id, int64_t until_us) const {
   if (id == self_) return true;
   const Peer* peer = Find(id);
-  return peer != nullptr && peer->heard_at_us != 0 && peer->watch.silence_us(until_us) <= kHeardWithinUs;
+  if (peer == nullptr) return false;
+  const bool is_connected_or_excused =
+      peer->heard_at_us != 0 || (peer->seen_at_us != 0 && until_us < reconnect_by_us_);
+  return is_connected_or_excused && peer->watch.silence_us(until_us) <= kHeardWithinUs;
 }
 
 }  // namespace paxledger

@@ -77,7 +77,8 @@ class Peers {
   /// This process stood still for so long itself: that silence was not the peers'.
   void Excuse(int64_t stall_us, int64_t now_us);
   bool HeardLately(ReplicaId replica) const;
-  /// Like HeardLately, but counts only the time in which this process ran, up to `until_us`.
+  /// Like HeardLately, but counts only the time in which this process ran, up to `until_us`. Peers close their connections to a
+  /// stalled node, so after a long stall a closed connection counts only as silence.
   bool HeardWhileRunning(ReplicaId replica, int64_t until_us) const;
   /// See Replica::LevelOf.
   std::optional<uint32_t> LevelOf(ReplicaId replica) const;
@@ -102,6 +103,7 @@ class Peers {
   int64_t clock_offset_us_ = 0;
   size_t round_trips_ = 0;  // since it was computed
   int64_t heard_written_at_us_ = 0;
+  int64_t reconnect_by_us_ = 0;  // after a long stall of this process
 };
 
 }  // namespace paxledger

@@ -447,8 +447,8 @@ void Replica::State::ExcuseOwnStall(int64_t now_us) {
   const int64_t stall_us = now_us - before_us - kHealthEveryUs;
   if (before_us != 0) stalls_.Add(now_us - before_us, stall_us < kHealthEveryUs ? 0 : stall_us);
   if (stall_us < kHealthEveryUs) return;
+  peers.Excuse(stall_us, now_us);  // first, because LoseTouch resumes requests
   if (stall_us > Peers::kHeardWithinUs) LoseTouch();
-  peers.Excuse(stall_us, now_us);
 }
 
 void Replica::State::WatchHealth() {

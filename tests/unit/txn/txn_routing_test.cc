@@ -216,6 +216,9 @@ TEST(Routing, AFrozenDataCentreIsPassedOverSoon) {
 TEST(Routing, UnderLoadNobodyWaitsWhileShardsComeBack) {
   Routed routed;
   ShellCluster& cluster = routed.cluster;
+  const absl::Duration outage_kept = absl::Microseconds(OwnerFitness::kOutageKeptUs);
+  cluster.RunFor(
+      outage_kept);  // until then, the links of all nodes count as broken, because they have just started
   cluster.Kill(2);
   Payers payers(cluster, 60, 2);
   cluster.RunFor(absl::Seconds(1));
@@ -223,7 +226,9 @@ TEST(Routing, UnderLoadNobodyWaitsWhileShardsComeBack) {
   cluster.RunFor(absl::Seconds(1));
   payers.TakeLongest();
   uint64_t prepares = cluster.Hits("shard_log.prepare");
-  cluster.RunFor(absl::Seconds(3));
+  cluster.RunFor(outage_kept - absl::Seconds(1));
+  EXPECT_EQ(routed.Owned(1), (Owned{{1, 6}, {3, 6}})) << "its broken links still count (ADR 0076)";
+  cluster.RunFor(absl::Seconds(2));
   EXPECT_EQ(routed.Owned(1), (Owned{{1, 4}, {2, 4}, {3, 4}}));
   EXPECT_LT(payers.TakeLongest(), 100'000);
   EXPECT_LE(cluster.Hits("shard_log.prepare"), prepares + 4) << "nobody duels for what is handed over";
@@ -277,6 +282,24 @@ TEST(Routing, ANodeDoesNotBlameItsPeersForItsOwnStall) {
   cluster.RunFor(absl::Milliseconds(1'100));
   pay("alone");
   EXPECT_EQ(outcome(), TransactionState::kUnavailable) << "the peers' own silence still counts";
+}
+
+TEST(Routing, PeersThatDiedDuringAStallAreMissedASecondAfterIt) {
+  Routed routed;
+  ShellCluster& cluster = routed.cluster;
+  cluster.Pause(2);
+  std::optional<TransactionResult> result;
+  cluster.node(2).Execute(
+      {Payment(PlacedTransactionId("stalled", ShardId{0}), AccountOfMany(0, 0), AccountOfMany(0, 1), 1)},
+      LogTime{}, cluster.In(2, absl::Seconds(10)),
+      [&](std::vector<TransactionResult> results) { result = std::move(results.front()); });
+  cluster.Kill(1);
+  cluster.Kill(3);
+  cluster.RunFor(absl::Seconds(2));
+  cluster.Resume(2);
+  cluster.RunFor(absl::Milliseconds(1'100));
+  ASSERT_TRUE(result.has_value());
+  EXPECT_NE(result.value_or(TransactionResult{}).state, TransactionState::kCommitted);
 }
 
 // A peer that is slow to answer, and only that, is no reason to take its shards.
