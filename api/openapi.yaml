@@ -2113,6 +2113,7 @@ paths:
       description: |
         Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054,
         MT940, OFX or BAI2. It can be up to 64 MiB, with any `Content-Type`. The file joins the account's register, and the result has all open items.
+        A parameter that you omit is taken from the account's reconciliation settings.
       tags: [operations]
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -2120,15 +2121,19 @@ paths:
         - {name: ledger, in: query, description: Defaults to `main`, schema: {$ref: "#/components/schemas/Id"}}
         - &statement-from {name: from, in: query, schema: {type: string, format: date-time}}
         - &statement-until {name: until, in: query, schema: {type: string, format: date-time}}
-        - &statement-days_apart_max {name: days_apart_max, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 3}}
-        - &statement-perspective {name: perspective, in: query, schema: {type: string, enum: [same, opposite], default: same}}
+        - &statement-days_apart_max {name: days_apart_max, in: query, description: "By how many days the dates of a match may differ. Without settings, it is 3", schema: {type: integer, format: int64, minimum: 0, maximum: 366}}
+        - &statement-perspective {name: perspective, in: query, description: "`opposite` if a credit on the statement is a debit of the account. Without settings, it is `same`", schema: {type: string, enum: [same, opposite]}}
         - &statement-alone {name: alone, in: query, description: "If true, open lines are not carried over from earlier statements or to later ones", schema: {type: boolean, default: false}}
         - &statement-mapping {name: mapping, in: query, description: "Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file", schema: {type: string, maxLength: 8192}}
         - &statement-retention_seconds {name: retention_seconds, in: query, schema: {$ref: "#/components/schemas/RetentionSeconds"}}
         - &statement-tolerance {name: tolerance, in: query, description: "By how much the amounts of a match may differ, in major units such as `0.05`", schema: {type: string}}
         - &statement-group_by {name: group_by, in: query, description: "A metadata field. Transfers with the same value are matched together, such as those of a payout", schema: {type: string, maxLength: 64}}
-        - &statement-transit_days {name: transit_days, in: query, description: "An open transfer is in transit, and not missing, until it is this many days old", schema: {type: integer, format: int64, minimum: 0, maximum: 366, default: 0}}
+        - &statement-transit_days {name: transit_days, in: query, description: "An open transfer is in transit, and not missing, until it is this many days old", schema: {type: integer, format: int64, minimum: 0, maximum: 366}}
         - &statement-dry_run {name: dry_run, in: query, description: "If true, nothing is stored. You can read the job's result for five minutes", schema: {type: boolean, default: false}}
+        - &statement-strict {name: strict, in: query, description: "If true, a missing balance proof and other doubts are failed checks too", schema: {type: boolean}}
+        - &statement-through {name: through, in: query, description: "The check `current` fails unless a closing balance reaches this day", schema: {type: string, format: date}}
+        - &statement-replaces {name: replaces, in: query, description: "The id of a reconciliation whose file this one corrects. That file is withdrawn", schema: {type: string}}
+        - &statement-settings {name: settings, in: query, description: "For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones", schema: {type: string}}
       requestBody: &statement-file
         required: true
         content:
@@ -2169,6 +2174,10 @@ paths:
         - *statement-group_by
         - *statement-transit_days
         - *statement-dry_run
+        - *statement-strict
+        - *statement-through
+        - *statement-replaces
+        - *statement-settings
       requestBody: *statement-file
       responses: *statement-accepted
   /v1/ledgers/{ledger}/audit/reconciliations:
@@ -2216,6 +2225,97 @@ paths:
       tags: [operations]
       requestBody: *decisions
       responses: *decided
+  /v1/ledgers/{ledger}/accounts/{id}/reconciliation:
+    parameters:
+      - $ref: "#/components/parameters/ledgerParameter"
+      - &reconciled-account {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: readAccountReconciliation
+      x-route: {handler: GetAccountReconciliation, scope: "audit:read", priority: background}
+      summary: Check whether an account is reconciled
+      description: |
+        Requires the scope `audit:read`. Returns the account's newest result with all later decisions, but not with later transfers. Without parameters, it
+        checks as the newest run did. You get 404 until a statement of the account has been reconciled.
+      tags: [operations]
+      parameters:
+        - *statement-strict
+        - *statement-through
+      responses:
+        "200":
+          description: The open items and checks of the account
+          headers: *common-headers
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReconciliationResult"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: reconcileAgain
+      x-route: {handler: PostStatement, scope: "audit:run", priority: background}
+      summary: Reconcile an account's open items again
+      description: |
+        Requires the scope `audit:run`. Works like `POST /v1/audit/statements`, but without a file. Use it after you have booked missing transfers or changed
+        the rules. A parameter that you omit is taken from the account's settings, or else from the newest run.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - *statement-days_apart_max
+        - *statement-tolerance
+        - *statement-group_by
+        - *statement-transit_days
+        - *statement-dry_run
+        - *statement-strict
+        - *statement-through
+        - *statement-settings
+      responses: *statement-accepted
+  /v1/ledgers/{ledger}/accounts/{id}/reconciliation-settings:
+    parameters:
+      - $ref: "#/components/parameters/ledgerParameter"
+      - *reconciled-account
+    get:
+      operationId: readReconciliationSettings
+      x-route: {handler: GetReconciliationSettings, scope: "audit:read", priority: background, level: 14}
+      summary: Get an account's reconciliation settings
+      description: Requires the scope `audit:read`. An account that never had settings has version 0.
+      tags: [operations]
+      responses:
+        "200": &reconciliation-settings
+          description: The settings
+          headers:
+            <<: *common-headers
+            ETag: {$ref: "#/components/headers/ETag"}
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReconciliationSettings"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setReconciliationSettings
+      x-route: {handler: PutReconciliationSettings, scope: "ledgers:write", priority: bulk, level: 14, approval: true}
+      summary: Set an account's reconciliation settings
+      description: |
+        Requires the scope `ledgers:write`. Replaces all settings with a new version, unless they are the same. Rules apply only to items that are open at
+        the next run. A 202 means that the outcome is unknown: repeat the request. See `docs/guides/reconciliation.md`.
+      tags: [operations]
+      parameters:
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewReconciliationSettings"}
+            example:
+              bank_accounts: [DE00123456780000040417]
+              strict: true
+              rules:
+                - {name: by-party, same: [{line: text, transfer: metadata.party}], days: [0, 2], result: match}
+      responses:
+        "200": *reconciliation-settings
+        "202": {$ref: "#/components/responses/InDoubt"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/transfers/{id}/reconciliation:
     parameters:
       - $ref: "#/components/parameters/ledgerParameter"
@@ -5367,12 +5467,13 @@ components:
             missing_there: {type: integer, format: int64}
             proposed: {type: integer, format: int64}
             decided: {type: integer, format: int64}
+            suggested: {type: integer, format: int64, description: Present unless it is 0}
         id: {type: string}
         follows: {type: string, description: The reconciliation from which open lines were carried over}
-        explained: {type: boolean, description: "True if there are no findings, and no differing, missing or merely proposed lines"}
+        explained: {type: boolean, description: "True if there are no findings, and no differing, missing, proposed or suggested items"}
         opening_balance: {type: string, description: "The statement's opening balance in major units, such as dollars"}
         closing_balance: {type: string}
-        findings: {type: array, items: {type: string}, description: Inconsistencies in the statement's balances}
+        findings: {type: array, items: {type: string}, description: A message for each failed check that nobody has explained}
         reading: {type: array, items: {type: string}, description: What was detected about the file's format}
         mapping: {type: string}
         skipped: {type: array, items: {type: string}, description: The first rows that were skipped because they are not payments}
@@ -5384,12 +5485,121 @@ components:
         missing_there: {type: array, items: {$ref: "#/components/schemas/OurLine"}}
         matched: {type: array, items: {$ref: "#/components/schemas/ReconciledPair"}}
         in_transit: {type: array, items: {$ref: "#/components/schemas/OurLine"}, description: "With `transit_days`, the open transfers that are not overdue"}
-        balance_items: {type: array, items: {$ref: "#/components/schemas/TheirLine"}, description: "Missing statements and an unexplained difference, as lines for a decision"}
+        balance_items: {type: array, items: {$ref: "#/components/schemas/TheirLine"}, description: "Failed checks, missing statements and an unexplained difference, as lines for a decision"}
         as_of: {type: string, format: date, description: "The end of the account's latest statement, from which ages are counted"}
         proof: {$ref: "#/components/schemas/BalanceProof"}
         dry_run: {type: boolean}
+        checks: {type: array, items: {$ref: "#/components/schemas/StatementCheck"}, description: "A failure that a person has explained counts as passed"}
+        covered_through: {type: [string, "null"], format: date, description: "The last day that a closing balance reaches, for every bank account"}
+        strict: {type: boolean, description: Present if true}
+        suggested: {type: array, items: {$ref: "#/components/schemas/ReconciledGroup"}, description: "Items that a stored rule matches once their `transfer` is booked"}
+        dropped: {type: array, items: {$ref: "#/components/schemas/DroppedLine"}, description: Lines that left the register with a replaced or withdrawn file}
+        released: {type: array, items: {$ref: "#/components/schemas/OurLine"}, description: "Open transfers that are no longer due after a withdrawal with `release`"}
+        superseded_by: {type: string, description: "The account's newest reconciliation, if it is another one. Only that has all open items"}
+        reconciliation_id: {type: string, description: "In the state of an account, this replaces `id`. Decide on open items in that reconciliation"}
+    DroppedLine:
+      type: object
+      required: [there, was_matched_with]
+      properties:
+        there: {$ref: "#/components/schemas/TheirLine"}
+        was_matched_with: {type: array, items: {type: string}, description: The ids of transfers whose match has ended}
+    SuggestedTransfer:
+      description: Post it as it is. Its id depends on the line, so it is booked only once
+      type: object
+      required: [id, debit_account, credit_account, amount, effective_date]
+      properties:
+        id: {type: string}
+        debit_account: {type: string}
+        credit_account: {type: string}
+        amount: {$ref: "#/components/schemas/Total"}
+        effective_date: {type: string, format: date}
+    NewReconciliationSettings:
+      description: Up to 32 KiB. A parameter of a run overrides the field with its name
+      type: object
+      additionalProperties: false
+      properties:
+        <<: &reconciliation-options
+          bank_accounts: {type: array, maxItems: 32, items: {type: string, minLength: 1, maxLength: 255}, description: The bank accounts whose statements belong to this account}
+          strict: {type: boolean}
+          mapping: {$ref: "#/components/schemas/Id", description: The name of a shared or built-in mapping}
+          perspective: {type: string, enum: [same, opposite]}
+          transit_days: {type: integer, format: int64, minimum: 0, maximum: 366}
+          days_apart_max: {type: integer, format: int64, minimum: 0, maximum: 366}
+          tolerance: {type: string, description: "In major units, such as `0.05`"}
+          group_by: {type: string, minLength: 1, maxLength: 255}
+          retention_seconds: {$ref: "#/components/schemas/RetentionSeconds"}
+          rules: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/MatchingRule"}, description: They run in this order}
+        ledger: {description: Ignored}
+        account: {description: Ignored}
+        version: {description: Ignored}
+        changed_by: {description: Ignored}
+        changed_at: {description: Ignored}
+    ReconciliationSettings:
+      type: object
+      required: [ledger, account, version]
+      properties:
+        <<: *reconciliation-options
+        ledger: {$ref: "#/components/schemas/Id"}
+        account: {$ref: "#/components/schemas/LongId"}
+        version: {type: integer, format: int64}
+        changed_by: {type: string, description: The name of the API key}
+        changed_at: {type: string, format: date-time}
+        dry_run: {$ref: "#/components/schemas/DryRun"}
+        approval_needed: {$ref: "#/components/schemas/ApprovalNeeded"}
+    MatchingRule:
+      description: Pairs open lines and transfers whose amounts are equal, apart from a fee
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        name: {$ref: "#/components/schemas/Id"}
+        line: {$ref: "#/components/schemas/LineCondition"}
+        transfer: {$ref: "#/components/schemas/TransferCondition"}
+        same: {type: array, maxItems: 4, items: {$ref: "#/components/schemas/SameFields"}}
+        days: {type: array, minItems: 2, maxItems: 2, items: {type: integer, format: int64, minimum: -366, maximum: 366}, description: "The least and the most for the line's date less the transfer's"}
+        group_by: {type: string, description: "Sums the transfers of one `date`, or with one value of a field such as `metadata.payout`"}
+        group_lines_by: {type: string, enum: [date, reference, end_to_end_id, bank_id, batch_id]}
+        fee: {$ref: "#/components/schemas/FeeLimit"}
+        result: {type: string, enum: [match, propose], description: "Defaults to `propose`. `match` needs `same`, or a condition on the line's text, code or reference"}
+    LineCondition:
+      description: Selects lines. A field must contain the given words, ignoring case and accents
+      type: object
+      additionalProperties: false
+      properties:
+        text: {type: string, minLength: 1, maxLength: 255, description: Includes the counterparty}
+        code: {type: string, minLength: 1, maxLength: 255, description: "The bank's code of the line, such as `NCHG`"}
+        reference: {type: string, minLength: 1, maxLength: 255}
+        <<: &amount-condition
+          min: {$ref: "#/components/schemas/Total"}
+          max: {$ref: "#/components/schemas/Total"}
+          side: {type: string, enum: [debit, credit], description: The side of the account in this ledger}
+    TransferCondition:
+      description: Selects transfers. A field must equal the given value
+      type: object
+      additionalProperties: false
+      properties:
+        code: {type: string, minLength: 1, maxLength: 255}
+        metadata: {type: object, maxProperties: 4, additionalProperties: {type: string, minLength: 1, maxLength: 255}}
+        <<: *amount-condition
+    SameFields:
+      description: The line's field must contain the transfer's value as whole words, ignoring case and accents
+      type: object
+      required: [line, transfer]
+      additionalProperties: false
+      properties:
+        line: {type: string, enum: [text, reference, end_to_end_id, bank_id, batch_id, code]}
+        transfer: {type: string, description: "`reference`, `id`, `code`, or a field such as `metadata.party`"}
+    FeeLimit:
+      description: The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee
+      type: object
+      required: [account]
+      additionalProperties: false
+      properties:
+        account: {$ref: "#/components/schemas/LongId"}
+        rate: {type: string, description: "A fraction of the transfers' sum, such as `3/100`"}
+        fixed: {$ref: "#/components/schemas/Total"}
     BalanceProof:
-      description: Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the statement's signs
+      description: Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the statement's signs
       type: object
       required: [date, bank_balance, before_ledger, open_in_ledger, open_at_bank, missing_statements, explained, tolerated, timing, unexplained, ledger_balance]
       properties:
@@ -5419,7 +5629,7 @@ components:
         created_at: {type: string, format: date-time}
         first_day: {type: string, format: date}
         last_day: {type: string, format: date}
-        open_items: {type: integer, format: int64, description: "Open items and findings when it finished, before later decisions. Can be absent"}
+        open_items: {type: integer, format: int64, description: "Open items and findings. For the newest, they include later decisions. Can be absent"}
     TransferReconciliation:
       type: object
       required: [transfer_id, status, reconciled, there]
@@ -5440,6 +5650,9 @@ components:
         why: {type: string}
         decided_at: {type: string, format: date-time}
         difference: {type: string, description: "The bank's amount less the ledger's in major units, if they differ"}
+        settings_version: &settings-version {type: integer, format: int64, description: "For a stored rule, the version of the settings that had it"}
+        ambiguous: {type: boolean, description: True if other transfers fit the stored rule as well}
+        transfer: {$ref: "#/components/schemas/SuggestedTransfer"}
     Decisions:
       type: object
       required: [decisions]
@@ -5460,6 +5673,7 @@ components:
               there: {type: array, items: {type: string}, description: "Statement lines, identified by `name`, or by `line` if they have no name"}
               here: {type: array, items: {type: string}, description: Transfer ids}
               why: {type: string, maxLength: 255}
+              release: {type: boolean, description: "With `withdraw`, transfers are no longer due on the days that only this file had"}
     Kept:
       type: object
       required: [status]
@@ -5576,6 +5790,7 @@ components:
         there: {$ref: "#/components/schemas/TheirLine"}
         here: {$ref: "#/components/schemas/OurLine"}
         difference: {type: string, description: "The bank's amount less the ledger's in major units, if they differ"}
+        settings_version: *settings-version
     TheirLine:
       type: object
       required: [line, reference, date, side, amount]
@@ -7787,6 +8002,7 @@ components:
           additionalProperties: {$ref: "#/components/schemas/Amount"}
         periods: {description: Whether closing a period needs approval, type: boolean}
         chart: {description: Whether changing the chart of accounts needs approval, type: boolean}
+        reconciliation: {description: Whether changing an account's reconciliation settings needs approval, type: boolean}
         platform_keys:
           description: |
             Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning it on needs a key
@@ -7803,6 +8019,7 @@ components:
         periods: {type: boolean}
         chart: {description: Present if true, type: boolean}
         platform_keys: {description: Present if true, type: boolean}
+        reconciliation: {description: Present if true, type: boolean}
     ApprovalStatus:
       description: "`approved` means that the request is being carried out. `failed` means that it was approved, but was then declined or rejected"
       type: string

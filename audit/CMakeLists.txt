@@ -50,7 +50,9 @@ target_link_libraries(audit_exports PUBLIC base_core PRIVATE audit_text)
 paxledger_library(audit_reconcile
   reconcile/external_statement.cc reconcile/matching.cc reconcile/proposals.cc reconcile/reconcile.cc reconcile/retention.cc
   reconcile/statement_lines.cc reconcile/worksheet.cc reconcile/worksheet_codec.cc
-  reconcile/balance_proof.cc reconcile/bank_lines.cc reconcile/ledger_lines.cc reconcile/register.cc reconcile/register_update.cc reconcile/statement_gaps.cc)
+  reconcile/balance_proof.cc reconcile/bank_lines.cc reconcile/ledger_lines.cc reconcile/register.cc reconcile/register_update.cc reconcile/statement_gaps.cc
+  GROUP reconcile/balance_chains.cc reconcile/lacking_lines.cc reconcile/register_checks.cc reconcile/register_files.cc reconcile/register_proof.cc
+  reconcile/rule_fields.cc reconcile/stored_rules.cc)
 target_link_libraries(audit_reconcile PUBLIC base_core files_core)
 
 # Jobs that take longer than a request, such as reports.

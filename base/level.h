@@ -64,6 +64,8 @@ enum class Feature : uint8_t {
   kPeerLinks = 14,
   /// A settlement can have a minimum, a fee, and a reserve on net earnings (ADR 0075).
   kPayouts = 14,
+  /// An account can have reconciliation settings, and an approval rule for them (ADR 0077).
+  kReconciliationSettings = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

@@ -44,7 +44,7 @@ target_link_libraries(services_webhooks PUBLIC services_http_client services_sta
 
 # Reconciliation jobs and their result documents.
 paxledger_library(services_jobs COLD jobs/reconciliation_job.cc jobs/reconciliation_page.cc jobs/render_reconciliation.cc
-  jobs/statement_postings.cc
+  jobs/settings_store.cc jobs/statement_postings.cc
   jobs/upload_expiry.cc jobs/upload_keys.cc)
 target_link_libraries(services_jobs PUBLIC audit_archive audit_desk audit_jobs audit_reconcile services_privacy services_state)
 

@@ -9,6 +9,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "audit/jobs/limits.h"
+#include "audit/reconcile/register_files.h"
 #include "audit/reconcile/retention.h"
 #include "base/bytes.h"
 #include "base/text/fields.h"
@@ -40,6 +41,7 @@ struct Note {
   KeptJob kept;
   std::string register_part;  // the digest of that document; empty: there is none
   DayRange settled;
+  std::string claims_part;  // likewise
 };
 
 Note NoteOf(const Card& card) {
@@ -59,7 +61,14 @@ Note NoteOf(const Card& card) {
   note.register_part = in.Bytes();
   note.settled = {in.I64(), in.I64()};
   note.kept.open_items = in.Varint();
+  if (in.remaining() == 0) return note;
+  note.claims_part = in.Bytes();
+  note.kept.decisions_seen = in.Varint();
   return note;
+}
+
+bool HasFileInRegister(const Worksheet& sheet) {
+  return sheet.state.exists && !sheet.state.is_alone && sheet.state.file != 0;
 }
 
 /// Replaces the names of lines by their ids, and returns the days of all lines that the decisions name.
@@ -157,6 +166,8 @@ absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, con
                                        std::optional<uint64_t> behind) {
   Card part;
   if (absl::Status stored = archive_.Store(EncodeRegisterPart(sheet), &part); !stored.ok()) return stored;
+  Card claims;
+  if (absl::Status stored = archive_.Store(EncodeClaimsPart(sheet), &claims); !stored.ok()) return stored;
   Card card{std::move(who), sheet.first_day, sheet.last_day};
   ByteWriter out(&card.note);
   out.Bytes(kept.job.id);
@@ -170,6 +181,8 @@ absl::Status KeptReconciliations::Keep(const KeptJob& kept, std::string who, con
   out.I64(settled.first);
   out.I64(settled.last);
   out.Varint(kept.open_items.value_or(0));
+  out.Bytes(claims.digest);
+  out.Varint(sheet.state.decisions_seen);
   absl::Status status = StoreWorksheet(sheet, &card);
   if (status.ok() && behind.has_value())
     status = archive_.Append(CollectionOf("statements", {sheet.ledger, sheet.account}), card, behind);
@@ -208,9 +221,36 @@ absl::StatusOr<std::vector<KeptJob>> KeptReconciliations::ListOf(const LedgerKey
 absl::StatusOr<Worksheet> KeptReconciliations::LoadUnexpired(std::string_view id) {
   const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
   absl::StatusOr<Worksheet> sheet = card.ok() ? LoadWorksheet(*card, IfExpired::kFail) : card.status();
-  if (absl::Status decided = sheet.ok() ? AddDecisions(&*sheet) : sheet.status(); !decided.ok())
-    return decided;
+  if (!sheet.ok()) return sheet;
+  const LedgerKey account{sheet->ledger, sheet->account};
+  const absl::StatusOr<std::vector<KeptJob>> newest =
+      sheet->state.exists && !sheet->state.is_alone ? ListOf(account, UINT64_MAX, 1) : std::vector<KeptJob>();
+  if (!newest.ok()) return newest.status();
+  if (!newest->empty() && newest->front().job.id != id) sheet->superseded_by = newest->front().job.id;
+  OfAccount stored(*this, account);
+  const absl::StatusOr<bool> has_changed =
+      newest->empty() || !sheet->superseded_by.empty() ? false : stored.HasDecisionsAfter(newest->front());
+  if (!has_changed.ok()) return has_changed.status();
+  if (*has_changed) {
+    absl::StatusOr<Current> current = stored.Review({});
+    if (!current.ok()) return current.status();
+    if (current->id == id) return std::move(current->sheet);
+    sheet->superseded_by = current->id;
+  }
+  if (absl::Status decided = AddDecisions(&*sheet); !decided.ok()) return decided;
   return sheet;
+}
+
+absl::StatusOr<uint64_t> KeptReconciliations::FileOf(std::string_view id, const LedgerKey& account) {
+  const absl::StatusOr<Card> card = archive_.Find(NameOf(id));
+  const absl::StatusOr<Worksheet> sheet =
+      card.ok() ? LoadWorksheet(*card, IfExpired::kOmitText) : card.status();
+  if (!sheet.ok() && !absl::IsNotFound(sheet.status())) return sheet.status();
+  if (sheet.ok() && LedgerKey{sheet->ledger, sheet->account} == account && HasFileInRegister(*sheet))
+    return sheet->state.file;
+  return files::Question(
+      "--replaces must name a reconciliation that added a file to this account's register, not ",
+      files::Quoted(id));
 }
 
 absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(const Card& card, IfExpired if_expired) {
@@ -224,6 +264,10 @@ absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(const Card& card, I
     const absl::StatusOr<std::string> part = archive_.Load({.digest = note.register_part});
     if (!part.ok()) return part.status();
     if (!DecodeRegisterPart(*part, &*sheet)) return OfLaterRelease();
+    const absl::StatusOr<std::string> claims =
+        note.claims_part.empty() ? "" : archive_.Load({.digest = note.claims_part});
+    if (!claims.ok()) return claims.status();
+    if (!note.claims_part.empty() && !DecodeClaimsPart(*claims, &*sheet)) return OfLaterRelease();
   }
   for (size_t upload = 1; upload <= sheet->uploads.size(); ++upload) {
     const absl::StatusOr<std::optional<std::string>> loaded = LoadEncrypted(sheet->uploads[upload - 1]);
@@ -254,9 +298,45 @@ absl::StatusOr<Worksheet> KeptReconciliations::OfAccount::LoadNewest() {
   absl::StatusOr<Worksheet> sheet = all_.LoadWorksheet(card, IfExpired::kOmitText);
   if (!sheet.ok()) return sheet;
   sheet->follows = NoteOf(card).kept.job.id;
-  if (absl::Status decided = is_chained(card) ? all_.AddDecisions(&*sheet) : absl::OkStatus(); !decided.ok())
-    return decided;
+  if (absl::Status completed = is_chained(card) ? all_.AddDecisions(&*sheet) : RecoverClaims(&*sheet);
+      !completed.ok())
+    return completed;
   return sheet;
+}
+
+// During an upgrade, a node of an earlier release may have written the newest worksheet.
+absl::Status KeptReconciliations::OfAccount::RecoverClaims(Worksheet* newest) {
+  const auto card =
+      std::ranges::find_if(cards_, [](const Card& one) { return !NoteOf(one).claims_part.empty(); });
+  if (card == cards_.begin() || card == cards_.end() || card->number < newest->state.first_entry)
+    return absl::OkStatus();
+  absl::StatusOr<Worksheet> earlier = all_.LoadWorksheet(*card, IfExpired::kOmitText);
+  if (earlier.ok()) InheritClaims(std::move(earlier->state.claims), newest);
+  return earlier.status();
+}
+
+absl::StatusOr<bool> KeptReconciliations::OfAccount::HasDecisionsAfter(const KeptJob& kept) {
+  const absl::StatusOr<Decisions> decisions = ReadDecisions(kept.decisions_seen, DayRange());
+  if (!decisions.ok()) return decisions.status();
+  return decisions->newest > kept.decisions_seen;
+}
+
+absl::StatusOr<KeptReconciliations::Current> KeptReconciliations::OfAccount::Review(
+    const ReviewOptions& options) {
+  absl::StatusOr<Worksheet> sheet = LoadNewest();
+  if (!sheet.ok()) return sheet.status();
+  if (cards_.empty()) return absl::NotFoundError("no statement of this account has been reconciled yet");
+  Current current{
+      std::exchange(sheet->follows, cards_.size() > 1 && cards_[1].number >= sheet->state.first_entry
+                                        ? NoteOf(cards_[1]).kept.job.id
+                                        : ""),
+      {}};
+  if (sheet->state.exists) sheet = ReviewRegister(*sheet, options, *this);
+  if (absl::Status decided = sheet.ok() && sheet->state.exists ? all_.AddDecisions(&*sheet) : sheet.status();
+      !decided.ok())
+    return decided;
+  current.sheet = *std::move(sheet);
+  return current;
 }
 
 absl::Status KeptReconciliations::OfAccount::ForEachEarlier(uint64_t first_entry, DayRange days,
@@ -315,7 +395,7 @@ absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
   AddReasons(decisions->list, sheet);
   std::erase_if(decisions->list,
                 [&](const LineDecision& decision) { return decision.number <= sheet->state.decisions_seen; });
-  if (!decisions->list.empty()) ApplyDecisions(decisions->list, sheet);
+  ApplyDecisions(decisions->list, sheet);
   for (const LineDecision& decision : decisions->list) {
     if (decision.action == "withdraw" && !sheet->state.is_alone &&
         std::ranges::count(decision.there, files::Cat(sheet->state.file)) > 0)
@@ -329,7 +409,7 @@ absl::Status KeptReconciliations::AddDecisions(Worksheet* sheet) {
 absl::Status KeptReconciliations::CheckAgainstRegister(const Worksheet& sheet,
                                                        const std::vector<LineDecision>& decisions,
                                                        DayRange days) {
-  if (!sheet.state.exists || sheet.state.is_alone) return absl::OkStatus();
+  if (sheet.superseded_by.empty()) return absl::OkStatus();
   const bool reopens = std::ranges::count(decisions, "reopen", &LineDecision::action) > 0;
   absl::StatusOr<Worksheet> current =
       OfAccount(*this, {sheet.ledger, sheet.account}).LoadCurrent(reopens ? days : DayRange());
@@ -341,15 +421,17 @@ absl::Status KeptReconciliations::CheckAgainstRegister(const Worksheet& sheet,
 
 absl::Status KeptReconciliations::Decide(std::string_view id, std::vector<LineDecision> decisions) {
   absl::StatusOr<Worksheet> sheet = LoadUnexpired(id);
+  const bool releases =
+      decisions.size() == 1 && decisions.front().action == "withdraw" && decisions.front().releases;
   absl::StatusOr<DayRange> days = sheet.ok() ? ResolveNames(*sheet, &decisions) : sheet.status();
   if (!days.ok()) return days.status();
   const uint64_t behind = decisions_seen_;
   if (std::ranges::count(decisions, "withdraw", &LineDecision::action) > 0) {
     if (decisions.size() > 1 || !days->empty())
       return files::Question("`withdraw` must be the only decision, and takes no lines or transfers");
-    if (!sheet->state.exists || sheet->state.is_alone)
-      return files::Question("this statement is not in the account's register");
+    if (!HasFileInRegister(*sheet)) return files::Question("this statement is not in the account's register");
     decisions.front().there = {files::Cat(sheet->state.file)};
+    if (releases) decisions.front().there.emplace_back(kRelease);
     days = sheet->Days();
   } else if (ApplyDecisions(decisions, &*sheet) > 0) {
     return files::Question(

@@ -11,7 +11,7 @@
 #include "audit/jobs/archive.h"
 #include "audit/jobs/limits.h"
 #include "audit/jobs/upload_cipher.h"
-#include "audit/reconcile/register.h"
+#include "audit/reconcile/register_update.h"
 #include "audit/reconcile/worksheet.h"
 #include "base/digest.h"
 #include "ledger/account.h"
@@ -24,6 +24,7 @@ struct KeptJob {
   DayRange period{};
   std::optional<uint64_t> open_items{};  // when it was stored
   uint64_t number = 0;                   // among those of its account
+  uint64_t decisions_seen = 0;           // as in RegisterState
 };
 
 /// Reconciliations, and what people decided on their lines, in an archive, which it borrows. A decision is of the account, so it holds in
@@ -37,6 +38,11 @@ class KeptReconciliations {
 
   KeptReconciliations(Archive& archive, UploadCipher& cipher) : archive_(archive), cipher_(cipher) {}
 
+  struct Current {
+    std::string id;  // of the newest reconciliation
+    Worksheet sheet;
+  };
+
   /// The stored register of one account.
   class OfAccount : public RegisterStore {
    public:
@@ -49,8 +55,15 @@ class KeptReconciliations {
     absl::StatusOr<Decisions> ReadDecisions(uint64_t after, DayRange days) override;
     /// The open items, and the settled groups of these days, with all decisions.
     [[nodiscard]] absl::StatusOr<Worksheet> LoadCurrent(DayRange days);
+    /// The newest result with all later decisions (see ReviewRegister).
+    /// Errors: kNotFound  the account has no register
+    [[nodiscard]] absl::StatusOr<Current> Review(const ReviewOptions& options);
+    /// Whether somebody has decided something since that reconciliation.
+    [[nodiscard]] absl::StatusOr<bool> HasDecisionsAfter(const KeptJob& kept);
 
    private:
+    absl::Status RecoverClaims(Worksheet* newest);
+
     KeptReconciliations& all_;
     LedgerKey account_;
     std::vector<Card> cards_;  // newest first
@@ -68,9 +81,12 @@ class KeptReconciliations {
                                                             size_t limit);
   /// From now on, the reconciliations of other ledgers are not found. Empty: all are.
   void LimitTo(std::string ledger) { only_ledger_ = std::move(ledger); }
-  /// With the decisions. Lines of expired uploads have no text.
+  /// With the decisions. The newest of a register shows the account as it is now. Lines of expired uploads have no text.
   /// Errors: kOutOfRange  its own statement has expired
   [[nodiscard]] absl::StatusOr<Worksheet> LoadUnexpired(std::string_view id);
+  /// The hash of the file that a reconciliation added to the account's register.
+  /// Errors: kInvalidArgument  there is no such reconciliation
+  [[nodiscard]] absl::StatusOr<uint64_t> FileOf(std::string_view id, const LedgerKey& account);
   [[nodiscard]] absl::Status AddDecisions(Worksheet* sheet);
   /// All or none. They name their lines as the reconciliation `id` does.
   /// Errors: kInvalidArgument  one does not apply; kAborted  another was made meanwhile; kOutOfRange  it has expired

@@ -24,6 +24,8 @@ class UploadCipher {
   /// Errors: kDataLoss  the key does not open it
   [[nodiscard]] virtual absl::StatusOr<std::optional<std::string>> Decrypt(const Upload& upload,
                                                                            std::string_view encrypted) = 0;
+  /// A secret that never expires, with which the numbers of bank accounts are hashed. It is created on first use.
+  [[nodiscard]] virtual absl::StatusOr<std::string> KeyOfBankAccounts() = 0;
 };
 
 }  // namespace paxledger::audit

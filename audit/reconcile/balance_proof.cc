@@ -93,7 +93,8 @@ std::vector<std::string> BalanceFindings(const Worksheet& sheet) {
     if (line.is_payment() || groups[i] != kInNoGroup) continue;
     if (line.registered.kind == RegisteredLine::Kind::kMissingStatement) {
       findings.push_back(files::Cat(line.text, ". Reconcile it, or explain line ", line.name));
-    } else if (SignedAmountOf(line) + unexplained == WideAmount()) {
+    } else if (line.registered.kind == RegisteredLine::Kind::kBalanceDifference &&
+               SignedAmountOf(line) + unexplained == WideAmount()) {
       advice = "explain line " + line.name;
     }
   }

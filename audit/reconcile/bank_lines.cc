@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <set>
 #include <utility>
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/str_cat.h"
+#include "audit/reconcile/lacking_lines.h"
 #include "audit/reconcile/matching.h"
+#include "audit/reconcile/register_files.h"
 
 namespace paxledger::audit {
 
@@ -25,8 +28,9 @@ class KnownLines {
  public:
   /// `adjoining`: files whose balances show that they come directly before or after this one.
   KnownLines(const std::vector<MoneyLine>& known, const std::vector<MoneyLine>& lines,
-             const std::set<uint64_t>& adjoining)
+             const std::set<uint64_t>& adjoining, uint64_t chain)
       : known_(known), lines_(lines), is_taken_(known.size()), numbers_(lines.size(), kInNoGroup) {
+    for (size_t i = 0; i < known.size(); ++i) is_taken_[i] = known[i].registered.chain != chain;
     const auto any = [](const MoneyLine&) { return true; };
     const auto has_id = [](const MoneyLine& line) { return !LongBankId(line).empty(); };
     const auto may_overlap = [&](const MoneyLine& line) { return !adjoining.contains(line.registered.file); };
@@ -92,19 +96,42 @@ bool MayHaveSamePayments(const Worksheet& sheet, const RegisteredStatement& othe
          std::ranges::none_of(sheet.there, is_gone);
 }
 
-RelatedFiles FindRelatedFiles(const Worksheet& sheet, const RegisteredStatement& added,
+/// Whether the new file is an intact copy of a statement whose file lacked rows, or had wrong ones.
+bool Repairs(const NewFile& added, const RegisteredStatement& other, const FileRecord& record) {
+  const auto is_incomplete = [](const FileFault& fault) {
+    return fault.check == files::CheckName::kComplete;
+  };
+  if (!added.record.faults.empty() || std::ranges::none_of(record.faults, is_incomplete) ||
+      added.record.statements.empty() || record.statements.empty() ||
+      !added.summary.days.Overlaps(other.days))
+    return false;
+  const files::Claims& first = record.statements.front().second;
+  const files::Claims& new_first = added.record.statements.front().second;
+  const std::optional<files::Number>& closing = record.statements.back().second.closing;
+  return first.opening.has_value() &&
+         std::tie(first.opening, first.number, first.page) ==
+             std::tie(new_first.opening, new_first.number, new_first.page) &&
+         (!closing.has_value() || closing == added.record.statements.back().second.closing);
+}
+
+RelatedFiles FindRelatedFiles(const Worksheet& sheet, const NewFile& file,
                               const std::vector<MoneyLine>& lines) {
-  RelatedFiles related{{}, {}, added.days};
+  const RegisteredStatement& added = file.summary;
+  RelatedFiles related{{added.file}, {}, added.days};
+  absl::flat_hash_map<uint64_t, const FileRecord*> records;
+  for (const FileRecord& record : sheet.state.claims.files) records[record.file] = &record;
   for (const RegisteredStatement& other : sheet.state.statements) {
+    const FileRecord* record = records[other.file];
+    if (other.file != added.file && (record == nullptr ? 0 : record->chain) != file.record.chain) continue;
     const bool both_move = added.has_balances && other.has_balances && added.opening != added.closing &&
                            other.opening != other.closing;
-    const bool is_reissued =
-        both_move && std::tie(added.opening, added.closing, added.days.first, added.days.last) ==
-                         std::tie(other.opening, other.closing, other.days.first, other.days.last);
-    if (other.file == added.file || (is_reissued && MayHaveSamePayments(sheet, other, lines))) {
+    const bool is_reissued = both_move && file.record.faults.empty() &&
+                             std::tie(added.opening, added.closing, added.days.first, added.days.last) ==
+                                 std::tie(other.opening, other.closing, other.days.first, other.days.last);
+    if (other.file == added.file || (is_reissued && MayHaveSamePayments(sheet, other, lines)) ||
+        (record != nullptr && Repairs(file, other, *record))) {
       related.replaced.insert(other.file);
-      related.days = {std::min(related.days.first, other.days.first),
-                      std::max(related.days.last, other.days.last)};
+      related.days.Add(other.days);
     } else if (both_move && (other.closing == added.opening || other.opening == added.closing)) {
       related.adjoining.insert(other.file);
     }
@@ -112,34 +139,39 @@ RelatedFiles FindRelatedFiles(const Worksheet& sheet, const RegisteredStatement&
   return related;
 }
 
-}  // namespace
-
-absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(const RegisteredStatement& summary,
-                                                              Worksheet* statement, Register& into) {
-  Worksheet& sheet = into.sheet();
-  if (absl::Status loaded = into.Load(summary.days); !loaded.ok()) return loaded;
-  const RelatedFiles related = FindRelatedFiles(sheet, summary, statement->there);
-  if (absl::Status loaded = into.Load(related.days); !loaded.ok()) return loaded;
-  std::erase_if(sheet.state.statements,
-                [&](const RegisteredStatement& other) { return related.replaced.contains(other.file); });
-  if (!summary.period.empty()) sheet.state.statements.push_back(summary);
-
-  for (MoneyLine& line : sheet.there) line.carried = true;
-  const KnownLines known(sheet.there, statement->there, related.adjoining);
+/// Adds the new file to the sources of the lines that it repeats, and drops the lines that have no source.
+void UpdateKnownLines(const KnownLines& known, const FileRecord& record, Worksheet* statement, Register& in) {
+  Worksheet& sheet = in.sheet();
+  const LineSources sources(sheet.state);
   for (size_t i = 0; i < statement->there.size(); ++i) {
     if (known.NumberOf(i) == kInNoGroup) continue;
     MoneyLine& old = sheet.there[known.NumberOf(i)];
     MoneyLine& line = statement->there[i];
-    if (related.replaced.contains(old.registered.file)) old.registered.file = summary.file;
-    old.registered.is_in_other_files |= old.registered.file != summary.file;
+    old.registered.sources = sources.Of(old);
+    old.registered.is_in_other_files = !old.registered.sources.empty();
+    if (!old.registered.is_in_other_files) old.registered.file = record.file;
+    old.registered.sources.push_back(record.token);
+    old.registered.fields = std::move(line.registered.fields);
     line.id = old.id;
     line.registered = old.registered;
     old = line;
   }
-  into.Remove([&](const MoneyLine& line) {
-    return line.carried && line.is_payment() && related.replaced.contains(line.registered.file) &&
-           !line.registered.is_in_other_files;
-  });
+  in.Remove(
+      [&](const MoneyLine& line) { return line.carried && line.is_payment() && sources.Of(line).empty(); });
+}
+
+}  // namespace
+
+absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(NewFile file, Worksheet* statement,
+                                                              Register& into) {
+  Worksheet& sheet = into.sheet();
+  FileRecord& record = file.record;
+  if (absl::Status loaded = into.Load(file.summary.days); !loaded.ok()) return loaded;
+  const RelatedFiles related = FindRelatedFiles(sheet, file, statement->there);
+  if (absl::Status loaded = into.Load(related.days); !loaded.ok()) return loaded;
+  EndFiles(related.replaced, &sheet.state);
+  const KnownLines known(sheet.there, statement->there, related.adjoining, record.chain);
+  UpdateKnownLines(known, record, statement, into);
 
   absl::flat_hash_set<std::string> ids;
   for (const MoneyLine& line : sheet.there) ids.insert(line.id);
@@ -150,10 +182,16 @@ absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(const RegisteredSt
     MoneyLine& line = statement->there[i];
     while (!ids.insert(line.id).second)
       line.id = absl::StrCat(ContentOf(line), "-", ++last_number[ContentOf(line)]);
-    line.registered.file = summary.file;
+    line.registered.file = record.file;
+    line.registered.sources = {record.token};
+    line.registered.chain = record.chain;
     added.insert(line.id);
     into.AddBankLine(line);
   }
+  std::ranges::move(FindLackingLines(record, sheet), std::back_inserter(record.faults));
+  record.has_period = !file.summary.period.empty();
+  if (record.has_period) sheet.state.statements.push_back(file.summary);
+  sheet.state.claims.files.push_back(std::move(record));
   return added;
 }
 

@@ -5,10 +5,16 @@
 
 namespace paxledger::audit {
 
-/// Gives the register a statement, and those of its lines that the register lacks. Each line of `statement` gets the id that it has in the
-/// register. An earlier reading of the same file, or of a statement with the same days and balances, is replaced.
+struct NewFile {
+  RegisteredStatement summary;
+  FileRecord record;
+};
+
+/// Gives the register a file, and those of its lines that the register lacks. Each line of `statement` gets the id that it has in the
+/// register. It replaces an earlier reading of the same file, and a statement with the same days and balances. Lines that no file has any
+/// more are dropped, also those of files that ended before this call.
 /// Returns the ids of the new lines.
-absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(const RegisteredStatement& summary,
-                                                              Worksheet* statement, Register& into);
+absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(NewFile file, Worksheet* statement,
+                                                              Register& into);
 
 }  // namespace paxledger::audit

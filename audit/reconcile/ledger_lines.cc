@@ -28,11 +28,14 @@ void MergeTransfers(std::vector<MoneyLine> lines, Worksheet* sheet) {
   for (size_t i = 0; i < sheet->here.size(); ++i)
     known[{sheet->here[i].id, sheet->here[i].registered.committed_at_us}] = i;
   for (MoneyLine& line : lines) {
+    line.registered.fields_key = sheet->state.claims.fields_key;
     auto found = known.find(std::pair(line.id, line.registered.committed_at_us));
     if (found == known.end()) found = known.find(std::pair(line.id, int64_t{0}));
     if (found == known.end()) {
       sheet->here.push_back(std::move(line));
     } else {
+      sheet->here[found->second].registered.fields = std::move(line.registered.fields);
+      sheet->here[found->second].registered.fields_key = line.registered.fields_key;
       sheet->here[found->second].batch_id = line.batch_id;
       sheet->here[found->second].day = sheet->here[found->second].value_day = line.day;
       sheet->here[found->second].registered.import_key = line.registered.import_key;
@@ -43,17 +46,21 @@ void MergeTransfers(std::vector<MoneyLine> lines, Worksheet* sheet) {
 
 using TransferKeys = std::set<std::pair<int64_t, std::string>>;  // commit time and id
 
-/// After a change of calendar or grouping: the open transfers, and the settled ones that can cross the day of the proof.
+/// After a change of calendar or grouping: the open transfers, and the settled ones that can cross the day of the proof. Also those that
+/// lack a field which a stored rule now reads.
 absl::StatusOr<TransferKeys> FindStaleTransfers(AccountPostings& postings, int64_t last_day, Register& in) {
   RegisterState& state = in.sheet().state;
   const absl::StatusOr<std::string> reading = postings.DescribeReading();
   if (!reading.ok()) return reading.status();
+  const bool has_changed = std::exchange(state.ledger.reading, *reading) != *reading;
+  const DayRange days{std::min(state.proof_day, state.until_day) - 2, last_day};
+  if (absl::Status loaded = in.Load(has_changed ? days : DayRange()); !loaded.ok()) return loaded;
   TransferKeys stale;
-  if (std::exchange(state.ledger.reading, *reading) == *reading) return stale;
-  if (absl::Status loaded = in.Load({std::min(state.proof_day, state.until_day) - 2, last_day}); !loaded.ok())
-    return loaded;
   for (const MoneyLine& line : in.sheet().here) {
-    if (line.registered.committed_at_us != 0) stale.emplace(line.registered.committed_at_us, line.id);
+    const bool lacks_fields =
+        state.claims.fields_key != 0 && line.registered.fields_key != state.claims.fields_key;
+    if ((has_changed || lacks_fields) && line.registered.committed_at_us != 0)
+      stale.emplace(line.registered.committed_at_us, line.id);
   }
   return stale;
 }

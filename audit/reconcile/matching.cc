@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_replace.h"
+#include "audit/reconcile/stored_rules.h"
 #include "base/bytes.h"
 #include "base/check.h"
 #include "files/cells/day.h"
@@ -41,8 +43,7 @@ std::string WithoutLeadingZeros(const std::string& text) {
 /// With ä as ae and as a; each also without the zeros that numbers begin with.
 Keys Spellings(std::string_view text) {
   const std::string folded = files::Folded(text);
-  const std::string spelled_out = absl::StrReplaceAll(
-      folded, {{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}, {"å", "aa"}, {"ø", "oe"}, {"æ", "ae"}});
+  const std::string spelled_out = WithUmlautsSpelledOut(folded);
   std::set<std::string> spellings;
   for (const std::string& plain : {files::WithoutAccents(folded), files::WithoutAccents(spelled_out)})
     spellings.insert({PlainReference(plain), PlainReference(WithoutLeadingZeros(plain))});
@@ -139,29 +140,54 @@ bool AreCutApart(const MoneyLine& ours, const MoneyLine& theirs) {
   return !std::ranges::includes(our, their) && !std::ranges::includes(their, our);
 }
 
-/// One to one where the keys are equal; of several that would do, the earliest.
-void PairEqual(OpenLines& open, Kind kind, std::string_view rule, KeyOf our_key, KeyOf their_key) {
+/// Items with a key, whose transfers expect their lines within the same days. Days are doubled, so that these have a middle.
+struct KeyedItems {
   OpenLines::Both numbers;
-  std::array<std::vector<MoneyLine>, 2> keyed;
-  for (OpenLines::Side side : {kTheirs, kOurs}) {
-    for (size_t number : open.Left(side)) {
+  std::array<std::vector<MoneyLine>, 2> lines;
+};
+
+/// By the first and the last of those days.
+std::map<std::pair<int64_t, int64_t>, KeyedItems> KeyedByDays(const OpenLines& open, KeyOf our_key,
+                                                              KeyOf their_key) {
+  std::map<std::pair<int64_t, int64_t>, KeyedItems> all;
+  absl::flat_hash_map<std::string, std::pair<int64_t, int64_t>> days_of_key;
+  const std::vector<size_t> theirs = open.Left(kTheirs);
+  if (std::ranges::all_of(theirs, [&](size_t line) { return their_key(open.lines(kTheirs)[line]).empty(); }))
+    return all;
+  for (OpenLines::Side side : {kOurs, kTheirs}) {
+    for (size_t number : side == kOurs ? open.Left(kOurs) : theirs) {
       const MoneyLine& line = open.lines(side)[number];
       std::string key = side == kOurs ? our_key(line) : their_key(line);
-      if (key.empty()) continue;
-      numbers[side].push_back(number);
-      keyed[side].push_back({std::move(key), line.flow, line.amount, line.day});
+      if (side == kOurs && !key.empty()) {
+        const DayRange days = open.ExpectedDaysOf(number).value_or(DayRange{-open.days(), open.days()});
+        days_of_key.try_emplace(key, days.first, days.last);
+      }
+      const auto days = days_of_key.find(key);
+      if (days == days_of_key.end()) continue;
+      const auto [first, last] = days->second;
+      KeyedItems& keyed = all[days->second];
+      keyed.numbers[side].push_back(number);
+      keyed.lines[side].push_back(
+          {std::move(key), line.flow, line.amount, 2 * line.day + (side == kOurs ? first + last : 0)});
     }
-    if (keyed[side].empty()) return;
   }
-  const Reconciliation paired = Reconcile(keyed[kOurs], keyed[kTheirs], open.days());
-  for (const std::vector<LinePair>* pairs : {&paired.matched, &paired.differing}) {
-    for (const LinePair& pair : *pairs) {
-      const size_t ours = numbers[kOurs][pair.here], theirs = numbers[kTheirs][pair.there];
-      const bool agree =
-          SignedAmountOf(keyed[kOurs][pair.here]) == SignedAmountOf(keyed[kTheirs][pair.there]) &&
-          open.Near(ours, theirs);
-      if (pair.by == MatchedBy::kReference && agree == (kind == Kind::kMatched))
-        open.Add(kind, rule, {{{ours}, {theirs}}});
+  return all;
+}
+
+/// One to one where the keys are equal; of several that would do, the earliest.
+void PairEqual(OpenLines& open, Kind kind, std::string_view rule, KeyOf our_key, KeyOf their_key) {
+  for (const auto& [days, keyed] : KeyedByDays(open, our_key, their_key)) {
+    const Reconciliation paired =
+        Reconcile(keyed.lines[kOurs], keyed.lines[kTheirs], days.second - days.first);
+    for (const std::vector<LinePair>* pairs : {&paired.matched, &paired.differing}) {
+      for (const LinePair& pair : *pairs) {
+        const size_t ours = keyed.numbers[kOurs][pair.here], theirs = keyed.numbers[kTheirs][pair.there];
+        const bool agree =
+            SignedAmountOf(open.lines(kOurs)[ours]) == SignedAmountOf(open.lines(kTheirs)[theirs]) &&
+            open.Near(ours, theirs);
+        if (pair.by == MatchedBy::kReference && agree == (kind == Kind::kMatched))
+          open.Add(kind, rule, {{{ours}, {theirs}}});
+      }
     }
   }
 }
@@ -265,7 +291,12 @@ std::string ImportKey(const MoneyLine& line) {
 
 std::string PlainReference(std::string_view reference) { return absl::StrJoin(files::Pieces(reference), ""); }
 
-OpenLines::OpenLines(int64_t days_apart_max, Worksheet* sheet)
+std::string WithUmlautsSpelledOut(std::string_view folded) {
+  return absl::StrReplaceAll(ToAbsl(folded),
+                             {{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}, {"å", "aa"}, {"ø", "oe"}, {"æ", "ae"}});
+}
+
+OpenLines::OpenLines(int64_t days_apart_max, Worksheet* sheet, const StoredRules& rules)
     : days_(days_apart_max),
       sheet_(*sheet),
       taken_{std::vector<bool>(sheet->here.size()), std::vector<bool>(sheet->there.size())} {
@@ -275,6 +306,8 @@ OpenLines::OpenLines(int64_t days_apart_max, Worksheet* sheet)
     for (const size_t line : group.here) taken_[kOurs][line] = true;
     for (const size_t line : group.there) taken_[kTheirs][line] = true;
   }
+  for (size_t line = 0; line < sheet->here.size() && !rules.list.empty(); ++line)
+    expected_.push_back(IsOpen(kOurs, line) ? ExpectedDays(rules, sheet->here[line]) : std::nullopt);
 }
 
 std::vector<size_t> OpenLines::Left(Side side) const {
@@ -288,29 +321,41 @@ std::vector<size_t> OpenLines::Left(Side side) const {
 
 bool OpenLines::Near(size_t ours, size_t theirs, int64_t more_days) const {
   const MoneyLine &our = sheet_.here[ours], &their = sheet_.there[theirs];
+  if (std::optional<DayRange> days = ExpectedDaysOf(ours)) {
+    days->last += more_days;
+    return days->Has(their.day - our.day) || days->Has(their.value_day - our.day);
+  }
   // A transfer from before the first statement may have been on an earlier one.
   const bool is_before = !our.carried && our.day < sheet_.since_day - days_;
   return (our.carried != their.carried && !is_before) ||
          std::min(std::abs(our.day - their.day), std::abs(our.day - their.value_day)) <= days_ + more_days;
 }
 
-void OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both lines) {
+bool OpenLines::AreSeparated(const std::array<std::span<const size_t>, 2>& lines) const {
   for (const size_t theirs : lines[kTheirs]) {
     for (const std::string& id : sheet_.there[theirs].registered.rejected) {
-      if (std::ranges::any_of(lines[kOurs], [&](size_t ours) { return sheet_.here[ours].id == id; })) return;
+      if (std::ranges::any_of(lines[kOurs], [&](size_t ours) { return sheet_.here[ours].id == id; }))
+        return true;
+      if (id.empty() && lines[kOurs].empty()) return true;
     }
   }
+  return false;
+}
+
+LineGroup* OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both lines) {
+  if (AreSeparated({lines[kOurs], lines[kTheirs]})) return nullptr;
   for (Side side : {kOurs, kTheirs}) {
     for (size_t line : lines[side]) {
       Check(IsOpen(side, line), "a line is in one group at most");
       taken_[side][line] = true;
     }
   }
-  sheet_.groups.push_back({kind, std::string(rule), std::move(lines[kOurs]), std::move(lines[kTheirs])});
+  return &sheet_.groups.emplace_back(
+      LineGroup{kind, std::string(rule), std::move(lines[kOurs]), std::move(lines[kTheirs])});
 }
 
-void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance) {
-  OpenLines open(days_apart_max, sheet);
+void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance, const StoredRules& rules) {
+  OpenLines open(days_apart_max, sheet, rules);
   const auto end_to_end = [](const MoneyLine& line) { return line.end_to_end_id; };
   const auto plain = [](const MoneyLine& line) {
     return Keys{Plain(line), PlainReference(line.end_to_end_id)};
@@ -338,6 +383,7 @@ void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance) {
   MatchLinked(open, "batch_id", Amounts::kSummed, named,
               [](const MoneyLine& line) { return Keys{PlainReference(line.batch_id)}; });
   MatchLinked(open, "text", Amounts::kSummedOfSeveral, named, Mentions);
+  ApplyStoredRules(rules, open);  // before the tolerance, which would close a fee without a booking
   if (tolerance > 0) {
     const auto bank_id = [](const MoneyLine& line) { return Keys{BankId(line)}; };
     MatchByMetadata(open, "tolerance", tolerance);

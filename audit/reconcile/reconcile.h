@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/bytes.h"
@@ -15,8 +16,9 @@ enum class Flow : uint8_t { kCredit, kDebit };
 
 /// What an account's register knows of a line.
 struct RegisteredLine {
-  /// The register makes lines of the last two kinds itself, so that a person can explain them. Their text is the message.
-  enum class Kind : uint8_t { kPayment = 0, kMissingStatement = 1, kBalanceDifference = 2 };
+  /// The register makes all lines but payments itself, so that a person can explain them. Their text is the message. A failed check has
+  /// no amount, and the name of the check as its reference.
+  enum class Kind : uint8_t { kPayment = 0, kMissingStatement = 1, kBalanceDifference = 2, kFailedCheck = 3 };
   Kind kind = Kind::kPayment;
   uint64_t import_key = 0;  // a hash of the day and the text, which an import keeps; 0: there is no text
   // Of a transfer:
@@ -29,7 +31,14 @@ struct RegisteredLine {
   uint64_t file = 0;     // that first had it
   uint64_t balance = 0;  // a hash of the balance after it there
   bool is_in_other_files = false;
-  std::vector<std::string> rejected{};  // transfers that a person separated from it
+  // Transfers that a person separated from it. An empty id is a suggested transfer. Of a dropped line: those that it was matched with.
+  std::vector<std::string> rejected{};
+  // In the claims part of a worksheet:
+  std::vector<std::pair<std::string, std::string>> fields{};  // that only stored rules read
+  uint64_t fields_key = 0;  // of a transfer: a hash of the names that were read
+  std::vector<uint64_t>
+      sources{};       // the tokens of the files that have it; empty: an earlier release stored it
+  uint64_t chain = 0;  // see KnownAccount
 };
 
 /// One movement on an account, as one of two parties tells it.
@@ -63,6 +72,7 @@ struct LinePair {
   size_t there = 0;
   MatchedBy by = MatchedBy::kReference;
   std::string rule{};  // of `Match`
+  uint64_t settings_version = 0;
   friend bool operator==(const LinePair&, const LinePair&) = default;
 };
 

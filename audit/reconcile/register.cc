@@ -6,6 +6,9 @@
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/str_cat.h"
 #include "audit/reconcile/balance_proof.h"
+#include "audit/reconcile/register_files.h"
+#include "base/digest.h"
+#include "base/text/fields.h"
 
 namespace paxledger::audit {
 
@@ -36,6 +39,18 @@ LineGroup UngroupedLines(const Worksheet& sheet) {
     }
   }
   return open;
+}
+
+DayRange PeriodsOf(const RegisterState& state) {
+  DayRange days;
+  for (const RegisteredStatement& statement : state.statements) days.Add(statement.period);
+  return days;
+}
+
+/// For a line that has no name in the newest worksheet. It does not depend on other lines, so it stays the same after more decisions.
+std::string LastingNameOf(const MoneyLine& line) {
+  constexpr uint64_t kFirst = 100'000'000;
+  return absl::StrCat(line.is_payment() ? "c" : "b", kFirst + Checksum64(line.id) % (9 * kFirst));
 }
 
 /// Copies lines into the worksheet of a statement, and names those that are not its own.
@@ -95,9 +110,17 @@ void AddReasons(const std::vector<LineDecision>& decisions, Worksheet* sheet) {
   }
 }
 
-Register::Register(RegisterStore& store, const Worksheet& newest)
-    : store_(store), bank_days_(newest.state.bank_days.begin(), newest.state.bank_days.end()) {
+Register::Register(RegisterStore& store, const Worksheet& newest) : store_(store) {
+  bank_days_[0].insert(newest.state.bank_days.begin(), newest.state.bank_days.end());
+  for (const auto& [key, sum] : newest.state.claims.chain_days) {
+    bank_days_[key.first][key.second] = sum;
+    bank_days_[0][key.second].Add(WideAmount() - sum);
+  }
   sheet_.state = newest.state;
+  DayRange due = PeriodsOf(sheet_.state);
+  due.Add(DayRange{sheet_.state.claims.first_due_day, sheet_.state.claims.last_due_day});
+  std::tie(sheet_.state.claims.first_due_day, sheet_.state.claims.last_due_day) =
+      std::tie(due.first, due.last);
   sheet_.state.elsewhere.timing = {};
   sheet_.since_day = newest.since_day;
   sheet_.last_day = newest.last_day;
@@ -146,7 +169,13 @@ absl::Status Register::Load(DayRange days) {
         for (const size_t line : group.there) seen_.insert(KeyOfLine(entry.there[line]));
         continue;
       }
-      stored_.insert(IdentityOf(sheet_.groups.emplace_back(Copy(entry, group))));
+      LineGroup& copy = sheet_.groups.emplace_back(Copy(entry, group));
+      stored_.insert(IdentityOf(copy));
+      copy.is_hidden = true;
+      for (const size_t line : copy.there) {
+        sheet_.there[line].name.clear();
+        sheet_.there[line].carried = true;
+      }
       AddSettled(entry, group, &loaded);
     }
     SettledTotals& elsewhere = sheet_.state.elsewhere;
@@ -161,38 +190,67 @@ absl::Status Register::CatchUp() {
   if (absl::Status loaded = decisions.ok() ? Load(decisions->undone) : decisions.status(); !loaded.ok())
     return loaded;
   state.decisions_seen = decisions->newest;
-  ApplyDecisions(decisions->list, &sheet_);
-  for (const LineDecision& decision : decisions->list) {
-    if (decision.action != "withdraw") continue;
-    const auto is_withdrawn = [&](uint64_t file) {
-      return std::ranges::count(decision.there, absl::StrCat(file)) > 0;
-    };
-    std::erase_if(state.statements,
-                  [&](const RegisteredStatement& statement) { return is_withdrawn(statement.file); });
-    Remove([&](const MoneyLine& line) {
-      return is_withdrawn(line.registered.file) && !line.registered.is_in_other_files;
-    });
+  for (std::span<const LineDecision> rest = decisions->list; !rest.empty();) {
+    const auto withdrawal = std::ranges::find(rest, "withdraw", &LineDecision::action);
+    ApplyDecisions({rest.begin(), withdrawal}, &sheet_, &not_applied_);
+    if (withdrawal == rest.end()) break;
+    Withdraw(*withdrawal);
+    rest = {withdrawal + 1, rest.end()};
   }
   return absl::OkStatus();
 }
 
+void Register::Withdraw(const LineDecision& decision) {
+  RegisterState& state = sheet_.state;
+  const std::optional<uint64_t> file =
+      decision.there.empty() ? std::nullopt : ParseUint64(decision.there.front());
+  if (!file.has_value()) return;
+  EndFiles({*file}, &state);
+  ForgetUnusedAccounts(&state.claims);
+  const LineSources sources(state);
+  Remove([&sources](const MoneyLine& line) { return line.is_payment() && sources.Of(line).empty(); });
+  if (decision.there.back() != kRelease) return;
+  const DayRange due = PeriodsOf(state);
+  std::tie(state.claims.first_due_day, state.claims.last_due_day) = std::tie(due.first, due.last);
+}
+
+void Register::CatchUpWithChecks() {
+  // Only the ids of the register's own lines have a space.
+  const auto is_own = [](const std::string& id) { return id.find(' ') != std::string::npos; };
+  std::erase_if(not_applied_,
+                [&](const LineDecision& one) { return std::ranges::none_of(one.there, is_own); });
+  ApplyDecisions(std::exchange(not_applied_, {}), &sheet_, &not_applied_);
+}
+
 void Register::AddBankLine(MoneyLine line) {
-  if (line.is_payment()) bank_days_[line.day].Add(SignedAmountOf(line));
+  if (line.is_payment()) bank_days_[line.registered.chain][line.day].Add(SignedAmountOf(line));
   seen_.insert(KeyOfLine(line));
   sheet_.there.push_back(std::move(line));
 }
 
 void Register::Remove(absl::FunctionRef<bool(const MoneyLine&)> is_removed) {
+  const std::vector<size_t> groups = GroupsOf(sheet_, &LineGroup::there);
   std::vector<size_t> numbers;
-  for (MoneyLine& line : std::exchange(sheet_.there, {})) {
-    numbers.push_back(is_removed(line) ? kInNoGroup : sheet_.there.size());
+  std::set<size_t> listed;  // groups whose transfers a removed line names
+  size_t kept = 0;
+  for (MoneyLine& line : sheet_.there) {
+    const size_t group = groups[numbers.size()];
+    numbers.push_back(is_removed(line) ? kInNoGroup : kept++);
     if (numbers.back() != kInNoGroup) {
-      sheet_.there.push_back(std::move(line));
+      if (&line != &sheet_.there[numbers.back()]) sheet_.there[numbers.back()] = std::move(line);
     } else if (line.is_payment()) {
-      bank_days_[line.day].Add(WideAmount() - SignedAmountOf(line));
-      removed_.push_back({"", line.flow, line.amount, line.day, line.id});
+      bank_days_[line.registered.chain][line.day].Add(WideAmount() - SignedAmountOf(line));
+      line.registered = {};
+      line.name.clear();
+      line.carried = true;
+      if (group != kInNoGroup && sheet_.groups[group].settled() && listed.insert(group).second) {
+        for (const size_t ours : sheet_.groups[group].here)
+          line.registered.rejected.push_back(sheet_.here[ours].id);
+      }
+      removed_.push_back(std::move(line));
     }
   }
+  sheet_.there.resize(kept);
   for (LineGroup& group : sheet_.groups) {
     for (size_t& line : group.there) line = numbers[line];
   }
@@ -200,10 +258,56 @@ void Register::Remove(absl::FunctionRef<bool(const MoneyLine&)> is_removed) {
                 [](const LineGroup& group) { return std::ranges::count(group.there, kInNoGroup) > 0; });
 }
 
+void Register::AddRemovedLines(Worksheet* to) const {
+  if (removed_.empty()) return;
+  absl::flat_hash_set<std::string> present;
+  for (const MoneyLine& line : to->there) present.insert(line.id);
+  Worksheet removed;
+  removed.there = removed_;
+  removed.uploads = sheet_.uploads;
+  for (size_t line = 0; line < removed.there.size(); ++line) {
+    if (!present.insert(removed.there[line].id).second) continue;
+    to->groups.push_back({LineGroup::Kind::kOfEarlier, "", {}, {to->there.size()}});
+    to->there.push_back(CopyBankLine(removed, line, to));
+  }
+}
+
+Worksheet Register::MakeView(const Worksheet& newest) && {
+  const auto head = [](auto& sheet) {
+    return std::tie(sheet.ledger, sheet.account, sheet.read_at_us, sheet.opening, sheet.closing,
+                    sheet.follows, sheet.mapping, sheet.reading, sheet.skipped, sheet.findings);
+  };
+  head(sheet_) = head(newest);
+  if (newest.own_upload != 0) {
+    sheet_.uploads.push_back(newest.uploads[newest.own_upload - 1]);
+    sheet_.own_upload = sheet_.uploads.size();
+  }
+  const std::vector<size_t> groups = GroupsOf(sheet_, &LineGroup::there);
+  for (size_t i = 0; i < groups.size(); ++i) {
+    MoneyLine& line = sheet_.there[i];
+    if (line.name.empty() && (groups[i] == kInNoGroup || !sheet_.groups[groups[i]].is_hidden))
+      line.name = LastingNameOf(line);
+  }
+  for (const LineGroup& group : newest.groups) {
+    for (size_t i = 0; group.kind == LineGroup::Kind::kOfEarlier && i < group.there.size(); ++i)
+      removed_.push_back(CopyBankLine(newest, group.there[i], &sheet_));
+  }
+  AddRemovedLines(&sheet_);
+  return std::move(sheet_);
+}
+
 Worksheet Register::MakeEntry(Worksheet statement) {
   statement.state = sheet_.state;
   statement.state.exists = true;
-  statement.state.bank_days.assign(bank_days_.begin(), bank_days_.end());
+  BankDays all_days;
+  statement.state.claims.chain_days.clear();
+  for (const auto& [chain, days] : bank_days_) {
+    for (const auto& [day, sum] : days) {
+      all_days[day].Add(sum);
+      if (chain != 0 && sum != WideAmount()) statement.state.claims.chain_days.push_back({{chain, day}, sum});
+    }
+  }
+  statement.state.bank_days.assign(all_days.begin(), all_days.end());
   EntryBuilder entry(sheet_, &statement);
   LineGroup open = UngroupedLines(sheet_);
   // One that was settled must stay, or the worksheet that has its old group would be the newest that has it.
@@ -223,14 +327,7 @@ Worksheet Register::MakeEntry(Worksheet statement) {
     for (const size_t line : group.here) sheet_.here[line].registered.was_settled |= group.settled();
     statement.groups.push_back(entry.Copy(group));
   }
-  absl::flat_hash_set<std::string> present;
-  for (size_t line = 0; !removed_.empty() && line < statement.there.size(); ++line)
-    present.insert(statement.there[line].id);
-  for (MoneyLine& line : removed_) {
-    if (present.contains(line.id)) continue;
-    statement.groups.push_back({LineGroup::Kind::kOfEarlier, "", {}, {statement.there.size()}});
-    statement.there.push_back(std::move(line));
-  }
+  AddRemovedLines(&statement);
   return statement;
 }
 

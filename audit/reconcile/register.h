@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -45,11 +46,14 @@ class Register {
 
   /// Applies the decisions since the newest worksheet.
   [[nodiscard]] absl::Status CatchUp();
+  /// Applies those again that name a line which the checks have made since.
+  void CatchUpWithChecks();
   /// Adds the settled groups that have a line on these days.
   [[nodiscard]] absl::Status Load(DayRange days);
 
   Worksheet& sheet() { return sheet_; }
-  const BankDays& bank_days() const { return bank_days_; }
+  /// By chain.
+  const std::map<uint64_t, BankDays>& bank_days() const { return bank_days_; }
   void AddBankLine(MoneyLine line);
   /// Takes bank lines out. What was in a group with one of them is open again.
   void Remove(absl::FunctionRef<bool(const MoneyLine&)> is_removed);
@@ -57,19 +61,24 @@ class Register {
   /// Makes the worksheet that is stored: `statement` with the open items and with the groups that are not stored yet. Each line of
   /// `statement` has the id of one here.
   Worksheet MakeEntry(Worksheet statement);
+  /// Makes the worksheet that shows the register as it is now. Lines keep the names that they have in `newest`.
+  Worksheet MakeView(const Worksheet& newest) &&;
 
  private:
   /// Returns the new numbers.
   LineGroup Copy(const Worksheet& from, LineGroup lines);
   std::string IdentityOf(const LineGroup& group) const;
+  void Withdraw(const LineDecision& decision);
+  void AddRemovedLines(Worksheet* to) const;
 
   RegisterStore& store_;
   Worksheet sheet_;
-  BankDays bank_days_;
+  std::map<uint64_t, BankDays> bank_days_;
   std::vector<DayRange> loaded_;
   absl::flat_hash_set<std::string> seen_;    // lines whose newest state is known
   absl::flat_hash_set<std::string> stored_;  // groups that an earlier worksheet has
   std::vector<MoneyLine> removed_;
+  std::vector<LineDecision> not_applied_;
 };
 
 }  // namespace paxledger::audit

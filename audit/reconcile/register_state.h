@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "audit/reconcile/register_claims.h"
 #include "base/wide_amount.h"
 
 namespace paxledger::audit {
@@ -22,6 +23,9 @@ struct DayRange {
   void Add(int64_t day) {
     first = std::min(first, day);
     last = std::max(last, day);
+  }
+  void Add(const DayRange& other) {
+    if (!other.empty()) *this = {std::min(first, other.first), std::max(last, other.last)};
   }
 };
 
@@ -72,6 +76,7 @@ struct RegisterState {
   bool is_alone = false;
   bool is_opposite = false;
   bool has_balances = false;
+  RegisterClaims claims{};
 };
 
 }  // namespace paxledger::audit

@@ -3,10 +3,13 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "audit/reconcile/ledger_lines.h"
 #include "audit/reconcile/register.h"
+#include "audit/reconcile/register_files.h"
+#include "audit/reconcile/settings.h"
 
 namespace paxledger::audit {
 
@@ -21,6 +24,14 @@ struct ReconcileOptions {
   uint64_t file = 0;  // a hash of its bytes
   bool is_opposite = false;
   bool is_alone = false;
+  bool is_strict = false;
+  bool has_file = true;                // false: the open items are only compared again
+  std::optional<int64_t> through{};    // the day that a closing balance must reach
+  std::optional<uint64_t> replaces{};  // a file that this one corrects
+  std::string id{};                    // of the reconciliation
+  std::vector<std::string> bank_accounts{};
+  AccountNaming naming{};
+  StoredRules rules{};
 };
 
 /// Adds a statement to the register whose newest worksheet is `newest`, and returns the next worksheet. It stores nothing.
@@ -29,5 +40,16 @@ struct ReconcileOptions {
 absl::StatusOr<Worksheet> ReconcileStatement(Worksheet statement, const ReconcileOptions& options,
                                              Worksheet newest, RegisterStore& store,
                                              AccountPostings& postings);
+
+struct ReviewOptions {
+  // Instead of those of the newest run:
+  std::optional<bool> is_strict{};
+  std::optional<int64_t> through{};
+};
+
+/// The register as it is now: `newest` with all later decisions, checked again. It reads no transfers, and matches nothing.
+/// Errors: those of the store
+absl::StatusOr<Worksheet> ReviewRegister(const Worksheet& newest, const ReviewOptions& options,
+                                         RegisterStore& store);
 
 }  // namespace paxledger::audit

@@ -82,9 +82,11 @@ MoneyLine MakeBalanceLine(RegisteredLine::Kind kind, std::string_view cause, con
   return line;
 }
 
-std::optional<BankBalances> FollowBalances(const Worksheet& sheet, const BankDays& days) {
+std::optional<BankBalances> FollowBalances(const Worksheet& sheet,
+                                           const std::vector<RegisteredStatement>& statements,
+                                           const BankDays& days) {
   std::optional<BankBalances> found;
-  for (StatementRun& run : RunsOf(sheet.state.statements)) {
+  for (StatementRun& run : RunsOf(statements)) {
     const WideAmount moved = SumOfDays(days, run.days.first, run.days.last);
     const WideAmount between =
         SumOfDays(days, found.has_value() ? found->latest_day + 1 : INT64_MIN, run.days.first - 1);

@@ -20,9 +20,11 @@ struct BankBalances {
   std::vector<MoneyLine> gaps{};  // each is a change of the balance that no line accounts for
 };
 
-/// Follows the bank's balance through the statements of the register. The result does not depend on the order in which they came.
-/// nullopt: none of them has a balance.
-std::optional<BankBalances> FollowBalances(const Worksheet& sheet, const BankDays& days);
+/// Follows the balance of one bank account through its statements. The result does not depend on the order in which they came.
+/// `sheet` has the asset and the sign. nullopt: none of them has a balance.
+std::optional<BankBalances> FollowBalances(const Worksheet& sheet,
+                                           const std::vector<RegisteredStatement>& statements,
+                                           const BankDays& days);
 
 /// A line that the register makes itself. It has the same id for as long as `cause` and the amount stay the same.
 MoneyLine MakeBalanceLine(RegisteredLine::Kind kind, std::string_view cause, const WideAmount& amount,

@@ -19,6 +19,7 @@ namespace {
 
 constexpr size_t kSkippedNamed = 100;
 constexpr size_t kTextBytesKept = 1000;
+constexpr size_t kCodeBytesKept = 64;
 
 /// What stands where there is no reference names nothing.
 std::string Meant(const std::string& reference) {
@@ -75,6 +76,9 @@ class LineTaker {
     const std::string said = files::Base32(
         Sha256(files::Cat(line.day, " ", amount.Text(), " ", line.reference, "\n", line.text)).view(), 16);
     line.id = files::Cat(said, "-", ++equals_[said]);
+    if (!row.texts[files::kCode].empty())
+      line.registered.fields = {{"code", files::Clipped(row.texts[files::kCode], kCodeBytesKept)}};
+    line.day = row.booked_by.value_or(line.day);
     sheet_.first_day = std::min(sheet_.first_day, line.day);
     sheet_.last_day = std::max(sheet_.last_day, line.day);
     sheet_.there.push_back(std::move(line));
@@ -104,7 +108,7 @@ absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::M
   sheet.mapping = file->mapping.Text();
   sheet.reading = files::Describe(*file);
   LineTaker taker(perspective, &sheet);
-  const files::Balances balances = files::Read(*file, [&](const files::Row& row) {
+  const files::Balances& balances = sheet.stated = files::Read(*file, [&](const files::Row& row) {
     status = taker.Take(row);
     return status.ok();
   });
@@ -114,8 +118,7 @@ absl::StatusOr<Worksheet> ReadStatementLines(const files::Spool& bytes, files::M
       std::min(sheet.first_day, balances.first_day.value_or(balances.last_day.value_or(INT32_MAX)));
   if (balances.opening.has_value()) sheet.opening = balances.opening->Text();
   if (balances.closing.has_value()) sheet.closing = balances.closing->Text();
-  if (balances.if_reversed.has_value()) sheet.balance_if_reversed = balances.if_reversed->Text();
-  if (std::ranges::any_of(file->table.statements, &files::Statement::has_later_balance))
+  if (balances.has_later_balance)
     sheet.reading.emplace_back("there is no proof, because the file's balance is dated after its period");
   if (sheet.there.empty() && !sheet.skipped.empty() && (taker.skipped_amounts() || sheet.closing.empty()))
     sheet.findings.emplace_back("every line of the file was skipped, so nothing was compared");

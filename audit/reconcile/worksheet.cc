@@ -25,7 +25,11 @@ class Decider {
     LineGroup made{Kind::kDecided, decision.action, {}, {}, decision.who, decision.why,
                    decision.at_us, decision.number};
     if (!Find(ours_, decision.here, &made.here) || !Find(theirs_, decision.there, &made.there)) return false;
-    if (decision.action == "match" && SumOf(sheet_.here, made.here) != SumOf(sheet_.there, made.there))
+    const auto is_check = [this](size_t line) {
+      return sheet_.there[line].registered.kind == RegisteredLine::Kind::kFailedCheck;
+    };
+    if (decision.action == "match" && (SumOf(sheet_.here, made.here) != SumOf(sheet_.there, made.there) ||
+                                       std::ranges::any_of(made.there, is_check)))
       return false;
     std::set<size_t> touched;
     for (size_t line : made.here) touched.insert(here_[line]);
@@ -39,8 +43,9 @@ class Decider {
     for (const size_t group : touched) {
       // One pair is enough to keep the rules from making the same group again.
       const LineGroup& old = sheet_.groups[group];
-      if (parts && old.kind != Kind::kDecided && !old.here.empty() && !old.there.empty())
-        sheet_.there[old.there.front()].registered.rejected.push_back(sheet_.here[old.here.front()].id);
+      if (parts && old.kind != Kind::kDecided && !old.there.empty())
+        sheet_.there[old.there.front()].registered.rejected.push_back(
+            old.here.empty() ? "" : sheet_.here[old.here.front()].id);
     }
     for (size_t group : touched) Assign(std::exchange(sheet_.groups[group], {}), kInNoGroup);
     if (parts) return true;
@@ -81,12 +86,16 @@ Reconciliation Worksheet::Summary() const {
   Reconciliation result;
   for (const LineGroup& group : groups) {
     if (group.is_hidden || group.here.size() != 1 || group.there.size() != 1) continue;
-    const LinePair pair{group.here.front(), group.there.front(), MatchedBy::kReference, group.rule};
+    const LinePair pair{group.here.front(), group.there.front(), MatchedBy::kReference, group.rule,
+                        group.settings_version};
     if (group.kind == Kind::kMatched) result.matched.push_back(pair);
     if (group.kind == Kind::kDiffering) result.differing.push_back(pair);
   }
+  const auto place = [this](size_t line) {
+    return std::pair(there[line].carried ? UINT64_MAX : there[line].line, line);
+  };
   for (std::vector<LinePair>* pairs : {&result.matched, &result.differing})
-    std::ranges::sort(*pairs, {}, &LinePair::there);
+    std::ranges::sort(*pairs, {}, [&](const LinePair& pair) { return place(pair.there); });
   const std::vector<size_t> ours = GroupsOf(*this, &LineGroup::here),
                             theirs = GroupsOf(*this, &LineGroup::there);
   for (size_t i = 0; i < here.size(); ++i) {
@@ -95,6 +104,7 @@ Reconciliation Worksheet::Summary() const {
   for (size_t i = 0; i < there.size(); ++i) {
     if (theirs[i] == kInNoGroup && there[i].is_payment()) result.missing_here.push_back(i);
   }
+  std::ranges::sort(result.missing_here, {}, place);
   return result;
 }
 
@@ -123,13 +133,19 @@ DayRange Worksheet::Days() const {
   return days;
 }
 
-size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet) {
+size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet,
+                      std::vector<LineDecision>* left) {
+  if (decisions.empty()) return 0;
   Decider decider(sheet);
-  size_t left = 0;
-  for (const LineDecision& decision : decisions) left += !decider.Apply(decision);
+  size_t failed = 0;
+  for (const LineDecision& decision : decisions) {
+    if (decider.Apply(decision)) continue;
+    ++failed;
+    if (left != nullptr) left->push_back(decision);
+  }
   std::erase_if(sheet->groups,
                 [](const LineGroup& group) { return group.here.empty() && group.there.empty(); });
-  return left;
+  return failed;
 }
 
 }  // namespace paxledger::audit

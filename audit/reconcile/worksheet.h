@@ -11,6 +11,7 @@
 #include "audit/reconcile/register_state.h"
 #include "base/bytes.h"
 #include "base/wide_amount.h"
+#include "files/rows/balances.h"
 
 namespace paxledger::audit {
 
@@ -31,9 +32,16 @@ struct LineGroup {
 
   uint64_t decision = 0;   // its number
   bool is_hidden = false;  // only the register needs it
+  // Of a stored rule:
+  uint64_t settings_version = 0;
+  std::string fee_account{};  // the group stays open until its difference is booked to this account
+  bool is_ambiguous = false;  // other transfers fit as well
 
   bool settled() const { return kind >= Kind::kMatched; }
 };
+
+/// In `there` of a withdrawal, after the file: transfers are due only in the periods of the remaining files.
+inline constexpr std::string_view kRelease = "release";
 
 /// A person's word on open lines, which it names by their ids.
 struct LineDecision {
@@ -42,7 +50,8 @@ struct LineDecision {
   std::vector<std::string> here, there;
   std::string who, why;
   int64_t at_us = 0;
-  uint64_t number = 0;  // given when it is loaded; later ones have higher numbers
+  uint64_t number = 0;    // given when it is loaded; later ones have higher numbers
+  bool releases = false;  // of a request to withdraw; it is stored as kRelease
 };
 
 /// A statement file that has a retention time. Its text is stored apart from every worksheet, under a key of its own.
@@ -70,7 +79,10 @@ struct Worksheet {
   std::vector<Upload> uploads;  // that lines of `there` come from
   size_t own_upload = 0;        // which of them this statement is, from 1; 0: it has no retention time
   RegisterState state{};
-  std::string balance_if_reversed{};  // see files::Balances; not stored
+  // Not stored:
+  files::Balances stated{};        // by a statement that was just read
+  std::vector<size_t> released{};  // open transfers that were due until a withdrawal released them
+  std::string superseded_by{};     // the newest reconciliation of the register, if it is another one
 
   /// What stands around the period may be a partner, but nobody misses it.
   bool IsDue(const MoneyLine& ours) const {
@@ -93,7 +105,9 @@ std::vector<size_t> GroupsOf(const Worksheet& sheet, std::vector<size_t> LineGro
 MoneyLine CopyBankLine(const Worksheet& from, size_t number, Worksheet* to);
 
 /// In their order. Says how many did not apply, since a line of theirs is not there, or not open, or since the sides of a match differ.
-size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet);
+/// These are added to `left`.
+size_t ApplyDecisions(std::span<const LineDecision> decisions, Worksheet* sheet,
+                      std::vector<LineDecision>* left = nullptr);
 
 /// A worksheet with uploads needs Feature::kArchive.
 std::string EncodeWorksheet(const Worksheet& sheet);
@@ -101,6 +115,9 @@ std::optional<Worksheet> DecodeWorksheet(std::string_view bytes);
 /// What a register adds to a worksheet. It is a document of its own, so that older releases can read the worksheet.
 std::string EncodeRegisterPart(const Worksheet& sheet);
 [[nodiscard]] bool DecodeRegisterPart(std::string_view bytes, Worksheet* sheet);
+/// What the register has had since release 0.11. It is a third document, for the same reason.
+std::string EncodeClaimsPart(const Worksheet& sheet);
+[[nodiscard]] bool DecodeClaimsPart(std::string_view bytes, Worksheet* sheet);
 std::string EncodeDecisions(const std::vector<LineDecision>& decisions);
 std::optional<std::vector<LineDecision>> DecodeDecisions(std::string_view bytes);
 

@@ -21,6 +21,30 @@ constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithUploads = 2;
 
 template <class Value>
+auto ClaimsFieldsOf(Value& v) {
+  using Type = std::remove_const_t<Value>;
+  if constexpr (std::is_same_v<Type, files::AccountFingerprint>) {
+    return std::tie(v.number, v.endings);
+  } else if constexpr (std::is_same_v<Type, KnownAccount>) {
+    return std::tie(v.label, v.fingerprint, v.is_keyed, v.chain, v.is_listed);
+  } else if constexpr (std::is_same_v<Type, FileFault>) {
+    return std::tie(v.check, v.message, v.other, v.is_only_strict);
+  } else if constexpr (std::is_same_v<Type, files::CheckableClaims>) {
+    return std::tie(v.account, v.rows, v.balance, v.has_earlier_balance);
+  } else if constexpr (std::is_same_v<Type, FileRecord>) {
+    return std::tie(v.file, v.token, v.id, v.chain, v.has_period, v.statements, v.faults, v.checkable);
+  } else if constexpr (std::is_same_v<Type, files::CheckResult>) {
+    return std::tie(v.check, v.status, v.reason);
+  } else if constexpr (std::is_same_v<Type, LastOptions>) {
+    return std::tie(v.tolerance, v.days_apart, v.days_before, v.through, v.group_by, v.time_zone, v.is_strict,
+                    v.lists_accounts, v.shows_proof);
+  } else {
+    return std::tie(v.files, v.accounts, v.chain_days, v.checks, v.first_due_day, v.last_due_day,
+                    v.covered_through, v.files_read, v.fields_key, v.options);
+  }
+}
+
+template <class Value>
 auto FieldsOf(Value& v) {
   using Type = std::remove_const_t<Value>;
   if constexpr (std::is_same_v<Type, MoneyLine>) {
@@ -55,6 +79,8 @@ auto FieldsOf(Value& v) {
     return std::tie(v.elsewhere, v.bank_balance, v.ledger_balance, v.brought_forward, v.proof_day,
                     v.statements, v.bank_days, v.ledger, v.file, v.first_entry, v.decisions_seen, v.until_day,
                     v.transit_days, v.exists, v.is_alone, v.is_opposite, v.has_balances);
+  } else if constexpr (!std::is_same_v<Type, Worksheet>) {
+    return ClaimsFieldsOf(v);
   } else {
     return std::tie(v.ledger, v.account, v.asset, v.first_day, v.last_day, v.since_day, v.read_at_us,
                     v.opening, v.closing, v.follows, v.mapping, v.reading, v.skipped, v.findings, v.here,
@@ -68,6 +94,8 @@ void Write(ByteWriter& out, const Value& value) {
     out.Bytes(value);
   } else if constexpr (std::is_same_v<Value, Uint128>) {
     out.U128(value);
+  } else if constexpr (std::is_same_v<Value, files::Claims>) {
+    files::WriteClaims(out, value);
   } else if constexpr (std::is_scalar_v<Value>) {
     out.Varint(static_cast<uint64_t>(value));
   } else if constexpr (requires { value.size(); }) {
@@ -84,6 +112,8 @@ void Read(ByteReader& in, Value& value) {
     value = in.Bytes();
   } else if constexpr (std::is_same_v<Value, Uint128>) {
     value = in.U128();
+  } else if constexpr (std::is_same_v<Value, files::Claims>) {
+    value = files::ReadClaims(in);
   } else if constexpr (std::is_scalar_v<Value>) {
     value = static_cast<Value>(in.Varint());
   } else if constexpr (requires { value.size(); }) {
@@ -119,6 +149,26 @@ void ForEachRegisterField(auto& sheet, const auto& visit) {
     visit(group.decision);
     visit(group.is_hidden);
   }
+}
+
+void ForEachClaimsField(auto& sheet, const auto& visit) {
+  const auto visit_all = [&visit](auto&... fields) { (visit(fields), ...); };
+  visit(sheet.state.claims);
+  for (auto& line : sheet.here) visit_all(line.registered.fields, line.registered.fields_key);
+  for (auto& line : sheet.there)
+    visit_all(line.registered.fields, line.registered.sources, line.registered.chain);
+  for (auto& group : sheet.groups) visit_all(group.settings_version, group.fee_account, group.is_ambiguous);
+}
+
+bool HasKnownChecks(const RegisterClaims& claims) {
+  const auto is_known = [](const auto& one) { return one.check <= files::CheckName::kCurrent; };
+  const auto has_status = [](const files::CheckResult& one) {
+    return one.status <= files::CheckResult::Status::kNotPossible;
+  };
+  return std::ranges::all_of(claims.checks, is_known) && std::ranges::all_of(claims.checks, has_status) &&
+         std::ranges::all_of(claims.files, [&](const FileRecord& file) {
+           return std::ranges::all_of(file.faults, is_known);
+         });
 }
 
 std::optional<Worksheet> DecodeWithUploads(std::string_view bytes) {
@@ -180,6 +230,21 @@ bool DecodeRegisterPart(std::string_view bytes, Worksheet* sheet) {
   if (in.U8() != kVersion) return false;
   ForEachRegisterField(*sheet, [&in](auto& field) { Read(in, field); });
   return in.AtEnd();
+}
+
+std::string EncodeClaimsPart(const Worksheet& sheet) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.U8(kVersion);
+  ForEachClaimsField(sheet, [&out](const auto& field) { Write(out, field); });
+  return bytes;
+}
+
+bool DecodeClaimsPart(std::string_view bytes, Worksheet* sheet) {
+  ByteReader in(bytes);
+  if (in.U8() != kVersion) return false;
+  ForEachClaimsField(*sheet, [&in](auto& field) { Read(in, field); });
+  return in.AtEnd() && HasKnownChecks(sheet->state.claims);
 }
 
 std::string EncodeStatementText(const StatementText& text) { return Encode(text); }

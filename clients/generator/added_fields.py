@@ -42,9 +42,13 @@ _WITH_MARKETPLACES = {
 }
 _AFTER_RELEASE_77E3273 = {
     "ApprovalRequest": "partly_hidden",
-    "ApprovalRules": "platform_keys",
+    "ApprovalRules": "platform_keys reconciliation",
     "ImportPreview": "checks",
     "ProposedTransfer": "min_amount fee recorded_fee",
+    "ReconciledGroup": "settings_version ambiguous transfer",
+    "ReconciledPair": "settings_version",
+    "ReconciliationResult": "checks covered_through strict suggested dropped released superseded_by reconciliation_id",
+    "ReconciliationResultCounts": "suggested",
     "RelatedTransaction": "warning",
     "Reserve": "of",
     "Settlement": "fee",

@@ -573,7 +573,8 @@ var routeReconcileFile = &route{method: "POST", path: "/v1/audit/statements", wr
 
 // ReconcileFile calls POST /v1/audit/statements. Reconcile a bank statement file. Requires the scope `audit:run`. Works like
 // `POST /v1/audit/reconciliations`, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
-// It can be up to 64 MiB, with any `Content-Type`. The file joins the account's register, and the result has all open items.
+// It can be up to 64 MiB, with any `Content-Type`. The file joins the account's register, and the result has all open items. A
+// parameter that you omit is taken from the account's reconciliation settings.
 func (c *Client) ReconcileFile(ctx context.Context, file []byte, params *ReconcileFileParams, options ...Option) (*Job, error) {
 	return callForStruct[Job](ctx, c, request{route: routeReconcileFile, upload: file, query: params, options: options})
 }
@@ -614,6 +615,44 @@ var routeDecideInLedger = &route{method: "POST", path: "/v1/ledgers/{ledger}/aud
 // ledger's reconciliation. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations/{id}/decisions`.
 func (l *Ledger) DecideInLedger(ctx context.Context, reconciliationID string, body Decisions, options ...Option) (*StoredRecord, error) {
 	return callForStruct[StoredRecord](ctx, l.client, request{route: routeDecideInLedger, path: []any{l.name, reconciliationID}, body: body, options: options})
+}
+
+var routeReadAccountReconciliation = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}
+
+// ReadAccountReconciliation calls GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation. Check whether an account is
+// reconciled. Requires the scope `audit:read`. Returns the account's newest result with all later decisions, but not with later
+// transfers. Without parameters, it checks as the newest run did. You get 404 until a statement of the account has been
+// reconciled.
+func (l *Ledger) ReadAccountReconciliation(ctx context.Context, accountID string, params *ReadAccountReconciliationParams, options ...Option) (*ReconciliationResult, error) {
+	return callForStruct[ReconciliationResult](ctx, l.client, request{route: routeReadAccountReconciliation, path: []any{l.name, accountID}, query: params, options: options})
+}
+
+var routeReconcileAgain = &route{method: "POST", path: "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation", writes: true, identity: identityHeader, shape: shapeResource, accepts202: true, priority: 4}
+
+// ReconcileAgain calls POST /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation. Reconcile an account's open items again.
+// Requires the scope `audit:run`. Works like `POST /v1/audit/statements`, but without a file. Use it after you have booked
+// missing transfers or changed the rules. A parameter that you omit is taken from the account's settings, or else from the newest
+// run.
+func (l *Ledger) ReconcileAgain(ctx context.Context, accountID string, params *ReconcileAgainParams, options ...Option) (*Job, error) {
+	return callForStruct[Job](ctx, l.client, request{route: routeReconcileAgain, path: []any{l.name, accountID}, query: params, options: options})
+}
+
+var routeReadReconciliationSettings = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}
+
+// ReadReconciliationSettings calls GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings. Get an account's
+// reconciliation settings. Requires the scope `audit:read`. An account that never had settings has version 0.
+func (l *Ledger) ReadReconciliationSettings(ctx context.Context, accountID string, options ...Option) (*ReconciliationSettings, error) {
+	return callForStruct[ReconciliationSettings](ctx, l.client, request{route: routeReadReconciliationSettings, path: []any{l.name, accountID}, options: options})
+}
+
+var routeSetReconciliationSettings = &route{method: "PUT", path: "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings", writes: true, identity: identityItself, shape: shapeObject, accepts202: false, priority: 3}
+
+// SetReconciliationSettings calls PUT /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings. Set an account's
+// reconciliation settings. Requires the scope `ledgers:write`. Replaces all settings with a new version, unless they are the
+// same. Rules apply only to items that are open at the next run. A 202 means that the outcome is unknown: repeat the request. See
+// `docs/guides/reconciliation.md`.
+func (l *Ledger) SetReconciliationSettings(ctx context.Context, accountID string, body NewReconciliationSettings, options ...Option) (*ReconciliationSettings, error) {
+	return callForStruct[ReconciliationSettings](ctx, l.client, request{route: routeSetReconciliationSettings, path: []any{l.name, accountID}, body: body, options: options})
 }
 
 var routeReadTransferReconciliation = &route{method: "GET", path: "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}

@@ -581,6 +581,9 @@ type ApprovalRules struct {
 
 	// Present if true.
 	PlatformKeys bool `json:"platform_keys,omitempty"`
+
+	// Present if true.
+	Reconciliation bool `json:"reconciliation,omitempty"`
 }
 
 // ApprovalRulesRequest is part of a request.
@@ -594,6 +597,9 @@ type ApprovalRulesRequest struct {
 
 	// Whether changing the chart of accounts needs approval.
 	Chart *bool `json:"chart,omitempty"`
+
+	// Whether changing an account's reconciliation settings needs approval.
+	Reconciliation *bool `json:"reconciliation,omitempty"`
 
 	// Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
 	// it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
@@ -844,7 +850,7 @@ type BackupReport struct {
 }
 
 // BalanceProof is part of a response.
-// Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+// Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the
 // statement's signs.
 type BalanceProof struct {
 	// The day of the account's latest bank balance. Such as 2026-03-31.
@@ -1352,6 +1358,9 @@ type Decision struct {
 	Here []string `json:"here,omitempty"`
 
 	Why string `json:"why,omitempty"`
+
+	// With `withdraw`, transfers are no longer due on the days that only this file had.
+	Release *bool `json:"release,omitempty"`
 }
 
 // Decisions is part of a request.
@@ -1517,6 +1526,14 @@ type DrillReport struct {
 	IfVersion *int64 `json:"if_version,omitempty"`
 }
 
+// DroppedLine is part of a response.
+type DroppedLine struct {
+	There TheirLine `json:"there"`
+
+	// The ids of transfers whose match has ended.
+	WasMatchedWith []string `json:"was_matched_with"`
+}
+
 // EmptySandboxRequest is part of a request.
 type EmptySandboxRequest struct {
 	// The generation to end, from the ledger's `generation` field.
@@ -1568,6 +1585,18 @@ type FailedSettlement struct {
 
 	// The amount that came back.
 	Amount *Amount `json:"amount"`
+}
+
+// FeeLimit is part of a request.
+// The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee.
+type FeeLimit struct {
+	Account string `json:"account"`
+
+	// A fraction of the transfers' sum, such as `3/100`.
+	Rate string `json:"rate,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Fixed *Amount `json:"fixed,omitempty"`
 }
 
 // FieldError is part of a response.
@@ -2234,6 +2263,27 @@ type LedgerPage struct {
 	NextCursor string `json:"next_cursor"`
 }
 
+// LineCondition is part of a request.
+// Selects lines. A field must contain the given words, ignoring case and accents.
+type LineCondition struct {
+	// A whole number of minor units from 0 to 2^128-1.
+	Min *Amount `json:"min,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Max *Amount `json:"max,omitempty"`
+
+	// The side of the account in this ledger. One of: debit, credit.
+	Side string `json:"side,omitempty"`
+
+	// Includes the counterparty.
+	Text string `json:"text,omitempty"`
+
+	// The bank's code of the line, such as `NCHG`.
+	Code string `json:"code,omitempty"`
+
+	Reference string `json:"reference,omitempty"`
+}
+
 // ListAuditReportsResult is part of a response.
 type ListAuditReportsResult struct {
 	Data []AuditReportName `json:"data"`
@@ -2278,6 +2328,35 @@ type MarksRecord struct {
 	LastDay string `json:"last_day"`
 
 	Marks string `json:"marks"`
+}
+
+// MatchingRule is part of a request.
+// Pairs open lines and transfers whose amounts are equal, apart from a fee.
+type MatchingRule struct {
+	Name string `json:"name"`
+
+	// Selects lines. A field must contain the given words, ignoring case and accents.
+	Line *LineCondition `json:"line,omitempty"`
+
+	// Selects transfers. A field must equal the given value.
+	Transfer *TransferCondition `json:"transfer,omitempty"`
+
+	Same []SameFields `json:"same,omitempty"`
+
+	// The least and the most for the line's date less the transfer's.
+	Days []int64 `json:"days,omitempty"`
+
+	// Sums the transfers of one `date`, or with one value of a field such as `metadata.payout`.
+	GroupBy string `json:"group_by,omitempty"`
+
+	// One of: date, reference, end_to_end_id, bank_id, batch_id.
+	GroupLinesBy string `json:"group_lines_by,omitempty"`
+
+	// The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee.
+	Fee *FeeLimit `json:"fee,omitempty"`
+
+	// Defaults to `propose`. `match` needs `same`, or a condition on the line's text, code or reference. One of: match, propose.
+	Result string `json:"result,omitempty"`
 }
 
 // Minute is part of a response.
@@ -2498,6 +2577,52 @@ type NewLeg struct {
 
 	// Only single transfers support `up_to` and `settle`.
 	AmountMode string `json:"amount_mode,omitempty"`
+}
+
+// NewReconciliationSettings is part of a request.
+// Up to 32 KiB. A parameter of a run overrides the field with its name.
+type NewReconciliationSettings struct {
+	// The bank accounts whose statements belong to this account.
+	BankAccounts []string `json:"bank_accounts,omitempty"`
+
+	Strict *bool `json:"strict,omitempty"`
+
+	// The name of a shared or built-in mapping.
+	Mapping string `json:"mapping,omitempty"`
+
+	// One of: same, opposite.
+	Perspective string `json:"perspective,omitempty"`
+
+	TransitDays *int64 `json:"transit_days,omitempty"`
+
+	DaysApartMax *int64 `json:"days_apart_max,omitempty"`
+
+	// In major units, such as `0.05`.
+	Tolerance string `json:"tolerance,omitempty"`
+
+	GroupBy string `json:"group_by,omitempty"`
+
+	// Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+	// is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
+	RetentionSeconds *int64 `json:"retention_seconds,omitempty"`
+
+	// They run in this order.
+	Rules []MatchingRule `json:"rules,omitempty"`
+
+	// Ignored.
+	Ledger any `json:"ledger,omitempty"`
+
+	// Ignored.
+	Account any `json:"account,omitempty"`
+
+	// Ignored.
+	Version any `json:"version,omitempty"`
+
+	// Ignored.
+	ChangedBy any `json:"changed_by,omitempty"`
+
+	// Ignored.
+	ChangedAt any `json:"changed_at,omitempty"`
 }
 
 // NewTransaction is part of a request.
@@ -3284,6 +3409,15 @@ type ReconciledGroup struct {
 
 	// The bank's amount less the ledger's in major units, if they differ.
 	Difference string `json:"difference,omitempty"`
+
+	// For a stored rule, the version of the settings that had it.
+	SettingsVersion int64 `json:"settings_version,omitempty"`
+
+	// True if other transfers fit the stored rule as well.
+	Ambiguous bool `json:"ambiguous,omitempty"`
+
+	// Post it as it is. Its id depends on the line, so it is booked only once.
+	Transfer *SuggestedTransfer `json:"transfer,omitempty"`
 }
 
 // ReconciledPair is part of a response.
@@ -3299,6 +3433,9 @@ type ReconciledPair struct {
 
 	// The bank's amount less the ledger's in major units, if they differ.
 	Difference string `json:"difference,omitempty"`
+
+	// For a stored rule, the version of the settings that had it.
+	SettingsVersion int64 `json:"settings_version,omitempty"`
 }
 
 // Reconciliation is part of a response.
@@ -3415,7 +3552,7 @@ type ReconciliationResult struct {
 	// The reconciliation from which open lines were carried over.
 	Follows string `json:"follows,omitempty"`
 
-	// True if there are no findings, and no differing, missing or merely proposed lines.
+	// True if there are no findings, and no differing, missing, proposed or suggested items.
 	Explained bool `json:"explained,omitempty"`
 
 	// The statement's opening balance in major units, such as dollars.
@@ -3423,7 +3560,7 @@ type ReconciliationResult struct {
 
 	ClosingBalance string `json:"closing_balance,omitempty"`
 
-	// Inconsistencies in the statement's balances.
+	// A message for each failed check that nobody has explained.
 	Findings []string `json:"findings,omitempty"`
 
 	// What was detected about the file's format.
@@ -3452,17 +3589,41 @@ type ReconciliationResult struct {
 	// With `transit_days`, the open transfers that are not overdue.
 	InTransit []OurLine `json:"in_transit,omitempty"`
 
-	// Missing statements and an unexplained difference, as lines for a decision.
+	// Failed checks, missing statements and an unexplained difference, as lines for a decision.
 	BalanceItems []TheirLine `json:"balance_items,omitempty"`
 
 	// The end of the account's latest statement, from which ages are counted. Such as 2026-03-31.
 	AsOf string `json:"as_of,omitempty"`
 
-	// Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+	// Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the
 	// statement's signs.
 	Proof *BalanceProof `json:"proof,omitempty"`
 
 	DryRun bool `json:"dry_run,omitempty"`
+
+	// A failure that a person has explained counts as passed.
+	Checks []StatementCheck `json:"checks,omitempty"`
+
+	// The last day that a closing balance reaches, for every bank account. Such as 2026-03-31.
+	CoveredThrough string `json:"covered_through,omitempty"`
+
+	// Present if true.
+	Strict bool `json:"strict,omitempty"`
+
+	// Items that a stored rule matches once their `transfer` is booked.
+	Suggested []ReconciledGroup `json:"suggested,omitempty"`
+
+	// Lines that left the register with a replaced or withdrawn file.
+	Dropped []DroppedLine `json:"dropped,omitempty"`
+
+	// Open transfers that are no longer due after a withdrawal with `release`.
+	Released []OurLine `json:"released,omitempty"`
+
+	// The account's newest reconciliation, if it is another one. Only that has all open items.
+	SupersededBy string `json:"superseded_by,omitempty"`
+
+	// In the state of an account, this replaces `id`. Decide on open items in that reconciliation.
+	ReconciliationID string `json:"reconciliation_id,omitempty"`
 }
 
 // ReconciliationResultCounts is part of a response.
@@ -3478,6 +3639,56 @@ type ReconciliationResultCounts struct {
 	Proposed int64 `json:"proposed,omitempty"`
 
 	Decided int64 `json:"decided,omitempty"`
+
+	// Present unless it is 0.
+	Suggested int64 `json:"suggested,omitempty"`
+}
+
+// ReconciliationSettings is part of a response.
+type ReconciliationSettings struct {
+	// The bank accounts whose statements belong to this account.
+	BankAccounts []string `json:"bank_accounts,omitempty"`
+
+	Strict bool `json:"strict,omitempty"`
+
+	// The name of a shared or built-in mapping.
+	Mapping string `json:"mapping,omitempty"`
+
+	// One of: same, opposite.
+	Perspective string `json:"perspective,omitempty"`
+
+	TransitDays int64 `json:"transit_days,omitempty"`
+
+	DaysApartMax int64 `json:"days_apart_max,omitempty"`
+
+	// In major units, such as `0.05`.
+	Tolerance string `json:"tolerance,omitempty"`
+
+	GroupBy string `json:"group_by,omitempty"`
+
+	// Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+	// is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
+	RetentionSeconds int64 `json:"retention_seconds,omitempty"`
+
+	// They run in this order.
+	Rules []MatchingRule `json:"rules,omitempty"`
+
+	Ledger string `json:"ledger"`
+
+	Account string `json:"account"`
+
+	Version int64 `json:"version"`
+
+	// The name of the API key.
+	ChangedBy string `json:"changed_by,omitempty"`
+
+	ChangedAt *time.Time `json:"changed_at,omitempty"`
+
+	// Marks the result of a dry run. Nothing was changed.
+	DryRun bool `json:"dry_run,omitempty"`
+
+	// Present in the result of a dry run if the request would wait for approval.
+	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
 }
 
 // ReconciliationSummary is part of a response.
@@ -3492,7 +3703,7 @@ type ReconciliationSummary struct {
 	// Such as 2026-03-31.
 	LastDay string `json:"last_day"`
 
-	// Open items and findings when it finished, before later decisions. Can be absent.
+	// Open items and findings. For the newest, they include later decisions. Can be absent.
 	OpenItems int64 `json:"open_items,omitempty"`
 }
 
@@ -3702,6 +3913,16 @@ type RollbackRequest struct {
 type RotateWebhookSecretRequest struct {
 	// How long the previous credential stays valid. Defaults to 86400.
 	OverlapSeconds *int64 `json:"overlap_seconds,omitempty"`
+}
+
+// SameFields is part of a request.
+// The line's field must contain the transfer's value as whole words, ignoring case and accents.
+type SameFields struct {
+	// One of: text, reference, end_to_end_id, bank_id, batch_id, code.
+	Line string `json:"line"`
+
+	// `reference`, `id`, `code`, or a field such as `metadata.party`.
+	Transfer string `json:"transfer"`
 }
 
 // SearchRules is part of a request.
@@ -4282,6 +4503,22 @@ type SubjectKey struct {
 	WaitingFor []string `json:"waiting_for,omitempty"`
 }
 
+// SuggestedTransfer is part of a response.
+// Post it as it is. Its id depends on the line, so it is booked only once.
+type SuggestedTransfer struct {
+	ID string `json:"id"`
+
+	DebitAccount string `json:"debit_account"`
+
+	CreditAccount string `json:"credit_account"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Amount *Amount `json:"amount"`
+
+	// Such as 2026-03-31.
+	EffectiveDate string `json:"effective_date"`
+}
+
 // TableBytes is part of a response.
 type TableBytes struct {
 	// Bytes in sorted files.
@@ -4803,6 +5040,23 @@ type Transfer struct {
 
 	// Present in the result of a dry run if the request would wait for approval.
 	ApprovalNeeded *ApprovalNeeded `json:"approval_needed,omitempty"`
+}
+
+// TransferCondition is part of a request.
+// Selects transfers. A field must equal the given value.
+type TransferCondition struct {
+	// A whole number of minor units from 0 to 2^128-1.
+	Min *Amount `json:"min,omitempty"`
+
+	// A whole number of minor units from 0 to 2^128-1.
+	Max *Amount `json:"max,omitempty"`
+
+	// The side of the account in this ledger. One of: debit, credit.
+	Side string `json:"side,omitempty"`
+
+	Code string `json:"code,omitempty"`
+
+	Metadata map[string]string `json:"metadata,omitempty"`
 }
 
 // TransferPage is part of a response.
@@ -5722,9 +5976,10 @@ type ReconcileFileParams struct {
 
 	Until *time.Time `query:"until"`
 
+	// By how many days the dates of a match may differ. Without settings, it is 3.
 	DaysApartMax *int64 `query:"days_apart_max"`
 
-	// One of: same, opposite.
+	// `opposite` if a credit on the statement is a debit of the account. Without settings, it is `same`. One of: same, opposite.
 	Perspective string `query:"perspective"`
 
 	// If true, open lines are not carried over from earlier statements or to later ones.
@@ -5743,6 +5998,18 @@ type ReconcileFileParams struct {
 
 	// An open transfer is in transit, and not missing, until it is this many days old.
 	TransitDays *int64 `query:"transit_days"`
+
+	// If true, a missing balance proof and other doubts are failed checks too.
+	Strict *bool `query:"strict"`
+
+	// The check `current` fails unless a closing balance reaches this day. Such as 2026-03-31.
+	Through string `query:"through"`
+
+	// The id of a reconciliation whose file this one corrects. That file is withdrawn.
+	Replaces string `query:"replaces"`
+
+	// For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
+	Settings string `query:"settings"`
 }
 
 // ReconcileLedgerFileParams has the query parameters of ReconcileLedgerFile.
@@ -5753,9 +6020,10 @@ type ReconcileLedgerFileParams struct {
 
 	Until *time.Time `query:"until"`
 
+	// By how many days the dates of a match may differ. Without settings, it is 3.
 	DaysApartMax *int64 `query:"days_apart_max"`
 
-	// One of: same, opposite.
+	// `opposite` if a credit on the statement is a debit of the account. Without settings, it is `same`. One of: same, opposite.
 	Perspective string `query:"perspective"`
 
 	// If true, open lines are not carried over from earlier statements or to later ones.
@@ -5774,6 +6042,18 @@ type ReconcileLedgerFileParams struct {
 
 	// An open transfer is in transit, and not missing, until it is this many days old.
 	TransitDays *int64 `query:"transit_days"`
+
+	// If true, a missing balance proof and other doubts are failed checks too.
+	Strict *bool `query:"strict"`
+
+	// The check `current` fails unless a closing balance reaches this day. Such as 2026-03-31.
+	Through string `query:"through"`
+
+	// The id of a reconciliation whose file this one corrects. That file is withdrawn.
+	Replaces string `query:"replaces"`
+
+	// For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
+	Settings string `query:"settings"`
 }
 
 // ListAccountReconciliationsParams has the query parameters of ListAccountReconciliations.
@@ -5784,6 +6064,39 @@ type ListAccountReconciliationsParams struct {
 
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
+}
+
+// ReadAccountReconciliationParams has the query parameters of ReadAccountReconciliation.
+type ReadAccountReconciliationParams struct {
+	// If true, a missing balance proof and other doubts are failed checks too.
+	Strict *bool `query:"strict"`
+
+	// The check `current` fails unless a closing balance reaches this day. Such as 2026-03-31.
+	Through string `query:"through"`
+}
+
+// ReconcileAgainParams has the query parameters of ReconcileAgain.
+type ReconcileAgainParams struct {
+	// By how many days the dates of a match may differ. Without settings, it is 3.
+	DaysApartMax *int64 `query:"days_apart_max"`
+
+	// By how much the amounts of a match may differ, in major units such as `0.05`.
+	Tolerance string `query:"tolerance"`
+
+	// A metadata field. Transfers with the same value are matched together, such as those of a payout.
+	GroupBy string `query:"group_by"`
+
+	// An open transfer is in transit, and not missing, until it is this many days old.
+	TransitDays *int64 `query:"transit_days"`
+
+	// If true, a missing balance proof and other doubts are failed checks too.
+	Strict *bool `query:"strict"`
+
+	// The check `current` fails unless a closing balance reaches this day. Such as 2026-03-31.
+	Through string `query:"through"`
+
+	// For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
+	Settings string `query:"settings"`
 }
 
 // ReadTransferReconciliationParams has the query parameters of ReadTransferReconciliation.

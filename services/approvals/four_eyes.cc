@@ -49,7 +49,8 @@ std::string EncodeFourEyes(const FourEyes& rules) {
     }
     to.Flag("periods", rules.periods);
     if (rules.chart) to.Flag("chart", true);                  // releases before level 9 cannot read the name
-    if (rules.platform_keys) to.Flag("platform_keys", true);  // nor those before level 14 this one
+    if (rules.platform_keys) to.Flag("platform_keys", true);  // nor those before level 14 these
+    if (rules.reconciliation) to.Flag("reconciliation", true);
   }
   return json;
 }
@@ -69,6 +70,8 @@ std::optional<FourEyes> DecodeFourEyes(std::string_view json) {
       rules.chart = true;
     } else if (name == "platform_keys" && value.raw() == "true") {
       rules.platform_keys = true;
+    } else if (name == "reconciliation" && value.raw() == "true") {
+      rules.reconciliation = true;
     } else if (name == "amounts" ? !DecodeAmounts(value, &rules) : name != "ledger") {
       return std::nullopt;  // a rule of a newer release must not be ignored
     }

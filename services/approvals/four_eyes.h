@@ -21,8 +21,9 @@ struct FourEyes {
   bool periods = false;
   bool chart = false;
   bool platform_keys = false;  // its checkers, and no others, approve the platform's keys for several ledgers
+  bool reconciliation = false;  // the settings of its accounts
 
-  bool any() const { return periods || chart || platform_keys || !amounts.empty(); }
+  bool any() const { return reconciliation || periods || chart || platform_keys || !amounts.empty(); }
   /// nullopt: nothing of this asset waits.
   std::optional<Amount> From(std::string_view asset) const;
   friend bool operator==(const FourEyes&, const FourEyes&) = default;

@@ -12,6 +12,7 @@
 #include "audit/reconcile/balance_proof.h"
 #include "audit/reconcile/external_statement.h"
 #include "audit/reconcile/reconcile.h"
+#include "audit/reconcile/settings.h"
 #include "files/cells/mapping.h"
 #include "ledger/account.h"
 #include "txn/context/ledger_service.h"
@@ -40,6 +41,13 @@ struct ReconciliationRequest {
   uint64_t transit_days = 0;
   LogTime opened_at{};  // of the account
   bool dry_run = false;
+
+  /// The account's, in which the request's own options have replaced the stored ones. They take precedence over the fields above.
+  audit::ReconciliationSettings settings{};
+  bool has_file =
+      true;  // false: the open items are compared again, by default with the options of the newest run
+  std::optional<int64_t> through{};
+  std::string replaces{};  // the id of a reconciliation
 };
 
 /// A statement and the books beside each other.
@@ -57,6 +65,8 @@ struct ReconciledBooks {
   std::vector<size_t> in_transit{};     // of `here`
   std::vector<size_t> balance_items{};  // of `there`: the open lines that the register made itself
   std::vector<audit::ProofTerm> proof{};
+  std::vector<files::CheckResult> checks{};
+  std::vector<size_t> dropped{};  // of `there`: those that left the register with a file
 
   /// What is open, proposed or off.
   size_t open_items() const;
@@ -72,6 +82,15 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
                                                audit::UploadCipher& cipher, ReconciliationRequest request,
                                                audit::JobRun& run);
 
+/// The transfer that books the difference of a group with a fee account.
+struct SuggestedTransfer {
+  std::string id, debit_account, credit_account;
+  Uint128 amount = 0;
+  int64_t day = 0;
+};
+SuggestedTransfer SuggestionFor(const ReconciledBooks& books, const audit::LineGroup& group);
+
+std::string RenderReconciliationJson(const ReconciledBooks& books);
 /// As JSON, as CSV and as a page.
 audit::Documents RenderReconciliation(const ReconciledBooks& books);
 
@@ -86,6 +105,7 @@ struct ResultRow {
   std::optional<size_t> there{}, here{};
   const audit::LineGroup* group = nullptr;
   size_t number = 0;
+  bool is_of_settings = false;  // a stored rule made this pair
 };
 /// What needs a person first.
 std::vector<ResultRow> RowsOf(const ReconciledBooks& books);

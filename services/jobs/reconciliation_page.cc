@@ -31,10 +31,13 @@ constexpr std::array<std::string_view, 3> kSections[] = {
     {"missing_there", "Only in the ledger",
      "The statement has no line for these transfers. They stay open until a later statement includes them."},
     {"in_transit", "In transit", "The bank has not booked these transfers yet, but they are not overdue."},
+    {"suggested", "Fees to book",
+     "A stored rule matches these items once the difference is booked as a fee."},
     {"proposed", "Proposed",
      "Only the amounts and dates match. A person must accept or reject each proposal."},
     {"decided", "Decided", "A person resolved these lines."},
-    {"matched", "Matched", "The references and the amounts match."}};
+    {"matched", "Matched", "The amounts match, and so do the references or a stored rule."},
+    {"dropped", "Dropped", "These lines left the register with a file that was withdrawn or replaced."}};
 
 void AddSide(const audit::MoneyLine* line, uint32_t scale, std::vector<std::string>* cells) {
   if (line == nullptr) return cells->resize(cells->size() + 3);
@@ -84,7 +87,7 @@ void AppendSections(const ReconciledBooks& books, std::string* out) {
                           row.group == nullptr ? "" : Cat(" #", row.number)));
       if (row.group != nullptr && result == "decided")
         cells.back() += Cat("<br><small>", Html(row.group->who), ": ", Html(row.group->why), "</small>");
-      if (row.rule == "tolerance") {
+      if (row.rule == "tolerance" || result == "suggested") {
         const audit::LineGroup pair{.here = {row.here.value_or(0)}, .there = {row.there.value_or(0)}};
         cells.back() += Cat("<br><small>differs by ",
                             DifferenceText(books, row.group == nullptr ? pair : *row.group), "</small>");
@@ -118,6 +121,7 @@ std::string ReconciliationPage(const ReconciledBooks& books) {
     out += Cat(". The statement opens with ", sheet.opening, " and closes with ", sheet.closing);
   out += ".</p></div></div>\n";
   AppendTexts("Discrepancies", sheet.findings, &out);
+  AppendTexts("Checks", files::DescribeChecks(books.checks), &out);
   AppendProof(books, &out);
   AppendSections(books, &out);
   AppendTexts("Rows that are not payments", sheet.skipped, &out);

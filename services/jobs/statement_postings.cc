@@ -71,12 +71,14 @@ std::map<std::string, std::string> ScalarFields(const std::string& metadata) {
 }  // namespace
 
 StatementPostings::StatementPostings(LedgerService& service, Clock& clock, audit::JobRun& run,
-                                     const audit::Worksheet& statement, std::string group_by)
+                                     const audit::Worksheet& statement, std::string group_by,
+                                     std::vector<std::string> fields)
     : service_(service),
       clock_(clock),
       run_(run),
       account_{statement.ledger, statement.account},
-      group_by_(std::move(group_by)) {
+      group_by_(std::move(group_by)),
+      fields_(std::move(fields)) {
   // Where each row names its own zone, the ledger's days are those of UTC.
   const files::Mapping mapping = files::Mapping::Parse(statement.mapping).value_or(files::Mapping());
   zone_ = files::LoadZone(mapping.Get("time-zone")).value_or(absl::UTCTimeZone());
@@ -111,6 +113,12 @@ audit::MoneyLine StatementPostings::ToMoneyLine(const StatementLine& line) const
   std::map<std::string, std::string> fields = ScalarFields(line.metadata);
   // A refund is in a later payout than its payment, but a capture is the payment itself.
   if (line.type == TransferType::kCapture) fields.merge(ScalarFields(line.original->metadata));
+  for (const std::string& name : fields_) {
+    const auto found = name == "code" ? fields.end() : fields.find(name.substr(name.find('.') + 1));
+    const std::string& code = line.code.empty() ? line.original->code : line.code;
+    if (name == "code" ? !code.empty() : found != fields.end())
+      made.registered.fields.emplace_back(name, name == "code" ? code : found->second);
+  }
   if (fields.empty()) return made;
   made.bank_id = fields["bank_id"];
   made.registered.import_key = audit::ImportKeyOf(made.day, fields["text"], fields["counterparty"]);

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "absl/time/time.h"
 #include "audit/jobs/jobs.h"
@@ -15,8 +16,10 @@ namespace paxledger {
 class StatementPostings : public audit::AccountPostings {
  public:
   /// `statement` has the account and the time zone. `group_by` names a field of the metadata, or is empty.
+  /// `fields`: see audit::TransferFieldsOf.
   StatementPostings(LedgerService& service, Clock& clock, audit::JobRun& run,
-                    const audit::Worksheet& statement, std::string group_by);
+                    const audit::Worksheet& statement, std::string group_by,
+                    std::vector<std::string> fields = {});
 
   absl::StatusOr<std::string> DescribeReading() override;
   absl::StatusOr<End> Read(int64_t from_us, absl::FunctionRef<absl::Status(audit::MoneyLine)> visit) override;
@@ -31,6 +34,7 @@ class StatementPostings : public audit::AccountPostings {
   audit::JobRun& run_;
   const LedgerKey account_;
   const std::string group_by_;
+  const std::vector<std::string> fields_;
   absl::TimeZone zone_;
   Calendar calendar_;
 };

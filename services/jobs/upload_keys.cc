@@ -13,6 +13,7 @@ namespace {
 /// In the place of a subject's ledger. No client can use this name, so no request can erase such a key or encrypt under it.
 constexpr std::string_view kUploadSubjects = "!uploads";
 constexpr std::string_view kUploadContext = "paxledger upload 1";
+constexpr int64_t kForEver = INT64_MAX;
 
 /// With `create_until_us`, a subject that has no key gets one, which lasts until then.
 Task<absl::Status> FindUploadKey(NodeClient& node, Vault& vault, std::optional<int64_t> create_until_us,
@@ -23,7 +24,8 @@ Task<absl::Status> FindUploadKey(NodeClient& node, Vault& vault, std::optional<i
   absl::Status status = co_await key_coordinator.LookUp(subjects);
   if (status.ok() && create_until_us.has_value() && subject->key_id.empty()) {
     // In this order, no crash leaves a key that is never destroyed.
-    status = co_await ScheduleKeyExpiry(node, subject->id, *create_until_us, deadline);
+    if (*create_until_us != kForEver)
+      status = co_await ScheduleKeyExpiry(node, subject->id, *create_until_us, deadline);
     if (status.ok()) status = co_await key_coordinator.Provide(subjects);
   }
   if (status.ok()) status = co_await key_coordinator.Fetch(subjects);
@@ -62,6 +64,14 @@ absl::StatusOr<std::string> UploadKeys::Encrypt(const audit::Upload& upload, std
   if (!key.ok()) return key.status();
   // If it has just expired, a key that nobody keeps has the same effect.
   return Encipher(*key == nullptr ? NewSecretKey() : **key, kUploadContext, clear);
+}
+
+absl::StatusOr<std::string> UploadKeys::KeyOfBankAccounts() {
+  const bool was_used = was_used_;
+  absl::StatusOr<std::string> key =
+      Encrypt({"bank accounts", kForEver}, "key");  // the cipher is deterministic
+  was_used_ = was_used;
+  return key;
 }
 
 absl::StatusOr<std::optional<std::string>> UploadKeys::Decrypt(const audit::Upload& upload,

@@ -34,6 +34,7 @@ class UploadKeys : public audit::UploadCipher {
   absl::StatusOr<std::string> Encrypt(const audit::Upload& upload, std::string_view clear) override;
   absl::StatusOr<std::optional<std::string>> Decrypt(const audit::Upload& upload,
                                                      std::string_view encrypted) override;
+  absl::StatusOr<std::string> KeyOfBankAccounts() override;
   /// Whether text was encrypted or decrypted, so that the job's result may contain text that expires.
   bool was_used() const { return was_used_; }
 

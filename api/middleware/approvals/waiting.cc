@@ -10,7 +10,9 @@
 #include "api/v1/requests/account_change.h"
 #include "api/v1/requests/approval_rules.h"
 #include "api/v1/requests/chart_body.h"
+#include "api/v1/requests/reconciliation_settings_body.h"
 #include "base/text/fields.h"
+#include "services/jobs/settings_store.h"
 
 namespace paxledger {
 
@@ -61,6 +63,19 @@ ApprovalPolicy::Result JudgeLimits(ApprovalPolicy& policy, const Call& call, Jso
   return policy.OfLimits({call.ledger, call.id}, apply, call.after, call.deadline);
 }
 
+ApprovalPolicy::Result JudgeReconciliationSettings(ApiContext& context, const Call& call, std::string json) {
+  const absl::StatusOr<KeptFourEyes> kept = co_await context.approvals.ReadRules(call.ledger, call.deadline);
+  if (!kept.ok()) co_return kept.status();
+  if (!kept->rules.reconciliation) co_return ApprovalJudgement{};
+  const LedgerKey account{call.ledger, call.id};
+  const absl::StatusOr<StoredSettings> stored =
+      co_await ReadStoredSettings(context.system_rows, account, call.deadline);
+  if (!stored.ok()) co_return stored.status();
+  const bool is_stale = call.if_match.has_value() && std::ranges::count(*call.if_match, stored->version) == 0;
+  if (is_stale || stored->json == json) co_return ApprovalJudgement{.version = stored->version};
+  co_return ApprovalJudgement{{call.ledger}, "it changes how an account is reconciled", stored->version};
+}
+
 }  // namespace
 
 ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call, ApprovalPolicy::Purpose purpose) {
@@ -87,6 +102,9 @@ ApprovalPolicy::Result JudgeWaiting(ApiContext& context, const Call& call, Appro
   } else if (call.route == kSetChart) {
     Chart chart = ParseChart(body, call.ledger, &errors);
     if (errors.empty()) return policy.OfChart(call.ledger, std::move(chart), call.if_match, call.deadline);
+  } else if (call.route == kSetReconciliationSettings) {
+    ParsedSettings parsed = ParseReconciliationSettings(body, &errors);
+    if (errors.empty()) return JudgeReconciliationSettings(context, call, std::move(parsed.json));
   } else if (call.route == kPostKey) {
     KeyRecord key = ParseNewKey(body, &errors);
     if (errors.empty()) return policy.OfNewKey(std::move(key), by);

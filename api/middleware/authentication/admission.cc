@@ -433,7 +433,9 @@ std::variant<Call, HttpResponse> Admit(const HttpRequest& head, std::span<const 
   call.last_event_id = head.last_event_id;
   const bool has_body = route.method != "GET" && route.method != "DELETE";
   if (has_body) ReadIdempotencyKey(head, &call, &errors);
-  if (TakesMergePatch(route.id) || route.id == RouteId::kSetChart) ReadIfMatch(head, &call, &errors);
+  if (TakesMergePatch(route.id) || route.id == RouteId::kSetChart ||
+      route.id == RouteId::kSetReconciliationSettings)
+    ReadIfMatch(head, &call, &errors);
   if (!errors.empty()) return RenderFieldErrors(std::move(errors), path);
   if (has_body) {
     if (std::optional<HttpResponse> unreadable = UnreadableBody(route, head, path))

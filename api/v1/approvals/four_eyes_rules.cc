@@ -14,6 +14,7 @@ namespace paxledger {
 namespace {
 
 uint32_t LevelOfRules(const FourEyes& rules) {
+  if (rules.reconciliation) return LevelOf(Feature::kReconciliationSettings);
   if (rules.platform_keys) return LevelOf(Feature::kPlatformKeys);
   if (rules.chart) return LevelOf(Feature::kCharts);
   const auto has_new_asset = [](const auto& rule) { return !HasPlainCode(rule.first); };

@@ -13,12 +13,15 @@
 #include "api/http/wire/limits.h"
 #include "api/v1/common/query.h"
 #include "api/v1/requests/body_fields.h"
+#include "api/v1/requests/reconciliation_settings_body.h"
+#include "audit/reconcile/limits.h"
 #include "audit/reconcile/statement_lines.h"
 #include "base/digest.h"
 #include "base/status/cause.h"
 #include "base/text/decimal.h"
 #include "base/text/fields.h"
 #include "cluster/limits.h"
+#include "files/cells/day.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
 #include "ledger/limits.h"
@@ -26,8 +29,6 @@
 namespace paxledger {
 namespace {
 
-constexpr uint64_t kDaysApartMax = 366;
-constexpr uint64_t kRetentionSecondsMax = 3'155'760'000;  // 100 years
 constexpr std::string_view kNoDelimiters = "\"\r\n";
 constexpr size_t kTemplateBytesMax = 1024;
 
@@ -83,7 +84,7 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Recon
   if (name == "perspective") return ReadPerspective(fields, value, &out->format.perspective);
   if (name == "csv") return fields.Text(name, value, limits::kBodyBytesMax, &out->csv);
   if (name == "retention_seconds")
-    return fields.Integer(name, value, 1, kRetentionSecondsMax, &out->retention_s);
+    return fields.Integer(name, value, 1, limits::kRetentionSecondsMax, &out->retention_s);
   if (name == "delimiter") {
     if (!value.is_string() || value.text().size() != 1 ||
         kNoDelimiters.find(value.text().front()) != std::string_view::npos)
@@ -93,7 +94,7 @@ void ReadField(BodyFields& fields, std::string_view name, JsonValue value, Recon
   }
   if (name == "days_apart_max") {
     const std::optional<uint64_t> days = value.is_number() ? ParseUint64(value.raw()) : std::nullopt;
-    if (!days.has_value() || *days > kDaysApartMax)
+    if (!days.has_value() || *days > limits::kReconciliationDaysMax)
       return fields.Wrong(name, "must be a number of days, 0 to 366");
     out->days_apart_max = *days;
     return;
@@ -124,6 +125,8 @@ audit::LineDecision ReadDecision(BodyFields fields, JsonValue value) {
     ++at;
     if (name == "action" || name == "why") {
       fields.Text(name, *at, limits::kRemarkBytesMax, name == "why" ? &decision.why : &decision.action);
+    } else if (name == "release") {
+      fields.Flag(name, *at, &decision.releases);
     } else if (name == "here" || name == "there") {
       ReadNames(fields, name, *at, name == "here" ? &decision.here : &decision.there);
     } else {
@@ -134,7 +137,60 @@ audit::LineDecision ReadDecision(BodyFields fields, JsonValue value) {
     fields.Wrong("action", "must be match, explain, reject, reopen or withdraw");
   if (files::Listed(decision.action, "explain withdraw") && files::Trim(decision.why).empty())
     fields.Wrong("why", "is missing");
+  if (decision.releases && decision.action != "withdraw") fields.Wrong("release", "applies only to withdraw");
   return decision;
+}
+
+audit::RunOptions ReadRunOptions(const Call& call, std::vector<FieldError>* errors) {
+  audit::RunOptions options{.is_strict = ReadFlagParameter(call, "strict", errors)};
+  const auto demand = [&](bool holds, std::string_view name, std::string_view reason) {
+    if (!holds) errors->push_back(WrongParameter(name, reason));
+  };
+  for (const auto& [name, days] : {std::pair("days_apart_max", &options.days_apart_max),
+                                   std::pair("transit_days", &options.transit_days)}) {
+    if (const std::string* text = call.Parameter(name)) *days = ParseUint64(*text).value_or(UINT64_MAX);
+    demand(days->value_or(0) <= limits::kReconciliationDaysMax, name, "must be a number of days, 0 to 366");
+  }
+  if (const std::string* text = call.Parameter("perspective")) {
+    demand(*text == "same" || *text == "opposite", "perspective", "must be same or opposite");
+    options.perspective = *text == "opposite" ? audit::Perspective::kOpposite : audit::Perspective::kSame;
+  }
+  if (const std::string* text = call.Parameter("retention_seconds")) {
+    const uint64_t seconds = options.retention_s.emplace(ParseUint64(*text).value_or(0));
+    demand(seconds >= 1 && seconds <= limits::kRetentionSecondsMax, "retention_seconds",
+           files::Cat("must be a number of seconds, 1 to ", limits::kRetentionSecondsMax));
+  }
+  if (const std::string* text = call.Parameter("tolerance"))
+    demand(options.tolerance.emplace(*text).empty() || ParseDecimal(*text, 18).ok(), "tolerance",
+           "must be an amount such as 0.05");
+  if (const std::string* text = call.Parameter("group_by"))
+    demand(options.group_by.emplace(*text).size() <= limits::kIdBytesMax, "group_by",
+           "must be the name of a metadata field, of up to 64 bytes");
+  return options;
+}
+
+/// Each later part is added only if the request has it, so that a request keeps the digest that an earlier release gave it.
+Digest DigestOfStatement(const ReconciliationRequest& request) {
+  const audit::RunOptions& options = request.settings.options;
+  // SHA-256 of so long a body would keep payments waiting.
+  Digest digest =
+      Sha256(files::Cat(request.account.ledger, " ", request.account.id, " ", request.from.value, " ",
+                        request.until.value, " ", options.days_apart_max.value_or(3),
+                        options.perspective == audit::Perspective::kOpposite ? "opposite" : "same",
+                        request.chain == audit::KeptReconciliations::Chain::kAlone ? "true" : "false",
+                        Checksum64(request.csv), request.mapping.value_or(files::Mapping()).Text()));
+  if (options.retention_s.has_value()) digest = Sha256(files::Cat(digest.hex(), " ", *options.retention_s));
+  if (const std::string more =
+          files::Cat(options.tolerance.value_or(""), " ", options.transit_days.value_or(0), " ",
+                     options.group_by.value_or(""));
+      more != " 0 ")
+    digest = Sha256(digest.hex(), more);
+  if (const std::string more =
+          files::Cat(options.is_strict.has_value() ? 1 + int{*options.is_strict} : 0,
+                     request.has_file ? " " : " again ", request.through.value_or(0), " ", request.replaces);
+      more != "0 0 ")
+    digest = Sha256(digest.hex(), more);
+  return digest;
 }
 
 }  // namespace
@@ -164,8 +220,18 @@ ParsedReconciliation ParseReconciliation(JsonValue value) {
   return parsed;
 }
 
+std::optional<int64_t> ReadDayParameter(const Call& call, std::string_view name,
+                                        std::vector<FieldError>* errors) {
+  const std::string* text = call.Parameter(name);
+  const std::optional<int64_t> day = text == nullptr ? std::nullopt : files::ParseIsoDay(*text);
+  if (text != nullptr && !day.has_value())
+    errors->push_back(WrongParameter(name, "must be a date such as 2026-03-31"));
+  return day;
+}
+
 ParsedReconciliation ParseStatement(Call& call) {
   ParsedReconciliation parsed;
+  parsed.uses_settings = true;
   ReconciliationRequest& request = parsed.request;
   const auto text = [&](std::string_view name, const char* otherwise) {
     return call.Parameter(name) == nullptr ? otherwise : *call.Parameter(name);
@@ -173,49 +239,48 @@ ParsedReconciliation ParseStatement(Call& call) {
   const auto demand = [&](bool holds, std::string_view name, std::string_view reason) {
     if (!holds) parsed.errors.push_back(WrongParameter(name, reason));
   };
-  request.account = {call.ledger.empty() ? text("ledger", "main") : call.ledger, text("account", "")};
+  request.has_file = call.route != RouteId::kReconcileAgain;
+  request.account = {call.ledger.empty() ? text("ledger", "main") : call.ledger,
+                     request.has_file ? text("account", "") : call.id};
   demand(IsId(request.account.ledger), "ledger", "must be the id of a ledger");
   demand(IsLongId(request.account.id), "account", "must be the id of an account");
   request.from = ReadTimeParameter(call, "from", &parsed.errors).value_or(LogTime{});
   request.until = ReadTimeParameter(call, "until", &parsed.errors).value_or(LogTime{});
   demand(request.until == LogTime{} || request.from <= request.until, "from", "must not be later than until");
-  request.days_apart_max = ParseUint64(text("days_apart_max", "3")).value_or(UINT64_MAX);
-  demand(request.days_apart_max <= kDaysApartMax, "days_apart_max", "must be a number of days, 0 to 366");
-  demand(files::Listed(text("perspective", "same"), "same opposite"), "perspective",
-         "must be same or opposite");
-  if (text("perspective", "") == "opposite") request.format.perspective = audit::Perspective::kOpposite;
-  demand(files::Listed(text("alone", "false"), "true false"), "alone", "must be true or false");
-  if (text("alone", "") != "true") request.chain = audit::KeptReconciliations::Chain::kJoins;
+  request.settings.options = ReadRunOptions(call, &parsed.errors);
+  request.through = ReadDayParameter(call, "through", &parsed.errors);
+  const bool is_alone = ReadFlagParameter(call, "alone", &parsed.errors).value_or(false);
+  if (!is_alone) request.chain = audit::KeptReconciliations::Chain::kJoins;
+  request.replaces = text("replaces", "");
+  demand(request.replaces.empty() || !is_alone, "replaces", "cannot be combined with alone");
   const absl::StatusOr<files::Mapping> mapping = files::Mapping::Parse(text("mapping", ""));
   demand(mapping.ok(), "mapping", ToStd(mapping.status().message()));
   request.mapping = mapping.value_or(files::Mapping());
-  if (const std::string* retention = call.Parameter("retention_seconds")) {
-    request.retention_s = ParseUint64(*retention).value_or(0);
-    demand(request.retention_s >= 1 && request.retention_s <= kRetentionSecondsMax, "retention_seconds",
-           files::Cat("must be a number of seconds, 1 to ", kRetentionSecondsMax));
-  }
-  request.tolerance = text("tolerance", "");
-  demand(request.tolerance.empty() || ParseDecimal(request.tolerance, 18).ok(), "tolerance",
-         "must be an amount such as 0.05");
-  request.group_by = text("group_by", "");
-  demand(request.group_by.size() <= limits::kIdBytesMax, "group_by",
-         "must be the name of a metadata field, of up to 64 bytes");
-  request.transit_days = ParseUint64(text("transit_days", "0")).value_or(UINT64_MAX);
-  demand(request.transit_days <= kDaysApartMax, "transit_days", "must be a number of days, 0 to 366");
   request.dry_run = text("dry_run", "") == "true";
-  request.csv = std::move(call.body);
-  // SHA-256 of so long a body would keep payments waiting.
-  request.digest =
-      Sha256(files::Cat(request.account.ledger, " ", request.account.id, " ", request.from.value, " ",
-                        request.until.value, " ", request.days_apart_max, text("perspective", "same"),
-                        text("alone", "false"), Checksum64(request.csv), request.mapping->Text()));
-  if (request.retention_s != 0)
-    request.digest = Sha256(files::Cat(request.digest.hex(), " ", request.retention_s));
-  if (const std::string more =
-          files::Cat(request.tolerance, " ", request.transit_days, " ", request.group_by);
-      more != " 0 ")
-    request.digest = Sha256(request.digest.hex(), more);
+  parsed.tried_settings = text("settings", "");
+  demand(parsed.tried_settings.empty() || request.dry_run, "settings",
+         "needs dry_run=true. To use settings in a real run, store them");
+  if (request.has_file) request.csv = std::move(call.body);
+  request.digest = DigestOfStatement(request);
   return parsed;
+}
+
+void UseSettings(std::string_view json, uint64_t version, ParsedReconciliation* parsed) {
+  JsonDocument document;
+  if (const absl::Status read = document.Parse(json); !read.ok())
+    return parsed->errors.push_back(WrongParameter("settings", files::Cat("must be JSON: ", read.message())));
+  ReconciliationRequest& request = parsed->request;
+  audit::RunOptions given = request.settings.options;
+  request.settings = ParseReconciliationSettings(document.root(), &parsed->errors).settings;
+  request.settings.rules.version = version;
+  const std::optional<audit::Perspective> stored = request.settings.options.perspective;
+  given.FillFrom(request.settings.options);
+  if (given.is_strict.value_or(false) && stored.has_value() && given.perspective != stored)
+    parsed->errors.push_back(WrongParameter(
+        "perspective", "differs from the account's settings, which strict mode does not allow"));
+  request.format.perspective = given.perspective.value_or(audit::Perspective::kSame);
+  request.retention_s = request.has_file ? given.retention_s.value_or(0) : 0;
+  request.settings.options = std::move(given);
 }
 
 std::vector<audit::LineDecision> ParseDecisions(JsonValue value, std::vector<FieldError>* errors) {

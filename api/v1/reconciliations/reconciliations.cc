@@ -21,6 +21,7 @@
 #include "base/level.h"
 #include "base/text/fields.h"
 #include "files/cells/day.h"
+#include "services/jobs/settings_store.h"
 #include "services/jobs/upload_keys.h"
 #include "txn/shard/limits.h"
 
@@ -94,6 +95,18 @@ absl::StatusOr<HttpResponse> ListKept(audit::KeptReconciliations& all) {
   return RenderJobs(*jobs);
 }
 
+/// Decisions change what the newest result shows, so its stored count can be out of date.
+absl::Status RecountOpenItems(audit::KeptReconciliations& all, const LedgerKey& account,
+                              audit::KeptJob* newest) {
+  audit::KeptReconciliations::OfAccount stored(all, account);
+  const absl::StatusOr<bool> has_changed = stored.HasDecisionsAfter(*newest);
+  if (!has_changed.value_or(false)) return has_changed.status();
+  absl::StatusOr<audit::KeptReconciliations::Current> current = stored.Review({});
+  if (current.ok() && current->id == newest->job.id)
+    newest->open_items = BooksOf("", std::move(current->sheet)).open_items();
+  return current.status();
+}
+
 absl::StatusOr<audit::Documents> RunReconciliation(const KeyStoreAccess& access,
                                                    ReconciliationRequest request, audit::JobRun& run) {
   UploadKeys keys(access, run);
@@ -114,6 +127,16 @@ std::optional<HttpResponse> RejectRetention(const ApiContext& context, const Cal
 }
 
 Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation parsed) {
+  if (parsed.errors.empty() && parsed.uses_settings) {
+    absl::StatusOr<StoredSettings> settings = StoredSettings();
+    if (!parsed.tried_settings.empty()) {
+      settings->json = parsed.tried_settings;
+    } else if (context.node.IsActive(Feature::kReconciliationSettings)) {
+      settings = co_await ReadStoredSettings(context.system_rows, parsed.request.account, call.deadline);
+    }
+    if (!settings.ok()) co_return ReadProblem(settings.status(), ApiCode::kAccountNotFound, call.path);
+    UseSettings(settings->json, settings->version, &parsed);
+  }
   if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
   ReconciliationRequest request = std::move(parsed.request);
   int64_t retention_us = static_cast<int64_t>(request.retention_s) * 1'000'000;
@@ -247,8 +270,12 @@ Task<HttpResponse> GetAccountReconciliations(ApiContext& context, Call call) {
   if (below == 0) errors.push_back(WrongParameter("cursor", "must be the next_cursor of a page"));
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
   Errand list = OnStored(context, [=](audit::KeptReconciliations& all) -> absl::StatusOr<HttpResponse> {
-    const absl::StatusOr<std::vector<audit::KeptJob>> kept = all.ListOf(account, below, limit);
+    absl::StatusOr<std::vector<audit::KeptJob>> kept = all.ListOf(account, below, limit);
     if (!kept.ok()) return kept.status();
+    if (below == UINT64_MAX && !kept->empty()) {
+      if (absl::Status counted = RecountOpenItems(all, account, &kept->front()); !counted.ok())
+        return counted;
+    }
     const bool has_more = !kept->empty() && kept->back().number > 1;
     HttpResponse page;
     JsonFields(&page.body)
@@ -261,15 +288,47 @@ Task<HttpResponse> GetAccountReconciliations(ApiContext& context, Call call) {
   co_return response;
 }
 
+Task<HttpResponse> GetAccountReconciliation(ApiContext& context, Call call) {
+  std::vector<FieldError> errors;
+  const audit::ReviewOptions options{ReadFlagParameter(call, "strict", &errors),
+                                     ReadDayParameter(call, "through", &errors)};
+  if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
+  const LedgerKey account{call.ledger, call.id};
+  if (!IsLongId(account.id)) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  const absl::StatusOr<AccountRead> read = co_await context.node.Ask(
+      &AccountService::ReadAccount, account, ReadMode::kSnapshot, call.after, call.deadline);
+  if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
+  if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  Errand review =
+      OnStored(context,
+               [account, options, opened_at_us = read->account->opened_at.value](
+                   audit::KeptReconciliations& all) -> absl::StatusOr<HttpResponse> {
+                 absl::StatusOr<audit::KeptReconciliations::Current> current =
+                     audit::KeptReconciliations::OfAccount(all, account).Review(options);
+                 if (!current.ok()) return current.status();
+                 if (current->sheet.state.exists && current->sheet.state.ledger.opened_at_us != opened_at_us)
+                   return absl::NotFoundError(
+                       "no statement of this account has been reconciled since its sandbox was emptied");
+                 ReconciledBooks books = BooksOf(current->id, std::move(current->sheet));
+                 books.request.id.clear();  // clients take an `id` under this path for that of the account
+                 std::string newest;
+                 JsonFields(&newest).Text("reconciliation_id", current->id);
+                 HttpResponse found;
+                 found.body = RenderReconciliationJson(books);
+                 AddMembers(&found.body, newest);
+                 return found;
+               });
+  HttpResponse response = co_await RunErrand(context, call.path, std::move(review));
+  co_return response;
+}
+
 Task<HttpResponse> GetTransferReconciliation(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const LedgerKey account = ReadAccountParameter(call, &errors);
-  const std::string* date = call.Parameter("date");
-  if (date != nullptr && !files::ParseIsoDay(*date).has_value())
-    errors.push_back(WrongParameter("date", "must be a date such as 2026-03-31"));
+  const std::optional<int64_t> date = ReadDayParameter(call, "date", &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  absl::StatusOr<int64_t> near = date == nullptr ? 0 : files::ParseIsoDay(*date).value_or(0);
-  if (date == nullptr) near = co_await ReadDayOfTransfer(context, call);
+  absl::StatusOr<int64_t> near = date.value_or(0);
+  if (!date.has_value()) near = co_await ReadDayOfTransfer(context, call);
   if (!near.ok()) co_return TransferReadProblem(near.status(), call);
   const int64_t day = *near;  // a calendar or a time zone moves it by up to two
   Errand find = OnStored(

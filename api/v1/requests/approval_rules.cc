@@ -46,6 +46,8 @@ FourEyes ParseFourEyes(JsonValue value, std::string ledger, std::vector<FieldErr
       fields.Flag(name, *at, &rules.periods);
     } else if (name == "chart") {
       fields.Flag(name, *at, &rules.chart);
+    } else if (name == "reconciliation") {
+      fields.Flag(name, *at, &rules.reconciliation);
     } else if (name == "platform_keys") {
       fields.Flag(name, *at, &rules.platform_keys);
     } else if (name != "ledger") {

@@ -73,7 +73,8 @@ export abstract class ClientOperations {
   /**
    * Reconcile a bank statement file. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body is
    * the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2. It can be up to 64 MiB, with any `Content-Type`.
-   * The file joins the account's register, and the result has all open items.
+   * The file joins the account's register, and the result has all open items. A parameter that you omit is taken from the
+   * account's reconciliation settings.
    * `POST /v1/audit/statements`
    */
   async reconcileFile(file: Uint8Array, query: Query<"reconcileFile">, options?: CallOptions): Promise<Written<Result<"reconcileFile">>> {
@@ -1030,6 +1031,44 @@ export abstract class LedgerOperations {
    */
   async decideInLedger(reconciliationId: string, body: Body<"decideInLedger">, options?: CallOptions): Promise<Written<Result<"decideInLedger">>> {
     return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/audit/reconciliations/${segment(reconciliationId)}/decisions`, identity: "none", shape: "object", body }, options);
+  }
+
+  /**
+   * Check whether an account is reconciled. Requires the scope `audit:read`. Returns the account's newest result with all later
+   * decisions, but not with later transfers. Without parameters, it checks as the newest run did. You get 404 until a statement
+   * of the account has been reconciled.
+   * `GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation`
+   */
+  async readAccountReconciliation(accountId: string, query: Query<"readAccountReconciliation"> = {}, options?: CallOptions): Promise<Result<"readAccountReconciliation">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation`, identity: "itself", shape: "object", query }, options);
+  }
+
+  /**
+   * Reconcile an account's open items again. Requires the scope `audit:run`. Works like `POST /v1/audit/statements`, but without
+   * a file. Use it after you have booked missing transfers or changed the rules. A parameter that you omit is taken from the
+   * account's settings, or else from the newest run.
+   * `POST /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation`
+   */
+  async reconcileAgain(accountId: string, query: Query<"reconcileAgain"> = {}, options?: CallOptions): Promise<Written<Result<"reconcileAgain">>> {
+    return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation`, identity: "header", shape: "resource", accepts202: true, query }, options);
+  }
+
+  /**
+   * Get an account's reconciliation settings. Requires the scope `audit:read`. An account that never had settings has version 0.
+   * `GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings`
+   */
+  async readReconciliationSettings(accountId: string, options?: CallOptions): Promise<Result<"readReconciliationSettings">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation-settings`, identity: "itself", shape: "object" }, options);
+  }
+
+  /**
+   * Set an account's reconciliation settings. Requires the scope `ledgers:write`. Replaces all settings with a new version,
+   * unless they are the same. Rules apply only to items that are open at the next run. A 202 means that the outcome is unknown:
+   * repeat the request. See `docs/guides/reconciliation.md`.
+   * `PUT /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings`
+   */
+  async setReconciliationSettings(accountId: string, body: Body<"setReconciliationSettings"> = {}, options?: CallOptions): Promise<Written<Result<"setReconciliationSettings">>> {
+    return await perform(this.calls, { method: "PUT", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation-settings`, identity: "itself", shape: "object", work: 3, body }, options);
   }
 
   /**

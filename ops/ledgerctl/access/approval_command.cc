@@ -149,6 +149,7 @@ constexpr SwitchRule kSwitchRules[] = {
     {"periods", "periods", "closing a period needs approval"},
     {"platform-keys", "platform_keys",
      "API keys for several ledgers need approval here, and in no other ledger"},
+    {"reconciliation", "reconciliation", "changing an account's reconciliation settings needs approval"},
 };
 
 void PrintRules(const boost::json::object& rules) {
@@ -174,10 +175,10 @@ absl::StatusOr<std::string> RulesBody(const Words& requests) {
     const size_t equals = requested.find('=');
     const std::string asset = requested.substr(0, equals);
     if (equals == std::string::npos || !IsAsset(asset) || amounts.contains(asset))
-      return absl::InvalidArgumentError(
-          absl::StrCat("'", requested,
-                       "' must be 'periods', 'chart', 'platform-keys' or ASSET=AMOUNT, such as "
-                       "USD/2=1000.00, and each asset may appear only once"));
+      return absl::InvalidArgumentError(absl::StrCat(
+          "'", requested,
+          "' must be 'periods', 'chart', 'platform-keys', 'reconciliation' or ASSET=AMOUNT, such as "
+          "USD/2=1000.00, and each asset may appear only once"));
     const absl::StatusOr<Uint128> amount = InMinorUnits(requested.substr(equals + 1), asset);
     if (!amount.ok()) return amount.status();
     amounts[asset] = FormatDecimal(*amount, 0);

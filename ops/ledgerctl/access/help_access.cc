@@ -115,6 +115,7 @@ The rules that you give replace all current ones. Once a ledger has rules, chang
   ASSET=AMOUNT   refunds and limits of this amount or more need approval
   periods        closing a period needs approval
   chart          changing the chart of accounts needs approval
+  reconciliation changing an account's reconciliation settings needs approval
   platform-keys  API keys for several ledgers need approval in this ledger, and in no other
   none           remove all rules
 

@@ -7,6 +7,7 @@
 
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
 #include "files/cells/text.h"
 #include "ops/ledgerctl/audit/reconciliation_view.h"
@@ -37,7 +38,7 @@ Exit codes:
   2  the command line is wrong
   3  the outcome is not known
   4  no node could process the request
-  5  some items are still open
+  5  some items are still open, or a check has failed
 )";
 
 Words ListOf(const std::string& text) {
@@ -74,13 +75,75 @@ absl::Status Decide(const Arguments& arguments, Client& client, const std::strin
                : absl::NotFoundError("no proposed match contains any of the lines in --lines");
   std::string body;
   JsonFields(&body).List("decisions", groups, [&](const auto& lines, std::string* out) {
-    JsonFields(out)
-        .Text("action", verb == "accept" ? "match" : verb)
+    JsonFields to(out);
+    to.Text("action", verb == "accept" ? "match" : verb)
         .TextList("there", lines.first)
         .TextList("here", lines.second)
         .TextIfAny("why", arguments.Get("why"));
+    if (arguments.Given("release")) to.Flag("release", true);
   });
   return PostRecord(client, path + "/decisions", std::move(body));
+}
+
+LedgerKey AccountOf(const boost::json::object& result) {
+  return {JsonText(result, "ledger"), JsonText(result, "account")};
+}
+
+/// Posts the suggested transfers with the caller's own key, and then lets the rules match them.
+ExitCode Book(const Arguments& arguments, Client& client, const boost::json::object& job,
+              const std::string& path) {
+  const boost::json::object& result = JsonObject(job, "result");
+  if (result.contains("superseded_by"))
+    return ReportFailure(
+        kName,
+        files::Unreadable("nothing was booked, because a later reconciliation has the account's open items: ",
+                          JsonText(result, "superseded_by")));
+  const Words named = ListOf(arguments.Get("lines"));
+  const auto is_named = [&](const boost::json::object& line) {
+    return std::ranges::count(named, NameOfLine(line)) > 0;
+  };
+  size_t booked = 0;
+  absl::Status status;
+  for (const boost::json::object& group : JsonObjects(result, "suggested")) {
+    if (arguments.Given("all") ? JsonTrue(group, "ambiguous")
+                               : std::ranges::none_of(JsonObjects(group, "there"), is_named))
+      continue;
+    const boost::json::object& transfer = JsonObject(group, "transfer");
+    status = AnswerStatus(client.Call(
+        {.method = HttpMethod::kPost,
+         .target = files::Cat("/v1/ledgers/", UrlEncode(JsonText(result, "ledger")), "/transfers"),
+         .body = ExactJsonText(transfer)}));
+    if (!status.ok()) {
+      return ReportFailure(
+          kName, {status.code(),
+                  files::Cat("transfer ", JsonText(transfer, "id"), ": ", status.message(),
+                             booked == 0 ? "" : files::Cat(". Fees that were booked before it: ", booked))});
+    }
+    ++booked;
+  }
+  if (booked == 0 && !arguments.Given("all"))
+    return ReportFailure(kName, absl::NotFoundError("no suggested fee is for any of the lines in --lines"));
+  if (booked == 0) return ShowReconciliation(kName, arguments, client, job, path);
+  Complain("fees booked: %d\n", booked);
+  const absl::StatusOr<boost::json::object> next = ReconcileAgain(client, AccountOf(result), "");
+  return next.ok()
+             ? ShowReconciliation(kName, arguments, client, *next, ReconciliationPath(JsonText(*next, "id")))
+             : ReportFailure(kName, UnreadAfterWrite(next.status()));
+}
+
+/// Shows the account without the file.
+ExitCode ShowWithdrawal(const Arguments& arguments, Client& client, const LedgerKey& account) {
+  const ClientAnswer answer =
+      client.Call({.target = AccountReconciliationPath(account), .server_deadline = absl::Seconds(25)});
+  // A node of an earlier release does not have this route.
+  absl::StatusOr<boost::json::object> state =
+      answer.http_status == 404 ? boost::json::object() : ReadObject(answer);
+  if (!state.ok()) return ReportFailure(kName, UnreadAfterWrite(state.status()));
+  if (!arguments.Given("json")) Say("withdrawn: the account's register no longer includes this statement\n");
+  if (!arguments.Given("json") && state->empty()) return ExitCode::kOk;
+  if (const std::string id = JsonText(*state, "reconciliation_id"); !id.empty()) (*state)["id"] = id;
+  (*state)["withdrawn"] = true;
+  return ShowReconciliation(kName, arguments, client, {{"result", *std::move(state)}}, "");
 }
 
 ExitCode Run(const Arguments& arguments) {
@@ -100,15 +163,12 @@ ExitCode Run(const Arguments& arguments) {
   absl::StatusOr<boost::json::object> job = ReadObject(answer);
   if (job.ok() && !IsDone(*job))
     job = files::Unreadable("the reconciliation has no result: its status is ", JsonText(*job, "status"));
+  if (job.ok() && words.size() == 2 && words[1] == "book") return Book(arguments, **client, *job, path);
   if (job.ok() && words.size() == 2) {
     const absl::Status decided = Decide(arguments, **client, path, JsonObject(*job, "result"));
     if (!decided.ok()) return ReportFailure(kName, decided);
-    if (words[1] == "withdraw") {
-      arguments.Given("json")
-          ? WriteJson(R"({"withdrawn":true})")
-          : Say("withdrawn: the next reconciliation of the account does not include this statement\n");
-      return ExitCode::kOk;
-    }
+    if (words[1] == "withdraw")
+      return ShowWithdrawal(arguments, **client, AccountOf(JsonObject(*job, "result")));
     job = ReadObject(read());
     if (!job.ok()) job = UnreadAfterWrite(job.status());
   }
@@ -122,7 +182,8 @@ CliCommand AuditDecideCommand() {
   const std::vector<Flag> flags = {
       {"lines", "A,B", "", "statement lines, as the column `line` of the result shows them"},
       {"transfers", "ID,ID", "", "the ids of transfers in the ledger"},
-      {"all", "", "", "accept every proposal"},
+      {"all", "", "", "accept every proposal, or book every fee that is not ambiguous"},
+      {"release", "", "", "transfers are no longer due on the days that only the withdrawn file had"},
       {"why", "TEXT", "", "the reason, stored with the decision"}};
   return {kName,
           kHelp,
@@ -135,7 +196,8 @@ CliCommand AuditDecideCommand() {
               {"ID match", "lines transfers why max csv html", Run},
               {"ID explain", "lines transfers why max csv html", Run},
               {"ID reopen", "lines transfers why max csv html", Run},
-              {"ID withdraw", "why", Run},
+              {"ID book", "lines all max csv html", Run, {Excludes("lines", "all")}},
+              {"ID withdraw", "why release max", Run},
           }};
 }
 

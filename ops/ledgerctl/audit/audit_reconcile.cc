@@ -1,3 +1,5 @@
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -11,8 +13,10 @@
 #include "base/text/fields.h"
 #include "clients/cpp/src/requests.h"
 #include "clients/cpp/src/upload_time.h"
+#include "files/cells/day.h"
 #include "files/cells/text.h"
 #include "files/rows/reader.h"
+#include "ops/ledgerctl/audit/audit_settings.h"
 #include "ops/ledgerctl/audit/reconciliation_view.h"
 #include "ops/ledgerctl/cli/await_job.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -27,10 +31,12 @@ constexpr absl::Duration kUpload = absl::Seconds(60);  // in addition to the tim
 constexpr char kHelp[] = R"(Reconcile a bank statement with an account.
 
 Usage: ledgerctl audit reconcile FILE --account ID [flags]
+       ledgerctl audit reconcile --again --account ID [flags]
 
 FILE is CSV, TSV, XLSX, camt, MT940, OFX or BAI2. Lines are matched by end-to-end id and reference, one to one and one to many.
 A match by amount and day alone is only proposed: confirm it with `ledgerctl audit decide`.
 The result has all open items of the account. Files may overlap, repeat and come in any order.
+A flag overrides the account's settings: see `ledgerctl audit settings`.
 
 Columns are detected by their names. To choose them yourself, give a TEMPLATE such as '{booking}-{number}'.
 An empty template means that there is no such column. See docs/guides/reconciliation.md.
@@ -46,7 +52,7 @@ Exit codes:
   2  the command line is wrong, or the file is ambiguous and needs another flag
   3  the outcome is not known
   4  no node could process the request
-  5  items differ, are missing or are only proposed, or the balances do not add up
+  5  items differ, are missing or are only proposed, or a check has failed
 )";
 
 std::vector<Flag> ReconcileFlags() {
@@ -66,7 +72,14 @@ std::vector<Flag> ReconcileFlags() {
            {"group-by", "FIELD", "", "match transfers with the same value of this metadata field together"},
            {"transit-days", "NUMBER", "",
             "an open transfer is in transit, and not missing, until it is this many days old"},
+           {"strict", "", "",
+            "exit with 5 also if the files do not prove the balance, or a statement number is missing"},
+           {"through", "DAY", "",
+            "exit with 5 unless a closing balance reaches this day, such as 2026-03-31"},
+           {"replaces", "ID", "", "withdraw the file of this reconciliation, which FILE corrects"},
+           {"again", "", "", "compare the open items with the ledger again, without a file"},
            {"dry-run", "", "", "show the result, and store nothing"},
+           {"settings", "FILE", "", "with --dry-run, try these settings instead of the stored ones"},
            {"alone", "", "", "carry no open items over from earlier statements, or to later ones"}}));
 }
 
@@ -115,13 +128,22 @@ std::string JsonBody(const Arguments& arguments, UploadNumbers numbers, const st
   return body;
 }
 
-ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers numbers,
-                    const files::Mapping& mapping, const std::string& file) {
-  std::string query = files::Cat(
-      "/audit/statements?days_apart_max=", numbers.days, "&mapping=", UrlEncode(mapping.Text()),
-      arguments.Given("opposite") ? "&perspective=opposite" : "",
-      arguments.Given("alone") ? "&alone=true" : "", arguments.Given("dry-run") ? "&dry_run=true" : "");
-  for (std::string name : {"account", "from", "until", "tolerance", "group-by", "transit-days"}) {
+/// The parameters for the flags that were given, each after an `&`.
+absl::StatusOr<std::string> QueryOf(const Arguments& arguments, UploadNumbers numbers) {
+  if (arguments.Given("through") && !files::ParseIsoDay(arguments.Get("through")).has_value())
+    return files::Question("--through must be a date such as 2026-03-31, not ",
+                           files::Quoted(arguments.Get("through")));
+  if (arguments.Given("replaces") && arguments.Get("replaces").empty())
+    return files::Question("--replaces needs the id of a reconciliation");
+  if (arguments.Given("settings") && !arguments.Given("dry-run"))
+    return files::Question(
+        "--settings needs --dry-run. To store the settings, use `ledgerctl audit settings`");
+  std::string query = files::Cat(arguments.Given("days") ? files::Cat("&days_apart_max=", numbers.days) : "",
+                                 arguments.Given("opposite") ? "&perspective=opposite" : "",
+                                 arguments.Given("strict") ? "&strict=true" : "",
+                                 arguments.Given("alone") ? "&alone=true" : "",
+                                 arguments.Given("dry-run") ? "&dry_run=true" : "");
+  for (std::string name : {"from", "until", "tolerance", "group-by", "transit-days", "through", "replaces"}) {
     std::string value = arguments.Get(name);
     if (files::Listed(name, "from until") && ParseTime(value + "T00:00:00Z").has_value())
       value += "T00:00:00Z";
@@ -129,6 +151,38 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
     if (!value.empty()) query += files::Cat("&", name, "=", UrlEncode(value));
   }
   if (numbers.retention_s != 0) query += files::Cat("&retention_seconds=", numbers.retention_s);
+  const absl::StatusOr<std::string> settings =
+      arguments.Given("settings") ? ReadSettingsFile(arguments.Get("settings")) : "";
+  if (!settings.ok()) return settings.status();
+  return settings->empty() ? query : files::Cat(query, "&settings=", UrlEncode(*settings));
+}
+
+/// A request's mapping replaces that of the settings. Reading flags should only add to it, as they do to --mapping.
+absl::Status AddStoredMapping(const Arguments& arguments, Client& client, files::Mapping* mapping) {
+  if (arguments.Given("mapping") || mapping->Text().empty()) return absl::OkStatus();
+  absl::StatusOr<boost::json::object> settings;
+  if (arguments.Given("settings")) {
+    const absl::StatusOr<std::string> json = ReadSettingsFile(arguments.Get("settings"));
+    settings = json.ok() ? ReadObject({.failure = {}, .http_status = 200, .body = *json}) : json.status();
+  } else {
+    const ClientAnswer answer = client.Call({.target = SettingsPath(arguments, arguments.Get("account"))});
+    if (answer.http_status >= 400 && answer.http_status < 429)
+      return absl::OkStatus();  // the upload reports what matters
+    settings = ReadObject(answer);
+  }
+  if (!settings.ok() || !settings->contains("mapping")) return settings.status();
+  absl::StatusOr<files::Mapping> stored = FindMapping(arguments, JsonText(*settings, "mapping"));
+  for (const auto& [name, value] : mapping->values()) {
+    if (absl::Status set = stored.ok() ? stored->Set(name, value) : stored.status(); !set.ok()) return set;
+  }
+  *mapping = *std::move(stored);
+  return absl::OkStatus();
+}
+
+ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers numbers,
+                    const std::string& parameters, const std::string& file) {
+  const std::string query =
+      files::Cat("/audit/statements?account=", UrlEncode(arguments.Get("account")), parameters);
   // 202 is the answer here, and nothing that has to be asked again.
   const std::string ledger = UrlEncode(arguments.Get("ledger"));
   ClientRequest request{.method = HttpMethod::kPost,
@@ -144,7 +198,10 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
     ClientAnswer in_ledger = CallAtLiveEndpoint(client, std::move(request));
     return ProblemCode(in_ledger.body) == "not_found" ? started : in_ledger;
   }
-  if (ProblemCode(started.body) != "not_found" || arguments.Given("dry-run")) return started;
+  if (ProblemCode(started.body) != "not_found" ||
+      std::ranges::any_of(std::array{"dry-run", "strict", "through", "replaces"},
+                          [&](const char* flag) { return arguments.Given(flag); }))
+    return started;
   Complain("the node runs an older release: it reads only plain CSV, and also matches lines by amount\n");
   std::string body = JsonBody(arguments, numbers, file);
   const absl::Duration timeout = kUpload + UploadTime(body.size());
@@ -155,27 +212,28 @@ ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers nu
                       .timeout = timeout});
 }
 
-ExitCode Run(const Arguments& arguments) {
-  if (arguments.Get("account").empty()) return ReportUsage(kName, files::Question("--account is needed"));
+ExitCode ReconcileFile(const Arguments& arguments, UploadNumbers numbers, const std::string& query) {
   const std::string& path = arguments.positional().front();
-  const absl::StatusOr<UploadNumbers> numbers = ReadUploadNumbers(arguments);
-  absl::StatusOr<files::Mapping> mapping =
-      numbers.ok() ? ReadMapping(arguments, files::Purpose::kReconcile) : numbers.status();
-  absl::Status status = mapping.ok() ? CheckResultFlags(arguments) : mapping.status();
+  absl::StatusOr<files::Mapping> mapping = ReadMapping(arguments, files::Purpose::kReconcile);
+  absl::Status status = mapping.status();
   if (status.ok() && arguments.Given("debit")) status = mapping->Set("amount-out", arguments.Get("debit"));
   const absl::StatusOr<files::Spool> file = status.ok() ? files::Spool::OfFile(path) : status;
   if (!file.ok()) return ReportReading(kName, file.status());
   if (file->size() > kStatementBytesMax)
     return ReportFailure(
         kName, files::Unreadable(path, ": more than ", kStatementBytesMax >> 20, " MiB: split the period"));
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  if (status = AddStoredMapping(arguments, **client, &*mapping); !status.ok())
+    return ReportReading(kName, status);
   // A whole profile may not fit into a URL.
   mapping = files::ResolveProfile(*file, *std::move(mapping), files::Purpose::kReconcile);
   if (!mapping.ok())
     return ReportReading(kName,
                          {mapping.status().code(), files::Cat(path, ": ", mapping.status().message())});
-  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
-  if (!client.ok()) return ReportUsage(kName, client.status());
-  const ClientAnswer started = Upload(arguments, **client, *numbers, *mapping, file->Read(0, file->size()));
+  const ClientAnswer started =
+      Upload(arguments, **client, numbers, files::Cat(query, "&mapping=", UrlEncode(mapping->Text())),
+             file->Read(0, file->size()));
   absl::StatusOr<boost::json::object> job = ReadObject(started);
   if (!job.ok()) return ReportFailure(kName, job.status());
   job = AwaitJob(**client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"});
@@ -196,14 +254,35 @@ ExitCode Run(const Arguments& arguments) {
              : ReportReading(kName, status);
 }
 
+ExitCode Run(const Arguments& arguments) {
+  if (arguments.Get("account").empty()) return ReportUsage(kName, files::Question("--account is needed"));
+  const absl::StatusOr<UploadNumbers> numbers = ReadUploadNumbers(arguments);
+  const absl::StatusOr<std::string> query = numbers.ok() ? QueryOf(arguments, *numbers) : numbers.status();
+  if (absl::Status status = query.ok() ? CheckResultFlags(arguments) : query.status(); !status.ok())
+    return ReportReading(kName, status);
+  if (arguments.Given("again") != arguments.positional().empty())
+    return ReportUsage(kName, files::Question("give either FILE or --again"));
+  if (!arguments.Given("again")) return ReconcileFile(arguments, *numbers, *query);
+  const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
+  if (!client.ok()) return ReportUsage(kName, client.status());
+  const absl::StatusOr<boost::json::object> job =
+      ReconcileAgain(**client, {arguments.Get("ledger"), arguments.Get("account")}, *query);
+  return job.ok()
+             ? ShowReconciliation(kName, arguments, **client, *job, ReconciliationPath(JsonText(*job, "id")))
+             : ReportReading(kName, job.status());
+}
+
 }  // namespace
 
 CliCommand AuditReconcileCommand() {
-  return {kName,
-          kHelp,
-          ReconcileFlags(),
-          kExitCodes,
-          {{"FILE", kEveryFlag, Run, {Excludes("debit", "amount-out")}}}};
+  return {
+      kName,
+      kHelp,
+      ReconcileFlags(),
+      kExitCodes,
+      {{"FILE", kEveryFlag, Run, {Excludes("debit", "amount-out"), Excludes("replaces", "alone")}},
+       {"", "account again strict through days tolerance group-by transit-days dry-run settings max csv html",
+        Run}}};
 }
 
 }  // namespace paxledger

@@ -57,9 +57,28 @@ Usage: ledgerctl audit decide ID reopen [flags]
 Examples:
   ledgerctl audit decide "$reconciliation" reopen --lines 17
 )"},
+    {"ledgerctl audit decide book", R"(Book the fees that stored rules suggest.
+
+Usage: ledgerctl audit decide ID book [flags]
+
+This posts the suggested transfers with your key, which needs `transfers:write`, and reconciles the open items again.
+A fee is booked only once. If several transfers fit a line, --all skips it: check it, and name it in --lines.
+
+Examples:
+  ledgerctl audit decide "$reconciliation" book --all
+)"},
+    {"ledgerctl audit settings set", R"(Replace the reconciliation settings of an account.
+
+Usage: ledgerctl audit settings ACCOUNT set FILE [flags]
+
+Examples:
+  ledgerctl audit settings bank set settings.json
+)"},
     {"ledgerctl audit decide withdraw", R"(Take a wrong file out of the account's register.
 
 Usage: ledgerctl audit decide ID withdraw --why TEXT [flags]
+
+This shows the lines that leave with it, and the account's open items. Transfers of its days stay due, unless you add --release.
 
 Examples:
   ledgerctl audit decide "$reconciliation" withdraw --why 'Statement of another account'

@@ -8,7 +8,9 @@
 #include "base/json/exact_json.h"
 #include "base/text/decimal.h"
 #include "files/cells/text.h"
+#include "files/claims/checks.h"
 #include "ledger/limits.h"
+#include "ops/ledgerctl/cli/await_job.h"
 #include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/import/mappings.h"
 
@@ -24,6 +26,7 @@ void AddSide(const std::vector<Object>& lines, size_t i, uint32_t scale, std::ve
     name = name.empty() ? JsonText(lines[i], field) : name;
   if (JsonTrue(lines[i], "text_erased")) name = "(erased)";
   row->push_back(files::Clipped(name, limits::kTransactionIdBytesMax));
+  if (!lines[i].contains("date")) return row->resize(row->size() + 2);
   row->push_back(JsonText(lines[i], "date"));
   row->push_back((JsonText(lines[i], "side") == "debit" ? "-" : "") +
                  FormatDecimal(JsonAmount(lines[i], "amount"), scale));
@@ -31,6 +34,12 @@ void AddSide(const std::vector<Object>& lines, size_t i, uint32_t scale, std::ve
 
 /// Of a group, a pair, or a line alone.
 std::vector<Object> SideOf(const Object& entry, std::string_view side) {
+  if (side == "here" && entry.contains("was_matched_with")) {
+    std::vector<Object> transfers;
+    for (const boost::json::value& id : JsonArray(entry, "was_matched_with"))
+      transfers.push_back({{"transfer_id", id}});
+    return transfers;
+  }
   if (entry.contains(side))
     return entry.at(side).is_array() ? JsonObjects(entry, side)
                                      : std::vector<Object>(1, JsonObject(entry, side));
@@ -55,7 +64,7 @@ uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, Text
       std::vector<std::string> row = {std::string(i == 0 ? kind : "  and")};
       AddSide(theirs, i, scale, &row);
       AddSide(ours, i, scale, &row);
-      row.push_back(i < theirs.size() ? NameOfLine(theirs[i]) : "");
+      row.push_back(i < theirs.size() && kind != "dropped" ? NameOfLine(theirs[i]) : "");
       table->Add(std::move(row));
     }
   }
@@ -78,6 +87,24 @@ void PrintProof(const Object& proof) {
   Say("\n");
 }
 
+void PrintChecks(const Object& result) {
+  std::vector<files::CheckResult> checks;
+  for (const Object& one : JsonObjects(result, "checks")) {
+    using enum files::CheckResult::Status;
+    const auto name = std::ranges::find(files::kCheckNames, JsonText(one, "name"));
+    const std::string status = JsonText(one, "status");
+    if (name != files::kCheckNames.end())
+      checks.push_back({static_cast<files::CheckName>(name - files::kCheckNames.begin()),
+                        status == "passed"   ? kPassed
+                        : status == "failed" ? kFailed
+                                             : kNotPossible,
+                        JsonText(one, "reason")});
+  }
+  for (const std::string& line : files::DescribeChecks(checks)) Say("%s\n", line);
+  if (const std::string day = JsonText(result, "covered_through"); !day.empty())
+    Say("statements cover the account through %s\n", day);
+}
+
 void Print(const Object& result, uint64_t max) {
   for (const char* told : {"reading", "skipped"}) {
     for (const boost::json::value& line : JsonArray(result, told))
@@ -85,14 +112,15 @@ void Print(const Object& result, uint64_t max) {
   }
   TextTable table({"result", "theirs", "date", "amount", "ours", "date", "amount", "line"});
   uint64_t most = 0;
-  for (const char* kind :
-       {"differing", "missing_here", "missing_there", "proposed", "in_transit", "tolerance"})
+  for (const char* kind : {"differing", "missing_here", "missing_there", "suggested", "proposed",
+                           "in_transit", "tolerance", "dropped", "released"})
     most = std::max(most, AddRows(result, kind, max, &table));
   if (most > 0) {
     WriteTable(table);
     Say("%s\n", most > max ? "more lines are not shown: use --max 0 to show all" : "");
   }
   PrintProof(JsonObject(result, "proof"));
+  PrintChecks(result);
   for (const boost::json::value& finding : JsonArray(result, "findings"))
     Say("%s\n", finding.is_string() ? finding.get_string().c_str() : "");
   const auto count = [&](const char* name) {
@@ -102,6 +130,12 @@ void Print(const Object& result, uint64_t max) {
       JsonText(result, "first_day"), JsonText(result, "last_day"), count("matched"), count("differing"),
       count("missing_here"), count("missing_there"));
   if (count("proposed") != "0") Say("%s proposed (matched by amount and date only)\n", count("proposed"));
+  if (count("suggested") != "0") Say("%s with a fee to book\n", count("suggested"));
+  if (result.contains("dropped"))
+    Say("%s lines left the register with a replaced or withdrawn file\n",
+        Grouped(JsonArray(result, "dropped").size()));
+  if (result.contains("superseded_by"))
+    Say("a later reconciliation has the account's open items: %s\n", JsonText(result, "superseded_by"));
   if (count("decided") != "0") Say("%s decided by a person\n", count("decided"));
   if (result.contains("follows"))
     Say("includes the open items of reconciliation %s\n", JsonText(result, "follows"));
@@ -134,6 +168,22 @@ std::string ReconciliationPath(std::string_view id, std::string_view ledger) {
                     UrlEncode(id));
 }
 
+std::string AccountReconciliationPath(const LedgerKey& account) {
+  return files::Cat("/v1/ledgers/", UrlEncode(account.ledger), "/accounts/", UrlEncode(account.id),
+                    "/reconciliation");
+}
+
+absl::StatusOr<Object> ReconcileAgain(Client& client, const LedgerKey& account, const std::string& query) {
+  const ClientAnswer started = CallAtLiveEndpoint(
+      client, {.method = HttpMethod::kPost,
+               .target = AccountReconciliationPath(account) + (query.empty() ? "" : "?" + query.substr(1)),
+               .repeat = Repeat::kNever});
+  const absl::StatusOr<Object> job = ReadObject(started);
+  return job.ok()
+             ? AwaitJob(client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"})
+             : job;
+}
+
 std::string NameOfLine(const Object& line) {
   return line.contains("name") ? JsonText(line, "name") : files::Cat(JsonInteger(line, "line"));
 }
@@ -153,7 +203,7 @@ ExitCode ShowReconciliation(std::string_view name, const Arguments& arguments, C
     if (status.ok()) status = WriteSpool(arguments.Get(form), files::Spool(std::move(answer.body)));
     if (!status.ok()) return ReportFailure(name, status);
   }
-  const auto open = {"differing", "missing_here", "missing_there", "proposed", "findings"};
+  const auto open = {"differing", "missing_here", "missing_there", "proposed", "suggested", "findings"};
   return std::ranges::all_of(open, [&](const char* kind) { return JsonArray(result, kind).empty(); })
              ? ExitCode::kOk
              : ExitCode::kDifference;

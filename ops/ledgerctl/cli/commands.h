@@ -43,6 +43,7 @@ CliCommand AuditWatchCommand();
 CliCommand AuditExportCommand();
 CliCommand AuditReconcileCommand();
 CliCommand AuditDecideCommand();
+CliCommand AuditSettingsCommand();
 CliCommand AuditCompareCommand();
 CliCommand AuditProofCommand();
 CliCommand BackupKeyCommand();

@@ -244,22 +244,33 @@ class AsyncClientOperations(AsyncCaller):
         tolerance: Text | None = None,
         group_by: Text | None = None,
         transit_days: int | None = None,
+        strict: bool | None = None,
+        through: dt.date | None = None,
+        replaces: Text | None = None,
+        settings: Text | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Job:
         """Reconcile a bank statement file. Requires the scope `audit:run`. Works like `POST /v1/audit/reconciliations`, but the body
         is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2. It can be up to 64 MiB, with any
-        `Content-Type`. The file joins the account's register, and the result has all open items.
+        `Content-Type`. The file joins the account's register, and the result has all open items. A parameter that you omit is
+        taken from the account's reconciliation settings.
 
         POST /v1/audit/statements
 
         Args:
             ledger: Defaults to `main`.
+            days_apart_max: By how many days the dates of a match may differ. Without settings, it is 3.
+            perspective: `opposite` if a credit on the statement is a debit of the account. Without settings, it is `same`.
             alone: If true, open lines are not carried over from earlier statements or to later ones.
             mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
             tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
             group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
             transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            strict: If true, a missing balance proof and other doubts are failed checks too.
+            through: The check `current` fails unless a closing balance reaches this day.
+            replaces: The id of a reconciliation whose file this one corrects. That file is withdrawn.
+            settings: For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Job = await self._call(
@@ -278,6 +289,10 @@ class AsyncClientOperations(AsyncCaller):
                 "tolerance": given(tolerance),
                 "group_by": given(group_by),
                 "transit_days": given(transit_days),
+                "strict": given(strict),
+                "through": given(through),
+                "replaces": given(replaces),
+                "settings": given(settings),
                 "dry_run": given(dry_run),
             },
             upload=file,
@@ -4185,6 +4200,10 @@ class AsyncLedgerOperations(AsyncCaller):
         tolerance: Text | None = None,
         group_by: Text | None = None,
         transit_days: int | None = None,
+        strict: bool | None = None,
+        through: dt.date | None = None,
+        replaces: Text | None = None,
+        settings: Text | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Job:
@@ -4194,11 +4213,17 @@ class AsyncLedgerOperations(AsyncCaller):
         POST /v1/ledgers/{ledger}/audit/statements
 
         Args:
+            days_apart_max: By how many days the dates of a match may differ. Without settings, it is 3.
+            perspective: `opposite` if a credit on the statement is a debit of the account. Without settings, it is `same`.
             alone: If true, open lines are not carried over from earlier statements or to later ones.
             mapping: Mapping lines such as `amount = {Betrag}`. Anything that you omit is detected from the file.
             tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
             group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
             transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            strict: If true, a missing balance proof and other doubts are failed checks too.
+            through: The check `current` fails unless a closing balance reaches this day.
+            replaces: The id of a reconciliation whose file this one corrects. That file is withdrawn.
+            settings: For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Job = await self._call(
@@ -4216,6 +4241,10 @@ class AsyncLedgerOperations(AsyncCaller):
                 "tolerance": given(tolerance),
                 "group_by": given(group_by),
                 "transit_days": given(transit_days),
+                "strict": given(strict),
+                "through": given(through),
+                "replaces": given(replaces),
+                "settings": given(settings),
                 "dry_run": given(dry_run),
             },
             upload=file,
@@ -4309,6 +4338,177 @@ class AsyncLedgerOperations(AsyncCaller):
             },
             body={
                 "decisions": decisions,
+            },
+        )
+        return result
+
+    async def read_account_reconciliation(
+        self,
+        account_id: Text,
+        *,
+        strict: bool | None = None,
+        through: dt.date | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.ReconciliationResult:
+        """Check whether an account is reconciled. Requires the scope `audit:read`. Returns the account's newest result with all
+        later decisions, but not with later transfers. Without parameters, it checks as the newest run did. You get 404 until a
+        statement of the account has been reconciled.
+
+        GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation
+
+        Args:
+            strict: If true, a missing balance proof and other doubts are failed checks too.
+            through: The check `current` fails unless a closing balance reaches this day.
+        """
+        result: models.ReconciliationResult = await self._call(
+            _routes.READ_ACCOUNT_RECONCILIATION,
+            options,
+            path={
+                "account_id": account_id,
+            },
+            query={
+                "strict": given(strict),
+                "through": given(through),
+            },
+        )
+        return result
+
+    async def reconcile_again(
+        self,
+        account_id: Text,
+        *,
+        days_apart_max: int | None = None,
+        tolerance: Text | None = None,
+        group_by: Text | None = None,
+        transit_days: int | None = None,
+        strict: bool | None = None,
+        through: dt.date | None = None,
+        settings: Text | None = None,
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.Job:
+        """Reconcile an account's open items again. Requires the scope `audit:run`. Works like `POST /v1/audit/statements`, but
+        without a file. Use it after you have booked missing transfers or changed the rules. A parameter that you omit is taken
+        from the account's settings, or else from the newest run.
+
+        POST /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation
+
+        Args:
+            days_apart_max: By how many days the dates of a match may differ. Without settings, it is 3.
+            tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
+            group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
+            transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            strict: If true, a missing balance proof and other doubts are failed checks too.
+            through: The check `current` fails unless a closing balance reaches this day.
+            settings: For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.Job = await self._call(
+            _routes.RECONCILE_AGAIN,
+            options,
+            path={
+                "account_id": account_id,
+            },
+            query={
+                "days_apart_max": given(days_apart_max),
+                "tolerance": given(tolerance),
+                "group_by": given(group_by),
+                "transit_days": given(transit_days),
+                "strict": given(strict),
+                "through": given(through),
+                "settings": given(settings),
+                "dry_run": given(dry_run),
+            },
+        )
+        return result
+
+    async def read_reconciliation_settings(
+        self,
+        account_id: Text,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.ReconciliationSettings:
+        """Get an account's reconciliation settings. Requires the scope `audit:read`. An account that never had settings has version
+        0.
+
+        GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings
+        """
+        result: models.ReconciliationSettings = await self._call(
+            _routes.READ_RECONCILIATION_SETTINGS,
+            options,
+            path={
+                "account_id": account_id,
+            },
+        )
+        return result
+
+    async def set_reconciliation_settings(
+        self,
+        account_id: Text,
+        *,
+        bank_accounts: Sequence[Text] | None = None,
+        strict: bool | None = None,
+        mapping: Text | None = None,
+        perspective: Literal["same", "opposite"] | None = None,
+        transit_days: int | None = None,
+        days_apart_max: int | None = None,
+        tolerance: Text | None = None,
+        group_by: Text | None = None,
+        retention_seconds: int | None = None,
+        rules: Sequence[params.MatchingRuleParams | models.MatchingRule] | None = None,
+        ledger: Any | None = None,
+        account: Any | None = None,
+        version: Any | None = None,
+        changed_by: Any | None = None,
+        changed_at: Any | None = None,
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.ReconciliationSettings:
+        """Set an account's reconciliation settings. Requires the scope `ledgers:write`. Replaces all settings with a new version,
+        unless they are the same. Rules apply only to items that are open at the next run. A 202 means that the outcome is
+        unknown: repeat the request. See `docs/guides/reconciliation.md`.
+
+        PUT /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings
+
+        Args:
+            bank_accounts: The bank accounts whose statements belong to this account.
+            mapping: The name of a shared or built-in mapping.
+            tolerance: In major units, such as `0.05`.
+            retention_seconds: Erases the text of the statement this long after the reconciliation finishes. It cannot be changed
+            later. Without it, the text is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
+            rules: They run in this order.
+            ledger: Ignored.
+            account: Ignored.
+            version: Ignored.
+            changed_by: Ignored.
+            changed_at: Ignored.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.ReconciliationSettings = await self._call(
+            _routes.SET_RECONCILIATION_SETTINGS,
+            options,
+            path={
+                "account_id": account_id,
+            },
+            query={
+                "dry_run": given(dry_run),
+            },
+            body={
+                "bank_accounts": given(bank_accounts),
+                "strict": given(strict),
+                "mapping": given(mapping),
+                "perspective": given(perspective),
+                "transit_days": given(transit_days),
+                "days_apart_max": given(days_apart_max),
+                "tolerance": given(tolerance),
+                "group_by": given(group_by),
+                "retention_seconds": given(retention_seconds),
+                "rules": given(rules),
+                "ledger": given(ledger),
+                "account": given(account),
+                "version": given(version),
+                "changed_by": given(changed_by),
+                "changed_at": given(changed_at),
             },
         )
         return result
@@ -4949,6 +5149,7 @@ class AsyncLedgerOperations(AsyncCaller):
         amounts: Mapping[str, Amount] | None = None,
         periods: bool | None = None,
         chart: bool | None = None,
+        reconciliation: bool | None = None,
         platform_keys: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
@@ -4964,6 +5165,7 @@ class AsyncLedgerOperations(AsyncCaller):
             not listed need none.
             periods: Whether closing a period needs approval.
             chart: Whether changing the chart of accounts needs approval.
+            reconciliation: Whether changing an account's reconciliation settings needs approval.
             platform_keys: Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for
             several ledgers. Turning it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
             dry_run: Shows what would happen, and changes nothing.
@@ -4978,6 +5180,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "amounts": given(amounts),
                 "periods": given(periods),
                 "chart": given(chart),
+                "reconciliation": given(reconciliation),
                 "platform_keys": given(platform_keys),
             },
         )

@@ -186,6 +186,18 @@ READ_LEDGER_RECONCILIATION = Route(
 DECIDE_IN_LEDGER = Route(
     "POST", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions", models.StoredRecord, params.Decisions,
     writes=True, identity="none", shape="object", accepts_202=False, priority=4)
+READ_ACCOUNT_RECONCILIATION = Route(
+    "GET", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation", models.ReconciliationResult, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=4)
+RECONCILE_AGAIN = Route(
+    "POST", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation", models.Job, None,
+    writes=True, identity="header", shape="resource", accepts_202=True, priority=4)
+READ_RECONCILIATION_SETTINGS = Route(
+    "GET", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings", models.ReconciliationSettings, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=4)
+SET_RECONCILIATION_SETTINGS = Route(
+    "PUT", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings", models.ReconciliationSettings, params.NewReconciliationSettings,
+    writes=True, identity="itself", shape="object", accepts_202=False, priority=3)
 READ_TRANSFER_RECONCILIATION = Route(
     "GET", "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation", models.TransferReconciliation, None,
     writes=False, identity="itself", shape="object", accepts_202=False, priority=4)

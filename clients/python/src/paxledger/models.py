@@ -354,6 +354,8 @@ class ApprovalRules(Model):
     """Present if true."""
     platform_keys: bool | None = None
     """Present if true."""
+    reconciliation: bool | None = None
+    """Present if true."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2374,6 +2376,8 @@ class ReconciliationResultCounts(Model):
     missing_there: int
     proposed: int | None = None
     decided: int | None = None
+    suggested: int | None = None
+    """Present unless it is 0."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2408,6 +2412,17 @@ class OurLine(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class SuggestedTransfer(Model):
+    """Post it as it is. Its id depends on the line, so it is booked only once."""
+    id: str
+    debit_account: str
+    credit_account: str
+    amount: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    effective_date: dt.date
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReconciledGroup(Model):
     rule: str
     """The matching rule or, for a decision, its action."""
@@ -2419,6 +2434,12 @@ class ReconciledGroup(Model):
     decided_at: dt.datetime | None = None
     difference: str | None = None
     """The bank's amount less the ledger's in major units, if they differ."""
+    settings_version: int | None = None
+    """For a stored rule, the version of the settings that had it."""
+    ambiguous: bool | None = None
+    """True if other transfers fit the stored rule as well."""
+    transfer: SuggestedTransfer | None = None
+    """Post it as it is. Its id depends on the line, so it is booked only once."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2430,11 +2451,13 @@ class ReconciledPair(Model):
     here: OurLine
     difference: str | None = None
     """The bank's amount less the ledger's in major units, if they differ."""
+    settings_version: int | None = None
+    """For a stored rule, the version of the settings that had it."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BalanceProof(Model):
-    """Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+    """Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the
     statement's signs.
     """
     date: dt.date
@@ -2454,6 +2477,13 @@ class BalanceProof(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DroppedLine(Model):
+    there: TheirLine
+    was_matched_with: list[str]
+    """The ids of transfers whose match has ended."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReconciliationResult(Model):
     """Present when the job is done."""
     ledger: str
@@ -2467,12 +2497,12 @@ class ReconciliationResult(Model):
     follows: str | None = None
     """The reconciliation from which open lines were carried over."""
     explained: bool | None = None
-    """True if there are no findings, and no differing, missing or merely proposed lines."""
+    """True if there are no findings, and no differing, missing, proposed or suggested items."""
     opening_balance: str | None = None
     """The statement's opening balance in major units, such as dollars."""
     closing_balance: str | None = None
     findings: list[str] | None = None
-    """Inconsistencies in the statement's balances."""
+    """A message for each failed check that nobody has explained."""
     reading: list[str] | None = None
     """What was detected about the file's format."""
     mapping: str | None = None
@@ -2489,14 +2519,30 @@ class ReconciliationResult(Model):
     in_transit: list[OurLine] | None = None
     """With `transit_days`, the open transfers that are not overdue."""
     balance_items: list[TheirLine] | None = None
-    """Missing statements and an unexplained difference, as lines for a decision."""
+    """Failed checks, missing statements and an unexplained difference, as lines for a decision."""
     as_of: dt.date | None = None
     """The end of the account's latest statement, from which ages are counted."""
     proof: BalanceProof | None = None
-    """Present if the statement has a closing balance. The other amounts add up to `ledger_balance`. All are in major units, with the
+    """Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the
     statement's signs.
     """
     dry_run: bool | None = None
+    checks: list[StatementCheck] | None = None
+    """A failure that a person has explained counts as passed."""
+    covered_through: dt.date | None = None
+    """The last day that a closing balance reaches, for every bank account."""
+    strict: bool | None = None
+    """Present if true."""
+    suggested: list[ReconciledGroup] | None = None
+    """Items that a stored rule matches once their `transfer` is booked."""
+    dropped: list[DroppedLine] | None = None
+    """Lines that left the register with a replaced or withdrawn file."""
+    released: list[OurLine] | None = None
+    """Open transfers that are no longer due after a withdrawal with `release`."""
+    superseded_by: str | None = None
+    """The account's newest reconciliation, if it is another one. Only that has all open items."""
+    reconciliation_id: str | None = None
+    """In the state of an account, this replaces `id`. Decide on open items in that reconciliation."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2527,7 +2573,7 @@ class ReconciliationSummary(Model):
     first_day: dt.date
     last_day: dt.date
     open_items: int | None = None
-    """Open items and findings when it finished, before later decisions. Can be absent."""
+    """Open items and findings. For the newest, they include later decisions. Can be absent."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -2535,6 +2581,107 @@ class ReconciliationPage(Model):
     data: list[ReconciliationSummary]
     has_more: bool
     next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LineCondition(Model):
+    """Selects lines. A field must contain the given words, ignoring case and accents."""
+    min: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    max: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    side: str | None = None
+    """The side of the account in this ledger. One of: debit, credit."""
+    text: str | None = None
+    """Includes the counterparty."""
+    code: str | None = None
+    """The bank's code of the line, such as `NCHG`."""
+    reference: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TransferCondition(Model):
+    """Selects transfers. A field must equal the given value."""
+    min: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    max: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+    side: str | None = None
+    """The side of the account in this ledger. One of: debit, credit."""
+    code: str | None = None
+    metadata: dict[str, str] | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SameFields(Model):
+    """The line's field must contain the transfer's value as whole words, ignoring case and accents."""
+    line: str
+    """One of: text, reference, end_to_end_id, bank_id, batch_id, code."""
+    transfer: str
+    """`reference`, `id`, `code`, or a field such as `metadata.party`."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeLimit(Model):
+    """The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee."""
+    account: str
+    rate: str | None = None
+    """A fraction of the transfers' sum, such as `3/100`."""
+    fixed: Amount | None = None
+    """A whole number of minor units from 0 to 2^128-1."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class MatchingRule(Model):
+    """Pairs open lines and transfers whose amounts are equal, apart from a fee."""
+    name: str
+    line: LineCondition | None = None
+    """Selects lines. A field must contain the given words, ignoring case and accents."""
+    transfer: TransferCondition | None = None
+    """Selects transfers. A field must equal the given value."""
+    same: list[SameFields] | None = None
+    days: list[int] | None = None
+    """The least and the most for the line's date less the transfer's."""
+    group_by: str | None = None
+    """Sums the transfers of one `date`, or with one value of a field such as `metadata.payout`."""
+    group_lines_by: str | None = None
+    """One of: date, reference, end_to_end_id, bank_id, batch_id."""
+    fee: FeeLimit | None = None
+    """The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee."""
+    result: str | None = None
+    """Defaults to `propose`. `match` needs `same`, or a condition on the line's text, code or reference. One of: match, propose."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReconciliationSettings(Model):
+    bank_accounts: list[str] | None = None
+    """The bank accounts whose statements belong to this account."""
+    strict: bool | None = None
+    mapping: str | None = None
+    """The name of a shared or built-in mapping."""
+    perspective: str | None = None
+    """One of: same, opposite."""
+    transit_days: int | None = None
+    days_apart_max: int | None = None
+    tolerance: str | None = None
+    """In major units, such as `0.05`."""
+    group_by: str | None = None
+    retention_seconds: int | None = None
+    """Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+    is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
+    """
+    rules: list[MatchingRule] | None = None
+    """They run in this order."""
+    ledger: str
+    account: str
+    version: int
+    changed_by: str | None = None
+    """The name of the API key."""
+    changed_at: dt.datetime | None = None
+    dry_run: bool | None = None
+    """Marks the result of a dry run. Nothing was changed."""
+    approval_needed: ApprovalNeeded | None = None
+    """Present in the result of a dry run if the request would wait for approval."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -62,6 +62,8 @@ class ApprovalRulesRequest(TypedDict, total=False):
     """Whether closing a period needs approval."""
     chart: bool
     """Whether changing the chart of accounts needs approval."""
+    reconciliation: bool
+    """Whether changing an account's reconciliation settings needs approval."""
     platform_keys: bool
     """Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
     it on needs a key for all ledgers, and the same approval as a new key for all ledgers.
@@ -145,6 +147,8 @@ class Decision(TypedDict, total=False):
     here: Sequence[Text]
     """Transfer ids."""
     why: Text
+    release: bool
+    """With `withdraw`, transfers are no longer due on the days that only this file had."""
 
 
 class Decisions(TypedDict, total=False):
@@ -390,6 +394,99 @@ class NewKey(TypedDict, total=False):
     """The SHA-256 of a client certificate in DER format."""
     certificate_name: Text
     """A subject alternative name of a certificate from the client CA, without a prefix such as `DNS:`."""
+
+
+class LineConditionParams(TypedDict, total=False):
+    """Selects lines. A field must contain the given words, ignoring case and accents."""
+    min: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    max: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    side: Literal["debit", "credit"]
+    """The side of the account in this ledger."""
+    text: Text
+    """Includes the counterparty."""
+    code: Text
+    """The bank's code of the line, such as `NCHG`."""
+    reference: Text
+
+
+class TransferConditionParams(TypedDict, total=False):
+    """Selects transfers. A field must equal the given value."""
+    min: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    max: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+    side: Literal["debit", "credit"]
+    """The side of the account in this ledger."""
+    code: Text
+    metadata: Mapping[str, Text]
+
+
+class SameFieldsParams(TypedDict, total=False):
+    """The line's field must contain the transfer's value as whole words, ignoring case and accents."""
+    line: Required[Literal["text", "reference", "end_to_end_id", "bank_id", "batch_id", "code"]]
+    transfer: Required[Text]
+    """`reference`, `id`, `code`, or a field such as `metadata.party`."""
+
+
+class FeeLimitParams(TypedDict, total=False):
+    """The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee."""
+    account: Required[Text]
+    rate: Text
+    """A fraction of the transfers' sum, such as `3/100`."""
+    fixed: Amount
+    """A whole number of minor units from 0 to 2^128-1."""
+
+
+class MatchingRuleParams(TypedDict, total=False):
+    """Pairs open lines and transfers whose amounts are equal, apart from a fee."""
+    name: Required[Text]
+    line: LineConditionParams
+    """Selects lines. A field must contain the given words, ignoring case and accents."""
+    transfer: TransferConditionParams
+    """Selects transfers. A field must equal the given value."""
+    same: Sequence[SameFieldsParams]
+    days: Sequence[int]
+    """The least and the most for the line's date less the transfer's."""
+    group_by: Text
+    """Sums the transfers of one `date`, or with one value of a field such as `metadata.payout`."""
+    group_lines_by: Literal["date", "reference", "end_to_end_id", "bank_id", "batch_id"]
+    fee: FeeLimitParams
+    """The most that the bank may keep of one match. Without `rate` and `fixed`, the whole line is the fee."""
+    result: Literal["match", "propose"]
+    """Defaults to `propose`. `match` needs `same`, or a condition on the line's text, code or reference."""
+
+
+class NewReconciliationSettings(TypedDict, total=False):
+    """Up to 32 KiB. A parameter of a run overrides the field with its name."""
+    bank_accounts: Sequence[Text]
+    """The bank accounts whose statements belong to this account."""
+    strict: bool
+    mapping: Text
+    """The name of a shared or built-in mapping."""
+    perspective: Literal["same", "opposite"]
+    transit_days: int
+    days_apart_max: int
+    tolerance: Text
+    """In major units, such as `0.05`."""
+    group_by: Text
+    retention_seconds: int
+    """Erases the text of the statement this long after the reconciliation finishes. It cannot be changed later. Without it, the text
+    is kept permanently. Needs a key store. See `docs/guides/reconciliation.md`.
+    """
+    rules: Sequence[MatchingRuleParams]
+    """They run in this order."""
+    ledger: Any
+    """Ignored."""
+    account: Any
+    """Ignored."""
+    version: Any
+    """Ignored."""
+    changed_by: Any
+    """Ignored."""
+    changed_at: Any
+    """Ignored."""
 
 
 class Customer(TypedDict, total=False):

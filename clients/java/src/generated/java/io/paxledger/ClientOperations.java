@@ -235,7 +235,8 @@ public abstract class ClientOperations {
    * Reconcile a bank statement file. Requires the scope <code>audit:run</code>. Works like <code>POST
    * /v1/audit/reconciliations</code>, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
    * It can be up to 64 MiB, with any <code>Content-Type</code>. The file joins the account's register, and the result has all
-   * open items. Calls <code>POST /v1/audit/statements</code>.
+   * open items. A parameter that you omit is taken from the account's reconciliation settings. Calls <code>POST
+   * /v1/audit/statements</code>.
    */
   public Job reconcileFile(byte[] file, ReconcileFileQuery query) {
     return reconcileFile(file, query, new RequestOptions());
@@ -245,7 +246,8 @@ public abstract class ClientOperations {
    * Reconcile a bank statement file. Requires the scope <code>audit:run</code>. Works like <code>POST
    * /v1/audit/reconciliations</code>, but the body is the file: CSV, TSV, XLSX, camt.052, camt.053, camt.054, MT940, OFX or BAI2.
    * It can be up to 64 MiB, with any <code>Content-Type</code>. The file joins the account's register, and the result has all
-   * open items. Calls <code>POST /v1/audit/statements</code>.
+   * open items. A parameter that you omit is taken from the account's reconciliation settings. Calls <code>POST
+   * /v1/audit/statements</code>.
    */
   public Job reconcileFile(byte[] file, ReconcileFileQuery query, RequestOptions options) {
     return Call.run(transport, new Request(Routes.RECONCILE_FILE, options).upload(file).query(query.toJson()), Json.type(Job.class));

@@ -57,6 +57,7 @@ import io.paxledger.model.ListWebhooksQuery;
 import io.paxledger.model.MarksRecordParams;
 import io.paxledger.model.NewAccount;
 import io.paxledger.model.NewChart;
+import io.paxledger.model.NewReconciliationSettings;
 import io.paxledger.model.NewTransaction;
 import io.paxledger.model.NewTransfer;
 import io.paxledger.model.NewWebhook;
@@ -68,6 +69,7 @@ import io.paxledger.model.PersonalData;
 import io.paxledger.model.PostedItem;
 import io.paxledger.model.PreviewImportQuery;
 import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.ReadAccountReconciliationQuery;
 import io.paxledger.model.ReadBalanceQuery;
 import io.paxledger.model.ReadBalanceResult;
 import io.paxledger.model.ReadBalanceSheetQuery;
@@ -78,9 +80,12 @@ import io.paxledger.model.ReadTransactionQuery;
 import io.paxledger.model.ReadTransferQuery;
 import io.paxledger.model.ReadTransferReconciliationQuery;
 import io.paxledger.model.ReadTrialBalanceQuery;
+import io.paxledger.model.ReconcileAgainQuery;
 import io.paxledger.model.ReconcileLedgerFileQuery;
 import io.paxledger.model.Reconciliation;
 import io.paxledger.model.ReconciliationPage;
+import io.paxledger.model.ReconciliationResult;
+import io.paxledger.model.ReconciliationSettings;
 import io.paxledger.model.ReconciliationSummary;
 import io.paxledger.model.RecordPage;
 import io.paxledger.model.RecordPageItem;
@@ -1577,6 +1582,112 @@ public abstract class LedgerOperations {
    */
   public StoredRecord decideInLedger(String reconciliationId, Decisions body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.DECIDE_IN_LEDGER, options, ledger, reconciliationId).body(body.toJson()), Json.type(StoredRecord.class));
+  }
+
+  /**
+   * Check whether an account is reconciled. Requires the scope <code>audit:read</code>. Returns the account's newest result with
+   * all later decisions, but not with later transfers. Without parameters, it checks as the newest run did. You get 404 until a
+   * statement of the account has been reconciled. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public ReconciliationResult readAccountReconciliation(String accountId) {
+    return readAccountReconciliation(accountId, new ReadAccountReconciliationQuery(), new RequestOptions());
+  }
+
+  /**
+   * Check whether an account is reconciled. Requires the scope <code>audit:read</code>. Returns the account's newest result with
+   * all later decisions, but not with later transfers. Without parameters, it checks as the newest run did. You get 404 until a
+   * statement of the account has been reconciled. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public ReconciliationResult readAccountReconciliation(String accountId, ReadAccountReconciliationQuery query) {
+    return readAccountReconciliation(accountId, query, new RequestOptions());
+  }
+
+  /**
+   * Check whether an account is reconciled. Requires the scope <code>audit:read</code>. Returns the account's newest result with
+   * all later decisions, but not with later transfers. Without parameters, it checks as the newest run did. You get 404 until a
+   * statement of the account has been reconciled. Calls <code>GET
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public ReconciliationResult readAccountReconciliation(String accountId, ReadAccountReconciliationQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_ACCOUNT_RECONCILIATION, options, ledger, accountId).query(query.toJson()), Json.type(ReconciliationResult.class));
+  }
+
+  /**
+   * Reconcile an account's open items again. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/statements</code>, but without a file. Use it after you have booked missing transfers or changed the rules. A
+   * parameter that you omit is taken from the account's settings, or else from the newest run. Calls <code>POST
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public Job reconcileAgain(String accountId) {
+    return reconcileAgain(accountId, new ReconcileAgainQuery(), new RequestOptions());
+  }
+
+  /**
+   * Reconcile an account's open items again. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/statements</code>, but without a file. Use it after you have booked missing transfers or changed the rules. A
+   * parameter that you omit is taken from the account's settings, or else from the newest run. Calls <code>POST
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public Job reconcileAgain(String accountId, ReconcileAgainQuery query) {
+    return reconcileAgain(accountId, query, new RequestOptions());
+  }
+
+  /**
+   * Reconcile an account's open items again. Requires the scope <code>audit:run</code>. Works like <code>POST
+   * /v1/audit/statements</code>, but without a file. Use it after you have booked missing transfers or changed the rules. A
+   * parameter that you omit is taken from the account's settings, or else from the newest run. Calls <code>POST
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
+   */
+  public Job reconcileAgain(String accountId, ReconcileAgainQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.RECONCILE_AGAIN, options, ledger, accountId).query(query.toJson()), Json.type(Job.class));
+  }
+
+  /**
+   * Get an account's reconciliation settings. Requires the scope <code>audit:read</code>. An account that never had settings has
+   * version 0. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings</code>.
+   */
+  public ReconciliationSettings readReconciliationSettings(String accountId) {
+    return readReconciliationSettings(accountId, new RequestOptions());
+  }
+
+  /**
+   * Get an account's reconciliation settings. Requires the scope <code>audit:read</code>. An account that never had settings has
+   * version 0. Calls <code>GET /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings</code>.
+   */
+  public ReconciliationSettings readReconciliationSettings(String accountId, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_RECONCILIATION_SETTINGS, options, ledger, accountId), Json.type(ReconciliationSettings.class));
+  }
+
+  /**
+   * Set an account's reconciliation settings. Requires the scope <code>ledgers:write</code>. Replaces all settings with a new
+   * version, unless they are the same. Rules apply only to items that are open at the next run. A 202 means that the outcome is
+   * unknown: repeat the request. See <code>docs/guides/reconciliation.md</code>. Calls <code>PUT
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings</code>.
+   */
+  public ReconciliationSettings setReconciliationSettings(String accountId) {
+    return setReconciliationSettings(accountId, new NewReconciliationSettings(), new RequestOptions());
+  }
+
+  /**
+   * Set an account's reconciliation settings. Requires the scope <code>ledgers:write</code>. Replaces all settings with a new
+   * version, unless they are the same. Rules apply only to items that are open at the next run. A 202 means that the outcome is
+   * unknown: repeat the request. See <code>docs/guides/reconciliation.md</code>. Calls <code>PUT
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings</code>.
+   */
+  public ReconciliationSettings setReconciliationSettings(String accountId, NewReconciliationSettings body) {
+    return setReconciliationSettings(accountId, body, new RequestOptions());
+  }
+
+  /**
+   * Set an account's reconciliation settings. Requires the scope <code>ledgers:write</code>. Replaces all settings with a new
+   * version, unless they are the same. Rules apply only to items that are open at the next run. A 202 means that the outcome is
+   * unknown: repeat the request. See <code>docs/guides/reconciliation.md</code>. Calls <code>PUT
+   * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings</code>.
+   */
+  public ReconciliationSettings setReconciliationSettings(String accountId, NewReconciliationSettings body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.SET_RECONCILIATION_SETTINGS, options, ledger, accountId).body(body.toJson()), Json.type(ReconciliationSettings.class));
   }
 
   /**

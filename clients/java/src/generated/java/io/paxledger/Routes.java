@@ -124,6 +124,14 @@ final class Routes {
       false, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 4);
   static final Route DECIDE_IN_LEDGER = new Route("POST", "/v1/ledgers/{ledger}/audit/reconciliations/{reconciliation_id}/decisions",
       true, Route.Identity.NONE, Route.Shape.OBJECT, false, 4);
+  static final Route READ_ACCOUNT_RECONCILIATION = new Route("GET", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
+  static final Route RECONCILE_AGAIN = new Route("POST", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation",
+      true, Route.Identity.HEADER, Route.Shape.RESOURCE, true, 4);
+  static final Route READ_RECONCILIATION_SETTINGS = new Route("GET", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
+  static final Route SET_RECONCILIATION_SETTINGS = new Route("PUT", "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings",
+      true, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 3);
   static final Route READ_TRANSFER_RECONCILIATION = new Route("GET", "/v1/ledgers/{ledger}/transfers/{transfer_id}/reconciliation",
       false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 4);
   static final Route TRY_TRANSFERS = new Route("POST", "/v1/ledgers/{ledger}/trials/batch",

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param approvalNeeded Present in the result of a dry run if the request would wait for approval. May be null.
  * @param chart Present if true. May be null.
  * @param platformKeys Present if true. May be null.
+ * @param reconciliation Present if true. May be null.
  */
 public record ApprovalRules(
     @JsonProperty("dry_run") Boolean dryRun,
@@ -19,7 +20,8 @@ public record ApprovalRules(
     @JsonProperty("amounts") Map<String, BigInteger> amounts,
     @JsonProperty("periods") boolean periods,
     @JsonProperty("chart") Boolean chart,
-    @JsonProperty("platform_keys") Boolean platformKeys) {
+    @JsonProperty("platform_keys") Boolean platformKeys,
+    @JsonProperty("reconciliation") Boolean reconciliation) {
   /** Leaves the newer fields null. */
   public ApprovalRules(
       Boolean dryRun,
@@ -28,7 +30,7 @@ public record ApprovalRules(
       Map<String, BigInteger> amounts,
       boolean periods,
       Boolean chart) {
-    this(dryRun, approvalNeeded, ledger, amounts, periods, chart, null);
+    this(dryRun, approvalNeeded, ledger, amounts, periods, chart, null, null);
   }
 
   /** Leaves the newer fields null. */
@@ -38,6 +40,6 @@ public record ApprovalRules(
       Map<String, BigInteger> amounts,
       boolean periods,
       Boolean chart) {
-    this(dryRun, null, ledger, amounts, periods, chart, null);
+    this(dryRun, null, ledger, amounts, periods, chart, null, null);
   }
 }

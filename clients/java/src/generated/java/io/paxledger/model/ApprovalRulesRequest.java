@@ -27,6 +27,12 @@ public final class ApprovalRulesRequest extends RequestObject {
     return this;
   }
 
+  /** Whether changing an account's reconciliation settings needs approval. */
+  public ApprovalRulesRequest reconciliation(boolean value) {
+    set("reconciliation", value);
+    return this;
+  }
+
   /**
    * Whether the checkers of this ledger, instead of those of the ledgers concerned, approve API keys for several ledgers. Turning
    * it on needs a key for all ledgers, and the same approval as a new key for all ledgers.

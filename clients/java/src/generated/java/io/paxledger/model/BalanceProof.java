@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 
 /**
- * Present if the statement has a closing balance. The other amounts add up to <code>ledger_balance</code>. All are in major
- * units, with the statement's signs.
+ * Present if the statement has a balance. The other amounts add up to <code>ledger_balance</code>. All are in major units, with
+ * the statement's signs.
  * @param date The day of the account's latest bank balance.
  * @param beforeLedger Takes off the first opening balance, if the account has no earlier transfer.
  * @param timing Matches whose other side is dated after this day.

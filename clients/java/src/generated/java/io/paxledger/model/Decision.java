@@ -31,4 +31,10 @@ public final class Decision extends RequestObject {
     set("why", value);
     return this;
   }
+
+  /** With <code>withdraw</code>, transfers are no longer due on the days that only this file had. */
+  public Decision release(boolean value) {
+    set("release", value);
+    return this;
+  }
 }

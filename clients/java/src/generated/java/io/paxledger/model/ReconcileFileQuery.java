@@ -2,6 +2,7 @@
 package io.paxledger.model;
 
 import java.time.Instant;
+import java.time.LocalDate;
 
 /** The query parameters of <code>reconcileFile</code>. */
 public final class ReconcileFileQuery extends RequestObject {
@@ -27,12 +28,16 @@ public final class ReconcileFileQuery extends RequestObject {
     return this;
   }
 
+  /** By how many days the dates of a match may differ. Without settings, it is 3. */
   public ReconcileFileQuery daysApartMax(long value) {
     set("days_apart_max", value);
     return this;
   }
 
-  /** One of: same, opposite. */
+  /**
+   * <code>opposite</code> if a credit on the statement is a debit of the account. Without settings, it is <code>same</code>. One
+   * of: same, opposite.
+   */
   public ReconcileFileQuery perspective(String value) {
     set("perspective", value);
     return this;
@@ -70,6 +75,30 @@ public final class ReconcileFileQuery extends RequestObject {
   /** An open transfer is in transit, and not missing, until it is this many days old. */
   public ReconcileFileQuery transitDays(long value) {
     set("transit_days", value);
+    return this;
+  }
+
+  /** If true, a missing balance proof and other doubts are failed checks too. */
+  public ReconcileFileQuery strict(boolean value) {
+    set("strict", value);
+    return this;
+  }
+
+  /** The check <code>current</code> fails unless a closing balance reaches this day. */
+  public ReconcileFileQuery through(LocalDate value) {
+    set("through", value);
+    return this;
+  }
+
+  /** The id of a reconciliation whose file this one corrects. That file is withdrawn. */
+  public ReconcileFileQuery replaces(String value) {
+    set("replaces", value);
+    return this;
+  }
+
+  /** For a dry run, reconciliation settings as JSON, which it uses instead of the stored ones. */
+  public ReconcileFileQuery settings(String value) {
+    set("settings", value);
     return this;
   }
 }

@@ -8,19 +8,31 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param by One of: reference, amount.
  * @param rule May be null.
  * @param difference The bank's amount less the ledger's in major units, if they differ. May be null.
+ * @param settingsVersion For a stored rule, the version of the settings that had it. May be null.
  */
 public record ReconciledPair(
     @JsonProperty("by") String by,
     @JsonProperty("rule") String rule,
     @JsonProperty("there") TheirLine there,
     @JsonProperty("here") OurLine here,
-    @JsonProperty("difference") String difference) {
+    @JsonProperty("difference") String difference,
+    @JsonProperty("settings_version") Long settingsVersion) {
+  /** Leaves the newer fields null. */
+  public ReconciledPair(
+      String by,
+      String rule,
+      TheirLine there,
+      OurLine here,
+      String difference) {
+    this(by, rule, there, here, difference, null);
+  }
+
   /** Leaves the newer fields null. */
   public ReconciledPair(
       String by,
       String rule,
       TheirLine there,
       OurLine here) {
-    this(by, rule, there, here, null);
+    this(by, rule, there, here, null, null);
   }
 }

@@ -11,10 +11,10 @@ import java.util.List;
  * matters.
  * @param id May be null.
  * @param follows The reconciliation from which open lines were carried over. May be null.
- * @param explained True if there are no findings, and no differing, missing or merely proposed lines. May be null.
+ * @param explained True if there are no findings, and no differing, missing, proposed or suggested items. May be null.
  * @param openingBalance The statement's opening balance in major units, such as dollars. May be null.
  * @param closingBalance May be null.
- * @param findings Inconsistencies in the statement's balances. May be null.
+ * @param findings A message for each failed check that nobody has explained. May be null.
  * @param reading What was detected about the file's format. May be null.
  * @param mapping May be null.
  * @param skipped The first rows that were skipped because they are not payments. May be null.
@@ -22,11 +22,20 @@ import java.util.List;
  * @param decided May be null.
  * @param groups One-to-many matches. May be null.
  * @param inTransit With <code>transit_days</code>, the open transfers that are not overdue. May be null.
- * @param balanceItems Missing statements and an unexplained difference, as lines for a decision. May be null.
+ * @param balanceItems Failed checks, missing statements and an unexplained difference, as lines for a decision. May be null.
  * @param asOf The end of the account's latest statement, from which ages are counted. May be null.
- * @param proof Present if the statement has a closing balance. The other amounts add up to <code>ledger_balance</code>. All are
- * in major units, with the statement's signs. May be null.
+ * @param proof Present if the statement has a balance. The other amounts add up to <code>ledger_balance</code>. All are in major
+ * units, with the statement's signs. May be null.
  * @param dryRun May be null.
+ * @param checks A failure that a person has explained counts as passed. May be null.
+ * @param coveredThrough The last day that a closing balance reaches, for every bank account. May be null.
+ * @param strict Present if true. May be null.
+ * @param suggested Items that a stored rule matches once their <code>transfer</code> is booked. May be null.
+ * @param dropped Lines that left the register with a replaced or withdrawn file. May be null.
+ * @param released Open transfers that are no longer due after a withdrawal with <code>release</code>. May be null.
+ * @param supersededBy The account's newest reconciliation, if it is another one. Only that has all open items. May be null.
+ * @param reconciliationId In the state of an account, this replaces <code>id</code>. Decide on open items in that reconciliation.
+ * May be null.
  */
 public record ReconciliationResult(
     @JsonProperty("ledger") String ledger,
@@ -55,7 +64,49 @@ public record ReconciliationResult(
     @JsonProperty("balance_items") List<TheirLine> balanceItems,
     @JsonProperty("as_of") LocalDate asOf,
     @JsonProperty("proof") BalanceProof proof,
-    @JsonProperty("dry_run") Boolean dryRun) {
+    @JsonProperty("dry_run") Boolean dryRun,
+    @JsonProperty("checks") List<StatementCheck> checks,
+    @JsonProperty("covered_through") LocalDate coveredThrough,
+    @JsonProperty("strict") Boolean strict,
+    @JsonProperty("suggested") List<ReconciledGroup> suggested,
+    @JsonProperty("dropped") List<DroppedLine> dropped,
+    @JsonProperty("released") List<OurLine> released,
+    @JsonProperty("superseded_by") String supersededBy,
+    @JsonProperty("reconciliation_id") String reconciliationId) {
+  /** Leaves the newer fields null. */
+  public ReconciliationResult(
+      String ledger,
+      String account,
+      String asset,
+      LocalDate firstDay,
+      LocalDate lastDay,
+      ReconciliationResultCounts counts,
+      String id,
+      String follows,
+      Boolean explained,
+      String openingBalance,
+      String closingBalance,
+      List<String> findings,
+      List<String> reading,
+      String mapping,
+      List<String> skipped,
+      List<ReconciledGroup> proposed,
+      List<ReconciledGroup> decided,
+      List<ReconciledGroup> groups,
+      List<ReconciledPair> differing,
+      List<TheirLine> missingHere,
+      List<OurLine> missingThere,
+      List<ReconciledPair> matched,
+      List<OurLine> inTransit,
+      List<TheirLine> balanceItems,
+      LocalDate asOf,
+      BalanceProof proof,
+      Boolean dryRun) {
+    this(ledger, account, asset, firstDay, lastDay, counts, id, follows, explained, openingBalance, closingBalance, findings,
+    reading, mapping, skipped, proposed, decided, groups, differing, missingHere, missingThere, matched, inTransit, balanceItems,
+    asOf, proof, dryRun, null, null, null, null, null, null, null, null);
+  }
+
   /** Leaves the newer fields null. */
   public ReconciliationResult(
       String ledger,
@@ -82,6 +133,6 @@ public record ReconciliationResult(
       List<ReconciledPair> matched) {
     this(ledger, account, asset, firstDay, lastDay, counts, id, follows, explained, openingBalance, closingBalance, findings,
     reading, mapping, skipped, proposed, decided, groups, differing, missingHere, missingThere, matched, null, null, null, null,
-    null);
+    null, null, null, null, null, null, null, null, null);
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * Part of a response.
  * @param proposed May be null.
  * @param decided May be null.
+ * @param suggested Present unless it is 0. May be null.
  */
 public record ReconciliationResultCounts(
     @JsonProperty("matched") long matched,
@@ -14,5 +15,16 @@ public record ReconciliationResultCounts(
     @JsonProperty("missing_here") long missingHere,
     @JsonProperty("missing_there") long missingThere,
     @JsonProperty("proposed") Long proposed,
-    @JsonProperty("decided") Long decided) {
+    @JsonProperty("decided") Long decided,
+    @JsonProperty("suggested") Long suggested) {
+  /** Leaves the newer fields null. */
+  public ReconciliationResultCounts(
+      long matched,
+      long differing,
+      long missingHere,
+      long missingThere,
+      Long proposed,
+      Long decided) {
+    this(matched, differing, missingHere, missingThere, proposed, decided, null);
+  }
 }

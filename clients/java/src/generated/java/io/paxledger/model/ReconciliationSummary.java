@@ -7,7 +7,7 @@ import java.time.LocalDate;
 
 /**
  * Part of a response.
- * @param openItems Open items and findings when it finished, before later decisions. Can be absent. May be null.
+ * @param openItems Open items and findings. For the newest, they include later decisions. Can be absent. May be null.
  */
 public record ReconciliationSummary(
     @JsonProperty("id") String id,
