@@ -13,6 +13,7 @@ from route_samples import BUNDLES, ROLES, sha256
 
 MAIN, LARGE = "/v1/ledgers/main", "5000"
 RULES = {"amounts": {"USD/2": "1000"}, "periods": True, "chart": True}
+ALL_RULES = RULES | {"reconciliation": True}  # release 77e3273 does not have this one
 SCOPES = {**ROLES, **BUNDLES, "*": set().union(*ROLES.values(), *BUNDLES.values(), {"periods:close", "transfers:force"})}
 # No role has these scopes, so each role also comes with them.
 MAKERS = [(role, *more) for role in SCOPES for more in ((), ("transfers:force", "periods:close", "access:write"))]
@@ -92,12 +93,13 @@ class EveryRole(Approvals):
             "changeAccount": (set(), lambda: (limited(), {"overdraft": LARGE})),
             "closePeriod": (set(), lambda: ("", {"through": day()})),
             "setChart": (set(), lambda: ("", {"classes": [{"match": self.new(), "type": "asset"}]})),
-            "setApprovalRules": (set(), lambda: ("", RULES | {"amounts": {"USD/2": "1000", "EUR/2": str(next(self.numbers))}})),
+            "setReconciliationSettings": (set(), lambda: ("payee", {"bank_accounts": [self.new()]})),
+            "setApprovalRules": (set(), lambda: ("", ALL_RULES | {"amounts": {"USD/2": "1000", "EUR/2": str(next(self.numbers))}})),
         }
 
     def test_an_approved_request_succeeds_if_and_only_if_its_maker_has_the_scopes(self):
         self.start()
-        self.must("PUT", MAIN + "/approval-rules", RULES)
+        self.must("PUT", MAIN + "/approval-rules", ALL_RULES)
         samples, operations = self.samples(), operations_that_can_wait()
         self.assertEqual({name for name, *_ in operations}, {*samples, "makeKey", "rotateKey"}, "each operation needs a sample")
         for (name, method, pattern, scope), rights in itertools.product(operations, MAKERS):

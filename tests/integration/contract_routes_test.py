@@ -16,7 +16,7 @@ MOVE = {"debit_account": "bank", "credit_account": "till", "amount": "20"}
 HOOK = {"id": "feed", "url": "http://127.0.0.1:9/events", "account": "unused"}
 # These do not change the books or are batches, so they have no dry run of the usual kind.
 WITHOUT_DRY_RUN = {"openAccounts", "postTransfers", "resolveHolds", "tryTransfers", "previewImport", "runLedgerAudit",
-                   "reconcileLedgerFile", "decideInLedger"}
+                   "reconcileLedgerFile", "reconcileAgain", "decideInLedger"}
 
 
 def operations():
@@ -92,6 +92,7 @@ class ContractRoutes(unittest.TestCase):
             "refundTransfer": ({"id": "paid"}, {}),
             "refundTransaction": ({"id": "paid"}, {"id": "refund"}),
             "setChart": ({}, {"classes": [{"match": "bank", "type": "asset"}]}),
+            "setReconciliationSettings": ({"id": "bank"}, {"strict": True}),
             "closePeriod": ({}, {"through": "2021-02-28"}),
             "forgetSubject": ({"id": "kim"}, None),
             "keepImport": ({}, {"file": "may.csv", "mapping": ""}),
@@ -108,7 +109,7 @@ class ContractRoutes(unittest.TestCase):
 
     def state(self):
         paths = ["", "/chart", "/accounts", "/periods", "/subjects/kim/key", "/imports", "/import-marks/bank", "/four-eyes", "/approvals",
-                 "/webhooks", "/transactions/paid/annotations"]
+                 "/webhooks", "/transactions/paid/annotations", "/accounts/bank/reconciliation-settings"]
         state = {path: self.must("GET", LEDGER + path) for path in paths}
         for webhook in state["/webhooks"]["data"]:
             del webhook["delivery"]  # its sender starts in the background

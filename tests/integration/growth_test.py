@@ -29,6 +29,7 @@ MAY_GROW = {
     "shards": """idle listEvents createWebhook replayWebhook listTransfers changeAccount listLedgers createLedger changeLedger setChart
                  listImports listImportMarks keepImport keepImportMark listMappings keepMapping decide decideInLedger readReconciliation
                  listReconciliations readLedgerReconciliation listAccountReconciliations readTransferReconciliation
+                 readAccountReconciliation reconcileAgain
                  reconcile reconcileFile reconcileLedgerFile readAuditStatus readJournalEnds readTreeHeads readCluster listNodes readNodeStatus""",
 }
 AUDITS = "runAudit runFullAudit runLedgerAudit"  # An audit reads everything, so it may grow linearly with all of these.

@@ -35,6 +35,7 @@ MARKS = {
     "mark-key": ("*", "access:write audit:read"),
     "mark-cluster": ("*", "cluster:read cluster:write"),
     "mark-audit": ("main", "audit:read audit:run"),
+    "mark-rule": ("main", "audit:read ledgers:write"),
 }
 
 

@@ -40,6 +40,7 @@ RIDE = [{"name": "fare", "sources": [{"account": "rider", "max": "5"}, {"account
         {"name": "fee", "debit_account": "via", "credit_account": "fees", "share": {"of": "fare", "less": ["booking"], "rate": "1/5"}},
         {"name": "driver", "debit_account": "via", "credit_account": "seller", "share": {"of": "fare", "rest": True}},
         {"name": "tip", "debit_account": "cards", "credit_account": "seller", "amount": "0"}]
+RULES = [{"name": "mark-rule", "line": {"text": "charge", "max": "500"}, "fee": {"account": "fees"}}]
 LARGE = "900000"  # from here on a refund waits
 
 
@@ -206,6 +207,12 @@ class RouteSamples(unittest.TestCase):
         self.finished("/v1/audit/reconciliations/" + (job := self.do("POST", "/v1/audit/reconciliations", self.reconciliation())["id"]))
         return f"/audit/reconciliations/{job}/decisions", {"decisions": [{"action": "explain", "there": ["2"], "why": "mark-audit"}]}
 
+    def reconciled_account(self, **fields):
+        account = self.account(**fields)
+        job = self.do("POST", f"{MAIN}/audit/statements?account={account}", "Date,Reference,Amount\n2026-01-01,mark-audit,1.00")
+        self.finished(f"{MAIN}/audit/reconciliations/{job['id']}")
+        return account
+
     def finished(self, path):
         job = until(lambda: (job := self.do("GET", path))["status"] in ("done", "failed") and job, 30, path)
         self.assertEqual(job["status"], "done", job)
@@ -263,6 +270,7 @@ class RouteSamples(unittest.TestCase):
         self.key(name="somebody")
         self.do("POST", "/v1/audit/reconciliations", self.reconciliation() | {"id": "matched"})
         self.finished("/v1/audit/reconciliations/matched")
+        self.do("PUT", f"{MAIN}/accounts/{self.reconciled_account(id='giro')}/reconciliation-settings", {"rules": RULES})
         self.finished("/v1/audit/reports/" + self.do("POST", "/v1/audit/reports", {})["id"])
         self.do("PUT", MAIN + "/four-eyes", {"amounts": {"USD/2": LARGE}})
 
@@ -283,6 +291,8 @@ class RouteSamples(unittest.TestCase):
                 ("listAccountTotals", "accounts:read", "/accounts/alice/totals?until_date=2020-01-31"),
                 ("readBalanceSheet", "accounts:read", "/reports/balance-sheet"),
                 ("readIncomeStatement", "accounts:read", "/reports/income-statement"),
+                ("readAccountReconciliation", "audit:read", "/accounts/giro/reconciliation"),
+                ("readReconciliationSettings", "audit:read", "/accounts/giro/reconciliation-settings"),
                 ("listLedgerAuditReports", "audit:read", "/audit/reports"),
                 ("readLedgerAuditReport", "audit:read", "/audit/reports/" + self.do("GET", MAIN + "/audit/reports")["data"][0]["id"]),
                 *(("listEvents", "events:read", "/events?start=oldest" + types) for types in ("", "&types=refused,payment")),
@@ -327,6 +337,9 @@ class RouteSamples(unittest.TestCase):
         def subject():
             self.account(subject=(name := self.new()), personal={"name": "mark-personal"})
             return f"/subjects/{name}/key", None
+
+        def settings():
+            return f"/accounts/{self.account()}/reconciliation-settings", {"rules": RULES}
 
         def drained():
             """A payment that its payee cannot give back."""
@@ -376,6 +389,8 @@ class RouteSamples(unittest.TestCase):
                 ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", CHART), 200),
                 ("runLedgerAudit", "audit:run", lambda: ("/audit/reports", {}), 202),
                 ("reconcileLedgerFile", "audit:run", lambda: ("/audit/statements?account=" + self.account(), "Date,Amount\n2026-01-01,1"), 202),
+                ("reconcileAgain", "audit:run", lambda: (f"/accounts/{self.reconciled_account()}/reconciliation", {}), 202),
+                ("setReconciliationSettings", "ledgers:write", settings, 200),
                 ("decideInLedger", "audit:run", self.decisions, 200),
                 ("readLedgerReconciliation", "audit:read", lambda: ("/audit/reconciliations/matched", None), 200),
                 ("listAccountReconciliations", "audit:read", lambda: ("/audit/reconciliations?account=alice", None), 200),
