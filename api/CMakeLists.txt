@@ -19,7 +19,7 @@ paxledger_library(api_core
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
-    v1/requests/chart_body.cc v1/requests/reconciliation_settings_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
+    v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
     v1/requests/annotation_patch.cc v1/responses/render_annotations.cc
     v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc v1/requests/share_fields.cc
     middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc v1/requests/settlement_fields.cc http/server/client_address.cc http/wire/problem.cc
@@ -73,7 +73,7 @@ paxledger_library(api_handlers
     v1/cluster/archive_segments.cc
     v1/cluster/fleet.cc v1/transfers/explanations.cc v1/transfers/follow_ups.cc v1/common/future_times.cc v1/imports/import_preview.cc v1/audit/jobs_anywhere.cc
     v1/ledgers/ledgers.cc v1/audit/neighbour_words.cc v1/periods/periods.cc v1/personal/personal.cc v1/audit/proofs.cc
-    v1/reconciliations/reconciliation_settings.cc
+    v1/reconciliations/reconciliation_settings.cc v1/requests/reconciliation_settings_body.cc
     v1/reconciliations/reconciliation_request.cc v1/reconciliations/reconciliations.cc v1/common/recorded_requests.cc v1/audit/reports.cc
   GROUP COLD
     middleware/sandbox/sandbox.cc middleware/sandbox/sandbox_outcomes.cc v1/search/search.cc v1/imports/collections.cc

@@ -2130,6 +2130,7 @@ paths:
         - &statement-group_by {name: group_by, in: query, description: "A metadata field. Transfers with the same value are matched together, such as those of a payout", schema: {type: string, maxLength: 64}}
         - &statement-transit_days {name: transit_days, in: query, description: "An open transfer is in transit, and not missing, until it is this many days old", schema: {type: integer, format: int64, minimum: 0, maximum: 366}}
         - &statement-dry_run {name: dry_run, in: query, description: "If true, nothing is stored. You can read the job's result for five minutes", schema: {type: boolean, default: false}}
+        - &statement-stored_mapping {name: stored_mapping, in: query, description: "If false, `mapping` replaces the mapping of the account's settings. Otherwise its lines are added to that", schema: {type: boolean}}
         - &statement-strict {name: strict, in: query, description: "If true, a missing balance proof and other doubts are failed checks too", schema: {type: boolean}}
         - &statement-through {name: through, in: query, description: "The check `current` fails unless a closing balance reaches this day", schema: {type: string, format: date}}
         - &statement-replaces {name: replaces, in: query, description: "The id of a reconciliation whose file this one corrects. That file is withdrawn", schema: {type: string}}
@@ -2174,6 +2175,7 @@ paths:
         - *statement-group_by
         - *statement-transit_days
         - *statement-dry_run
+        - *statement-stored_mapping
         - *statement-strict
         - *statement-through
         - *statement-replaces
@@ -2251,7 +2253,7 @@ paths:
         5XX: {$ref: "#/components/responses/Problem"}
     post:
       operationId: reconcileAgain
-      x-route: {handler: PostStatement, scope: "audit:run", priority: background}
+      x-route: {handler: PostReconciliationAgain, scope: "audit:run", priority: background}
       summary: Reconcile an account's open items again
       description: |
         Requires the scope `audit:run`. Works like `POST /v1/audit/statements`, but without a file. Use it after you have booked missing transfers or changed
@@ -2267,6 +2269,7 @@ paths:
         - *statement-strict
         - *statement-through
         - *statement-settings
+      requestBody: {content: {application/json: {schema: {description: An empty object, type: object, additionalProperties: false}}}}
       responses: *statement-accepted
   /v1/ledgers/{ledger}/accounts/{id}/reconciliation-settings:
     parameters:
@@ -5570,8 +5573,8 @@ components:
         code: {type: string, minLength: 1, maxLength: 255, description: "The bank's code of the line, such as `NCHG`"}
         reference: {type: string, minLength: 1, maxLength: 255}
         <<: &amount-condition
-          min: {$ref: "#/components/schemas/Total"}
-          max: {$ref: "#/components/schemas/Total"}
+          min: {$ref: "#/components/schemas/AmountOrZero"}
+          max: {$ref: "#/components/schemas/AmountOrZero"}
           side: {type: string, enum: [debit, credit], description: The side of the account in this ledger}
     TransferCondition:
       description: Selects transfers. A field must equal the given value
@@ -5597,7 +5600,7 @@ components:
       properties:
         account: {$ref: "#/components/schemas/LongId"}
         rate: {type: string, description: "A fraction of the transfers' sum, such as `3/100`"}
-        fixed: {$ref: "#/components/schemas/Total"}
+        fixed: {$ref: "#/components/schemas/AmountOrZero"}
     BalanceProof:
       description: Present if the statement has a balance. The other amounts add up to `ledger_balance`. All are in major units, with the statement's signs
       type: object

@@ -140,16 +140,20 @@ RelatedFiles FindRelatedFiles(const Worksheet& sheet, const NewFile& file,
 }
 
 /// Adds the new file to the sources of the lines that it repeats, and drops the lines that have no source.
-void UpdateKnownLines(const KnownLines& known, const FileRecord& record, Worksheet* statement, Register& in) {
+KnownBalances UpdateKnownLines(const KnownLines& known, const FileRecord& record, Worksheet* statement,
+                               Register& in) {
   Worksheet& sheet = in.sheet();
   const LineSources sources(sheet.state);
+  KnownBalances balances = KnownBalances::kAgree;
   for (size_t i = 0; i < statement->there.size(); ++i) {
     if (known.NumberOf(i) == kInNoGroup) continue;
     MoneyLine& old = sheet.there[known.NumberOf(i)];
     MoneyLine& line = statement->there[i];
+    if (old.registered.balance != line.registered.balance) balances = KnownBalances::kDiffer;
     old.registered.sources = sources.Of(old);
     old.registered.is_in_other_files = !old.registered.sources.empty();
-    if (!old.registered.is_in_other_files) old.registered.file = record.file;
+    if (!old.registered.is_in_other_files)
+      std::tie(old.registered.file, old.registered.balance) = std::tie(record.file, line.registered.balance);
     old.registered.sources.push_back(record.token);
     old.registered.fields = std::move(line.registered.fields);
     line.id = old.id;
@@ -158,6 +162,7 @@ void UpdateKnownLines(const KnownLines& known, const FileRecord& record, Workshe
   }
   in.Remove(
       [&](const MoneyLine& line) { return line.carried && line.is_payment() && sources.Of(line).empty(); });
+  return balances;
 }
 
 }  // namespace
@@ -171,7 +176,7 @@ absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(NewFile file, Work
   if (absl::Status loaded = into.Load(related.days); !loaded.ok()) return loaded;
   EndFiles(related.replaced, &sheet.state);
   const KnownLines known(sheet.there, statement->there, related.adjoining, record.chain);
-  UpdateKnownLines(known, record, statement, into);
+  const KnownBalances balances = UpdateKnownLines(known, record, statement, into);
 
   absl::flat_hash_set<std::string> ids;
   for (const MoneyLine& line : sheet.there) ids.insert(line.id);
@@ -188,7 +193,7 @@ absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(NewFile file, Work
     added.insert(line.id);
     into.AddBankLine(line);
   }
-  std::ranges::move(FindLackingLines(record, sheet), std::back_inserter(record.faults));
+  std::ranges::move(FindLackingLines(record, balances, sheet), std::back_inserter(record.faults));
   record.has_period = !file.summary.period.empty();
   if (record.has_period) sheet.state.statements.push_back(file.summary);
   sheet.state.claims.files.push_back(std::move(record));

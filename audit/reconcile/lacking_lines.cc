@@ -30,20 +30,6 @@ bool IsWholeStatement(const files::Claims& span) {
   return span.finality == files::Finality::kFinal && span.covers_its_period() && !span.opens_midway;
 }
 
-/// The days on which the file `span` must have every line of the file `other`.
-DayRange SharedDays(const files::Claims& span, const files::Claims& other) {
-  const bool continues = span.opening != span.closing && other.opening != other.closing &&
-                         (span.opening == other.closing || span.closing == other.opening);
-  if (continues || (!IsWholeStatement(span) && span.finality != files::Finality::kLatest)) return {};
-  // Several files can share the first or the last day, unless they are versions of one statement.
-  const bool is_version = IsWholeStatement(span) && IsWholeStatement(other) &&
-                          span.opening == other.opening && span.number.has_value() &&
-                          span.number == other.number && span.page == other.page;
-  const int64_t margin = is_version ? 0 : 1;
-  return {std::max(DaysOf(span).first + margin, DaysOf(other).first),
-          std::min(DaysOf(span).last - margin, DaysOf(other).last)};
-}
-
 bool HasLine(const FileRecord& record, const MoneyLine& line) {
   return line.registered.sources.empty() ? line.registered.file == record.file
                                          : std::ranges::count(line.registered.sources, record.token) > 0;
@@ -54,39 +40,96 @@ bool LacksLine(const FileRecord& record, const MoneyLine& line) {
          std::ranges::count(line.registered.sources, LineSources::kUnknown) == 0;
 }
 
+struct ComparedFile {
+  const FileRecord& record;
+  const files::Claims& span;
+  bool is_earlier = false;  // it was uploaded first
+  KnownBalances balances = KnownBalances::kAgree;
+};
+
+struct Lack {
+  std::vector<const MoneyLine*> lines{};
+  bool is_certain = false;  // a balance of the file is then wrong
+};
+
+/// The lines of `other` that `file` must have too, but lacks. `lines` are those of the days that both have.
+Lack FindLack(const ComparedFile& file, const ComparedFile& other,
+              const std::vector<const MoneyLine*>& lines) {
+  const files::Claims& span = file.span;
+  const bool is_download = span.finality == files::Finality::kLatest;
+  const bool continues = span.opening != span.closing && other.span.opening != other.span.closing &&
+                         (span.opening == other.span.closing || span.closing == other.span.opening);
+  if (continues || (!IsWholeStatement(span) && !is_download)) return {};
+  Lack lack;
+  bool shares_line = false;
+  bool has_running_balance = false;
+  bool has_own_line = false;
+  for (const MoneyLine* line : lines) {
+    if (!HasLine(other.record, *line)) {
+      has_own_line = has_own_line || HasLine(file.record, *line);
+    } else if (LacksLine(file.record, *line)) {
+      lack.lines.push_back(line);
+    } else {
+      shares_line = true;
+      has_running_balance = line->registered.balance != 0;
+    }
+  }
+  // A download from before the other's last rows.
+  const bool ends_earlier =
+      is_download &&
+      (file.is_earlier || (has_running_balance && !has_own_line && file.balances == KnownBalances::kAgree));
+  // Several files can share the first or the last day, unless they are versions of one statement.
+  const bool is_version = span.opening.has_value() && span.closing.has_value() &&
+                          span.opening == other.span.opening && span.first_day == other.span.first_day &&
+                          span.page == other.span.page &&
+                          (span.number.has_value() ? span.number == other.span.number : shares_line);
+  std::erase_if(lack.lines, [&](const MoneyLine* line) {
+    return (line->day == span.first_day && !is_version) ||
+           (line->day == span.last_day && (!is_version || ends_earlier));
+  });
+  WideAmount sum;
+  for (const MoneyLine* line : lack.lines) sum.Add(SignedAmountOf(*line));
+  lack.is_certain = sum != WideAmount() && (!is_download || (is_version && has_running_balance));
+  return lack;
+}
+
+FileFault FaultOf(const Lack& lack, const FileRecord& lacking, const FileRecord& having,
+                  const Worksheet& sheet) {
+  const MoneyLine& first = *lack.lines.front();
+  return {
+      .check = files::CheckName::kConsistent,
+      .message = files::Cat("the file of reconciliation ", lacking.id, " lacks the line of ",
+                            BalanceText(sheet, SignedAmountOf(first)), " on ", files::DayText(first.day),
+                            lack.lines.size() > 1 ? files::Cat(" and ", lack.lines.size() - 1, " more") : "",
+                            ", which that of ", having.id, " has"),
+      .is_only_strict = !lack.is_certain};
+}
+
 }  // namespace
 
-std::vector<FileFault> FindLackingLines(const FileRecord& added, const Worksheet& sheet) {
+std::vector<FileFault> FindLackingLines(const FileRecord& added, KnownBalances balances,
+                                        const Worksheet& sheet) {
   std::vector<FileFault> faults;
   const std::optional<files::Claims> own = SpanOf(added);
   if (!own.has_value()) return faults;
   std::multimap<int64_t, const MoneyLine*> by_day;
-  const auto compare = [&](const FileRecord& lacking, const files::Claims& span, const FileRecord& having,
-                           DayRange days) {
-    if (days.empty()) return false;
-    for (size_t i = by_day.empty() ? 0 : SIZE_MAX; i < sheet.there.size(); ++i)
-      by_day.emplace(sheet.there[i].day, &sheet.there[i]);
-    std::vector<const MoneyLine*> lines;
-    WideAmount sum;
-    for (auto at = by_day.lower_bound(days.first); at != by_day.end() && at->first <= days.last; ++at) {
-      if (!HasLine(having, *at->second) || !LacksLine(lacking, *at->second)) continue;
-      sum.Add(SignedAmountOf(*lines.emplace_back(at->second)));
-    }
-    if (lines.empty()) return false;
-    faults.push_back({files::CheckName::kConsistent,
-                      files::Cat("the file of reconciliation ", lacking.id, " lacks the line of ",
-                                 BalanceText(sheet, SignedAmountOf(*lines.front())), " on ",
-                                 files::DayText(lines.front()->day),
-                                 lines.size() > 1 ? files::Cat(" and ", lines.size() - 1, " more") : "",
-                                 ", which that of ", having.id, " has"),
-                      &lacking == &added ? having.token : lacking.token,
-                      sum == WideAmount() || !IsWholeStatement(span)});
-    return true;
-  };
   for (const FileRecord& other : sheet.state.claims.files) {
     const std::optional<files::Claims> span = other.chain == added.chain ? SpanOf(other) : std::nullopt;
-    if (span.has_value() && !compare(added, *own, other, SharedDays(*own, *span)))
-      compare(other, *span, added, SharedDays(*span, *own));
+    if (!span.has_value() || !DaysOf(*span).Overlaps(DaysOf(*own))) continue;
+    if (by_day.empty()) {
+      for (const MoneyLine& line : sheet.there) by_day.emplace(line.day, &line);
+    }
+    std::vector<const MoneyLine*> lines;
+    for (auto at = by_day.lower_bound(std::max(DaysOf(*span).first, DaysOf(*own).first));
+         at != by_day.end() && at->first <= std::min(DaysOf(*span).last, DaysOf(*own).last); ++at)
+      lines.push_back(at->second);
+    if (const Lack lack = FindLack({added, *own, false, balances}, {other, *span}, lines);
+        !lack.lines.empty()) {
+      faults.emplace_back(FaultOf(lack, added, other, sheet)).other = other.token;
+    } else if (const Lack earlier = FindLack({other, *span, true}, {added, *own}, lines);
+               !earlier.lines.empty()) {
+      faults.emplace_back(FaultOf(earlier, other, added, sheet)).other = other.token;
+    }
   }
   return faults;
 }

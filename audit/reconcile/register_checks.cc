@@ -110,6 +110,13 @@ class RegisterChecker {
     for (const files::Failure& failure : chain.failures) {
       const FileRecord& record = *chain.records[failure.statement];
       const FileRecord& other = *chain.records[failure.other];
+      const DayRange between{chain.claims[failure.other].last_day.value_or(0),
+                             chain.claims[failure.statement].last_day.value_or(0)};
+      const auto has_unknown_number = [&](const RegisteredStatement& one) {
+        return between.Has(one.days.last) && FindRecord(claims_, one.file) == nullptr;
+      };
+      if (failure.cause == Cause::kMissingNumber && std::ranges::any_of(chain.statements, has_unknown_number))
+        continue;
       const bool has_two_files = failure.cause == Cause::kConflict && &record != &other;
       Fail(failure.check(), failure.cause == Cause::kMissingNumber ? When::kStrict : When::kAlways,
            Cat("claims ", chain.id, " ", Checksum64(failure.message)),
@@ -159,6 +166,12 @@ class RegisterChecker {
       int64_t last = 0;
       for (const files::Claims& claims : chain.claims) {
         if (claims.covers_its_period()) last = std::max(last, claims.last_day.value_or(0));
+      }
+      for (const RegisteredStatement& statement :
+           chain.statements) {  // those of an earlier release have no claims
+        if (statement.has_balances && statement.days.last > last &&
+            FindRecord(claims_, statement.file) == nullptr)
+          last = statement.days.last;
       }
       if (Counts(chain)) covered.Add(last);
     }

@@ -634,7 +634,7 @@ var routeReconcileAgain = &route{method: "POST", path: "/v1/ledgers/{ledger}/acc
 // missing transfers or changed the rules. A parameter that you omit is taken from the account's settings, or else from the newest
 // run.
 func (l *Ledger) ReconcileAgain(ctx context.Context, accountID string, params *ReconcileAgainParams, options ...Option) (*Job, error) {
-	return callForStruct[Job](ctx, l.client, request{route: routeReconcileAgain, path: []any{l.name, accountID}, query: params, options: options})
+	return callForStruct[Job](ctx, l.client, request{route: routeReconcileAgain, path: []any{l.name, accountID}, body: struct{}{}, query: params, options: options})
 }
 
 var routeReadReconciliationSettings = &route{method: "GET", path: "/v1/ledgers/{ledger}/accounts/{account_id}/reconciliation-settings", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: 4}

@@ -1595,7 +1595,7 @@ type FeeLimit struct {
 	// A fraction of the transfers' sum, such as `3/100`.
 	Rate string `json:"rate,omitempty"`
 
-	// A whole number of minor units from 0 to 2^128-1.
+	// An `Amount`, or 0.
 	Fixed *Amount `json:"fixed,omitempty"`
 }
 
@@ -2266,10 +2266,10 @@ type LedgerPage struct {
 // LineCondition is part of a request.
 // Selects lines. A field must contain the given words, ignoring case and accents.
 type LineCondition struct {
-	// A whole number of minor units from 0 to 2^128-1.
+	// An `Amount`, or 0.
 	Min *Amount `json:"min,omitempty"`
 
-	// A whole number of minor units from 0 to 2^128-1.
+	// An `Amount`, or 0.
 	Max *Amount `json:"max,omitempty"`
 
 	// The side of the account in this ledger. One of: debit, credit.
@@ -5045,10 +5045,10 @@ type Transfer struct {
 // TransferCondition is part of a request.
 // Selects transfers. A field must equal the given value.
 type TransferCondition struct {
-	// A whole number of minor units from 0 to 2^128-1.
+	// An `Amount`, or 0.
 	Min *Amount `json:"min,omitempty"`
 
-	// A whole number of minor units from 0 to 2^128-1.
+	// An `Amount`, or 0.
 	Max *Amount `json:"max,omitempty"`
 
 	// The side of the account in this ledger. One of: debit, credit.
@@ -5999,6 +5999,9 @@ type ReconcileFileParams struct {
 	// An open transfer is in transit, and not missing, until it is this many days old.
 	TransitDays *int64 `query:"transit_days"`
 
+	// If false, `mapping` replaces the mapping of the account's settings. Otherwise its lines are added to that.
+	StoredMapping *bool `query:"stored_mapping"`
+
 	// If true, a missing balance proof and other doubts are failed checks too.
 	Strict *bool `query:"strict"`
 
@@ -6042,6 +6045,9 @@ type ReconcileLedgerFileParams struct {
 
 	// An open transfer is in transit, and not missing, until it is this many days old.
 	TransitDays *int64 `query:"transit_days"`
+
+	// If false, `mapping` replaces the mapping of the account's settings. Otherwise its lines are added to that.
+	StoredMapping *bool `query:"stored_mapping"`
 
 	// If true, a missing balance proof and other doubts are failed checks too.
 	Strict *bool `query:"strict"`

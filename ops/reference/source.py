@@ -31,7 +31,7 @@ OTHER_LIMITS = {
     "Legs that a refund lists": ("ledger/limits.h", "kTransfersPerTransactionMax"),
     "Transfers of a refund": ("ledger/limits.h", "kDerivedTransfersMax"),
     "Webhook URL": ("api/v1/requests/field_readers.cc", "kUrlBytesMax"),
-    "Retention time": ("api/v1/reconciliations/reconciliation_request.cc", "kRetentionSecondsMax"),
+    "Retention time": ("audit/reconcile/limits.h", "kRetentionSecondsMax"),
     "File rows": ("files/cells/bounds.h", "kRowsMax"),
     "Field size": ("files/cells/bounds.h", "kFieldBytesMax"),
     "Preview rows": ("api/v1/imports/import_preview.cc", "kRowsMax"),

@@ -92,8 +92,14 @@ absl::StatusOr<files::Mapping> FindMapping(audit::Archive& archive, const std::s
 absl::StatusOr<audit::Worksheet> ReadStatement(ReconciliationRequest& request, audit::Archive& archive) {
   absl::StatusOr<audit::Worksheet> statement = audit::Worksheet();
   absl::StatusOr<files::Mapping> mapping = request.mapping.value_or(audit::MappingOf(request.format));
-  if (request.has_file && !request.settings.mapping.empty() && mapping->Text().empty())
-    mapping = FindMapping(archive, request.settings.mapping);
+  if (request.has_file && !request.settings.mapping.empty()) {
+    const absl::StatusOr<files::Mapping> given =
+        std::exchange(mapping, FindMapping(archive, request.settings.mapping));
+    for (const auto& [name, value] : given->values()) {
+      if (absl::Status set = mapping.ok() ? mapping->Set(name, value) : mapping.status(); !set.ok())
+        return set;
+    }
+  }
   if (!mapping.ok()) return mapping.status();
   if (request.has_file)
     statement = audit::ReadStatementLines(files::Spool(std::exchange(request.csv, {})), *std::move(mapping),

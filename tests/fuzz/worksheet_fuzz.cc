@@ -1,6 +1,7 @@
 // A reconciliation and its decisions, as the archive gives them back.
 #include <cstdlib>
 
+#include "audit/reconcile/register_checks.h"
 #include "audit/reconcile/worksheet.h"
 #include "base/check.h"
 #include "base/planted.h"
@@ -20,5 +21,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   registered.there.resize(1);
   if (DecodeRegisterPart(bytes, &registered))
     paxledger::Check(EncodeRegisterPart(registered).size() <= size, "what was read can be kept");
+  if (DecodeClaimsPart(bytes, &registered))
+    paxledger::Check(ChecksOf(registered).size() >= registered.state.claims.checks.size() &&
+                         DecodeClaimsPart(EncodeClaimsPart(registered), &registered),
+                     "what was read can be kept");
   return 0;
 }

@@ -6,10 +6,14 @@ paxledger_test(base_test unit AREA storage SOURCES base/base_test.cc base/checke
   base/sha256_batch_test.cc services/shared_map_test.cc
   LIBS base_core)
 
-paxledger_test(files_test unit AREA reconciliation SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc audit/register_test.cc
+paxledger_test(files_test unit AREA reconciliation SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc
   files/provider_profiles_test.cc files/provider_properties_test.cc files/unexplained_money_test.cc files/claims_test.cc
   LIBS any_file audit_reconcile)
 target_compile_definitions(files_test PRIVATE PAXLEDGER_SAMPLES="${PROJECT_SOURCE_DIR}/tests/files/samples/")
+
+paxledger_test(reconciliation_test unit AREA reconciliation SOURCES reconciliation/reconciled_account.cc reconciliation/statement_files.cc
+  reconciliation/bank_month_test.cc reconciliation/register_checks_test.cc reconciliation/register_test.cc reconciliation/stored_rules_test.cc
+  LIBS api_handlers)
 
 paxledger_test(replication_test unit AREA consensus SOURCES
   replication/batch_pace_test.cc replication/disk_watch_test.cc replication/guarded_clock_test.cc base/host_port_test.cc

@@ -256,6 +256,8 @@ ParsedReconciliation ParseStatement(Call& call) {
   const absl::StatusOr<files::Mapping> mapping = files::Mapping::Parse(text("mapping", ""));
   demand(mapping.ok(), "mapping", ToStd(mapping.status().message()));
   request.mapping = mapping.value_or(files::Mapping());
+  parsed.uses_stored_mapping = ReadFlagParameter(call, "stored_mapping", &parsed.errors).value_or(true) &&
+                               request.mapping->sections().empty();
   request.dry_run = text("dry_run", "") == "true";
   parsed.tried_settings = text("settings", "");
   demand(parsed.tried_settings.empty() || request.dry_run, "settings",
@@ -273,6 +275,7 @@ void UseSettings(std::string_view json, uint64_t version, ParsedReconciliation* 
   audit::RunOptions given = request.settings.options;
   request.settings = ParseReconciliationSettings(document.root(), &parsed->errors).settings;
   request.settings.rules.version = version;
+  if (!parsed->uses_stored_mapping) request.settings.mapping.clear();
   const std::optional<audit::Perspective> stored = request.settings.options.perspective;
   given.FillFrom(request.settings.options);
   if (given.is_strict.value_or(false) && stored.has_value() && given.perspective != stored)

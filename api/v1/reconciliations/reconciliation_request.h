@@ -17,6 +17,7 @@ struct ParsedReconciliation {
   ReconciliationRequest request;
   std::vector<FieldError> errors;
   bool uses_settings = false;
+  bool uses_stored_mapping = true;
   std::string tried_settings{};  // JSON that a dry run uses instead of the stored settings
 };
 ParsedReconciliation ParseReconciliation(JsonValue value);

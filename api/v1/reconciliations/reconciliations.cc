@@ -148,6 +148,7 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   const Digest meaning = request.digest;
   request.who = call.permit.key_name;
   request.created_at_us = context.clock.WallMicros();
+  const std::string own_path = call.path;
   call.route = RouteId::kPostReconciliation;
   call.path = PathOfReconciliations(call);
   call.body.clear();
@@ -169,7 +170,7 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   absl::StatusOr<AccountRead> read = co_await context.node.Ask(
       &AccountService::ReadAccount, request.account, ReadMode::kSnapshot, call.after, call.deadline);
   if (!read.ok()) co_return ReadProblem(read.status(), ApiCode::kAccountNotFound, call.path);
-  if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, call.path);
+  if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, own_path);
   request.asset = read->account->spec.asset;
   request.opened_at = read->account->opened_at;
   const bool crowded = std::ranges::count(context.jobs.List(kKind), audit::JobState::kWaiting,
@@ -216,6 +217,12 @@ Task<HttpResponse> PostReconciliation(ApiContext& context, Call call) {
 Task<HttpResponse> PostStatement(ApiContext& context, Call call) {
   ParsedReconciliation parsed = ParseStatement(call);
   return Begin(context, std::move(call), std::move(parsed));
+}
+
+Task<HttpResponse> PostReconciliationAgain(ApiContext& context, Call call) {
+  if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
+  HttpResponse response = co_await PostStatement(context, std::move(call));
+  co_return response;
 }
 
 Task<HttpResponse> PostDecisions(ApiContext& context, Call call) {

@@ -236,6 +236,18 @@ void ReadOption(BodyFields& fields, std::string_view name, JsonValue value, audi
   }
 }
 
+/// Without a default `result`, so that equal rules have one spelling.
+void AppendRule(JsonValue rule, std::string* out) {
+  std::map<std::string_view, JsonValue> members;
+  for (auto at = rule.begin(); at != rule.end(); ++at) {
+    const std::string_view name = (*at).text();
+    if (const JsonValue member = *++at; name != "result" || member.text() != "propose")
+      members.insert_or_assign(name, member);
+  }
+  JsonFields to(out);
+  for (const auto& [name, member] : members) AppendCanonicalJson(to.Value(name), member);
+}
+
 }  // namespace
 
 ParsedSettings ParseReconciliationSettings(JsonValue value, std::vector<FieldError>* errors) {
@@ -261,9 +273,11 @@ ParsedSettings ParseReconciliationSettings(JsonValue value, std::vector<FieldErr
       settings.bank_accounts.push_back(ReadText(fields, name, item));
     });
   });
-  {
+  if (errors->empty()) {
     JsonFields to(&parsed.json);
-    for (const auto& [name, member] : stored) AppendCanonicalJson(to.Value(name), member);
+    for (const auto& [name, member] : stored)
+      name == "rules" ? AppendJsonArray(to.Value(name), member, AppendRule)
+                      : AppendCanonicalJson(to.Value(name), member);
   }
   return parsed;
 }

@@ -1050,7 +1050,7 @@ export abstract class LedgerOperations {
    * `POST /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation`
    */
   async reconcileAgain(accountId: string, query: Query<"reconcileAgain"> = {}, options?: CallOptions): Promise<Written<Result<"reconcileAgain">>> {
-    return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation`, identity: "header", shape: "resource", accepts202: true, query }, options);
+    return await perform(this.calls, { method: "POST", path: `/v1/ledgers/${segment(this.name)}/accounts/${segment(accountId)}/reconciliation`, identity: "header", shape: "resource", accepts202: true, body: {}, query }, options);
   }
 
   /**

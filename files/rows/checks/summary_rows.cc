@@ -165,8 +165,12 @@ class SummaryRows {
     if (!balances && (opening.has_value() || additions < (is_striking || rows > 1 ? 2 : 4))) return {};
     if (opening.has_value() && rows == 1 && !is_striking) return {};
     if (opening.has_value()) found[first_.position] = {Summary::kOpening};
-    const bool is_proven = balances && (!balances_.findings.empty() ||
-                                        (additions > 1 && !MayBeChance(start, opening.has_value())));
+    // The total of a single row that has a reference of its own is more likely that row again.
+    const bool repeats_row = additions == 0 && rows == 1 && last_.back().has_reference &&
+                             found.rbegin()->second.kind == Summary::kTotal;
+    const bool is_proven =
+        balances && !repeats_row &&
+        (!balances_.findings.empty() || (additions > 1 && !MayBeChance(start, opening.has_value())));
     for (auto& [position, row] : found) row.is_proven = is_proven;
     return found;
   }

@@ -150,6 +150,8 @@ ExitCode Run(const Arguments& arguments) {
   const Words& words = arguments.positional();
   if (words.size() == 2 && files::Listed(words[1], "explain withdraw") && arguments.Get("why").empty())
     return ReportUsage(kName, files::Question(words[1], " needs --why"));
+  if (words.size() == 2 && words[1] == "book" && !arguments.Given("all") && !arguments.Given("lines"))
+    return ReportUsage(kName, files::Question("book needs --all or --lines"));
   const absl::Status max = CheckResultFlags(arguments);
   const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
   if (!client.ok()) return ReportUsage(kName, client.status());

@@ -43,7 +43,8 @@ An empty template means that there is no such column. See docs/guides/reconcilia
 
 Examples:
   ledgerctl audit reconcile march.csv --account bank --html march.html
-  ledgerctl audit reconcile march.csv --account bank --retention 90d
+  ledgerctl audit reconcile march.csv --account bank --strict --through 2026-03-31 --retention 90d
+  ledgerctl audit reconcile --again --account bank
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -157,28 +158,6 @@ absl::StatusOr<std::string> QueryOf(const Arguments& arguments, UploadNumbers nu
   return settings->empty() ? query : files::Cat(query, "&settings=", UrlEncode(*settings));
 }
 
-/// A request's mapping replaces that of the settings. Reading flags should only add to it, as they do to --mapping.
-absl::Status AddStoredMapping(const Arguments& arguments, Client& client, files::Mapping* mapping) {
-  if (arguments.Given("mapping") || mapping->Text().empty()) return absl::OkStatus();
-  absl::StatusOr<boost::json::object> settings;
-  if (arguments.Given("settings")) {
-    const absl::StatusOr<std::string> json = ReadSettingsFile(arguments.Get("settings"));
-    settings = json.ok() ? ReadObject({.failure = {}, .http_status = 200, .body = *json}) : json.status();
-  } else {
-    const ClientAnswer answer = client.Call({.target = SettingsPath(arguments, arguments.Get("account"))});
-    if (answer.http_status >= 400 && answer.http_status < 429)
-      return absl::OkStatus();  // the upload reports what matters
-    settings = ReadObject(answer);
-  }
-  if (!settings.ok() || !settings->contains("mapping")) return settings.status();
-  absl::StatusOr<files::Mapping> stored = FindMapping(arguments, JsonText(*settings, "mapping"));
-  for (const auto& [name, value] : mapping->values()) {
-    if (absl::Status set = stored.ok() ? stored->Set(name, value) : stored.status(); !set.ok()) return set;
-  }
-  *mapping = *std::move(stored);
-  return absl::OkStatus();
-}
-
 ClientAnswer Upload(const Arguments& arguments, Client& client, UploadNumbers numbers,
                     const std::string& parameters, const std::string& file) {
   const std::string query =
@@ -224,16 +203,19 @@ ExitCode ReconcileFile(const Arguments& arguments, UploadNumbers numbers, const 
         kName, files::Unreadable(path, ": more than ", kStatementBytesMax >> 20, " MiB: split the period"));
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
-  if (status = AddStoredMapping(arguments, **client, &*mapping); !status.ok())
-    return ReportReading(kName, status);
   // A whole profile may not fit into a URL.
   mapping = files::ResolveProfile(*file, *std::move(mapping), files::Purpose::kReconcile);
   if (!mapping.ok())
     return ReportReading(kName,
                          {mapping.status().code(), files::Cat(path, ": ", mapping.status().message())});
-  const ClientAnswer started =
-      Upload(arguments, **client, numbers, files::Cat(query, "&mapping=", UrlEncode(mapping->Text())),
-             file->Read(0, file->size()));
+  const auto upload = [&](std::string_view more) {
+    return Upload(arguments, **client, numbers,
+                  files::Cat(query, "&mapping=", UrlEncode(mapping->Text()), more),
+                  file->Read(0, file->size()));
+  };
+  ClientAnswer started = upload(arguments.Given("mapping") ? "&stored_mapping=false" : "");
+  // A node of an earlier release has no settings, and rejects the parameter.
+  if (started.http_status == 400 && files::Holds(started.body, "stored_mapping")) started = upload("");
   absl::StatusOr<boost::json::object> job = ReadObject(started);
   if (!job.ok()) return ReportFailure(kName, job.status());
   job = AwaitJob(**client, {ReconciliationPath(JsonText(*job, "id")), started.endpoint, "reconciling"});
@@ -261,8 +243,15 @@ ExitCode Run(const Arguments& arguments) {
   if (absl::Status status = query.ok() ? CheckResultFlags(arguments) : query.status(); !status.ok())
     return ReportReading(kName, status);
   if (arguments.Given("again") != arguments.positional().empty())
-    return ReportUsage(kName, files::Question("give either FILE or --again"));
+    return ReportUsage(kName,
+                       files::Question(arguments.Given("again") ? "--again takes no FILE"
+                                                                : "FILE is needed, unless you give --again"));
   if (!arguments.Given("again")) return ReconcileFile(arguments, *numbers, *query);
+  for (const files::Option& option : files::OptionsFor(files::Purpose::kReconcile)) {
+    if (arguments.Given(option.name))
+      return ReportUsage(
+          kName, files::Question("--", option.name, " cannot be combined with --again, which reads no file"));
+  }
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const absl::StatusOr<boost::json::object> job =
@@ -275,14 +264,15 @@ ExitCode Run(const Arguments& arguments) {
 }  // namespace
 
 CliCommand AuditReconcileCommand() {
-  return {
-      kName,
-      kHelp,
-      ReconcileFlags(),
-      kExitCodes,
-      {{"FILE", kEveryFlag, Run, {Excludes("debit", "amount-out"), Excludes("replaces", "alone")}},
-       {"", "account again strict through days tolerance group-by transit-days dry-run settings max csv html",
-        Run}}};
+  return {kName,
+          kHelp,
+          ReconcileFlags(),
+          kExitCodes,
+          {{"[FILE]",
+            kEveryFlag,
+            Run,
+            {Excludes("debit", "amount-out"), Excludes("replaces", "alone"),
+             Excludes("again", "alone replaces from until opposite retention debit mapping save-mapping")}}}};
 }
 
 }  // namespace paxledger

@@ -36,6 +36,10 @@ Exit codes:
   4  no node could process the request
 )";
 
+std::string SettingsPath(const Arguments& arguments, const std::string& account) {
+  return files::Cat(LedgerPath(arguments), "/accounts/", UrlEncode(account), "/reconciliation-settings");
+}
+
 ExitCode Show(const Arguments& arguments, Client& client) {
   const ClientAnswer answer = client.Call({.target = SettingsPath(arguments, arguments.positional()[0])});
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
@@ -70,10 +74,6 @@ ExitCode Set(const Arguments& arguments, Client& client) {
 }
 
 }  // namespace
-
-std::string SettingsPath(const Arguments& arguments, const std::string& account) {
-  return files::Cat(LedgerPath(arguments), "/accounts/", UrlEncode(account), "/reconciliation-settings");
-}
 
 absl::StatusOr<std::string> ReadSettingsFile(const std::string& path) {
   const absl::StatusOr<files::Spool> bytes = files::Spool::OfFile(path);

@@ -177,6 +177,7 @@ absl::StatusOr<Object> ReconcileAgain(Client& client, const LedgerKey& account, 
   const ClientAnswer started = CallAtLiveEndpoint(
       client, {.method = HttpMethod::kPost,
                .target = AccountReconciliationPath(account) + (query.empty() ? "" : "?" + query.substr(1)),
+               .body = "{}",
                .repeat = Repeat::kNever});
   const absl::StatusOr<Object> job = ReadObject(started);
   return job.ok()

@@ -71,13 +71,15 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
     rows.push_back({route, {}, ""});
   for (RouteId route : {kClusterNodes, kPlanRebalance}) rows.push_back({route, {}, ""});
   rows.push_back({kStartRebalance, {}, R"({"moves":[]})"});
+  rows.push_back({kSetReconciliationSettings, {}, "{}"});
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
   for (RouteId route :
        {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement, kListAccountTotals})
     rows.push_back({route, {Scope::kAccountsRead}, ""});
   for (RouteId route : {kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport, kAuditClassSums,
                         kArchiveSegments, kReadAuditIndexes, kProbeAuditIndex, kListAccountReconciliations,
-                        kReadLedgerReconciliation, kReadTransferReconciliation})
+                        kReadLedgerReconciliation, kReadTransferReconciliation, kReadAccountReconciliation,
+                        kReconcileAgain, kReadReconciliationSettings})
     rows.push_back({route, {Scope::kAccountsRead, Scope::kTransfersRead}, "{}", "0"});
   for (RouteId route : {kCaptureTransaction, kVoidTransaction}) rows.push_back({route, {}, "{}", "hold-1"});
   for (RouteId route : {kAdjustHold, kAdjustTransaction})
@@ -311,8 +313,9 @@ std::vector<Doorway> DoorwaysOfLedgers() {
        kOne,
        {kExport, kTransferProof, kListLedgerAuditReports, kRunLedgerAudit, kReadLedgerAuditReport,
         kReconcileLedgerFile, kDecideInLedger, kListAccountReconciliations, kReadLedgerReconciliation,
-        kReadTransferReconciliation}},
-      {"operator", kOne, {kChangeLedger, kSetChart, kPutFourEyes, kEmptySandbox}},
+        kReadTransferReconciliation, kReadAccountReconciliation, kReconcileAgain,
+        kReadReconciliationSettings}},
+      {"operator", kOne, {kChangeLedger, kSetChart, kSetReconciliationSettings, kPutFourEyes, kEmptySandbox}},
       {"admin",
        kOne,
        {kListWebhooks, kPostWebhook, kReadWebhook, kChangeWebhook, kEndWebhook, kRotateWebhook,

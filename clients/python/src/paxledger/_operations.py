@@ -244,6 +244,7 @@ class ClientOperations(SyncCaller):
         tolerance: Text | None = None,
         group_by: Text | None = None,
         transit_days: int | None = None,
+        stored_mapping: bool | None = None,
         strict: bool | None = None,
         through: dt.date | None = None,
         replaces: Text | None = None,
@@ -267,6 +268,8 @@ class ClientOperations(SyncCaller):
             tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
             group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
             transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            stored_mapping: If false, `mapping` replaces the mapping of the account's settings. Otherwise its lines are added to
+            that.
             strict: If true, a missing balance proof and other doubts are failed checks too.
             through: The check `current` fails unless a closing balance reaches this day.
             replaces: The id of a reconciliation whose file this one corrects. That file is withdrawn.
@@ -289,6 +292,7 @@ class ClientOperations(SyncCaller):
                 "tolerance": given(tolerance),
                 "group_by": given(group_by),
                 "transit_days": given(transit_days),
+                "stored_mapping": given(stored_mapping),
                 "strict": given(strict),
                 "through": given(through),
                 "replaces": given(replaces),
@@ -4200,6 +4204,7 @@ class LedgerOperations(SyncCaller):
         tolerance: Text | None = None,
         group_by: Text | None = None,
         transit_days: int | None = None,
+        stored_mapping: bool | None = None,
         strict: bool | None = None,
         through: dt.date | None = None,
         replaces: Text | None = None,
@@ -4220,6 +4225,8 @@ class LedgerOperations(SyncCaller):
             tolerance: By how much the amounts of a match may differ, in major units such as `0.05`.
             group_by: A metadata field. Transfers with the same value are matched together, such as those of a payout.
             transit_days: An open transfer is in transit, and not missing, until it is this many days old.
+            stored_mapping: If false, `mapping` replaces the mapping of the account's settings. Otherwise its lines are added to
+            that.
             strict: If true, a missing balance proof and other doubts are failed checks too.
             through: The check `current` fails unless a closing balance reaches this day.
             replaces: The id of a reconciliation whose file this one corrects. That file is withdrawn.
@@ -4241,6 +4248,7 @@ class LedgerOperations(SyncCaller):
                 "tolerance": given(tolerance),
                 "group_by": given(group_by),
                 "transit_days": given(transit_days),
+                "stored_mapping": given(stored_mapping),
                 "strict": given(strict),
                 "through": given(through),
                 "replaces": given(replaces),
@@ -4419,6 +4427,7 @@ class LedgerOperations(SyncCaller):
                 "settings": given(settings),
                 "dry_run": given(dry_run),
             },
+            body={},
         )
         return result
 

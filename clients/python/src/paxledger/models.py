@@ -2587,9 +2587,9 @@ class ReconciliationPage(Model):
 class LineCondition(Model):
     """Selects lines. A field must contain the given words, ignoring case and accents."""
     min: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     max: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     side: str | None = None
     """The side of the account in this ledger. One of: debit, credit."""
     text: str | None = None
@@ -2603,9 +2603,9 @@ class LineCondition(Model):
 class TransferCondition(Model):
     """Selects transfers. A field must equal the given value."""
     min: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     max: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     side: str | None = None
     """The side of the account in this ledger. One of: debit, credit."""
     code: str | None = None
@@ -2628,7 +2628,7 @@ class FeeLimit(Model):
     rate: str | None = None
     """A fraction of the transfers' sum, such as `3/100`."""
     fixed: Amount | None = None
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -399,9 +399,9 @@ class NewKey(TypedDict, total=False):
 class LineConditionParams(TypedDict, total=False):
     """Selects lines. A field must contain the given words, ignoring case and accents."""
     min: Amount
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     max: Amount
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     side: Literal["debit", "credit"]
     """The side of the account in this ledger."""
     text: Text
@@ -414,9 +414,9 @@ class LineConditionParams(TypedDict, total=False):
 class TransferConditionParams(TypedDict, total=False):
     """Selects transfers. A field must equal the given value."""
     min: Amount
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     max: Amount
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
     side: Literal["debit", "credit"]
     """The side of the account in this ledger."""
     code: Text
@@ -436,7 +436,7 @@ class FeeLimitParams(TypedDict, total=False):
     rate: Text
     """A fraction of the transfers' sum, such as `3/100`."""
     fixed: Amount
-    """A whole number of minor units from 0 to 2^128-1."""
+    """An `Amount`, or 0."""
 
 
 class MatchingRuleParams(TypedDict, total=False):

@@ -1641,7 +1641,7 @@ public abstract class LedgerOperations {
    * /v1/ledgers/{ledger}/accounts/{account_id}/reconciliation</code>.
    */
   public Job reconcileAgain(String accountId, ReconcileAgainQuery query, RequestOptions options) {
-    return Call.run(transport, new Request(Routes.RECONCILE_AGAIN, options, ledger, accountId).query(query.toJson()), Json.type(Job.class));
+    return Call.run(transport, new Request(Routes.RECONCILE_AGAIN, options, ledger, accountId).body(Map.of()).query(query.toJson()), Json.type(Job.class));
   }
 
   /**

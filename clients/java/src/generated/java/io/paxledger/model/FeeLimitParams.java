@@ -17,13 +17,13 @@ public final class FeeLimitParams extends RequestObject {
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public FeeLimitParams fixed(BigInteger value) {
     set("fixed", value);
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public FeeLimitParams fixed(long value) {
     set("fixed", BigInteger.valueOf(value));
     return this;

@@ -6,8 +6,8 @@ import java.math.BigInteger;
 
 /**
  * Selects lines. A field must contain the given words, ignoring case and accents.
- * @param min A whole number of minor units from 0 to 2^128-1. May be null.
- * @param max A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param min An <code>Amount</code>, or 0. May be null.
+ * @param max An <code>Amount</code>, or 0. May be null.
  * @param side The side of the account in this ledger. One of: debit, credit. May be null.
  * @param text Includes the counterparty. May be null.
  * @param code The bank's code of the line, such as <code>NCHG</code>. May be null.

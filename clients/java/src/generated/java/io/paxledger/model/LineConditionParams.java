@@ -5,25 +5,25 @@ import java.math.BigInteger;
 
 /** Selects lines. A field must contain the given words, ignoring case and accents. */
 public final class LineConditionParams extends RequestObject {
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public LineConditionParams min(BigInteger value) {
     set("min", value);
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public LineConditionParams min(long value) {
     set("min", BigInteger.valueOf(value));
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public LineConditionParams max(BigInteger value) {
     set("max", value);
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public LineConditionParams max(long value) {
     set("max", BigInteger.valueOf(value));
     return this;

@@ -78,6 +78,12 @@ public final class ReconcileFileQuery extends RequestObject {
     return this;
   }
 
+  /** If false, <code>mapping</code> replaces the mapping of the account's settings. Otherwise its lines are added to that. */
+  public ReconcileFileQuery storedMapping(boolean value) {
+    set("stored_mapping", value);
+    return this;
+  }
+
   /** If true, a missing balance proof and other doubts are failed checks too. */
   public ReconcileFileQuery strict(boolean value) {
     set("strict", value);

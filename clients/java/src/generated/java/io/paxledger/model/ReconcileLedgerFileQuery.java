@@ -72,6 +72,12 @@ public final class ReconcileLedgerFileQuery extends RequestObject {
     return this;
   }
 
+  /** If false, <code>mapping</code> replaces the mapping of the account's settings. Otherwise its lines are added to that. */
+  public ReconcileLedgerFileQuery storedMapping(boolean value) {
+    set("stored_mapping", value);
+    return this;
+  }
+
   /** If true, a missing balance proof and other doubts are failed checks too. */
   public ReconcileLedgerFileQuery strict(boolean value) {
     set("strict", value);

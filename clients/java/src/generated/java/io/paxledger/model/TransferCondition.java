@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * Selects transfers. A field must equal the given value.
- * @param min A whole number of minor units from 0 to 2^128-1. May be null.
- * @param max A whole number of minor units from 0 to 2^128-1. May be null.
+ * @param min An <code>Amount</code>, or 0. May be null.
+ * @param max An <code>Amount</code>, or 0. May be null.
  * @param side The side of the account in this ledger. One of: debit, credit. May be null.
  * @param code May be null.
  * @param metadata May be null.

@@ -6,25 +6,25 @@ import java.util.Map;
 
 /** Selects transfers. A field must equal the given value. */
 public final class TransferConditionParams extends RequestObject {
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public TransferConditionParams min(BigInteger value) {
     set("min", value);
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public TransferConditionParams min(long value) {
     set("min", BigInteger.valueOf(value));
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public TransferConditionParams max(BigInteger value) {
     set("max", value);
     return this;
   }
 
-  /** A whole number of minor units from 0 to 2^128-1. */
+  /** An <code>Amount</code>, or 0. */
   public TransferConditionParams max(long value) {
     set("max", BigInteger.valueOf(value));
     return this;

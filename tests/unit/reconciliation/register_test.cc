@@ -4,19 +4,15 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "audit/reconcile/balance_proof.h"
-#include "audit/reconcile/register_update.h"
-#include "audit/reconcile/statement_lines.h"
-#include "base/digest.h"
 #include "base/random.h"
 #include "files/cells/day.h"
 #include "files/cells/text.h"
+#include "tests/unit/reconciliation/reconciled_account.h"
 
 namespace paxledger::audit {
 
@@ -24,83 +20,24 @@ namespace {
 
 using files::Cat;
 
-constexpr int64_t kMonthStart = 20'513;  // 2026-03-01
-
-struct Movement {
-  std::string reference;
-  int64_t amount = 0;
-  int64_t day = 0;  // of the month, from 0
-};
-
-/// An account and its stored register.
-class ReconciledAccount : public RegisterStore, public AccountPostings {
+/// With amounts in whole units.
+class YenAccount : public ReconciledAccount {
  public:
-  void Post(const Movement& transfer) {
-    MoneyLine& line = postings_.emplace_back(
-        MoneyLine{transfer.reference, transfer.amount < 0 ? Flow::kDebit : Flow::kCredit,
-                  static_cast<Uint128>(std::abs(transfer.amount)), kMonthStart + transfer.day,
-                  Cat("t", postings_.size())});
-    line.registered.committed_at_us = ++end_.at_us;
-    (transfer.amount < 0 ? end_.debits : end_.credits) += line.amount;
-  }
+  YenAccount() : ReconciledAccount("JPY/0") {}
 
-  void Reconcile(const std::string& csv) {
-    const Worksheet statement =
-        ReadStatementLines(files::Spool(csv), {}, "JPY/0", Perspective::kSame).value();
-    const Worksheet entry =
-        ReconcileStatement(statement, {.today = kMonthStart + 40, .file = Checksum64(csv)},
-                           entries_.empty() ? Worksheet() : newest(), *this, *this)
-            .value();
-    entries_.push_back(DecodeWorksheet(EncodeWorksheet(entry)).value_or(Worksheet()));
-    EXPECT_TRUE(DecodeRegisterPart(EncodeRegisterPart(entry), &entries_.back()));
-  }
+  void Reconcile(const std::string& csv) { ASSERT_TRUE(ReconciledAccount::Reconcile(csv).ok()); }
 
-  const Worksheet& newest() const { return entries_.back(); }
-
-  /// All that keeps the newest result from being clean.
   std::multiset<std::string> OpenItems() const {
-    std::multiset<std::string> items(newest().findings.begin(), newest().findings.end());
-    const Reconciliation summary = newest().Summary();
-    for (const size_t line : summary.missing_here) items.insert("bank " + newest().there[line].reference);
-    for (const size_t line : summary.missing_there) items.insert("ledger " + newest().here[line].reference);
-    for (const std::string& finding : BalanceFindings(newest()))
-      items.insert(finding.ends_with("is missing") ? "statement" : finding);
-    for (const LineGroup& group : newest().groups) {
-      if (!group.settled()) items.insert("unsettled " + newest().there[group.there.front()].reference);
-    }
+    std::multiset<std::string> items;
+    for (const std::string& item : OpenItemsOf(BooksOf("", newest()))) items.insert(item);
     return items;
   }
-
-  absl::Status ForEachEarlier(uint64_t /*first_entry*/, DayRange days,
-                              absl::FunctionRef<void(const Worksheet&)> visit) override {
-    for (size_t i = entries_.size() - 1; i-- > 0;) {
-      if (SettledDays(entries_[i]).Overlaps(days)) visit(entries_[i]);
-    }
-    return absl::OkStatus();
-  }
-  absl::StatusOr<Decisions> ReadDecisions(uint64_t /*after*/, DayRange /*days*/) override {
-    return Decisions();
-  }
-  absl::StatusOr<std::string> DescribeReading() override { return ""; }
-  absl::StatusOr<End> Read(int64_t from_us, absl::FunctionRef<absl::Status(MoneyLine)> visit) override {
-    for (const MoneyLine& line : postings_) {
-      absl::Status visited = line.registered.committed_at_us < from_us ? absl::OkStatus() : visit(line);
-      if (!visited.ok()) return visited;
-    }
-    return end_;
-  }
-
- private:
-  End end_{.at_us = (kMonthStart + 35) * files::kDayMicros};
-  std::vector<MoneyLine> postings_;
-  std::vector<Worksheet> entries_;
 };
 
 /// A month at the bank and in the ledger, with the faults that were planted in it.
-class BankMonth {
+class CutMonth {
  public:
-  explicit BankMonth(uint64_t seed)
-      : random_(seed), has_balances_(seed % 2 == 0), has_faults_(seed % 3 != 0) {
+  explicit CutMonth(uint64_t seed) : random_(seed), has_balances_(seed % 2 == 0), has_faults_(seed % 3 != 0) {
     for (int64_t day = 0, number = 100; day < 30; day += Below(3) == 0 ? 1 + Below(2) : 0, ++number) {
       const Movement line{Cat("INV-", number), (number * 1000 + Below(1000)) * (Below(3) == 0 ? -1 : 1), day};
       const int64_t fault = has_faults_ && day > 3 && day < 26 ? Below(70) : -1;
@@ -158,11 +95,16 @@ class BankMonth {
 
 TEST(Register, IsCleanExactlyIfNothingIsWrongWhateverTheFilesAndTheirOrder) {
   for (uint64_t seed = 1; seed <= 600; ++seed) {
-    BankMonth month(seed);
-    ReconciledAccount account;
+    CutMonth month(seed);
+    YenAccount account;
     std::vector<Movement> backdated;
-    for (const Movement& transfer : month.transfers)
-      month.Below(10) == 0 ? backdated.push_back(transfer) : account.Post(transfer);
+    for (const Movement& transfer : month.transfers) {
+      if (month.Below(10) == 0) {
+        backdated.push_back(transfer);
+      } else {
+        account.Post(transfer);
+      }
+    }
     for (const std::string& file : month.files) {
       for (; !backdated.empty() && (&file == &month.files.back() || month.Below(2) == 0);
            backdated.pop_back())
@@ -182,7 +124,7 @@ TEST(Register, IsCleanExactlyIfNothingIsWrongWhateverTheFilesAndTheirOrder) {
 }
 
 TEST(Register, MatchesATransferOnceAndWaitsForACheque) {
-  ReconciledAccount account;
+  YenAccount account;
   account.Post({"cheque 1", -5, 1});
   account.Post({"late 1", 7, 4});
   account.Reconcile("Date,Reference,Amount\n2026-03-01,fee 1,-1\n2026-03-04,late 1,7\n");
@@ -192,20 +134,20 @@ TEST(Register, MatchesATransferOnceAndWaitsForACheque) {
 }
 
 TEST(Register, KeepsEveryLineThatMovesTheBalance) {
-  ReconciledAccount sweeps;
+  YenAccount sweeps;
   for (const char* line : {"in 1,10,10", "in 2,10,10", "out 1,-10,0"})
     sweeps.Reconcile(Cat("Date,Reference,Amount,Balance\n2026-03-02,", line, "\n"));
   EXPECT_THAT(sweeps.OpenItems(), testing::ElementsAre("bank in 1", "bank in 2", "bank out 1"));
   sweeps.Reconcile("Date,Reference,Amount,Balance\n2026-03-03,newer,-4,10\n2026-03-03,older,4,14\n");
   EXPECT_THAT(sweeps.OpenItems(), testing::SizeIs(5));
-  ReconciledAccount fuel;
+  YenAccount fuel;
   fuel.Reconcile(
       "Date,Reference,Amount,Balance\n2026-03-02,a,1,1\n2026-03-03,b,2,3\n2026-03-04,Total Fuels,3,6\n");
   EXPECT_THAT(fuel.OpenItems(), testing::Contains("bank Total Fuels"));
 }
 
 TEST(Register, FindsATransferThatWasBackdatedToBeforeTheFirstStatement) {
-  ReconciledAccount account;
+  YenAccount account;
   account.Post({"A1", 30, 0});
   const std::string file = "Date,Reference,Amount,Balance\n2026-03-01,A1,30,30\n";
   account.Reconcile(file);
