@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { check, downloaded, sees, shot, until, walks } from "./walk.js";
+import { cellsOf, check, downloaded, sees, shot, until, walks } from "./walk.js";
 
 const HOSTILE = "<img src=x onerror=alert(1)> \u202egnp\u2028é";
 
@@ -26,7 +26,7 @@ async function nameAccounts(page, credit, debit) {
   await press(page, "Preview import");
 }
 
-const walk = walks();
+const walk = walks({ people: { vera: ["auditor"] } });
 
 walk("the month is read for any day, closed by its name, and downloaded", async ({ cluster, open }) => {
   const customers = Array.from({ length: 120 }, (_, index) => `customer:${String(index).padStart(3, "0")}`);
@@ -264,6 +264,11 @@ walk("a statement's difference is explained and its open lines are worked throug
   await press(page, "Compare again");
   await press(page, "Proposed 1");
   await press(page, "Accept");
+  await sees(page, /No items are open\..*Explained items \+5\.00 EUR/);
+  await page.getByRole("link", { name: "Reconcile" }).click();
+  await choose(page, "december.csv", statement);
+  await page.getByLabel("Account in firm").fill("bank:main");
+  await press(page, /^Compare$/);
   await sees(page, "Every line is matched or explained. On the explained lines, the bank has 5.00 EUR less than the ledger.");
   assert.match((await downloaded(page, "Download CSV")).text, /decided,.*by fiona: the bank kept a fee/);
   assert.match((await downloaded(page, "Download HTML report")).text, /&lt;b&gt;Q4/);
@@ -272,7 +277,7 @@ walk("a statement's difference is explained and its open lines are worked throug
   await sees(page, "Decided 3");
 
   await page.getByRole("link", { name: "Reconcile" }).click();
-  await sees(page, /(bank:main@december\.csv-.*){2}/);
+  await sees(page, /bank:main@december\.csv-.*bank:main@again-.*bank:main@december\.csv-/);
   await choose(page, "short.csv", "date,amount\n03/04/2026,5.00\n");
   await page.getByLabel("Account in firm").fill("sales");
   await page.keyboard.press("Enter");
@@ -280,6 +285,118 @@ walk("a statement's difference is explained and its open lines are worked throug
   await page.getByLabel("Date format").selectOption("dmy");
   await press(page, /^Compare$/);
   await sees(page, /3 Apr 2026.*1 line is open\. On open lines, the bank has 5\.00 EUR more than the ledger\./);
+});
+
+async function compare(page, name, lines, fill) {
+  await choose(page, name, lines.join("\n"));
+  await fill?.();
+  const [sent] = await Promise.all([page.waitForRequest("**/v1/audit/statements?*"), press(page, /^Compare$/)]);
+  return Object.fromEntries(new URL(sent.url()).searchParams);
+}
+
+walk("a failed check is explained, and a wrong file is corrected and withdrawn", async ({ cluster, open }) => {
+  await makeLedger(cluster, "claims", ["bank", "sales"], [["2025-12-02", "sales", "bank", "1000", "inv-1"], ["2025-12-03", "sales", "bank", "2000", "inv-2"]]);
+  const page = await open("fiona", "#/claims/reconcile?account=bank");
+  const lines = ["date,reference,amount", "2025-12-02,inv-1,10.00", "2025-12-03,inv-2,20.00"];
+  await compare(page, "first.csv", lines, async () => {
+    await page.getByLabel("Strict mode").selectOption("On");
+    await page.getByLabel("Must cover through").fill("2025-12-04");
+  });
+  assert.doesNotMatch(await sees(page, /2 checks failed\..*Checks in strict mode: 2 failed.*Balance proof Failed No balance proof/), /--[a-z]|ledgerctl/);
+  await page.getByLabel("Failed check: b1").check();
+  await page.getByLabel("Failed check: b2").check();
+  await sees(page, "A failed check can only be explained.");
+  assert.equal(await page.getByRole("button", { name: /^Match \d/ }).count(), 0);
+  await check(page, "reconcile-checks");
+  await page.getByLabel("Explanation").fill(HOSTILE);
+  await page.keyboard.press("Enter");
+  await sees(page, /Every line is matched or explained\..*<img src=x onerror=alert\(1\)> U\+202Egnp/);
+
+  const first = page.url();
+  await page.getByRole("link", { name: "Upload a corrected file" }).click();
+  await sees(page, "This file replaces the file of bank@first.csv");
+  await compare(page, "second.csv", ["date,reference,amount,balance", "2025-12-02,inv-1,10.00,10.00", "2025-12-03,inv-3,7.00,17.00"]);
+  await sees(page, "Statements cover the account through 3 Dec 2025.");
+  assert.deepEqual(await cellsOf(page, "Dropped lines"), [["3 Dec 2025 +20.00 EUR inv-2", "t-1"]]);
+  await page.goto(first);
+  await page.getByRole("link", { name: "View the newest result" }).click();
+  await sees(page, "Dropped lines");
+  await press(page, "Withdraw this file");
+  await page.getByLabel("Reason").fill("another company's file");
+  await page.getByLabel("Release the transfers").check();
+  await check(page, "reconcile-withdraw");
+  await press(page, /^Withdraw$/);
+  await sees(page, /This file was withdrawn.*Released transfers.*inv-1/);
+  await check(page, "reconcile-released");
+});
+
+walk("a rule is tried and saved, and its fees are booked", async ({ cluster, open }) => {
+  await makeLedger(cluster, "cards", [{ id: "bank", normal_side: "debit" }, "sales", "fees"], [["2025-12-01", "bank", "sales", "10000"], ["2025-12-08", "bank", "sales", "20000"]]);
+  const settings = "/v1/ledgers/cards/accounts/bank/reconciliation-settings";
+  const page = await open("root", "#/cards/reconcile?account=bank");
+  const head = "date,text,amount,balance";
+  await compare(page, "cards.csv", [head, "2025-12-02,ACQUIRER <b>1</b>,97.00,97.00", "2025-12-09,ACQUIRER 2,195.00,292.00", "2025-12-10,Account charge,-4.00,288.00"]);
+  await sees(page, "Open 5");
+  await page.getByRole("link", { name: "Settings and matching rules" }).click();
+  await sees(page, "This account has no reconciliation settings yet.");
+  await page.getByLabel("Treat a bank deposit as").selectOption("opposite");
+  await page.getByLabel("Days in transit").fill("400");
+  await press(page, "Add a rule");
+  await page.getByLabel("Name", { exact: true }).fill("charges");
+  await page.getByLabel("Line text contains").fill("charge");
+  await page.getByLabel("Fee account").fill("fees");
+  await press(page, "Add a rule");
+  await page.getByLabel("Name", { exact: true }).fill("card payout");
+  await page.getByLabel("Result").selectOption("match");
+  for (const [label, text] of [["Line text contains", "acquirer"], ["Minimum days", "1"], ["Maximum days", "2"], ["Fee account", "fees"], ["Fee rate", "3/100"]]) await page.getByLabel(label).fill(text);
+  await press(page, "Move up rule 2");
+  await press(page, "Collapse rule 1");
+  await press(page, "Try on the open items");
+  await sees(page, "Unable to try the settings. Correct the marked fields.");
+  await sees(page.locator(".field:has([aria-invalid=true])"), /^Days in transit Must .*366.* Name Must /);
+  await check(page, "reconcile-settings-wrong");
+  await page.getByLabel("Days in transit").fill("2");
+  await page.getByLabel("Name", { exact: true }).fill("card-payout");
+  await press(page, "Collapse rule 1");
+  await press(page, "Try on the open items");
+  await sees(page, /0 matches, 3 fees to book and 0 proposals\. 0 items stay open\..*card-payout.*ACQUIRER <b>1<\/b>.*3\.00 EUR debited to fees/);
+  await check(page, "reconcile-settings");
+  assert.equal((await cluster.must("GET", settings)).version, 0);
+
+  await press(page, "Save settings");
+  await sees(page, "Version 1 was saved.");
+  assert.deepEqual((await cluster.must("GET", settings)).rules.map(({ name }) => name), ["card-payout", "charges"]);
+  await press(page, "Compare again");
+  await sees(page, /3 fees are ready to book\..*card-payout settings version 1/);
+  await check(page, "reconcile-fees");
+  const auditor = await open("vera", new URL(page.url()).hash);
+  await sees(auditor, "3 fees are ready to book.");
+  assert.equal(await auditor.getByRole("button", { name: /^Book/ }).count(), 0);
+  await press(page, /^Book fee of 4\.00/);
+  await sees(page, "2 fees are ready to book.");
+  await page.getByRole("button", { name: "Book all 2 fees" }).dblclick();
+  await sees(page, /No items are open\..*card-payout settings version 1/);
+  await shot(page, "reconcile-booked");
+  assert.deepEqual([await balance(cluster, "cards", "bank"), await balance(cluster, "cards", "fees")], ["28800", "-1200"]);
+
+  // The form overrides no setting.
+  await page.getByRole("link", { name: "Settings and matching rules" }).click();
+  await page.getByLabel("Days in transit").fill("5");
+  await cluster.must("PUT", settings, { perspective: "opposite", mapping: "stripe", rules: [{ name: "old" }] });
+  await press(page, "Save settings");
+  await sees(page, "Another request made a conflicting change first.");
+  await press(page, "Discard your edits and load version 2");
+  const other = await open("fiona", "#/cards/reconcile?account=bank");
+  assert.deepEqual(await compare(other, "next.csv", [head]), { ledger: "cards", account: "bank" });
+
+  await cluster.must("PUT", "/v1/ledgers/cards/approval-rules", { reconciliation: true });
+  await page.reload();
+  await press(page, "Remove rule 1");
+  await press(page, "Request approval");
+  await sees(page, "Waiting for approval.");
+  await page.getByRole("link", { name: "View request" }).click();
+  await sees(page, "Pending: Change the reconciliation settings of bank");
+  assert.equal((await cluster.must("GET", settings)).version, 2);
 });
 
 walk("an import outlives its data centre and lost responses, and pays each row once", async ({ cluster, open }) => {

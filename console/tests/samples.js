@@ -59,6 +59,7 @@ export async function fillSamples(cluster, days) {
     import: ["Import payments"],
     reconcile: ["Reconciliation history"],
     [`reconcile/${reconciliation}`]: ["fee-1"],
+    "reconcile-settings/bank:operating": ["No rules yet."],
     now: ["dc3"],
     safety: ["Run an audit"],
     [`report/${report.id}`]: ["Download HTML report"],

@@ -26,6 +26,7 @@ const EMPTY = {
   import: "Import payments",
   reconcile: "No reconciliations yet.",
   "reconcile/nothing": "Reconciliation not found.",
+  "reconcile-settings/nobody": "Account “nobody” was not found in main.",
   now: "dc3",
   safety: "Run an audit",
   "report/nothing": "Audit report not found.",

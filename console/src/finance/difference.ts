@@ -5,9 +5,28 @@ import { scaleOf } from "../words/amounts";
 export type Side = "debit" | "credit";
 export type Line = Schemas["TheirLine"] | Schemas["OurLine"];
 export type Group = Schemas["ReconciledGroup"];
-export type Kind = "open" | "proposed" | "decided" | "matched";
+export type Kind = "open" | "suggested" | "proposed" | "decided" | "matched";
 
 const DAY_MS = 86_400_000;
+
+const CHECKS: Record<string, string> = {
+  account: "Right bank account",
+  complete: "File is complete",
+  continuous: "No statement is missing",
+  consistent: "Files agree",
+  proof: "Balance proof",
+  current: "Up to date",
+};
+
+/** A check that only a newer node knows is shown by its name. */
+export function checkText(name: string): string {
+  return (Object.hasOwn(CHECKS, name) && CHECKS[name]) || name;
+}
+
+/** A failed check is a line without an amount. It can be explained, but not matched. */
+export function isFailedCheck(line: Line): line is Schemas["TheirLine"] & { name: string; reference: string } {
+  return "line" in line && line.amount === "0" && /^b\d+$/.test(line.name ?? "") && line.reference !== null;
+}
 
 /** Days from an open item's oldest line to the end of the account's latest statement. */
 export function ageOf({ there, here }: Group, result: Schemas["ReconciliationResult"]): number {
@@ -16,6 +35,7 @@ export function ageOf({ there, here }: Group, result: Schemas["ReconciliationRes
 
 export function groupsOf(result: Schemas["ReconciliationResult"]): Record<Kind, Group[]> {
   const ofPair = ({ there, here }: Schemas["ReconciledPair"]): Group => ({ rule: "", there: [there], here: [here] });
+  const ofMatch = (pair: Schemas["ReconciledPair"]): Group => ({ ...ofPair(pair), rule: pair.rule ?? pair.by, settings_version: pair.settings_version });
   const open = [
     ...result.differing.map(ofPair),
     ...result.missing_here.map((line) => ({ rule: "", there: [line], here: [] })),
@@ -23,7 +43,7 @@ export function groupsOf(result: Schemas["ReconciliationResult"]): Record<Kind, 
     ...(result.in_transit ?? []).map((line) => ({ rule: "in_transit", there: [], here: [line] })),
     ...(result.balance_items ?? []).map((line) => ({ rule: "balance", there: [line], here: [] })),
   ].sort((a, b) => ageOf(b, result) - ageOf(a, result));
-  return { open, proposed: result.proposed ?? [], decided: result.decided ?? [], matched: [...result.matched.map(ofPair), ...(result.groups ?? [])] };
+  return { open, suggested: result.suggested ?? [], proposed: result.proposed ?? [], decided: result.decided ?? [], matched: [...result.matched.map(ofMatch), ...(result.groups ?? [])] };
 }
 
 /** What the lines add to the balance of an account of this side. */

@@ -97,6 +97,17 @@ export function inWords(why: string): string {
     .replace(FLAG, (_, name: string) => `“${optionOf(name).label}”`);
 }
 
+/** A finding or the reason of a check, with the console's actions in place of ledgerctl's commands and flags. */
+export function findingText(finding: string): string {
+  const text = finding
+    .replace(/run: ledgerctl audit decide \S+ explain --lines (\S+) --why '[^']*'$/, "explain line $1")
+    .replace("Reconcile the right file with --replaces ", "Upload a corrected file for ")
+    .replace(/^no --through was given$/, "no day was given in “Must cover through”")
+    .replace("in `bank_accounts`", "among the bank accounts in the settings")
+    .replace(/(?<= |^)--(closing-balance)(?=[ ,]|$)/, (_, name: string) => `“${optionOf(name).label}”`);
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** By its name where that is beyond doubt, else by its number. */
 export function columnTemplate(columns: string[], index: number): string {
   const name = columns[index] ?? "";

@@ -10,4 +10,5 @@ export const pages: Page[] = [
   { name: "journal-entry", title: "Journal entry", needs: ["transfers:post", "transfers:read", "accounts:read"], load: () => import("./journal-entry") },
   { name: "import", title: "Import", needs: ["transfers:post", "transfers:read", "accounts:read"], load: () => import("./import") },
   { name: "reconcile", title: "Reconcile", needs: ["audit:read", "accounts:read"], allLedgers: true, load: () => import("./reconcile") },
+  { name: "reconcile-settings", title: "Reconciliation settings", needs: ["audit:read", "accounts:read"], allLedgers: true, under: "reconcile", load: () => import("./reconcile-settings") },
 ];

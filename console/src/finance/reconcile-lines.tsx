@@ -13,8 +13,10 @@ import { Text } from "../parts/text";
 import { amountText, counted } from "../words/amounts";
 import { dayText, timeText } from "../words/days";
 import { useBooking } from "./book-line";
-import { ageOf, differenceOf, type Group, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
+import { ageOf, checkText, differenceOf, type Group, isFailedCheck, type Kind, type Line, namesOf, type Side, sumOf } from "./difference";
+import { findingText } from "./mapping";
 import { LongTable, once } from "./parts";
+import { Fee, type FeeBooking } from "./reconcile-fees";
 
 type Decision = Schemas["Decisions"]["decisions"][number];
 
@@ -25,34 +27,43 @@ interface Props {
   result: Schemas["ReconciliationResult"];
   side: Side;
   zone: string;
+  fees: FeeBooking;
 }
 
 const LINES_SHOWN = 20;
-const EMPTY = { open: "No open lines.", proposed: "No proposed matches.", decided: "No decisions yet.", matched: "No matched lines." };
+const EMPTY = { open: "No open lines.", suggested: "No fees to book.", proposed: "No proposed matches.", decided: "No decisions yet.", matched: "No matched lines." };
 const CAPTIONS = {
   open: "Select lines to match or explain.",
+  suggested: "A rule matches these lines once the fee is booked.",
   proposed: "The amounts and dates match, but no reference confirms the match.",
   decided: "Decisions still apply when you compare the statement again.",
-  matched: "These lines match by a reference or an id.",
+  matched: "These lines match by a reference, an id or a rule.",
 };
 
 const keyOf = (group: Group) => JSON.stringify(namesOf([group]));
 
 function standing({ rule, there: [theirs], here: [ours] }: Group): string {
+  if (theirs && isFailedCheck(theirs)) return "Failed check";
   if (rule) return rule === "balance" ? "Balances differ" : "In transit";
   if (!theirs || !ours) return theirs ? "Bank only" : "Ledger only";
   return theirs.amount === ours.amount && theirs.side === ours.side ? "Dates differ" : "Amounts differ";
 }
 
-function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: string; asset: string; side: Side }) {
+export function RuleName({ group: { rule, settings_version } }: { group: Group }) {
+  return <><span class="name"><Text>{rule}</Text></span> {settings_version && <div class="lesser nowrap">settings version {settings_version}</div>}</>;
+}
+
+export function LineList({ lines, ledger, asset, side }: { lines: Line[]; ledger: string; asset: string; side: Side }) {
   if (lines.length === 0) return null;
   return (
     <ul class="lines">
       {lines.slice(0, LINES_SHOWN).map((line) => (
         <li>
-          <span class="lesser nowrap">{dayText(line.date)}</span> <Amount of={sumOf([line], side)} asset={asset} signed />{" "}
+          <span class="lesser nowrap">{dayText(line.date)}</span> {!isFailedCheck(line) && <Amount of={sumOf([line], side)} asset={asset} signed />}{" "}
           {"transfer_id" in line ? (
             <a href={href(ledgerOf(line, ledger), "payment", line.transfer_id)}><Text>{line.reference ?? line.transfer_id}</Text></a>
+          ) : isFailedCheck(line) ? (
+            <><Badge>{line.name}</Badge> Check “<Text>{checkText(line.reference)}</Text>”: <Text>{findingText(line.text ?? "")}</Text></>
           ) : (
             <Text>{[line.reference, line.text].filter(Boolean).join(" · ") || `line ${line.line}`}</Text>
           )}{" "}
@@ -74,6 +85,8 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
   const names = namesOf(chosen);
   const lines = counted(names.there.length + names.here.length, "line");
   const difference = differenceOf(chosen, side);
+  const hasCheck = chosen.some(({ there }) => there.some(isFailedCheck));
+  const canMatch = difference === 0n && !hasCheck;
   const pairs = chosen.filter(({ there, here }) => there.length > 0 && here.length > 0);
   const explain = (event: Event) => {
     event.preventDefault();
@@ -82,11 +95,11 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
   };
   return (
     <form class="chosen" aria-label="Selected lines" onSubmit={explain}>
-      <p role="status">{lines} selected. {difference === 0n ? "The totals are equal." : `The difference is ${amountText(difference, asset, { signed: true })}.`}</p>
+      <p role="status">{lines} selected. {hasCheck ? "A failed check can only be explained." : difference === 0n ? "The totals are equal." : `The difference is ${amountText(difference, asset, { signed: true })}.`}</p>
       <div class="filters">
-        {difference === 0n && <button type="button" class="primary" onClick={() => decide(`Match ${lines}`, [{ action: "match", ...names }])}>Match {lines}</button>}
+        {canMatch && <button type="button" class="primary" onClick={() => decide(`Match ${lines}`, [{ action: "match", ...names }])}>Match {lines}</button>}
         <Field label="Explanation" maxLength={255} value={why} onInput={setWhy} wrong={tried && why.trim() === "" && "Enter an explanation for the audit trail."} />
-        <button class={difference === 0n ? undefined : "primary"}>Explain {lines}</button>
+        <button class={canMatch ? undefined : "primary"}>Explain {lines}</button>
         {pairs.length === chosen.length && <button type="button" onClick={() => decide(`Unpair ${lines}`, pairs.map((pair) => ({ action: "reject", ...namesOf([pair]) })))}>Unpair lines</button>}
       </div>
     </form>
@@ -94,7 +107,7 @@ function Chosen({ chosen, asset, side, decide }: { chosen: Group[]; asset: strin
 }
 
 /** The lines of one kind, and what can be decided about them. */
-export function Lines({ id, kind, groups, result, side, zone }: Props) {
+export function Lines({ id, kind, groups, result, side, zone, fees }: Props) {
   const { ledger, asset } = result;
   const booking = useBooking(result, side);
   const mutation = useMutation<unknown>("decide", id);
@@ -104,7 +117,8 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
     if (mutation.outcome?.kind === "done") setKeys([]);
   }, [mutation.outcome]);
   const chosen = kind === "open" && keys.length > 0 ? groups.filter((group) => keys.includes(keyOf(group))) : [];
-  const decides = may("audit:run");
+  const decides = may("audit:run") && !result.dry_run;
+  const books = may("transfers:post") && !result.dry_run;
   const decide = (what: string, decisions: Decision[]) =>
     mutation.run({ what, whether: "the decision was saved", request: request("post", "/v1/audit/reconciliations/{id}/decisions", { id }, { decisions }), timeoutMs: 25_000 });
   const action = (words: string, act: Decision["action"], some: Group[], primary?: boolean) => (
@@ -120,10 +134,17 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
       <label class="pick nowrap">
         <input type="checkbox" checked={keys.includes(key)} onChange={toggle} />
         {standing(group)}
-        {line && <span class="spoken">: {amountText(line.amount, asset)}, {dayText(line.date)}</span>}
+        {line && <span class="spoken">: {isFailedCheck(line) ? line.name : amountText(line.amount, asset)}, {dayText(line.date)}</span>}
       </label>
     );
   };
+  const bookFee = ({ transfer }: Group) =>
+    transfer && books && (
+      <button type="button" aria-disabled={fees.busy} onClick={once(() => fees.book([transfer]))}>
+        Book fee<span class="spoken"> of {amountText(transfer.amount, asset)}, {dayText(transfer.effective_date)}</span>
+      </button>
+    );
+  const certain = groups.flatMap(({ transfer, ambiguous }) => (transfer && !ambiguous ? [transfer] : []));
   const list = (lines: Line[]) => <LineList lines={lines} ledger={ledger} asset={asset} side={side} />;
   return (
     <>
@@ -140,10 +161,12 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
         empty={EMPTY[kind]}
         columns={[
           kind === "open" && { head: "Reason", cell: (group) => (decides ? pick(group) : standing(group)) },
-          kind === "open" && { head: "Age", numeric: true, cell: (group) => counted(ageOf(group, result), "day") },
+          kind === "open" && { head: "Age", numeric: true, cell: (group) => <span class="nowrap">{counted(ageOf(group, result), "day")}</span> },
           { head: "Bank", cell: ({ there }) => list(there) },
           { head: "Ledger", cell: ({ here }) => list(here) },
-          kind !== "proposed" && { head: "Difference", numeric: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
+          kind !== "open" && kind !== "decided" && { head: "Rule", cell: (group) => <><RuleName group={group} /> {group.ambiguous && <Badge tone="wait">Other transfers fit too</Badge>}</> },
+          kind === "suggested" && { head: "Fee", cell: (group) => <Fee group={group} result={result} /> },
+          kind !== "proposed" && kind !== "suggested" && { head: "Difference", numeric: true, cell: (group) => <Amount of={differenceOf([group], side)} asset={asset} signed /> },
           kind === "decided" && {
             head: "Decision",
             cell: ({ rule, why, who, decided_at }) => (
@@ -153,11 +176,18 @@ export function Lines({ id, kind, groups, result, side, zone }: Props) {
             ),
           },
           kind === "open" && may("transfers:post", "transfers:read") && { head: "Actions", cell: ({ rule, there: [line], here }) => !rule && line && here.length === 0 && booking.button(line) },
+          (decides || books) && kind === "suggested" && { head: "Actions", cell: (group) => <div class="actions close">{bookFee(group)}{decides && action("Reject", "reject", [group])}</div> },
           decides && kind === "proposed" && { head: "Actions", cell: (group) => <div class="actions close">{action("Accept", "match", [group])}{action("Reject", "reject", [group])}</div> },
           decides && (kind === "decided" || kind === "matched") && { head: "Actions", cell: (group) => action("Reopen", "reopen", [group]) },
         ]}
       />
       {decides && kind === "proposed" && groups.length > 1 && <div class="actions">{action(`Accept all ${counted(groups.length, "proposal")}`, "match", groups, true)}</div>}
+      {books && groups.length > 1 && certain.length > 0 && (
+        <div class="actions">
+          <button type="button" class="primary" aria-disabled={fees.busy} onClick={once(() => fees.book(certain))}>Book {certain.length === groups.length && "all "}{counted(certain.length, "fee")}</button>
+          {certain.length < groups.length && <span class="lesser">This skips each fee for which other transfers fit too.</span>}
+        </div>
+      )}
       {chosen.length > 0 && <Chosen chosen={chosen} asset={asset} side={side} decide={decide} />}
     </>
   );

@@ -12,10 +12,12 @@ import { Facts, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { amountText, counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
-import { differenceOf, type Group, groupsOf, type Kind, type Side, statedBalance, sumOf } from "./difference";
+import { differenceOf, type Group, groupsOf, isFailedCheck, type Kind, type Side, statedBalance, sumOf } from "./difference";
 import { inWords, parseMapping } from "./mapping";
 import { Kinds } from "./parts";
-import { comparisonOf, useCompare } from "./reconcile-form";
+import { useFeeBooking } from "./reconcile-fees";
+import { Checks, FileActions, Findings, isWithdrawn, Removed } from "./reconcile-file";
+import { useCompare } from "./reconcile-form";
 import { Lines } from "./reconcile-lines";
 import { BalanceProof, OpenItemsByAge } from "./reconcile-proof";
 
@@ -40,7 +42,10 @@ interface Sum {
   ledger: bigint;
 }
 
-const KINDS: [Kind, string][] = [["open", "Open"], ["proposed", "Proposed"], ["decided", "Decided"], ["matched", "Matched"]];
+const KINDS: [Kind, string][] = [["open", "Open"], ["suggested", "Suggested"], ["proposed", "Proposed"], ["decided", "Decided"], ["matched", "Matched"]];
+
+/** “Compare again” reads no file, and its result has only the items that were still open. */
+const hasFile = (result: Schemas["ReconciliationResult"]) => Boolean(result.reading?.length);
 
 function balanceRow(name: string, stated: string | undefined, ledger: bigint | undefined, asset: string): Sum | undefined {
   const bank = statedBalance(stated, asset);
@@ -52,21 +57,27 @@ function verdict({ result, balances: { side } }: Props, groups: Record<Kind, Gro
   const [open, decided] = [differenceOf(groups.open, side), differenceOf(groups.decided, side)];
   const gap = end && end.bank - end.ledger;
   // A proof accounts for the whole difference, or lists the rest as an open item.
-  const rest = gap === undefined || result.proof ? 0n : gap - open - decided;
+  const rest = gap === undefined || result.proof || isWithdrawn(result) ? 0n : gap - open - decided - differenceOf(groups.suggested, side);
   const more = (minor: bigint) => `the bank has ${money(minor)} ${minor > 0n ? "more" : "less"} than the ledger`;
+  const toBook = `${counted(groups.suggested.length, "fee is", "fees are")} ready to book.`;
   const lead = [
     decided !== 0n && `On the explained lines, ${more(decided)}.`,
     rest !== 0n && `At the end of the period, ${gap ? more(gap) : "the balances are equal"}. These lines do not account for ${money(rest)} of the difference. Check the opening balance, matches that cross the start or end of the period, and transfers booked since the comparison.`,
-    gap === undefined && "The statement has no closing balance, so only its lines were compared.",
+    gap === undefined && !result.proof && "There is no closing balance, so only the lines were compared.",
+    groups.open.length > 0 && groups.suggested.length > 0 && toBook,
     groups.open.length > 0 && groups.proposed.length > 0 && `${counted(groups.proposed.length, "proposed match also needs", "proposed matches also need")} your review.`,
   ].filter(Boolean).join(" ");
   const count = groups.open.length;
+  const failed = groups.open.filter(({ there }) => there.some(isFailedCheck)).length;
+  if (failed > 0) return { lead, tone: "wait", title: `${counted(failed, "check")} failed${count > failed ? `, and ${counted(count - failed, "other line is", "other lines are")} open` : ""}.` };
   if (count > 0 && result.explained) return { lead, tone: "good", title: `The statement matches the ledger, and ${counted(count, "transfer is", "transfers are")} in transit.` };
   if (count > 0 && open === 0n) return { lead, title: `${counted(count, "line is", "lines are")} open, with a net difference of zero.` };
   if (count > 0 && gap === open && !result.balance_items?.length) return { lead: `${more(open).replace("t", "T")}. ${lead}`, title: `${counted(count, "line explains", "lines explain")} the whole difference of ${money(open)}.` };
   if (count > 0) return { lead, title: `${counted(count, "line is", "lines are")} open. On open lines, ${more(open)}.` };
+  if (groups.suggested.length > 0) return { lead, title: toBook };
   if (groups.proposed.length > 0) return { lead, title: `No lines are open, but ${counted(groups.proposed.length, "proposed match needs", "proposed matches need")} your review.` };
   if (!result.explained || rest !== 0n) return { lead, tone: "wait", title: "No lines are open, but the balances do not match." };
+  if (!hasFile(result)) return { lead, tone: "good", title: "No items are open." };
   return { lead, tone: "good", title: groups.decided.some(({ rule }) => rule === "explain") ? "Every line is matched or explained." : "The statement matches the ledger." };
 }
 
@@ -82,9 +93,10 @@ export function Result(props: Props) {
     bank: sumOf(groups[kind].flatMap(({ there }) => there), balances.side),
     ledger: sumOf(groups[kind].flatMap(({ here }) => here), balances.side),
   }));
-  const kind = (KINDS.find(([one]) => one === show) ?? KINDS.find(([one]) => groups[one].length > 0))?.[0] ?? "open";
-  const { mutation, compare } = useCompare(ledger);
-  const comparison = comparisonOf(job.id);
+  const kinds = KINDS.filter(([one]) => one !== "suggested" || groups.suggested.length > 0);
+  const kind = (kinds.find(([one]) => one === show) ?? kinds.find(([one]) => groups[one].length > 0))?.[0] ?? "open";
+  const { mutation, compareAgain } = useCompare(ledger);
+  const fees = useFeeBooking(result, () => may("audit:run") && compareAgain(account));
   const saved = (type: string) => () => getFile("/v1/audit/reconciliations/{id}", { id: job.id }, { headers: { Accept: type }, timeoutMs: 25_000 });
   const name = `reconciliation-${account}-${last_day}`;
   const amount = (sum: Sum, of: bigint) => <Amount of={of} asset={asset} signed={sum !== start && sum !== end} />;
@@ -93,8 +105,10 @@ export function Result(props: Props) {
   const days = `${dayText(first_day)} to ${dayText(last_day)} (${zoneText(fileZone && !fileZone.includes("{") ? fileZone : "UTC")})`;
   return (
     <>
-      <Headline about={<>Bank statement for <a href={statement}><Text>{account}</Text></a> in {ledger}, {days}</>} tone={tone} title={title}>{lead}</Headline>
-      {result.findings?.map((finding) => <Notice tone="wait"><Text>{finding}</Text></Notice>)}
+      <Headline about={<>{hasFile(result) ? "Bank statement for" : "Open items of"} <a href={statement}><Text>{account}</Text></a> in {ledger}{hasFile(result) && `, ${days}`}</>} tone={tone} title={title}>{lead}</Headline>
+      {result.superseded_by && <Notice>This account was compared again later. <a href={href(ledger, "reconcile", result.superseded_by)}>View the newest result</a> for all open items.</Notice>}
+      <Findings result={result} />
+      <Checks result={result} />
       <div class="summary">
         <Table
           caption={<span class="spoken">Reconciliation summary</span>}
@@ -109,15 +123,19 @@ export function Result(props: Props) {
       </div>
       {result.proof && <div class="summary"><BalanceProof proof={result.proof} asset={asset} /></div>}
       {groups.open.length > 0 && <div class="summary"><OpenItemsByAge open={groups.open} result={result} side={balances.side} /></div>}
-      <Kinds kinds={KINDS.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
-      <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={balances.side} zone={zone} />
+      <Kinds kinds={kinds.map(([one, words]) => [one, words, groups[one].length])} value={kind} onChange={(one) => setQuery({ show: one })} />
+      <Lines id={job.id} kind={kind} groups={groups[kind]} result={result} side={balances.side} zone={zone} fees={fees} />
+      {fees.status}
+      <Removed result={result} side={balances.side} />
       <div class="actions close">
         <Download name={`${name}.csv`} file={saved("text/csv")}>Download CSV</Download>
         <Download name={`${name}.html`} file={saved("text/html")}>Download HTML report</Download>
-        {comparison && <button type="button" aria-disabled={mutation.busy} onClick={() => compare(comparison)}>Compare again</button>}
+        {may("audit:run") && <button type="button" aria-disabled={mutation.busy} onClick={() => compareAgain(account)}>Compare again</button>}
+        <a class="no-print" href={href(ledger, "reconcile-settings", account)}>Settings and matching rules</a>
         {!may("audit:run") && <span class="lesser">You do not have permission to match or explain lines.</span>}
       </div>
       <MutationStatus mutation={mutation} done={() => "Comparing …"} />
+      {may("audit:run") && hasFile(result) && <FileActions id={job.id} result={result} />}
       <details>
         <summary>File details</summary>
         <Facts

@@ -1,23 +1,21 @@
 import { useState } from "preact/hooks";
 import { get } from "../api/calls";
-import { absent } from "../api/problem";
 import { useRead } from "../api/read";
 import { may } from "../api/session";
 import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { href } from "../frame/router";
 import { Headline } from "../parts/headline";
-import { Badge } from "../parts/notice";
+import { Badge, Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { addDays, timeText, zoneText } from "../words/days";
 import { inWords, optionsAsked } from "./mapping";
 import { FileDrop } from "./parts";
-import { type Comparison, CompareForm, comparisonOf } from "./reconcile-form";
+import { type Comparison, CompareForm, comparisonOf, readEndedJob } from "./reconcile-form";
 import { type LedgerBalances, Result } from "./reconcile-result";
 
-const POLL_MS = 300;
 const STATES = { waiting: "Queued", running: "In progress", done: "Completed", failed: "Failed" };
 
 function Earlier({ ledger, zone }: { ledger: string; zone: string }) {
@@ -44,8 +42,8 @@ function Earlier({ ledger, zone }: { ledger: string; zone: string }) {
 
 function Start({ ledger, zone, rules, query }: PageProps) {
   const [file, setFile] = useState<File>();
-  const own = rules?.time_zone && rules.time_zone !== "UTC" ? rules.time_zone : undefined;
-  const first = (chosen: File): Comparison => ({ ledger, file: chosen, account: query.account ?? "", sides: "own", mapping: own ? { "time-zone": own } : {} });
+  const { account = "", replaces } = query;
+  const first = (chosen: File): Comparison => ({ ledger, file: chosen, account, replaces, zone: rules?.time_zone, mapping: {} });
   return (
     <>
       {file && <p class="aside"><FileDrop small onFile={setFile} /></p>}
@@ -56,8 +54,10 @@ function Start({ ledger, zone, rules, query }: PageProps) {
           {may("audit:run") ? "Compare a bank statement with a ledger account, line by line. No money moves." : "You can view reconciliations, but you do not have permission to run or edit them."}
         </Headline>
       )}
-      {file && <CompareForm first={first(file)} />}
+      {replaces && <Notice>This file replaces the file of <a href={href(ledger, "reconcile", replaces)}><Text>{replaces}</Text></a>, which will be withdrawn.</Notice>}
+      {file && <CompareForm key={replaces} first={first(file)} />}
       {!file && may("audit:run") && <FileDrop onFile={setFile}>CSV, Excel, camt, MT940, OFX or BAI2, as exported by your bank. Up to 200&#8239;000 lines and 64 MiB.</FileDrop>}
+      {!file && <p><a href={href(ledger, "reconcile-settings", account)}>Settings and matching rules</a></p>}
       <Earlier ledger={ledger} zone={zone} />
     </>
   );
@@ -75,11 +75,8 @@ async function readLedgerBalances({ ledger, account: id, first_day, last_day, op
 }
 
 async function readEnded(id: string, signal: AbortSignal) {
-  for (;;) {
-    const job = await get("/v1/audit/reconciliations/{id}", { id }, { signal, timeoutMs: 25_000 }).catch(absent);
-    if (signal.aborted || (job?.status !== "waiting" && job?.status !== "running")) return { job, balances: job?.result && (await readLedgerBalances(job.result, signal)) };
-    await new Promise((wake) => setTimeout(wake, POLL_MS));
-  }
+  const job = await readEndedJob(id, signal);
+  return { job, balances: job?.result && (await readLedgerBalances(job.result, signal)) };
 }
 
 function Failed({ ledger, job }: { ledger: string; job: Schemas["Job"] }) {

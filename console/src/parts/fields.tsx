@@ -84,20 +84,22 @@ interface ChoiceProps<Value extends string> {
   /** By value, its words. */
   options: Record<Value, string>;
   onChange: (value: Value) => void;
+  wrong?: ComponentChildren;
 }
 
-export function Choice<Value extends string>({ label, value, options, onChange }: ChoiceProps<Value>) {
+export function Choice<Value extends string>({ label, value, options, onChange, wrong }: ChoiceProps<Value>) {
   const id = useId();
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value as Value)}>
+      <select id={id} value={value} aria-invalid={wrong ? true : undefined} aria-describedby={wrong ? `${id}-hint` : undefined} onChange={(event) => onChange(event.currentTarget.value as Value)}>
         {Object.entries<string>(options).map(([key, words]) => (
           <option key={key} value={key}>
             {words}
           </option>
         ))}
       </select>
+      {wrong && <p id={`${id}-hint`} class="hint bad">{wrong}</p>}
     </div>
   );
 }

@@ -40,6 +40,7 @@ export function askedText(approval: Approval): string {
   if (posted) return `${captured ? `Capture ${decodeURIComponent(captured)} and skip` : `Post a ${posted} that skips`} limits${inBrackets}`;
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
   const body: Record<string, unknown> = request?.body ?? {};
+  if (/\/accounts\/[^/]+\/reconciliation-settings$/.test(path)) return `Change the reconciliation settings of ${name}`;
   if (/^\/v1\/ledgers\/[^/]+\/accounts\//.test(path)) return `Change the limits of ${name}`;
   if (path.startsWith("/v1/access/keys")) return name ? `Rotate API key ${name}` : "Create an API key";
   if (path.endsWith("/periods")) return typeof body.through === "string" && isDay(body.through) ? `Close the period ending ${dayText(body.through)}` : "Close a period";
