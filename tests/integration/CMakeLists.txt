@@ -169,6 +169,7 @@ paxledger_process_test(shares_test.py AREA payments FULL EXCEPT "restore|generat
 paxledger_process_test(files_test.py AREA reconciliation FULL)
 paxledger_process_test(import_test.py AREA reconciliation FULL)
 paxledger_process_test(import_preview_test.py AREA reconciliation FULL)
+paxledger_process_test(reconciliation_settings_test.py AREA reconciliation)
 paxledger_process_test(register_test.py AREA reconciliation SANITIZED)
 paxledger_process_test(upload_retention_test.py AREA reconciliation FULL SANITIZED)
 

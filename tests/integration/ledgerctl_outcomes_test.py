@@ -21,6 +21,7 @@ WRITES = [
     "webhook create w --url https://example.test", "webhook pause w", "webhook rotate w", "webhook replay w --from 2026-01-01T00:00:00Z",
     "webhook end w", "cluster add-node n --dc d --peer h:1", "cluster drain n", "cluster move 1 --to n", "cluster set a=1",
     "mapping share ./mapping", "audit decide r match --lines 1 --transfers t", "audit report", "audit reconcile rows.csv --account a",
+    "audit reconcile --again --account a", "audit decide r withdraw --why wrong", "audit settings a set settings.json",
 ]
 IMPORT = "import rows.csv --id {id} --debit {from} --credit {to} --amount {amount} --asset USD/2 --give-up 2s --json"
 
@@ -44,6 +45,7 @@ class Outcomes(unittest.TestCase):
         self.api = self.enterContext(ScriptedApi())
         self.api.file("rows.csv", "id,from,to,amount\nr1,a,b,1.00\nr2,a,b,2.00\n")
         self.api.file("mapping", "amount = {amount}\n")
+        self.api.file("settings.json", '{"strict": true}')
 
     def test_every_write_exits_with_3_unless_its_outcome_is_recorded(self):
         for words in WRITES:
@@ -86,6 +88,14 @@ class Outcomes(unittest.TestCase):
         done = self.api.run("cluster set a=1", read=lambda _: page(404))
         self.assertEqual(done.returncode, 3)
         self.assertIn("the change was accepted", done.stderr)
+
+    def test_booking_a_fee_exits_with_1_only_if_nothing_was_booked(self):
+        job = {"id": "r", "status": "done", "result": {"ledger": "main", "account": "a", "suggested": [{"transfer": {"id": "x", "amount": "5"}}]}}
+        forbidden = problem(403, "forbidden")
+        for script, code in (([forbidden], 1), ([page(502)], 3), ([LOST, forbidden], 3), ([(201, ANYTHING), forbidden], 3)):
+            with self.subTest(script=script):
+                done = self.api.run("audit decide r book --all", in_turn(*script), lambda _: (200, job))
+                self.assertEqual(done.returncode, code, done.stderr)
 
     def test_an_import_reports_rows_that_may_be_booked_as_unknown(self):
         invalid = items("invalid", code="invalid_field")

@@ -9,6 +9,7 @@ DAY, TIME = "2026-03-31", "2026-03-31T10:00:00Z"
 OF_WRITE = [f"--date {DAY}", f"--concerns {DAY}", "--code c", "--reference r", "--dry-run"]
 OF_PAYMENT = [*OF_WRITE, "--subject s", "--asset EUR/3"]
 OF_LIST = ["--max 7"]
+OF_RECONCILING = ["--strict", f"--through {DAY}", "--days 3", "--tolerance 0.05", "--group-by payout", "--transit-days 0", "--dry-run"]
 # A command line, and flags of which each must change its requests.
 EFFECTS = {
     "transfer post --debit a --credit b --amount 1 --id t": [*OF_PAYMENT, "--up-to", f"--execute-on {DAY}"],
@@ -50,6 +51,12 @@ EFFECTS = {
     "keys make k --scopes payer --certificate-name n": ["--ledgers shop", "--person p", "--expires never", "--test", "--rate 5"],
     "keys rotate k --certificate-name n": ["--overlap 5", "--expires never"],
     "webhook create w --url u": ["--types payment", "--account a", "--unordered a", "--max-events 2", "--hold-for 1m"],
+    "approval rules periods": ["reconciliation"],
+    "audit settings a set settings.json": ["--dry-run"],
+    "audit reconcile --again --account a": OF_RECONCILING,
+    "audit reconcile --again --account a --dry-run": ["--settings settings.json"],
+    "audit reconcile rows.csv --account a": [*OF_RECONCILING, "--replaces r"],
+    "audit decide r withdraw --why wrong": ["--release"],
     "events": [*OF_LIST, "--types all", "--account a", "--start newest", "--cursor c"],
 }
 FOREIGN = {"ledger": "bank", "id": "in-1", "debit_account": "vault", "debit_ledger": "bank", "credit_account": "till", "amount": "1050",
@@ -71,6 +78,8 @@ class Requests(unittest.TestCase):
         return self.api.requests
 
     def test_each_flag_changes_what_is_sent(self):
+        self.api.file("settings.json", '{"strict": true}')
+        self.api.file("rows.csv", "date,amount\n2026-03-31,1.00\n")
         for words, flags in EFFECTS.items():
             plain = self.requests(words)
             for flag in flags:
@@ -89,6 +98,9 @@ class Requests(unittest.TestCase):
                              ("transfer post --debit a --credit b --amount 1 --id=", "--id"), ("cluster drain n --timeout soon", "--timeout"),
                              ("account open a --asset USD/2 --overdraft 5", "--overdraft"), ("account limit a none --limit other", "--limit"),
                              ("audit export --format hledger --json", "--json"), ("audit decide r --json --max 5", "--max"),
+                             ("audit reconcile --account a", "--again"), ("audit reconcile f --again --account a", "--again"),
+                             ("audit reconcile f --account a --settings s", "--dry-run"), ("audit reconcile f --account a --through 5", "--through"),
+                             ("audit reconcile f --account a --replaces=", "--replaces"), ("audit decide r book", "--all"),
                              (["transfer", "void", "h", "--reference", b"Stra\xdfe"], "--reference is not valid UTF-8")):
             with self.subTest(words=words):
                 done = self.api.run(words)
