@@ -149,7 +149,7 @@ func (r *request) encode(strict bool) (*encoded, error) {
 	if r.route.identity == identityID {
 		about = e.id
 	}
-	if resources.MatchString(r.route.path) {
+	if resources.MatchString(r.route.path) && r.route.identity != identityHeader { // the response of a job has the job's id
 		e.about = about
 	}
 	return e, err

@@ -94,6 +94,13 @@ class Features(unittest.TestCase):
                 self.assertEqual(self.drive(language, "order", order), ["precondition_failed", "sale 100 120", "sale 1400 1680", "fee 400 480",
                                                                         "2 case", order, "EUR/2 0.5", "receives 40", "pays 400"])
 
+    def test_reconciliation_settings_and_the_state_of_an_account(self):
+        self.cluster.open_account("fees")
+        for language in self.drivers:
+            with self.subTest(language):
+                self.cluster.open_account(language)
+                self.assertEqual(self.drive(language, "reconcile", language), ["1 charges 500", "300 fees", "true 2021-03-02 1"])
+
     def test_python_is_strict_about_values_and_takes_back_what_it_read(self):
         self.cluster.open_account("a", limit="debits_must_not_exceed_credits", overdraft="50", spending={"day": "9"})
         script = """

@@ -14,16 +14,22 @@ import io.paxledger.model.BalanceSheet;
 import io.paxledger.model.Customer;
 import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
+import io.paxledger.model.FeeLimitParams;
 import io.paxledger.model.HoldAdjustment;
+import io.paxledger.model.LineConditionParams;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListEventsQuery;
 import io.paxledger.model.ListTransactionsQuery;
+import io.paxledger.model.MatchingRuleParams;
 import io.paxledger.model.NewLeg;
+import io.paxledger.model.NewReconciliationSettings;
 import io.paxledger.model.NewTransaction;
 import io.paxledger.model.NewTransfer;
 import io.paxledger.model.ReadAccountQuery;
+import io.paxledger.model.ReadAccountReconciliationQuery;
 import io.paxledger.model.ReadBalanceSheetQuery;
 import io.paxledger.model.ReadTransactionQuery;
+import io.paxledger.model.ReconcileLedgerFileQuery;
 import io.paxledger.model.Share;
 import io.paxledger.model.Source;
 import io.paxledger.model.Transaction;
@@ -63,6 +69,7 @@ public final class Driver {
       case "events" -> events(ledger, Integer.parseInt(words[1]), words.length > 2 ? words[2] : null);
       case "webhook" -> webhook(words);
       case "values" -> values(ledger, words[1], new BigInteger(words[2]));
+      case "reconcile" -> reconcile(client, ledger, words[1]);
       case "order" -> order(ledger, words[1]);
       case "metadata" -> {
         for (Transfer transfer : Arrays.stream(words).skip(1).map(ledger::readTransfer).toList()) {
@@ -84,6 +91,21 @@ public final class Driver {
     }
     System.out.flush();
     Runtime.getRuntime().halt(0); // an ordinary exit waits 300 ms for the HTTP client's thread
+  }
+
+  private static void reconcile(Client client, Ledger ledger, String account) {
+    byte[] file = "date,text,amount,balance\n2021-03-02,Charge,-3.00,-3.00\n".getBytes(StandardCharsets.UTF_8);
+    Duration patience = Duration.ofMinutes(1);
+    client.waitForReconciliation(ledger.reconcileLedgerFile(file, new ReconcileLedgerFileQuery().account(account)).id(), patience);
+    ledger.setReconciliationSettings(account, new NewReconciliationSettings().rules(List.of(new MatchingRuleParams().name("charges")
+        .line(new LineConditionParams().text("charge").max(500)).fee(new FeeLimitParams().account("fees")))));
+    var settings = ledger.readReconciliationSettings(account);
+    System.out.println(settings.version() + " " + settings.rules().get(0).name() + " " + settings.rules().get(0).line().max());
+    String job = ledger.reconcileAgain(account).id();
+    var fee = client.waitForReconciliation(job, patience).result().suggested().get(0).transfer();
+    System.out.println(fee.amount() + " " + fee.creditAccount());
+    var state = ledger.readAccountReconciliation(account, new ReadAccountReconciliationQuery().strict(true).through(LocalDate.of(2021, 3, 3)));
+    System.out.println(job.equals(state.reconciliationId()) + " " + state.coveredThrough() + " " + state.findings().size());
   }
 
   private static void order(Ledger ledger, String id) {

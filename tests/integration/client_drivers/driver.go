@@ -49,6 +49,24 @@ func values(ledger *paxledger.Ledger, account string, amount *paxledger.Amount) 
 	fmt.Println(must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{NullFields: []string{"low_balance"}})).LowBalance == nil)
 }
 
+func reconcile(client *paxledger.Client, ledger *paxledger.Ledger, account string) {
+	file := []byte("date,text,amount,balance\n2021-03-02,Charge,-3.00,-3.00\n")
+	job := must(ledger.ReconcileLedgerFile(ctx, file, &paxledger.ReconcileLedgerFileParams{Account: account}))
+	must(client.WaitForReconciliation(ctx, job.ID))
+	must(ledger.SetReconciliationSettings(ctx, account, paxledger.NewReconciliationSettings{Rules: []paxledger.MatchingRule{{
+		Name: "charges", Line: &paxledger.LineCondition{Text: "charge", Max: paxledger.NewAmount(500)},
+		Fee: &paxledger.FeeLimit{Account: "fees"},
+	}}}))
+	settings := must(ledger.ReadReconciliationSettings(ctx, account))
+	fmt.Println(settings.Version, settings.Rules[0].Name, settings.Rules[0].Line.Max)
+	job = must(ledger.ReconcileAgain(ctx, account, nil))
+	fee := must(client.WaitForReconciliation(ctx, job.ID)).Result.Suggested[0].Transfer
+	fmt.Println(fee.Amount, fee.CreditAccount)
+	query := &paxledger.ReadAccountReconciliationParams{Strict: paxledger.Ptr(true), Through: "2021-03-03"}
+	state := must(ledger.ReadAccountReconciliation(ctx, account, query))
+	fmt.Println(state.ReconciliationID == job.ID, state.CoveredThrough, len(state.Findings))
+}
+
 func order(ledger *paxledger.Ledger, id string) {
 	yes, cents := paxledger.Ptr(true), paxledger.NewAmount
 	must(ledger.PostTransaction(ctx, paxledger.NewTransaction{ID: id, Pending: yes, Transfers: []paxledger.NewLeg{
@@ -188,6 +206,8 @@ func main() {
 		}
 	case "values":
 		values(ledger, arguments[0], must(paxledger.ParseAmount(arguments[1])))
+	case "reconcile":
+		reconcile(client, ledger, arguments[0])
 	case "order":
 		order(ledger, arguments[0])
 	case "metadata":

@@ -1,6 +1,7 @@
 """See README.md. With --async as the first argument, it uses the asyncio client."""
 import asyncio
 import concurrent.futures
+import datetime
 import inspect
 import json
 import sys
@@ -36,6 +37,20 @@ async def values(ledger, account, amount):
     print((await result(ledger.change_account(account, low_balance=5))).low_balance)
     print((await result(ledger.change_account(account, frozen="debits"))).low_balance)
     print((await result(ledger.change_account(account, low_balance=None))).low_balance is None)
+
+
+async def reconcile(client, ledger, account):
+    job = await result(ledger.reconcile_ledger_file(b"date,text,amount,balance\n2021-03-02,Charge,-3.00,-3.00\n", account=account))
+    await result(client.wait_for_reconciliation(job.id))
+    rule = {"name": "charges", "line": {"text": "charge", "max": 500}, "fee": {"account": "fees"}}
+    await result(ledger.set_reconciliation_settings(account, rules=[rule]))
+    settings = await result(ledger.read_reconciliation_settings(account))
+    print(settings.version, settings.rules[0].name, settings.rules[0].line.max)
+    job = await result(ledger.reconcile_again(account))
+    fee = (await result(client.wait_for_reconciliation(job.id))).result.suggested[0].transfer
+    print(fee.amount, fee.credit_account)
+    state = await result(ledger.read_account_reconciliation(account, strict=True, through=datetime.date(2021, 3, 3)))
+    print(json.dumps(state.reconciliation_id == job.id), state.covered_through, len(state.findings))
 
 
 async def order(ledger, name):
@@ -133,6 +148,8 @@ async def run(client, command, *arguments):
             print("invalid")
     elif command == "values":
         await values(ledger, *arguments)
+    elif command == "reconcile":
+        await reconcile(client, ledger, *arguments)
     elif command == "order":
         await order(ledger, *arguments)
     elif command == "metadata":

@@ -58,6 +58,17 @@ if (command === "batch") {
   console.log((await ledger.changeAccount(first, { low_balance: 5n })).low_balance);
   console.log((await ledger.changeAccount(first, { frozen: "debits" })).low_balance);
   console.log((await ledger.changeAccount(first, { low_balance: null })).low_balance === undefined);
+} else if (command === "reconcile") {
+  const file = new TextEncoder().encode("date,text,amount,balance\n2021-03-02,Charge,-3.00,-3.00\n");
+  await client.waitForReconciliation((await ledger.reconcileLedgerFile(file, { account: first })).id);
+  await ledger.setReconciliationSettings(first, { rules: [{ name: "charges", line: { text: "charge", max: 500n }, fee: { account: "fees" } }] });
+  const { version, rules } = await ledger.readReconciliationSettings(first);
+  console.log(`${version} ${rules?.[0]?.name} ${rules?.[0]?.line?.max}`);
+  const job = await ledger.reconcileAgain(first);
+  const fee = (await client.waitForReconciliation(job.id)).result?.suggested?.[0]?.transfer;
+  console.log(`${fee?.amount} ${fee?.credit_account}`);
+  const state = await ledger.readAccountReconciliation(first, { strict: true, through: "2021-03-03" });
+  console.log(`${state.reconciliation_id === job.id} ${state.covered_through} ${state.findings?.length}`);
 } else if (command === "order") {
   await ledger.postTransaction({ id: first, pending: true, transfers: [
     { name: "sale", sources: [{ account: first, overdraft: true }, { account: "bank", unlimited: true }], credit_account: "shop", amount: 900n },

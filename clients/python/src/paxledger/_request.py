@@ -186,5 +186,6 @@ def make_request(route: Route, options: RequestOptions | None, path: Mapping[str
     elif route.identity == "header":
         named = key = key or generated_id(options)
     target = route.path.format_map({name: _segment(text) for name, text in ids.items()})
-    about = (named if route.identity == "id" else in_path) if _RESOURCES.match(route.path) else None
+    starts_job = route.identity == "header"  # its response has the job's id
+    about = (named if route.identity == "id" else in_path) if _RESOURCES.match(route.path) and not starts_job else None
     return Request(route, options, target, query or {}, fields, upload, sink, key, named, about=about, ledger=ledger)

@@ -92,7 +92,8 @@ final class Request {
 
   /** Whether a response that names this id is about another request. */
   boolean isOther(String found) {
-    return RESOURCES.matcher(route.path()).lookingAt() && isOtherId(found, route.identity() == Route.Identity.ID ? id : idInPath);
+    boolean startsJob = route.identity() == Route.Identity.HEADER; // its response has the job's id
+    return !startsJob && RESOURCES.matcher(route.path()).lookingAt() && isOtherId(found, route.identity() == Route.Identity.ID ? id : idInPath);
   }
 
   /** A leg, as in order~1, can stand for its transaction. */
