@@ -7,7 +7,7 @@
 #include "audit/reconcile/balance_chains.h"
 #include "audit/reconcile/worksheet.h"
 
-/// The checks of docs/guides/reconciliation.md#checks, for all files of a register.
+/// The checks of docs/reference/reconciliation.md#checks, for all files of a register.
 namespace paxledger::audit {
 
 struct FailedCheck {

@@ -10,7 +10,7 @@
 #include "audit/reconcile/reconcile.h"
 #include "audit/reconcile/register_state.h"
 
-/// What an account stores about its reconciliation (docs/guides/reconciliation.md#settings). Amounts are minor units.
+/// What an account stores about its reconciliation (docs/reference/reconciliation.md#settings). Amounts are minor units.
 namespace paxledger::audit {
 
 /// Selects lines or transfers.

@@ -10,7 +10,7 @@
 
 #include "files/claims/claims.h"
 
-/// The checks of docs/guides/reconciliation.md#checks.
+/// The checks of docs/reference/reconciliation.md#checks.
 namespace paxledger::files {
 
 enum class CheckName : uint8_t { kAccount, kComplete, kContinuous, kConsistent, kProof, kCurrent };

@@ -45,6 +45,7 @@ SECTIONS = {
     "neighbour": Section("tenants neighbour --data-centres 1", "--transfers 10000", 3),
     "audit-report": Section("audit-report", "10000", 10),
     "import": Section("import", "--rounds 1 1000", 3),
+    "reconciliation": Section("reconciliation", "--rounds 1 1000", 3),
     "overload": Section("overload", "--quick", 8, (1, 0)),
     "clients": Section("clients --seconds 2", "--rounds 1 --seconds 1", 3),
 }

@@ -19,13 +19,10 @@ namespace {
 constexpr std::string_view kName = "ledgerctl audit settings";
 constexpr char kHelp[] = R"(Show or replace the reconciliation settings of an account.
 
-Usage: ledgerctl audit settings ACCOUNT [set FILE] [flags]
+Usage: ledgerctl audit settings COMMAND [flags]
 
-The settings hold the account's bank accounts, the options of its daily job, and its matching rules. FILE is JSON.
-To try a file first, use `ledgerctl audit reconcile --dry-run --settings FILE`. See docs/guides/reconciliation.md.
-
-Examples:
-  ledgerctl audit settings bank
+The settings hold the account's bank accounts, the options of its daily job, and its matching rules.
+See docs/reference/reconciliation.md.
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -41,7 +38,7 @@ std::string SettingsPath(const Arguments& arguments, const std::string& account)
 }
 
 ExitCode Show(const Arguments& arguments, Client& client) {
-  const ClientAnswer answer = client.Call({.target = SettingsPath(arguments, arguments.positional()[0])});
+  const ClientAnswer answer = client.Call({.target = SettingsPath(arguments, arguments.positional()[1])});
   if (const absl::Status status = AnswerStatus(answer); !status.ok()) return ReportFailure(kName, status);
   WriteJson(answer.body);
   return ExitCode::kOk;
@@ -49,7 +46,7 @@ ExitCode Show(const Arguments& arguments, Client& client) {
 
 ExitCode Set(const Arguments& arguments, Client& client) {
   ClientRequest request{.method = HttpMethod::kPut,
-                        .target = SettingsPath(arguments, arguments.positional()[0]) +
+                        .target = SettingsPath(arguments, arguments.positional()[1]) +
                                   (arguments.Given("dry-run") ? "?dry_run=true" : "")};
   if (arguments.Given("if-version")) {
     const absl::StatusOr<uint64_t> version = arguments.GetNumber("if-version", 0, INT64_MAX);
@@ -100,7 +97,7 @@ CliCommand AuditSettingsCommand() {
                 "change the settings only if this is their current version; 0: only if there are none"},
                {"dry-run", "", "", "check the file, and store nothing"}}),
           kExitCodes,
-          {{"ACCOUNT", "", Show}, {"ACCOUNT set FILE", "dry-run if-version", Set}}};
+          {{"get ACCOUNT", "", Show}, {"set ACCOUNT FILE", "dry-run if-version", Set}}};
 }
 
 }  // namespace paxledger

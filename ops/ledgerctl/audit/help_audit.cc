@@ -69,10 +69,19 @@ Examples:
 )"},
     {"ledgerctl audit settings set", R"(Replace the reconciliation settings of an account.
 
-Usage: ledgerctl audit settings ACCOUNT set FILE [flags]
+Usage: ledgerctl audit settings set ACCOUNT FILE [flags]
+
+FILE is JSON. To try it first, use `ledgerctl audit reconcile --dry-run --settings FILE`.
 
 Examples:
-  ledgerctl audit settings bank set settings.json
+  ledgerctl audit settings set bank settings.json
+)"},
+    {"ledgerctl audit settings get", R"(Print the reconciliation settings of an account as JSON.
+
+Usage: ledgerctl audit settings get ACCOUNT [flags]
+
+Examples:
+  ledgerctl audit settings get bank > settings.json
 )"},
     {"ledgerctl audit decide withdraw", R"(Take a wrong file out of the account's register.
 

@@ -49,7 +49,7 @@ class Month {
 
   /// Posts the transfers up to that day, and lets the job expect its statement.
   void Begin(size_t number) {
-    std::erase_if(transfers, [&](const Movement& one) {
+    std::erase_if(transfers, [&](const Payment& one) {
       return one.day <= days[number].day && !account.Post(one).empty();
     });
     account.options.through = kMonthStart + days[number].day;
@@ -62,7 +62,7 @@ class Month {
   const FileFormat format;
   ReconciledAccount account;
   std::vector<DayStatement> days;
-  std::vector<Movement> transfers;  // that are not posted yet
+  std::vector<Payment> transfers;  // that are not posted yet
 
  private:
   Random random_;
@@ -287,7 +287,7 @@ class MonthWithoutReferences : public Month {
     AddRow(day, "ACQUIRER payout", sum - sum * 29 / 1'000 - 25, Cat("cards ", sold_on));
   }
 
-  void Book(Movement transfer, const std::string& truth) {
+  void Book(Payment transfer, const std::string& truth) {
     transfer.reference = Cat("INV-", 1'000 + truth_.size());
     truth_[transfer.reference] = truth;
     transfers.push_back(std::move(transfer));

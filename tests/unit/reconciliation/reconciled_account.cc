@@ -12,7 +12,7 @@
 
 namespace paxledger::audit {
 
-std::string ReconciledAccount::Post(const Movement& transfer) {
+std::string ReconciledAccount::Post(const Payment& transfer) {
   MoneyLine& line = postings_.emplace_back(
       MoneyLine{transfer.reference, transfer.amount < 0 ? Flow::kDebit : Flow::kCredit,
                 static_cast<Uint128>(std::abs(transfer.amount)), kMonthStart + transfer.day,

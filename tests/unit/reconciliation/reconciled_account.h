@@ -12,7 +12,7 @@ namespace paxledger::audit {
 
 inline constexpr int64_t kMonthStart = 20'513;  // Sunday, 2026-03-01
 
-struct Movement {
+struct Payment {
   std::string reference;
   int64_t amount = 0;  // minor units
   int64_t day = 0;     // from kMonthStart
@@ -26,7 +26,7 @@ class ReconciledAccount : public RegisterStore, public AccountPostings {
   explicit ReconciledAccount(std::string asset = "EUR/2") : asset_(std::move(asset)) {}
 
   /// Returns the transfer's id.
-  std::string Post(const Movement& transfer);
+  std::string Post(const Payment& transfer);
   /// Of every later run. `json` is the body of the route.
   void SetRules(std::string_view json);
   /// Errors: those of the reader; then nothing is stored

@@ -39,7 +39,7 @@ class CutMonth {
  public:
   explicit CutMonth(uint64_t seed) : random_(seed), has_balances_(seed % 2 == 0), has_faults_(seed % 3 != 0) {
     for (int64_t day = 0, number = 100; day < 30; day += Below(3) == 0 ? 1 + Below(2) : 0, ++number) {
-      const Movement line{Cat("INV-", number), (number * 1000 + Below(1000)) * (Below(3) == 0 ? -1 : 1), day};
+      const Payment line{Cat("INV-", number), (number * 1000 + Below(1000)) * (Below(3) == 0 ? -1 : 1), day};
       const int64_t fault = has_faults_ && day > 3 && day < 26 ? Below(70) : -1;
       if (fault != 0) lines_.push_back(line);
       if (fault != 1) transfers.push_back({line.reference, line.amount, day - Below(4)});
@@ -54,7 +54,7 @@ class CutMonth {
 
   int64_t Below(uint64_t bound) { return static_cast<int64_t>(random_.Below(bound)); }
 
-  std::vector<Movement> transfers;
+  std::vector<Payment> transfers;
   std::vector<std::string> files;
   std::string lost_file;
   std::multiset<std::string> faults;
@@ -90,15 +90,15 @@ class CutMonth {
   Random random_;
   bool has_balances_;
   bool has_faults_;
-  std::vector<Movement> lines_;
+  std::vector<Payment> lines_;
 };
 
 TEST(Register, IsCleanExactlyIfNothingIsWrongWhateverTheFilesAndTheirOrder) {
   for (uint64_t seed = 1; seed <= 600; ++seed) {
     CutMonth month(seed);
     YenAccount account;
-    std::vector<Movement> backdated;
-    for (const Movement& transfer : month.transfers) {
+    std::vector<Payment> backdated;
+    for (const Payment& transfer : month.transfers) {
       if (month.Below(10) == 0) {
         backdated.push_back(transfer);
       } else {
@@ -114,7 +114,7 @@ TEST(Register, IsCleanExactlyIfNothingIsWrongWhateverTheFilesAndTheirOrder) {
     if (!month.lost_file.empty()) {
       // Without balances, nothing shows that a file of only foreign lines exists.
       const bool can_show = std::ranges::any_of(
-          month.transfers, [&](const Movement& one) { return files::Holds(month.lost_file, one.reference); });
+          month.transfers, [&](const Payment& one) { return files::Holds(month.lost_file, one.reference); });
       EXPECT_TRUE(account.OpenItems() != month.faults || (!can_show && !account.newest().state.has_balances))
           << "seed " << seed;
       account.Reconcile(month.lost_file);
