@@ -295,6 +295,7 @@ absl::StatusOr<Worksheet> ReviewRegister(const Worksheet& newest, const ReviewOp
   SetDueDays(state.until_day, &sheet);
   sheet.last_day = std::min(newest.last_day, state.until_day);
   sheet.first_day = std::min(newest.first_day, sheet.last_day);
+  if (state.claims.first_due_day > state.claims.last_due_day) sheet.since_day = state.until_day + 1;
   MarkCarriedTransfers(&sheet);
   const std::vector<size_t> groups = GroupsOf(sheet, &LineGroup::here);
   for (size_t i = 0; i < groups.size(); ++i) {

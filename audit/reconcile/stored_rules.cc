@@ -49,7 +49,8 @@ class RuleContext {
     const std::string prefix = FeeIdPrefix(open.sheet().account);
     std::erase_if(left_[kOurs], [&](size_t number) {
       const std::string& id = open.lines(kOurs)[number].id;
-      return id.starts_with(prefix) && fees_.emplace(id, number).second;
+      return id.starts_with(prefix) &&
+             fees_.emplace(std::string_view(id).substr(0, id.find('.')), number).second;
     });
   }
 

@@ -22,6 +22,7 @@ std::optional<DayRange> ExpectedDays(const StoredRules& rules, const MoneyLine& 
 void ApplyStoredRules(const StoredRules& rules, OpenLines& open);
 
 /// The id of the transfer that books the fee of a group. It depends only on the account and the lines, so the fee is booked once.
+/// After a decline, the next id is this one with a dot and the number of declines.
 std::string FeeTransferId(std::string_view account, const std::vector<MoneyLine>& there,
                           const std::vector<size_t>& lines);
 

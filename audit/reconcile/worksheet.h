@@ -34,8 +34,9 @@ struct LineGroup {
   bool is_hidden = false;  // only the register needs it
   // Of a stored rule:
   uint64_t settings_version = 0;
-  std::string fee_account{};  // the group stays open until its difference is booked to this account
-  bool is_ambiguous = false;  // other transfers fit as well
+  std::string fee_account{};   // the group stays open until its difference is booked to this account
+  uint64_t fees_declined = 0;  // each has used up a transfer id
+  bool is_ambiguous = false;   // other transfers fit as well
 
   bool settled() const { return kind >= Kind::kMatched; }
 };

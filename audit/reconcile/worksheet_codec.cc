@@ -157,7 +157,8 @@ void ForEachClaimsField(auto& sheet, const auto& visit) {
   for (auto& line : sheet.here) visit_all(line.registered.fields, line.registered.fields_key);
   for (auto& line : sheet.there)
     visit_all(line.registered.fields, line.registered.sources, line.registered.chain);
-  for (auto& group : sheet.groups) visit_all(group.settings_version, group.fee_account, group.is_ambiguous);
+  for (auto& group : sheet.groups)
+    visit_all(group.settings_version, group.fee_account, group.fees_declined, group.is_ambiguous);
 }
 
 bool HasKnownChecks(const RegisterClaims& claims) {

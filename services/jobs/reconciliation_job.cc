@@ -1,6 +1,7 @@
 #include "services/jobs/reconciliation_job.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -23,6 +24,7 @@ namespace paxledger {
 namespace {
 
 constexpr int kRivalsMax = 8;
+constexpr size_t kFeeLookupsMax = 200;  // in one run
 
 /// Those that neither the request nor the settings give.
 audit::RunOptions DefaultOptions(const ReconciliationRequest& request, const audit::Worksheet& newest) {
@@ -134,6 +136,36 @@ absl::Status PrepareRun(const ReconciliationRequest& request, const audit::Works
   return key.status();
 }
 
+/// For each fee that the worksheet suggests, how many of its ids are known to be declined.
+std::map<std::string, uint64_t> SuggestedFees(const audit::Worksheet& sheet) {
+  std::map<std::string, uint64_t> fees;
+  for (const audit::LineGroup& group : sheet.groups) {
+    if (!group.fee_account.empty())
+      fees[audit::FeeTransferId(sheet.account, sheet.there, group.there)] = group.fees_declined;
+  }
+  return fees;
+}
+
+/// A decline stays with its id, so a fee that was suggested before and declined needs the next id. It gets that only once the decline is
+/// recorded, so at most one of its ids is ever booked.
+absl::Status SkipDeclinedFees(const std::map<std::string, uint64_t>& earlier, StatementPostings& postings,
+                              audit::Worksheet* sheet) {
+  size_t lookups = 0;
+  for (audit::LineGroup& group : sheet->groups) {
+    const auto fee = group.fee_account.empty()
+                         ? earlier.end()
+                         : earlier.find(audit::FeeTransferId(sheet->account, sheet->there, group.there));
+    if (fee == earlier.end()) continue;
+    for (group.fees_declined = fee->second; ++lookups <= kFeeLookupsMax; ++group.fees_declined) {
+      const absl::StatusOr<bool> is_declined = postings.IsDeclined(
+          group.fees_declined == 0 ? fee->first : files::Cat(fee->first, ".", group.fees_declined));
+      if (!is_declined.ok()) return is_declined.status();
+      if (!*is_declined) break;
+    }
+  }
+  return absl::OkStatus();
+}
+
 /// Returns an empty worksheet if the register starts here.
 absl::StatusOr<audit::Worksheet> LoadRegister(const ReconciliationRequest& request,
                                               audit::KeptReconciliations::OfAccount& stored) {
@@ -204,6 +236,7 @@ SuggestedTransfer SuggestionFor(const ReconciledBooks& books, const audit::LineG
   SuggestedTransfer transfer{audit::FeeTransferId(account, books.there.lines, group.there), group.fee_account,
                              account, (missing.is_negative() ? WideAmount() - missing : missing).low,
                              books.there.lines[group.there.back()].day};
+  if (group.fees_declined > 0) transfer.id += files::Cat(".", group.fees_declined);
   if (missing.is_negative()) std::swap(transfer.debit_account, transfer.credit_account);
   return transfer;
 }
@@ -232,9 +265,12 @@ absl::StatusOr<ReconciledBooks> ReconcileBooks(LedgerService& service, Clock& cl
     if (*replaced != 0) options->replaces = *replaced;
     StatementPostings postings(service, clock, run, *statement, options->group_by,
                                audit::TransferFieldsOf(options->rules));
+    const std::map<std::string, uint64_t> fees = SuggestedFees(*newest);
     absl::StatusOr<audit::Worksheet> sheet =
         audit::ReconcileStatement(*statement, *options, *std::move(newest), stored, postings);
-    if (!sheet.ok()) return sheet.status();
+    if (absl::Status done = sheet.ok() ? SkipDeclinedFees(fees, postings, &*sheet) : sheet.status();
+        !done.ok())
+      return done;
     if (request.retention_s != 0)
       sheet->uploads[sheet->own_upload - 1].expires_at_us =
           clock.WallMicros() + static_cast<int64_t>(request.retention_s) * 1'000'000;

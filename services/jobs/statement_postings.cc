@@ -104,6 +104,18 @@ absl::StatusOr<std::string> StatementPostings::DescribeReading() {
   return absl::StrCat(calendar_.zone, " ", calendar_.ends_minute, " ", zone_.name(), " ", group_by_);
 }
 
+absl::StatusOr<bool> StatementPostings::IsDeclined(const std::string& id) {
+  const Deadline deadline{clock_.MonotonicMicros() + limits::kRequestTimeoutDefaultUs};
+  const std::optional<absl::StatusOr<TransferRead>> read = run_.Await<absl::StatusOr<TransferRead>>(
+      [&](auto done) { service_.ReadTransaction({account_.ledger, id}, "", deadline, std::move(done)); });
+  if (!read.has_value()) return absl::CancelledError("the server is shutting down");
+  if (read->ok())
+    return (*read)->result.state == TransactionState::kRefused ||
+           (*read)->result.state == TransactionState::kCancelled;
+  if (absl::IsNotFound(read->status())) return false;
+  return read->status();
+}
+
 audit::MoneyLine StatementPostings::ToMoneyLine(const StatementLine& line) const {
   audit::MoneyLine made{line.reference.empty() ? line.original->reference : line.reference,
                         line.line.side == Side::kDebit ? audit::Flow::kDebit : audit::Flow::kCredit,

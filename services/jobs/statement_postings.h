@@ -23,6 +23,8 @@ class StatementPostings : public audit::AccountPostings {
 
   absl::StatusOr<std::string> DescribeReading() override;
   absl::StatusOr<End> Read(int64_t from_us, absl::FunctionRef<absl::Status(audit::MoneyLine)> visit) override;
+  /// Whether the account's ledger has recorded that it will never book this transfer.
+  absl::StatusOr<bool> IsDeclined(const std::string& id);
 
  private:
   absl::StatusOr<End> FindEnd();

@@ -14,8 +14,6 @@ const FILE_BYTES_MAX = 64 << 20;
 const POLL_MS = 300;
 export const SIDES = { same: "A credit to the account", opposite: "A debit to the account" };
 export const STRICT = { true: "On", false: "Off" };
-/** A comparison without a file has no body, but its route requires a content type. */
-export const JSON_TYPE = { "Content-Type": "application/json" };
 const DEFAULT = { "": "Account default" };
 
 /** What is empty is not sent, so that the account's settings apply. */
@@ -96,7 +94,7 @@ async function mutationInputOf(comparison: Comparison): Promise<MutationInput> {
 async function againInputOf(ledger: string, id: string): Promise<MutationInput> {
   const earlier = await get("/v1/audit/reconciliations", {});
   const hash = await mutationId("again", ledger, id, earlier.data[0]?.id ?? "");
-  const sent = request("post", "/v1/ledgers/{ledger}/accounts/{id}/reconciliation", { ledger, id }, undefined, { ...JSON_TYPE, "Idempotency-Key": `${id.slice(0, 24)}@${hash.slice(0, 16)}` });
+  const sent = request("post", "/v1/ledgers/{ledger}/accounts/{id}/reconciliation", { ledger, id }, {}, { "Idempotency-Key": `${id.slice(0, 24)}@${hash.slice(0, 16)}` });
   return { what: `Compare the open items of ${id} again`, whether: "the reconciliation started", request: sent, beginsJob: true };
 }
 
@@ -130,7 +128,7 @@ export function CompareForm({ first, asked = [] }: { first: Comparison; asked?: 
         <Choice label="Strict mode" value={draft.strict ?? ""} options={{ ...DEFAULT, ...STRICT }} onChange={(strict) => setDraft({ ...draft, strict })} />
         <Field label="Must cover through" type="date" hint="A closing balance must reach this day." value={draft.through ?? ""} onInput={(through) => setDraft({ ...draft, through })} />
       </div>
-      <p class="hint">Empty fields use the account's reconciliation settings. If you set a column or an advanced option, the mapping of the settings is not used.</p>
+      <p class="hint">Empty fields use the account's reconciliation settings. A column or an advanced option adds to the mapping of the settings.</p>
       <ReadingFields purpose="reconcile" mapping={draft.mapping} onChange={(mapping) => setDraft({ ...draft, mapping })} first={asked} />
       <div class="actions">
         <button class="primary" aria-disabled={mutation.busy}>Compare</button>

@@ -22,7 +22,7 @@ import { groupsOf, type Line, type Side } from "./difference";
 import { findingText } from "./mapping";
 import { LongTable } from "./parts";
 import { Fee } from "./reconcile-fees";
-import { JSON_TYPE, readEndedJob, useCompare } from "./reconcile-form";
+import { readEndedJob, useCompare } from "./reconcile-form";
 import { LineList, RuleName } from "./reconcile-lines";
 import { errorsBelow, OptionFields, Rules } from "./reconcile-rules";
 import { type Draft, draftOf, errorsOf, type Fields, settingsOf } from "./settings-draft";
@@ -34,7 +34,7 @@ const OUTCOMES = [["matched", "Match"], ["suggested", "Book a fee"], ["proposed"
 const CORRECT = "Correct the marked fields.";
 
 async function tryOut(ledger: string, id: string, settings: string, signal: AbortSignal) {
-  const begun = await dryRun(call("post", "/v1/ledgers/{ledger}/accounts/{id}/reconciliation", { ledger, id, dry_run: true, settings }, undefined, { signal, headers: JSON_TYPE }));
+  const begun = await dryRun(call("post", "/v1/ledgers/{ledger}/accounts/{id}/reconciliation", { ledger, id, dry_run: true, settings }, {}, { signal }));
   return begun.declined ? { declined: begun.declined } : { job: await readEndedJob(begun.result.id, signal) };
 }
 

@@ -117,6 +117,8 @@ ExitCode Book(const Arguments& arguments, Client& client, const boost::json::obj
       return ReportFailure(
           kName, {status.code(),
                   files::Cat("transfer ", JsonText(transfer, "id"), ": ", status.message(),
+                             ". After you have fixed the cause, run `ledgerctl audit reconcile --again`, and "
+                             "book in its result",
                              booked == 0 ? "" : files::Cat(". Fees that were booked before it: ", booked))});
     }
     ++booked;
