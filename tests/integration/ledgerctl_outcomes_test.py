@@ -21,7 +21,7 @@ WRITES = [
     "webhook create w --url https://example.test", "webhook pause w", "webhook rotate w", "webhook replay w --from 2026-01-01T00:00:00Z",
     "webhook end w", "cluster add-node n --dc d --peer h:1", "cluster drain n", "cluster move 1 --to n", "cluster set a=1",
     "mapping share ./mapping", "audit decide r match --lines 1 --transfers t", "audit report", "audit reconcile rows.csv --account a",
-    "audit reconcile --again --account a", "audit decide r withdraw --why wrong", "audit settings a set settings.json",
+    "audit reconcile --again --account a", "audit decide r withdraw --why wrong", "audit settings set a settings.json",
 ]
 IMPORT = "import rows.csv --id {id} --debit {from} --credit {to} --amount {amount} --asset USD/2 --give-up 2s --json"
 

@@ -52,7 +52,7 @@ EFFECTS = {
     "keys rotate k --certificate-name n": ["--overlap 5", "--expires never"],
     "webhook create w --url u": ["--types payment", "--account a", "--unordered a", "--max-events 2", "--hold-for 1m"],
     "approval rules periods": ["reconciliation"],
-    "audit settings a set settings.json": ["--dry-run"],
+    "audit settings set a settings.json": ["--dry-run"],
     "audit reconcile --again --account a": OF_RECONCILING,
     "audit reconcile --again --account a --dry-run": ["--settings settings.json"],
     "audit reconcile rows.csv --account a": [*OF_RECONCILING, "--replaces r"],

@@ -105,10 +105,10 @@ class Shop(unittest.TestCase):
         return self.ctl("audit", "decide", result["id"], *words, key=key, **options)
 
     def store(self, settings, *flags, **options):
-        return self.ctl("audit", "settings", "bank", "set", self.file(settings), *flags, **options)
+        return self.ctl("audit", "settings", "set", "bank", self.file(settings), *flags, **options)
 
     def settings(self):
-        return self.ctl("audit", "settings", "bank", key="job")
+        return self.ctl("audit", "settings", "get", "bank", key="job")
 
     def state(self, query="", account="bank"):
         return self.must("GET", f"/accounts/{account}/reconciliation{query}", key="job")
@@ -209,6 +209,17 @@ class OneCluster(Shop):
         self.assertEqual(self.call("POST", "/transfers", first["suggested"][0]["transfer"])[0], 200)
         self.assertEqual(self.reconcile(text, "--strict")["proof"]["ledger_balance"], "0.00")
         self.assertEqual(self.must("GET", "/accounts/fees")["balances"]["balance"], "100")
+
+    def test_a_declined_fee_is_suggested_under_a_new_id(self):
+        self.sell(2)
+        self.store({"rules": [{**CHARGES, "fee": {"account": "later"}}]})
+        first = self.reconcile(mt940(2, 0, sale(2), ("NONREF", -1, "Account charge")), code=5)
+        self.assertIn("--again", self.decide(first, "book", "--all", key=KEY, code=1))
+        self.must("POST", "/accounts", {"id": "later", "asset": "EUR/2"})
+        again = self.ctl("audit", "reconcile", "--again", "--account", "bank", code=5)
+        self.assertEqual(again["suggested"][0]["transfer"]["id"], first["suggested"][0]["transfer"]["id"] + ".1")
+        self.decide(again, "book", "--all", key=KEY)
+        self.assertEqual(self.must("GET", "/accounts/later")["balances"]["balance"], "100")
 
     def test_the_command_in_the_message_adds_a_second_bank_account(self):
         self.sell(2, 3)

@@ -1,6 +1,7 @@
 #include "api/v1/requests/reconciliation_settings_body.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -11,7 +12,6 @@
 #include "api/v1/requests/body_fields.h"
 #include "audit/reconcile/limits.h"
 #include "audit/reconcile/rule_fields.h"
-#include "base/json/canonical_json.h"
 #include "base/json/json_fields.h"
 #include "base/json/json_member.h"
 #include "base/text/decimal.h"
@@ -236,16 +236,23 @@ void ReadOption(BodyFields& fields, std::string_view name, JsonValue value, audi
   }
 }
 
-/// Without a default `result`, so that equal rules have one spelling.
-void AppendRule(JsonValue rule, std::string* out) {
-  std::map<std::string_view, JsonValue> members;
-  for (auto at = rule.begin(); at != rule.end(); ++at) {
-    const std::string_view name = (*at).text();
-    if (const JsonValue member = *++at; name != "result" || member.text() != "propose")
-      members.insert_or_assign(name, member);
+/// Gives equal settings one spelling: members are sorted, and a rule has no default `result`. Valid numbers have only one spelling.
+void AppendSetting(std::string_view field, JsonValue value,
+                   std::string* out) {  // NOLINT(misc-no-recursion) valid settings are five levels deep
+  if (value.is_array()) return AppendJsonArray(out, value, std::bind_front(AppendSetting, field));
+  if (value.is_string()) return AppendJsonString(out, value.text());
+  if (!value.is_object()) {
+    out->append(value.raw());
+    return;
   }
+  std::map<std::string_view, JsonValue> members;
+  for (auto at = value.begin(); at != value.end(); ++at) {
+    const std::string_view name = (*at).text();
+    members.insert_or_assign(name, *++at);
+  }
+  if (field == "rules" && JsonMemberText(value, "result") == "propose") members.erase("result");
   JsonFields to(out);
-  for (const auto& [name, member] : members) AppendCanonicalJson(to.Value(name), member);
+  for (const auto& [name, member] : members) AppendSetting(name, member, to.Value(name));
 }
 
 }  // namespace
@@ -275,9 +282,7 @@ ParsedSettings ParseReconciliationSettings(JsonValue value, std::vector<FieldErr
   });
   if (errors->empty()) {
     JsonFields to(&parsed.json);
-    for (const auto& [name, member] : stored)
-      name == "rules" ? AppendJsonArray(to.Value(name), member, AppendRule)
-                      : AppendCanonicalJson(to.Value(name), member);
+    for (const auto& [name, member] : stored) AppendSetting(name, member, to.Value(name));
   }
   return parsed;
 }

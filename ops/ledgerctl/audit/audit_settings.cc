@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "audit/reconcile/limits.h"
-#include "base/json/canonical_json.h"
+#include "base/json/exact_json.h"
 #include "base/json/json_document.h"
 #include "clients/cpp/src/requests.h"
 #include "files/cells/text.h"
@@ -84,9 +84,7 @@ absl::StatusOr<std::string> ReadSettingsFile(const std::string& path) {
   JsonDocument json;
   if (const absl::Status read = json.Parse(text); !read.ok())
     return files::Unreadable(path, ": not JSON: ", read.message());
-  std::string compact;
-  AppendCanonicalJson(&compact, json.root());
-  return compact;
+  return ExactJsonText(ParseExactJson(text));
 }
 
 CliCommand AuditSettingsCommand() {

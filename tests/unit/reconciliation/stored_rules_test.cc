@@ -144,6 +144,20 @@ TEST_F(Rules, AChangeAppliesOnlyToOpenItems) {
   EXPECT_THAT(Open(rows), UnorderedElementsAre("bank 7701", "ledger A-1"));
 }
 
+TEST(ReconciliationSettings, AreStoredInOneSpellingThatCanBeReadAgain) {
+  JsonDocument document;
+  std::vector<FieldError> errors;
+  ASSERT_TRUE(
+      document
+          .Parse(
+              R"({"version":7, "transit_days":10, "rules":[{"result":"propose", "name":"\u0061", "days":[-20, 100],
+                                 "transfer":{"metadata":{"result":"propose"}}}]})")
+          .ok());
+  EXPECT_EQ(
+      ParseReconciliationSettings(document.root(), &errors).json,
+      R"({"rules":[{"days":[-20,100],"name":"a","transfer":{"metadata":{"result":"propose"}}}],"transit_days":10})");
+}
+
 TEST(ReconciliationSettings, NameTheFieldThatIsWrong) {
   const std::pair<std::string_view, std::string_view> cases[] = {
       {R"({"rules":[{"name":"a","days":[0,1],"result":"match"}]})", "result"},
