@@ -250,7 +250,7 @@ absl::StatusOr<uint64_t> KeptReconciliations::FileOf(std::string_view id, const 
     return sheet->state.file;
   return files::Question(
       "--replaces must name a reconciliation that added a file to this account's register, not ",
-      files::Quoted(id));
+      files::Quoted(id), ". A run with --again adds none, but its `follows` names the run before it");
 }
 
 absl::StatusOr<Worksheet> KeptReconciliations::LoadWorksheet(const Card& card, IfExpired if_expired) {

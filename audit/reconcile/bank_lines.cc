@@ -46,6 +46,19 @@ class KnownLines {
     Pair(may_overlap, std::not_fn(has_id), ContentOf);
   }
 
+  /// Pairs the rest by day and amount, unless their references differ. For an intraday report and the statement of its day.
+  void PairReworded(absl::FunctionRef<bool(const MoneyLine&)> is_candidate) {
+    const auto any = [](const MoneyLine&) { return true; };
+    const auto lacks_reference = [](const MoneyLine& line) { return line.reference.empty(); };
+    const auto money = [](const MoneyLine& line) {
+      return absl::StrCat(line.day, " ", WideAmount(line.amount).Text());
+    };
+    Pair(is_candidate, any,
+         [&](const MoneyLine& line) { return absl::StrCat(money(line), " ", line.reference); });
+    Pair([&](const MoneyLine& line) { return is_candidate(line) && lacks_reference(line); }, any, money);
+    Pair(is_candidate, lacks_reference, money);
+  }
+
   /// kInNoGroup: the line is new.
   size_t NumberOf(size_t line) const { return numbers_[line]; }
 
@@ -139,6 +152,24 @@ RelatedFiles FindRelatedFiles(const Worksheet& sheet, const NewFile& file,
   return related;
 }
 
+/// A statement has the lines of earlier intraday reports, and a late report has those of the statement.
+void PairWithOtherKind(const FileRecord& added, const RegisterClaims& claims, KnownLines* known) {
+  if (!IsFinal(added) && !IsPreliminary(added)) return;
+  const auto is_of_other_kind = IsFinal(added) ? IsPreliminary : IsFinal;
+  absl::flat_hash_set<uint64_t> tokens;
+  for (const FileRecord& record : claims.files) {
+    if (is_of_other_kind(record)) tokens.insert(record.token);
+  }
+  const auto has = [&tokens](uint64_t token) { return tokens.contains(token); };
+  const bool needs_all = IsFinal(added);  // another statement of the day may already have the line
+  if (!tokens.empty()) {
+    known->PairReworded([&](const MoneyLine& line) {
+      return std::ranges::any_of(line.registered.sources, has) &&
+             (!needs_all || std::ranges::all_of(line.registered.sources, has));
+    });
+  }
+}
+
 /// Adds the new file to the sources of the lines that it repeats, and drops the lines that have no source.
 KnownBalances UpdateKnownLines(const KnownLines& known, const FileRecord& record, Worksheet* statement,
                                Register& in) {
@@ -175,7 +206,8 @@ absl::StatusOr<absl::flat_hash_set<std::string>> AddBankLines(NewFile file, Work
   const RelatedFiles related = FindRelatedFiles(sheet, file, statement->there);
   if (absl::Status loaded = into.Load(related.days); !loaded.ok()) return loaded;
   EndFiles(related.replaced, &sheet.state);
-  const KnownLines known(sheet.there, statement->there, related.adjoining, record.chain);
+  KnownLines known(sheet.there, statement->there, related.adjoining, record.chain);
+  PairWithOtherKind(record, sheet.state.claims, &known);
   const KnownBalances balances = UpdateKnownLines(known, record, statement, into);
 
   absl::flat_hash_set<std::string> ids;

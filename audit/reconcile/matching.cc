@@ -354,6 +354,13 @@ LineGroup* OpenLines::Add(LineGroup::Kind kind, std::string_view rule, Both line
       LineGroup{kind, std::string(rule), std::move(lines[kOurs]), std::move(lines[kTheirs])});
 }
 
+LineGroup& OpenLines::AddTo(size_t group, size_t ours) {
+  Check(IsOpen(kOurs, ours), "a line is in one group at most");
+  taken_[kOurs][ours] = true;
+  sheet_.groups[group].here.push_back(ours);
+  return sheet_.groups[group];
+}
+
 void Match(int64_t days_apart_max, Worksheet* sheet, Uint128 tolerance, const StoredRules& rules) {
   OpenLines open(days_apart_max, sheet, rules);
   const auto end_to_end = [](const MoneyLine& line) { return line.end_to_end_id; };

@@ -43,6 +43,8 @@ class OpenLines {
   bool AreSeparated(const std::array<std::span<const size_t>, 2>& lines) const;
   /// Returns the new group, which the next call can move. nullptr: the lines are separated, and stay open.
   LineGroup* Add(LineGroup::Kind kind, std::string_view rule, Both lines);
+  /// Adds an open transfer to the group with this number, and returns the group.
+  LineGroup& AddTo(size_t group, size_t ours);
 
  private:
   int64_t days_;

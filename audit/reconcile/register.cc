@@ -122,6 +122,7 @@ Register::Register(RegisterStore& store, const Worksheet& newest) : store_(store
   std::tie(sheet_.state.claims.first_due_day, sheet_.state.claims.last_due_day) =
       std::tie(due.first, due.last);
   sheet_.state.elsewhere.timing = {};
+  sheet_.account = newest.account;
   sheet_.since_day = newest.since_day;
   sheet_.last_day = newest.last_day;
   Copy(newest, UngroupedLines(newest));

@@ -135,11 +135,15 @@ class RegisterChecker {
 
   void CheckProof(const files::CheckableClaims& checkable) {
     DayRange unproven;
+    bool awaits_statement = true;  // only intraday reports are unproven
     for (const BalanceChain& chain : chains_) {
       for (const RegisteredStatement& statement : chain.statements) {
-        if (Counts(chain) &&
-            (!chain.balances.has_value() || statement.days.last > chain.balances->latest_day))
-          unproven.Add(statement.days.last);
+        if (!Counts(chain) ||
+            (chain.balances.has_value() && statement.days.last <= chain.balances->latest_day))
+          continue;
+        unproven.Add(statement.days.last);
+        const FileRecord* record = awaits_statement ? FindRecord(claims_, statement.file) : nullptr;
+        awaits_statement = record != nullptr && IsPreliminary(*record);
       }
     }
     CheckResult& proof = result_.possible.emplace_back(CheckResult{CheckName::kProof});
@@ -149,8 +153,13 @@ class RegisterChecker {
       proof.reason = Cat("no balance proof: ",
                          checkable.balance && !unproven.empty() ? "the file of " + DayText(day) : "the file",
                          " has no balance");
-      Fail(CheckName::kProof, When::kStrict, Cat("no proof ", day), day,
-           proof.reason + ". Give its --closing-balance");
+      if (chains_.empty()) proof.reason = "no balance proof: the register has no statement";
+      awaits_statement = chains_.empty() || (awaits_statement && !unproven.empty());
+      if (!awaits_statement || claims_.options.through == 0 || chains_.empty() ||
+          unproven.first <= claims_.options.through)
+        Fail(CheckName::kProof, When::kStrict, Cat("no proof ", day), day,
+             proof.reason + (awaits_statement ? ". Reconcile the statement of that day"
+                                              : ". Give its --closing-balance"));
     }
     if (const WideAmount& before = sheet_.state.brought_forward; before != WideAmount()) {
       Fail(CheckName::kProof, When::kStrict, "before_ledger " + BalanceText(sheet_, before), sheet_.since_day,
@@ -181,6 +190,10 @@ class RegisterChecker {
         through == 0
             ? CheckResult{CheckName::kCurrent, CheckResult::Status::kNotPossible, "no --through was given"}
             : CheckResult{CheckName::kCurrent});
+    if (through != 0 && !claims_.options.unseen_account.empty())
+      result_.possible.back() = {
+          CheckName::kCurrent, CheckResult::Status::kNotPossible,
+          "no file has named the listed bank account " + claims_.options.unseen_account};
     if (day >= through) return;
     Fail(CheckName::kCurrent, When::kAlways, Cat("through ", through), through,
          Cat("no closing balance reaches ", DayText(through),

@@ -52,6 +52,7 @@ struct LastOptions {
   int64_t through = 0;      // 0: none
   std::string group_by{};
   std::string time_zone{};
+  std::string unseen_account{};  // the last digits of one that the settings list, but that no file names
   bool is_strict = false;
   bool lists_accounts = false;
   bool shows_proof = false;

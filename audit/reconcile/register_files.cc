@@ -77,6 +77,24 @@ const KnownAccount* FindAccount(const RegisterClaims& claims, uint64_t id) {
   return found == claims.accounts.end() ? nullptr : &*found;
 }
 
+bool IsPreliminary(const FileRecord& record) {
+  const auto is_preliminary = [](const auto& one) {
+    const files::Claims& claims = one.second;
+    return !claims.has_next_page &&
+           (claims.finality == files::Finality::kInterim ||
+            (claims.finality == files::Finality::kFinal && !claims.closing.has_value()));
+  };
+  return !record.statements.empty() && std::ranges::all_of(record.statements, is_preliminary);
+}
+
+bool IsFinal(const FileRecord& record) {
+  const auto is_final = [](const auto& one) {
+    return one.second.has_next_page ||
+           (one.second.finality == files::Finality::kFinal && one.second.closing.has_value());
+  };
+  return std::ranges::any_of(record.statements, is_final);
+}
+
 void EndFiles(const std::set<uint64_t>& files, RegisterState* state) {
   const auto has_ended = [&files](const auto& one) { return files.contains(one.file); };
   std::erase_if(state->statements, has_ended);
@@ -110,6 +128,13 @@ FileRecord RecordFile(uint64_t file, std::string id, const AccountNaming& naming
 void MarkListedAccounts(const std::vector<std::string>& listed, std::string_view key,
                         RegisterClaims* claims) {
   claims->options.lists_accounts = !listed.empty();
+  const auto is_unseen = [&](const std::string& one) {
+    return std::ranges::none_of(claims->accounts,
+                                [&](const KnownAccount& known) { return IsAccount(known, one, key); });
+  };
+  if (const auto unseen = std::ranges::find_if(listed, is_unseen);
+      unseen != listed.end() && !claims->accounts.empty())
+    claims->options.unseen_account = HiddenLabel(*unseen);
   for (KnownAccount& known : claims->accounts)
     known.is_listed =
         std::ranges::any_of(listed, [&](const std::string& one) { return IsAccount(known, one, key); });

@@ -18,6 +18,11 @@ const FileRecord* FindRecord(const RegisterClaims& claims, uint64_t file);
 /// nullptr for the id 0.
 const KnownAccount* FindAccount(const RegisterClaims& claims, uint64_t id);
 
+/// An intraday report or a notification: a later statement has its lines again, perhaps in other words.
+bool IsPreliminary(const FileRecord& record);
+/// A statement that has all lines of its days.
+bool IsFinal(const FileRecord& record);
+
 /// Takes files out of the state. Their lines stay until `LineSources` says that no other file has them.
 void EndFiles(const std::set<uint64_t>& files, RegisterState* state);
 /// Forgets the bank accounts that no file names any more.

@@ -98,7 +98,8 @@ std::optional<BankBalances> FollowBalances(const Worksheet& sheet,
       if (amount == WideAmount()) return;
       balances.gaps.push_back(MakeBalanceLine(RegisteredLine::Kind::kMissingStatement,
                                               files::Cat(place, run.days.first), amount, run.days.first));
-      balances.gaps.back().text = message + ": a statement is missing";
+      balances.gaps.back().text =
+          message + ": a statement is missing" + (place == "from " ? ", or the files have a line twice" : "");
     };
     add_gap("before ", run.opening - between - balances.latest,
             files::Cat("the statement from ", files::DayText(run.days.first), " opens with a balance of ",

@@ -8,9 +8,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/container/flat_hash_set.h"
-#include "absl/strings/str_format.h"
 #include "audit/reconcile/rule_fields.h"
-#include "base/digest.h"
 #include "files/cells/text.h"
 
 namespace paxledger::audit {
@@ -23,10 +21,6 @@ constexpr size_t kValueSetsOfALineMax = 64;
 constexpr int kRoundsMax = 4;  // in which a match can make another pairing unique
 constexpr WideAmount kZero{uint64_t{1} << 62,
                            0};  // sums are counted from here, so that negative ones are ordered too
-
-std::string FeeIdPrefix(std::string_view account) {
-  return absl::StrFormat("fee-%08x-", static_cast<uint32_t>(Checksum64(account)));
-}
 
 /// Whether the bank may credit `paid` for transfers of `due`, which is not less.
 bool IsWithinFee(const FeeLimit& fee, const WideAmount& due, const WideAmount& paid) {
@@ -307,6 +301,32 @@ class RuleRun {
       free_;  // value set, day, sum and number of those not paired
 };
 
+/// Somebody may have booked a fee by hand. Then its group is a proposal with that transfer, and the fee is not suggested again.
+void ProposeBookedFees(RuleContext& context) {
+  OpenLines& open = context.open;
+  const std::vector<LineGroup>& groups = open.sheet().groups;
+  if (std::ranges::all_of(groups, &std::string::empty, &LineGroup::fee_account)) return;
+  std::set<std::tuple<WideAmount, int64_t, size_t>> transfers;
+  for (const size_t number : context.Left(kOurs))
+    transfers.emplace(SignedAmountOf(open.lines(kOurs)[number]), open.lines(kOurs)[number].day, number);
+  for (size_t i = 0; i < groups.size(); ++i) {
+    if (groups[i].fee_account.empty()) continue;
+    const WideAmount fee =
+        SumOf(open.lines(kTheirs), groups[i].there) - SumOf(open.lines(kOurs), groups[i].here);
+    const int64_t day = open.lines(kTheirs)[groups[i].there.back()].day;
+    const auto end = transfers.upper_bound({fee, day + open.days(), SIZE_MAX});
+    const auto booked =
+        std::find_if(transfers.lower_bound({fee, day - open.days(), 0}), end, [&](const auto& one) {
+          return !open.AreSeparated({std::span(&std::get<2>(one), 1), groups[i].there});
+        });
+    if (booked == end) continue;
+    LineGroup& group = open.AddTo(i, std::get<2>(*booked));
+    std::swap(group.here.front(), group.here.back());  // so that a rejection separates only this transfer
+    group.fee_account.clear();
+    transfers.erase(booked);
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> TransferFieldsOf(const StoredRules& rules) {
@@ -334,6 +354,7 @@ void ApplyStoredRules(const StoredRules& rules, OpenLines& open) {
   if (rules.list.empty()) return;
   RuleContext context(open, rules.version);
   for (const MatchingRule& rule : rules.list) RuleRun(rule, context).Run();
+  ProposeBookedFees(context);
 }
 
 std::string FeeTransferId(std::string_view account, const std::vector<MoneyLine>& there,

@@ -6,6 +6,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/str_cat.h"
+#include "base/digest.h"
 
 namespace paxledger::audit {
 namespace {
@@ -75,6 +76,10 @@ class Decider {
 };
 
 }  // namespace
+
+std::string FeeIdPrefix(std::string_view account) {
+  return absl::StrCat("fee-", absl::Hex(static_cast<uint32_t>(Checksum64(account)), absl::kZeroPad8), "-");
+}
 
 WideAmount SumOf(const std::vector<MoneyLine>& lines, std::span<const size_t> numbers) {
   WideAmount sum;

@@ -64,6 +64,9 @@ struct Upload {
   friend bool operator==(const Upload&, const Upload&) = default;
 };
 
+/// Of the transfers that book the fees on an account's statements. The bank has taken such a fee already, so it is never in transit.
+std::string FeeIdPrefix(std::string_view account);
+
 /// A statement beside the books. A line is in one group at most.
 /// Format:  docs/internals/formats.md#records
 struct Worksheet {
@@ -91,7 +94,8 @@ struct Worksheet {
   }
   /// An open transfer that the bank may still book in time.
   bool IsInTransit(const MoneyLine& ours) const {
-    return state.transit_days > 0 && ours.day + state.transit_days > state.until_day;
+    return state.transit_days > 0 && ours.day + state.transit_days > state.until_day &&
+           !ours.id.starts_with(FeeIdPrefix(account));
   }
   /// Of all its lines and its period.
   DayRange Days() const;

@@ -36,8 +36,8 @@ auto ClaimsFieldsOf(Value& v) {
   } else if constexpr (std::is_same_v<Type, files::CheckResult>) {
     return std::tie(v.check, v.status, v.reason);
   } else if constexpr (std::is_same_v<Type, LastOptions>) {
-    return std::tie(v.tolerance, v.days_apart, v.days_before, v.through, v.group_by, v.time_zone, v.is_strict,
-                    v.lists_accounts, v.shows_proof);
+    return std::tie(v.tolerance, v.days_apart, v.days_before, v.through, v.group_by, v.time_zone,
+                    v.unseen_account, v.is_strict, v.lists_accounts, v.shows_proof);
   } else {
     return std::tie(v.files, v.accounts, v.chain_days, v.checks, v.first_due_day, v.last_due_day,
                     v.covered_through, v.files_read, v.fields_key, v.options);

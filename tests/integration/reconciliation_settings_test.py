@@ -218,7 +218,8 @@ class OneCluster(Shop):
         self.must("POST", "/accounts", {"id": "later", "asset": "EUR/2"})
         again = self.ctl("audit", "reconcile", "--again", "--account", "bank", code=5)
         self.assertEqual(again["suggested"][0]["transfer"]["id"], first["suggested"][0]["transfer"]["id"] + ".1")
-        self.decide(again, "book", "--all", key=KEY)
+        self.decide(again, "book", "--all", "--date", "2021-03-03", key=KEY)
+        self.assertEqual(self.must("GET", "/transfers/" + again["suggested"][0]["transfer"]["id"])["effective_date"], "2021-03-03")
         self.assertEqual(self.must("GET", "/accounts/later")["balances"]["balance"], "100")
 
     def test_the_command_in_the_message_adds_a_second_bank_account(self):

@@ -9,6 +9,7 @@
 #include "absl/status/statusor.h"
 #include "base/json/exact_json.h"
 #include "base/json/json_fields.h"
+#include "files/cells/day.h"
 #include "files/cells/text.h"
 #include "ops/ledgerctl/audit/reconciliation_view.h"
 #include "ops/ledgerctl/cli/await_job.h"
@@ -105,10 +106,14 @@ ExitCode Book(const Arguments& arguments, Client& client, const boost::json::obj
   size_t booked = 0;
   absl::Status status;
   for (const boost::json::object& group : JsonObjects(result, "suggested")) {
+    if (arguments.Given("all") && JsonTrue(group, "ambiguous"))
+      Complain("skipped an ambiguous fee of rule %s: check it, and name its line in --lines\n",
+               JsonText(group, "rule"));
     if (arguments.Given("all") ? JsonTrue(group, "ambiguous")
                                : std::ranges::none_of(JsonObjects(group, "there"), is_named))
       continue;
-    const boost::json::object& transfer = JsonObject(group, "transfer");
+    boost::json::object transfer = JsonObject(group, "transfer");
+    if (arguments.Given("date")) transfer["effective_date"] = arguments.Get("date");
     status = AnswerStatus(client.Call(
         {.method = HttpMethod::kPost,
          .target = files::Cat("/v1/ledgers/", UrlEncode(JsonText(result, "ledger")), "/transfers"),
@@ -154,6 +159,9 @@ ExitCode Run(const Arguments& arguments) {
     return ReportUsage(kName, files::Question(words[1], " needs --why"));
   if (words.size() == 2 && words[1] == "book" && !arguments.Given("all") && !arguments.Given("lines"))
     return ReportUsage(kName, files::Question("book needs --all or --lines"));
+  if (arguments.Given("date") && !files::ParseIsoDay(arguments.Get("date")).has_value())
+    return ReportUsage(kName, files::Question("--date must be a date such as 2026-04-01, not ",
+                                              files::Quoted(arguments.Get("date"))));
   const absl::Status max = CheckResultFlags(arguments);
   const absl::StatusOr<std::unique_ptr<Client>> client = max.ok() ? Connect(arguments, 1) : max;
   if (!client.ok()) return ReportUsage(kName, client.status());
@@ -187,6 +195,8 @@ CliCommand AuditDecideCommand() {
       {"lines", "A,B", "", "statement lines, as the column `line` of the result shows them"},
       {"transfers", "ID,ID", "", "the ids of transfers in the ledger"},
       {"all", "", "", "accept every proposal, or book every fee that is not ambiguous"},
+      {"date", "DAY", "",
+       "book the fees on this day, such as 2026-04-01, if the day of their line is closed"},
       {"release", "", "", "transfers are no longer due on the days that only the withdrawn file had"},
       {"why", "TEXT", "", "the reason, stored with the decision"}};
   return {kName,
@@ -200,7 +210,7 @@ CliCommand AuditDecideCommand() {
               {"ID match", "lines transfers why max csv html", Run},
               {"ID explain", "lines transfers why max csv html", Run},
               {"ID reopen", "lines transfers why max csv html", Run},
-              {"ID book", "lines all max csv html", Run, {Excludes("lines", "all")}},
+              {"ID book", "lines all date max csv html", Run, {Excludes("lines", "all")}},
               {"ID withdraw", "why release max", Run},
           }};
 }

@@ -62,6 +62,7 @@ uint64_t AddRows(const Object& result, std::string_view kind, uint64_t max, Text
     for (size_t i = 0; i < std::max(theirs.size(), ours.size()); ++i) {
       if (++rows > max) continue;
       std::vector<std::string> row = {std::string(i == 0 ? kind : "  and")};
+      if (i == 0 && JsonTrue(entry, "ambiguous")) row.front() += " (ambiguous)";
       AddSide(theirs, i, scale, &row);
       AddSide(ours, i, scale, &row);
       row.push_back(i < theirs.size() && kind != "dropped" ? NameOfLine(theirs[i]) : "");
@@ -129,7 +130,8 @@ void Print(const Object& result, uint64_t max) {
   Say("%s to %s: %s matched, %s differing, %s missing from the ledger, %s missing from the statement\n",
       JsonText(result, "first_day"), JsonText(result, "last_day"), count("matched"), count("differing"),
       count("missing_here"), count("missing_there"));
-  if (count("proposed") != "0") Say("%s proposed (matched by amount and date only)\n", count("proposed"));
+  if (count("proposed") != "0")
+    Say("%s proposed (by amount and date only, or by a rule that is not certain)\n", count("proposed"));
   if (count("suggested") != "0") Say("%s with a fee to book\n", count("suggested"));
   if (result.contains("dropped"))
     Say("%s lines left the register with a replaced or withdrawn file\n",

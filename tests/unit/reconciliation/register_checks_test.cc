@@ -64,7 +64,9 @@ TEST_F(Checks, TwoBankAccountsBothHaveToBeCurrent) {
   account_.SetRules(R"({"bank_accounts":["DE00123456780000040417","55501"]})");
   account_.options.is_strict = true;
   const DayStatement second = Paid(1, 0, 50, "55501");
+  account_.options.through = kMonthStart + 1;
   Open(Paid(1, 0, 100));
+  EXPECT_THAT(result_.checks.back().reason, HasSubstr("listed bank account …5501"));
   EXPECT_THAT(Open(second), IsEmpty());
   account_.options.through = kMonthStart + 2;
   EXPECT_THAT(Open(Paid(2, 100, 1)), ElementsAre(HasSubstr("the latest is of 2026-03-02")));
@@ -97,6 +99,35 @@ TEST_F(Checks, AnIntradayReportAndPagesComeInAnyOrder) {
       Open(absl::StrReplaceAll(WriteStatement(FileFormat::kCamt, whole),
                                {{"CLBD", "ITBD"}, {"BkToCstmrStmt", "BkToCstmrAcctRpt"}, {"Stmt>", "Rpt>"}})),
       IsEmpty());
+}
+
+TEST_F(Checks, AStatementRewordsTheLinesOfAnIntradayReport) {
+  const std::string report =
+      ":20:R\n:25:40417\n:28C:2/"
+      "1\n:34F:EUR0,\n:13D:2603031200+0000\n:61:260303D1,50NCHGNONREF\n:86:Charge\n-\n";
+  DayStatement statement{2, 2, 100, 100};
+  statement.Add({"B-3", "Account charge March", -150, 0, "NCHG"});
+  for (const bool is_late : {false, true}) {
+    account_ = ReconciledAccount();
+    account_.SetRules(R"({"rules":[{"name":"charges","line":{"code":"NCHG"},"fee":{"account":"fees"}}]})");
+    account_.options.is_strict = true;
+    account_.options.through = kMonthStart + 1;
+    Open(Paid(1, 0, 100));
+    EXPECT_THAT(is_late ? Open(statement) : Open(report), ElementsAre(testing::StartsWith("fee")));
+    EXPECT_THAT(OpenItemsOf(account_.BookFees(result_)), IsEmpty());
+    EXPECT_THAT(is_late ? Open(report) : Open(statement), IsEmpty());
+  }
+}
+
+TEST_F(Checks, AFeeWhoseLineWasCorrectedIsNotInTransit) {
+  account_.SetRules(R"({"rules":[{"name":"charges","line":{"text":"charge"},"fee":{"account":"fees"}}]})");
+  account_.options.transit_days = 4;
+  Open("date,text,amount\n2026-03-02,Charge,-2.50\n");
+  const uint64_t wrong = account_.newest().state.file;
+  account_.BookFees(result_);
+  account_.options.replaces = wrong;
+  Open("date,text,amount\n2026-03-02,Charge,-2.00\n");
+  EXPECT_THAT(OpenItemsOf(account_.BookFees(result_)), ElementsAre(testing::StartsWith("ledger fee-")));
 }
 
 TEST_F(Checks, StrictModeWantsEveryNumberAndTheOpeningBalance) {

@@ -131,6 +131,18 @@ TEST_F(Rules, SumLinesAndTakeAWholeLineAsAFee) {
               UnorderedElementsAre("bank Charge", "bank Large charge"));
 }
 
+TEST_F(Rules, AFeeThatWasBookedByHandIsNotSuggestedAgain) {
+  Use(Cat(kCards, R"(,{"name":"charges","line":{"text":"charge"},"fee":{"account":"fees"}})"));
+  Card("S-1", 10'000, 1);
+  const std::string other = account_.Post({"H-1", -300, 2});
+  account_.Post({"H-2", -250, 2});
+  EXPECT_THAT(Open({"03,,Acquirer,97.00", "03,,Charge,-2.50"}),
+              ElementsAre("unsettled Acquirer", "unsettled Charge"));
+  account_.Decide({"reject", {other}, {}, "", ""});
+  EXPECT_THAT(OpenItemsOf(account_.ReconcileAgain()),
+              UnorderedElementsAre("fee Acquirer", "ledger H-1", "unsettled Charge"));
+}
+
 TEST_F(Rules, AChangeAppliesOnlyToOpenItems) {
   const std::string first = Party("A-1", 100, 1, "Ann");
   Party("A-2", 200, 1, "Bob");
