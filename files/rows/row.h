@@ -30,13 +30,13 @@ struct Row {
   Number amount;  // a credit; with a minus a debit
   Number fee;     // likewise, so that a charge has a minus
   std::optional<Number> balance;
-  Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
-  std::optional<Number> total;       // that the row states, unless it is that of only some rows
+  std::optional<Number> total;  // that the row states, unless it is that of only some rows
   std::optional<Day> day, value_day;
   std::optional<Day> booked_by;  // the end of its statement, if the row has only a value date after that
   std::optional<int64_t> at_us;  // where the file has the time too
   std::array<std::string, kRoles.size()> texts;  // of the roles from kReference on
 
+  Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
   bool other_currency = false;
   std::optional<size_t> status_column;  // whose word, and no option, made the reader skip or reject the row
   std::optional<Number> unbooked;       // by how much a row that was left out would change the balance

@@ -73,7 +73,7 @@ absl::StatusOr<audit::ReconcileOptions> OptionsOf(const ReconciliationRequest& r
 /// A shared mapping, or else a built-in one.
 absl::StatusOr<files::Mapping> FindMapping(audit::Archive& archive, const std::string& name) {
   std::optional<absl::StatusOr<files::Mapping>> found;
-  const absl::Status walked = archive.Walk("mappings", [&](const audit::Card& card) {
+  absl::Status walked = archive.Walk("mappings", [&](const audit::Card& card) {
     const absl::StatusOr<std::string> record = archive.Load(card);
     if (!record.ok()) found = record.status();
     if (JsonDocument json;
