@@ -27,7 +27,9 @@ constexpr int64_t kTransitDays = 4;
 
 uint64_t Months(uint64_t usual) {
   const char* text = std::getenv("PAXLEDGER_MONTHS");
-  return text == nullptr ? usual : ParseUint64(text).value_or(0);
+  const uint64_t months = text == nullptr ? usual : ParseUint64(text).value_or(0);
+  EXPECT_GT(months, 0U) << "PAXLEDGER_MONTHS must be a positive number";
+  return months;
 }
 
 int64_t BankingDay(size_t number) { return static_cast<int64_t>(1 + number / 5 * 7 + number % 5); }
