@@ -66,6 +66,8 @@ enum class Feature : uint8_t {
   kPayouts = 14,
   /// An account can have reconciliation settings, and an approval rule for them (ADR 0077).
   kReconciliationSettings = 14,
+  /// A ledger can be suspended and deleted, and a restored cluster can be closed (ADR 0078).
+  kLedgerStatus = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }
