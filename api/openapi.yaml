@@ -7205,6 +7205,18 @@ components:
                   applied: {description: The index of the last applied journal entry, type: integer, format: int64}
                   in_doubt: {description: The number of transactions that have no outcome yet, type: integer, format: int64}
                   archive: {$ref: "#/components/schemas/ShardArchive"}
+            busiest_ledgers:
+              description: The 20 ledgers that got the most requests at this node in about the last minute, the busiest first
+              type: array
+              items: {$ref: "#/components/schemas/LedgerLoad"}
+    LedgerLoad:
+      description: The recent requests for one ledger at one node
+      type: object
+      required: [ledger, requests, rejected]
+      properties:
+        ledger: {description: The ledger that the requests named, type: string}
+        requests: {description: "The number of responses. A batch counts once, and so does each part of a combined request", type: integer, format: int64}
+        rejected: {description: "How many of these requests were rejected because of overload, a quota or a capacity limit", type: integer, format: int64}
     ShardArchive:
       description: How much of a shard's history is in the archive, as one node sees it
       type: object

@@ -2254,6 +2254,19 @@ type LedgerInfo struct {
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
+// LedgerLoad is part of a response.
+// The recent requests for one ledger at one node.
+type LedgerLoad struct {
+	// The ledger that the requests named.
+	Ledger string `json:"ledger"`
+
+	// The number of responses. A batch counts once, and so does each part of a combined request.
+	Requests int64 `json:"requests"`
+
+	// How many of these requests were rejected because of overload, a quota or a capacity limit.
+	Rejected int64 `json:"rejected"`
+}
+
 // LedgerPage is part of a response.
 type LedgerPage struct {
 	Data []LedgerInfo `json:"data"`
@@ -2883,6 +2896,9 @@ type NodeStatus struct {
 	Archive *NodeStatusArchive `json:"archive,omitempty"`
 
 	Shards []NodeStatusShardsItem `json:"shards"`
+
+	// The 20 ledgers that got the most requests at this node in about the last minute, the busiest first.
+	BusiestLedgers []LedgerLoad `json:"busiest_ledgers,omitempty"`
 }
 
 // NodeStatusArchive is part of a response.

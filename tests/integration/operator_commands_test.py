@@ -34,6 +34,30 @@ class OperatorCommands(unittest.TestCase):
                          [(name, True, True) for name in cluster.names])
         self.assertNotIn("7654321", json.dumps(cluster.call("dc1", "GET", "/v1/cluster/status")[1]))
 
+    def test_the_status_lists_the_busiest_ledgers_only_for_a_key_with_all_ledgers(self):
+        cluster = self.begin(self.enterContext(Cluster(shards=2)))
+        for ledger in ("busy", "quiet"):
+            cluster.ledgerctl("ledger", "create", ledger)
+        cluster.ledgerctl("cluster", "set", "quota.per_second=1", "--ledger", "busy", "--at-once")
+        statuses = []
+
+        def is_rejected():
+            statuses.append(cluster.call("dc1", "GET", "/v1/ledgers/busy/accounts")[0])
+            return statuses.count(429) >= 5
+        until(is_rejected, 20, "the quota is in force")
+        cluster.call("dc1", "GET", "/v1/ledgers/quiet/accounts")
+        nodes = json.loads(cluster.ledgerctl("status", "--ledgers", "--json").stdout)["data_centres"]
+        self.assertEqual(nodes[0]["busiest_ledgers"],
+                         [{"ledger": "busy", "requests": len(statuses), "rejected": 5}, {"ledger": "quiet", "requests": 1, "rejected": 0}])
+        self.assertRegex(cluster.ledgerctl("status", "--ledgers").stdout, rf"dc1 .* busy +{len(statuses)} +5\n")
+
+        key_file = os.path.join(cluster.folder, "tenant.key")
+        cluster.ledgerctl("keys", "create", "tenant", "--scopes", "*", "--ledgers", "quiet", "--key-file", key_file)
+        cluster.key_file = key_file
+        until(lambda: cluster.ledgerctl("account", "list", "--ledger", "quiet", check=False).returncode == 0, 10, "the key works")
+        denied = cluster.ledgerctl("status", "--ledgers", check=False)
+        self.assertNotIn("busy", denied.stdout + denied.stderr)
+
     def test_the_doctor_names_each_mistake_and_is_quiet_without_one(self):
         cluster = self.begin(self.enterContext(Cluster(shards=2)))
 

@@ -118,6 +118,7 @@ Task<void> CombinedRequest::RunPart(HttpRequest part, size_t number) {
       Admit(part, Routes(), shared_.api.authenticator, shared_.api.clock);
   HttpResponse response;
   if (Call* call = std::get_if<Call>(&admitted)) {
+    exchange.Attribute(*call);
     call->body = std::move(part.body);
     if (std::optional<HttpResponse> rejected = exchange.Judge(*call, call->body.size())) {
       response = *std::move(rejected);

@@ -41,10 +41,16 @@ void Exchange::NameRequest() {
   if (request_id_.empty()) request_id_ = shared_.api.ids.RequestId();
 }
 
+void Exchange::Attribute(const Call& call) {
+  ledger_ = call.ledger;
+  staged_ = !call.sandbox_outcome.empty();
+}
+
 std::optional<HttpResponse> Exchange::Judge(const Call& call, uint64_t body_bytes) {
   route_ = call.spec;
   std::optional<HttpResponse> refused =
       shared_.gate.Judge(call, body_bytes, *shared_.api.node.fleet(), &pass_);
+  shed_ = refused.has_value();
   // Who runs into his quota is served as was agreed: nobody is to be paged for that.
   if (refused.has_value() && !pass_.over_quota) shared_.metrics.CountRefusal(*route_);
   return refused;
@@ -78,13 +84,12 @@ Task<HttpResponse> Exchange::Answer(Call call) {
   call.client_address = head_.client_address;
   if (trace_.has_value()) call.trace = &*trace_;
   const int64_t began_us = shared_.api.clock.MonotonicMicros();
-  const bool staged = !call.sandbox_outcome.empty();  // what a test asked for is to page nobody
   shared_.gate.Begin(call, pass_, began_us);
   HttpResponse response = co_await Handle(shared_.api, std::move(call));
   const int64_t took_us = shared_.api.clock.MonotonicMicros() - began_us;
   took_us_ = took_us;
   shared_.gate.End(pass_, took_us, began_us + took_us, &response);
-  if (!staged) {
+  if (!staged_) {
     shared_.metrics.request_seconds.Record(took_us);
     shared_.metrics.CountAnswer(*route_, response.status, took_us);
   }
@@ -110,6 +115,12 @@ void Exchange::Close(HttpResponse* response) {
   AddFields(*fleet, response);
   const int status = response->status;
   shared_.metrics.CountRequest(status);
+  if (!ledger_.empty()) {
+    const bool simulated = staged_ && took_us_.has_value();
+    const bool rejected = shed_ || (status == 429 && !simulated);
+    shared_.gate.CountRequest(ledger_,
+                              rejected ? LedgerTraffic::Result::kRejected : LedgerTraffic::Result::kServed);
+  }
   const bool admitted = route_ != nullptr;
   const RouteSpec* route = admitted ? route_ : MatchRoute(Routes(), head_.method, PathOf(head_)).route;
   const std::string_view pattern = route == nullptr ? std::string_view() : route->pattern;

@@ -48,6 +48,10 @@ class Exchange {
 
   /// The head has come.
   void Open();
+  /// Its caller may make this call. It counts for the call's ledger from now on.
+  void Attribute(const Call& call);
+  /// It is a combined request, whose parts count instead.
+  void LeaveCountingToParts() { ledger_.clear(); }
   /// What overload and quotas have against it; see OverloadGate::Judge.
   std::optional<HttpResponse> Judge(const Call& call, uint64_t body_bytes);
   /// Of a call that `Judge` has let pass.
@@ -65,6 +69,9 @@ class Exchange {
   const HttpRequest& head_;
   GatePass pass_;
   const RouteSpec* route_ = nullptr;  // null: it was refused before it was a call
+  std::string ledger_;                // empty: it names none of its caller's
+  bool staged_ = false;               // a test asked for its outcome, so it is no failure of the node
+  bool shed_ = false;
   std::string request_id_;
   std::optional<Trace> trace_;
   std::optional<int64_t> took_us_;  // nullopt: it was refused before it was begun

@@ -408,6 +408,7 @@ Task<bool> HttpConnection::ServeOne() {
   if (HttpResponse* problem = std::get_if<HttpResponse>(&admitted)) {
     refused = std::move(*problem);
   } else {
+    exchange_->Attribute(std::get<Call>(admitted));
     refused = AdmitBody(announced);
   }
   // Who asked whether to send the body is told now, and may then send it or another request: nobody could tell which.
@@ -449,6 +450,7 @@ Task<bool> HttpConnection::ServeCombined(Permit permit) {
   Enter(Phase::kWork, absl::InfiniteDuration());
   permit_ = std::move(permit);
   streams_ = false;  // if the key is revoked meanwhile, the outcomes are still reported
+  exchange_->LeaveCountingToParts();
   const auto combined = std::make_shared<CombinedRequest>(shared_);
   HttpResponse response = co_await combined->Start(parser_.request(), std::move(parser_.request().body));
   const bool written = co_await Write(std::move(response));

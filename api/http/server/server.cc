@@ -118,7 +118,8 @@ class ApiServer::State {
                               options_.vault,
                               options_.door_key,
                               options_.outbound,
-                              options_.console_sign_ins};
+                              options_.console_sign_ins,
+                              &gate_};
     const DoorParts parts{options_, api, gate_, tls_, room_, client_authorities_};
     for (size_t i = 0; i < options_.threads; ++i)
       loops_.push_back(std::make_unique<ApiLoop>(parts, i, RandomSeed()));

@@ -162,6 +162,16 @@ void OverloadGate::End(const GatePass& pass, int64_t took_us, int64_t now_us, Ht
   AddHeaders(pass, now_us, response);
 }
 
+void OverloadGate::CountRequest(std::string_view ledger, LedgerTraffic::Result result) {
+  std::lock_guard lock(mutex_);
+  traffic_.Count(ledger, result);
+}
+
+std::vector<LedgerLoad> OverloadGate::BusiestLedgers() const {
+  std::lock_guard lock(mutex_);
+  return traffic_.Busiest();
+}
+
 void OverloadGate::Tick(const FleetView& fleet) {
   const Settings& settings = fleet.settings;
   const OverloadRules rules{.on = settings.Of(Setting::kOverloadControl) != 0,
@@ -171,7 +181,9 @@ void OverloadGate::Tick(const FleetView& fleet) {
   std::lock_guard lock(mutex_);
   doors_ = std::max<int64_t>(1, active - nodes_away_.value());
   background_percent_ = rules.on ? settings.Of(Setting::kBackgroundPercent) : 100;
-  control_.Tick(rules, clock_.MonotonicMicros());
+  const int64_t now_us = clock_.MonotonicMicros();
+  traffic_.Tick(now_us);
+  control_.Tick(rules, now_us);
   level_.Set(control_.rank() + 1);
   queue_us_.Set(control_.reading().queue_us);
   server_us_.Set(control_.reading().server_us);

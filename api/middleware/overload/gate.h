@@ -4,9 +4,12 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "api/middleware/authentication/admission.h"
 #include "api/middleware/overload/control.h"
+#include "api/middleware/overload/ledger_traffic.h"
 #include "api/middleware/rate_limits/quotas.h"
 #include "base/clock.h"
 #include "base/metrics/metrics.h"
@@ -40,6 +43,10 @@ class OverloadGate {
   /// Adds what the client is to know of level and quotas.
   void End(const GatePass& pass, int64_t took_us, int64_t now_us, HttpResponse* response);
 
+  /// For each response to a request that names a ledger of its caller.
+  void CountRequest(std::string_view ledger, LedgerTraffic::Result result);
+  std::vector<LedgerLoad> BusiestLedgers() const;
+
   /// Every 50 ms or so.
   void Tick(const FleetView& fleet);
   void NoteServerWait(int64_t wait_us);
@@ -72,6 +79,7 @@ class OverloadGate {
   OverloadControl control_;
   Quotas callers_;
   Quotas ledgers_;
+  LedgerTraffic traffic_;
   int64_t doors_ = 1;
   uint64_t draws_ = 0;
   int64_t background_percent_ = 100;

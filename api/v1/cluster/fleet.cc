@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/middleware/overload/gate.h"
 #include "api/v1/common/handlers.h"
 #include "api/v1/requests/cluster_wish.h"
 #include "api/v1/responses/render_fleet.h"
@@ -32,7 +33,10 @@ Task<HttpResponse> GetNodeStatus(ApiContext& context, Call call) {
   const absl::StatusOr<NodeReport> report =
       co_await context.node.Ask(&AuditService::Report, std::vector<LogIndex>());
   if (!report.ok()) co_return AbandonedProblem(call.path);
-  co_return RenderNodeStatus(*context.node.fleet(), *report);
+  // Admission lets only a caller with all ledgers use this route.
+  const std::vector<LedgerLoad> busiest =
+      context.gate == nullptr ? std::vector<LedgerLoad>() : context.gate->BusiestLedgers();
+  co_return RenderNodeStatus(*context.node.fleet(), *report, busiest);
 }
 
 Task<HttpResponse> GetAlerts(ApiContext& context, Call call) {

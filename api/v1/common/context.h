@@ -35,6 +35,7 @@ class BackgroundPace;
 class DoorKey;
 class Monitor;
 class Outbound;
+class OverloadGate;
 class Vault;
 
 /// What all threads of a node's API share. It only borrows.
@@ -60,6 +61,7 @@ struct ApiDependencies {
   Outbound* outbound = nullptr;
 
   std::vector<ConsoleSignIn> console_sign_ins = {};
+  const OverloadGate* gate = nullptr;  // null: the handlers run without a server
 };
 
 /// What the handlers of one thread work with: the shared dependencies, and this thread's instance of each service.

@@ -128,7 +128,8 @@ HttpResponse RenderFigures(const FleetView& fleet, const Monitor& monitor) {
   });
 }
 
-HttpResponse RenderNodeStatus(const FleetView& fleet, const NodeReport& report) {
+HttpResponse RenderNodeStatus(const FleetView& fleet, const NodeReport& report,
+                              const std::vector<LedgerLoad>& busiest) {
   HttpResponse response;
   {
     JsonFields to(&response.body);
@@ -148,6 +149,12 @@ HttpResponse RenderNodeStatus(const FleetView& fleet, const NodeReport& report) 
       if (!shard.hosted) return;
       one.Number("applied", shard.applied.value).Number("in_doubt", shard.in_doubt);
       AppendShardArchive(shard.archive, one.Value("archive"));
+    });
+    to.List("busiest_ledgers", busiest, [](const LedgerLoad& load, std::string* out) {
+      JsonFields(out)
+          .Text("ledger", load.ledger)
+          .Number("requests", load.requests)
+          .Number("rejected", load.rejected);
     });
   }
   return response;

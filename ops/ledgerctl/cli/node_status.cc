@@ -75,6 +75,17 @@ NodeStatus::Shard ReadShard(const json::object& object) {
   return shard;
 }
 
+std::vector<NodeStatus::LedgerLoad> ReadBusiestLedgers(const json::object& object) {
+  std::vector<NodeStatus::LedgerLoad> busiest;
+  for (const json::value& value : JsonArray(object, "busiest_ledgers")) {
+    if (!value.is_object()) continue;
+    const json::object& load = value.get_object();
+    busiest.push_back({JsonText(load, "ledger"), static_cast<uint64_t>(JsonInteger(load, "requests")),
+                       static_cast<uint64_t>(JsonInteger(load, "rejected"))});
+  }
+  return busiest;
+}
+
 }  // namespace
 
 uint64_t NodeStatus::applied_total() const {
@@ -119,6 +130,7 @@ absl::StatusOr<NodeStatus> ParseNodeStatus(std::string_view text) {
   for (const json::value& value : JsonArray(*object, "shards")) {
     if (value.is_object()) status.shards.push_back(ReadShard(value.get_object()));
   }
+  if (object->contains("busiest_ledgers")) status.busiest_ledgers = ReadBusiestLedgers(*object);
   for (size_t i = 0; i < status.shards.size(); ++i) {
     if (status.shards[i].shard != i)
       return absl::InternalError("the audit status does not list shards 0, 1, 2, ...");
@@ -160,12 +172,16 @@ std::vector<NodeStatus> ReadNodeStatuses(Client& client, const std::vector<uint6
   return ReadFromEveryEndpoint(client, target);
 }
 
+std::vector<NodeStatus> ReadClusterStatuses(Client& client) {
+  return ReadFromEveryEndpoint(client, "/v1/cluster/status");
+}
+
 std::vector<NodeStatus> ReadNodeHealth(Client& client) {
   // The audit status comes first, because older releases have only that.
   std::vector<NodeStatus> statuses = ReadNodeStatuses(client, {});
   const auto denied = [](const NodeStatus& node) { return absl::IsPermissionDenied(node.failure); };
   if (std::ranges::none_of(statuses, denied)) return statuses;
-  std::vector<NodeStatus> of_operators = ReadFromEveryEndpoint(client, "/v1/cluster/status");
+  std::vector<NodeStatus> of_operators = ReadClusterStatuses(client);
   for (size_t i = 0; i < statuses.size(); ++i) {
     if (denied(statuses[i]) && of_operators[i].failure.ok()) statuses[i] = std::move(of_operators[i]);
   }

@@ -47,6 +47,12 @@ struct NodeStatus {
     std::vector<Clearing> clearing;
   };
 
+  struct LedgerLoad {
+    std::string ledger;
+    uint64_t requests = 0;
+    uint64_t rejected = 0;
+  };
+
   std::string endpoint;
   /// Not OK: nothing else is known.
   absl::Status failure;
@@ -61,6 +67,7 @@ struct NodeStatus {
   std::vector<audit::TrustedDiskFacts> trusted_disks;  // in the whole cluster
   size_t peers_up = 0;
   std::vector<Shard> shards;
+  std::optional<std::vector<LedgerLoad>> busiest_ledgers;  // only `GET /v1/cluster/status` has them
 
   uint64_t applied_total() const;
   uint64_t in_doubt_total() const;
@@ -77,5 +84,8 @@ std::vector<NodeStatus> ReadNodeStatuses(Client& client, const std::vector<uint6
 
 /// The same for a caller with either `audit:read` or `cluster:read`. Digests and totals may be missing.
 std::vector<NodeStatus> ReadNodeHealth(Client& client);
+
+/// Asks every endpoint for `GET /v1/cluster/status`, which needs `cluster:read`.
+std::vector<NodeStatus> ReadClusterStatuses(Client& client);
 
 }  // namespace paxledger

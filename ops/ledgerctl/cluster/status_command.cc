@@ -23,10 +23,12 @@ Usage: ledgerctl status [flags]
 
 For each node you see whether it is ready, whether it has a quorum, how many peers it reaches and how many journal entries it lags.
 You also see its transactions without a known outcome (in doubt), its disk usage and its clock offset.
+With --ledgers, you also see each node's 20 busiest ledgers of the last minute. That needs the scope cluster:read.
 See docs/operating/monitoring.md.
 
 Examples:
   ledgerctl status
+  ledgerctl status --ledgers
 )";
 constexpr char kExitCodes[] = R"(
 Exit codes:
@@ -111,6 +113,29 @@ void PrintTable(const std::vector<NodeStatus>& nodes, const std::vector<bool>& r
   }
 }
 
+/// A node that is down has its failure already. Returns the first failure of any other node.
+absl::Status AddBusiestLedgers(Client& client, std::vector<NodeStatus>* nodes) {
+  absl::Status failure;
+  std::vector<NodeStatus> statuses = ReadClusterStatuses(client);
+  for (size_t i = 0; i < nodes->size(); ++i) {
+    if ((*nodes)[i].failure.ok()) failure.Update(statuses[i].failure);
+    (*nodes)[i].busiest_ledgers = std::move(statuses[i].busiest_ledgers);
+  }
+  return failure;
+}
+
+void PrintBusiestLedgers(const std::vector<NodeStatus>& nodes) {
+  TextTable table({"data centre", "endpoint", "ledger", "requests in the last minute", "rejected"});
+  for (const NodeStatus& node : nodes) {
+    if (!node.busiest_ledgers.has_value()) continue;
+    for (const NodeStatus::LedgerLoad& load : *node.busiest_ledgers)
+      table.Add(
+          {node.data_centre, node.endpoint, load.ledger, Grouped(load.requests), Grouped(load.rejected)});
+  }
+  Say("\n");
+  WriteTable(table);
+}
+
 void PrintJson(const std::vector<NodeStatus>& nodes, const std::vector<bool>& ready) {
   size_t next = 0;
   std::string out;
@@ -127,6 +152,14 @@ void PrintJson(const std::vector<NodeStatus>& nodes, const std::vector<bool>& re
     to.Number("applied", node.applied_total()).Number("lag", Lag(node, nodes));
     to.Number("in_doubt", node.in_doubt_total()).Number("disk_bytes", node.disk_bytes);
     to.Number("clock_offset_us", node.clock_offset_us).TextIfAny("disk_standing", node.disk_standing);
+    if (!node.busiest_ledgers.has_value()) return;
+    to.List("busiest_ledgers", *node.busiest_ledgers,
+            [](const NodeStatus::LedgerLoad& load, std::string* item) {
+              JsonFields(item)
+                  .Text("ledger", load.ledger)
+                  .Number("requests", load.requests)
+                  .Number("rejected", load.rejected);
+            });
   });
   WriteJson(out);
 }
@@ -135,12 +168,16 @@ ExitCode ShowStatus(const Arguments& arguments) {
   absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, 1);
   if (!client.ok()) return ReportUsage(kName, client.status());
   const std::vector<bool> ready = ReadReady(**client);
-  const std::vector<NodeStatus> nodes = ReadNodeHealth(**client);
+  std::vector<NodeStatus> nodes = ReadNodeHealth(**client);
+  const bool with_ledgers = arguments.Given("ledgers");
+  const absl::Status ledgers_read = with_ledgers ? AddBusiestLedgers(**client, &nodes) : absl::OkStatus();
   if (arguments.Given("json")) {
     PrintJson(nodes, ready);
   } else {
     PrintTable(nodes, ready);
+    if (with_ledgers) PrintBusiestLedgers(nodes);
   }
+  if (!ledgers_read.ok()) return ReportFailure(kName, ledgers_read);
   const auto answers = [](const NodeStatus& node) { return !absl::IsUnavailable(node.failure); };
   if (std::none_of(nodes.begin(), nodes.end(), answers)) return ExitCode::kUnreachable;
   const bool all_ready = std::find(ready.begin(), ready.end(), false) == ready.end();
@@ -150,7 +187,11 @@ ExitCode ShowStatus(const Arguments& arguments) {
 }  // namespace
 
 CliCommand StatusCommand() {
-  return {kName, kHelp, WithConnectionFlags({}), kExitCodes, {{"", kEveryFlag, ShowStatus}}};
+  return {kName,
+          kHelp,
+          WithConnectionFlags({{"ledgers", "", "", "also list the busiest ledgers of each node"}}),
+          kExitCodes,
+          {{"", kEveryFlag, ShowStatus}}};
 }
 
 }  // namespace paxledger

@@ -233,6 +233,32 @@ TEST(AdmissionLevel, IsReadAsItIsWritten) {
     EXPECT_FALSE(ParseAdmissionLevel(wrong).has_value()) << wrong;
 }
 
+TEST(LedgerTraffic, ListsTheBusiestLedgersOfTheLastMinute) {
+  using enum LedgerTraffic::Result;
+  LedgerTraffic traffic;
+  traffic.Count("old", kRejected);
+  traffic.Count("shop", kServed);
+  traffic.Tick(59 * kSecondUs);
+  traffic.Count("shop", kRejected);
+  EXPECT_THAT(traffic.Busiest(), testing::ElementsAre(LedgerLoad{"shop", 2, 1}, LedgerLoad{"old", 1, 1}));
+  traffic.Tick(60 * kSecondUs);
+  EXPECT_THAT(traffic.Busiest(), testing::ElementsAre(LedgerLoad{"shop", 1, 1}));
+  traffic.Tick(3600 * kSecondUs);
+  EXPECT_THAT(traffic.Busiest(), testing::IsEmpty());
+}
+
+TEST(LedgerTraffic, ManyNamesNeitherHideABusyLedgerNorFillTheMemory) {
+  LedgerTraffic traffic;
+  for (int i = 0; i < 100'000; ++i) {
+    traffic.Count(absl::StrCat("once-", i), LedgerTraffic::Result::kServed);
+    if (i % 100 == 0) traffic.Count("shop", LedgerTraffic::Result::kServed);
+  }
+  EXPECT_LE(traffic.size(), LedgerTraffic::kLedgersMax);
+  const std::vector<LedgerLoad> busiest = traffic.Busiest();
+  ASSERT_EQ(busiest.size(), LedgerTraffic::kBusiestMax);
+  EXPECT_EQ(busiest.front(), (LedgerLoad{"shop", 1000, 0}));
+}
+
 class GateTest : public testing::Test, public Clock {
  protected:
   int64_t WallMicros() override { return now_us_; }

@@ -2097,6 +2097,17 @@ class NodeStatusShardsItem(Model):
 
 
 @dataclass(frozen=True, kw_only=True)
+class LedgerLoad(Model):
+    """The recent requests for one ledger at one node."""
+    ledger: str
+    """The ledger that the requests named."""
+    requests: int
+    """The number of responses. A batch counts once, and so does each part of a combined request."""
+    rejected: int
+    """How many of these requests were rejected because of overload, a quota or a capacity limit."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class NodeStatus(Model):
     cluster_id: str
     data_centre: str
@@ -2120,6 +2131,8 @@ class NodeStatus(Model):
     """The cluster's format level."""
     archive: NodeStatusArchive | None = None
     shards: list[NodeStatusShardsItem]
+    busiest_ledgers: list[LedgerLoad] | None = None
+    """The 20 ledgers that got the most requests at this node in about the last minute, the busiest first."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,6 +15,8 @@ import java.util.List;
  * @param node The name of this node. May be null.
  * @param formatLevel The cluster's format level. May be null.
  * @param archive May be null.
+ * @param busiestLedgers The 20 ledgers that got the most requests at this node in about the last minute, the busiest first. May
+ * be null.
  */
 public record NodeStatus(
     @JsonProperty("cluster_id") String clusterId,
@@ -30,5 +32,25 @@ public record NodeStatus(
     @JsonProperty("node") String node,
     @JsonProperty("format_level") Long formatLevel,
     @JsonProperty("archive") NodeStatusArchive archive,
-    @JsonProperty("shards") List<NodeStatusShardsItem> shards) {
+    @JsonProperty("shards") List<NodeStatusShardsItem> shards,
+    @JsonProperty("busiest_ledgers") List<LedgerLoad> busiestLedgers) {
+  /** Leaves the newer fields null. */
+  public NodeStatus(
+      String clusterId,
+      String dataCentre,
+      long replica,
+      boolean hasQuorum,
+      long clockOffsetUs,
+      Long clockWithheldUs,
+      List<Long> peersUp,
+      String diskStanding,
+      List<String> diskWaitsFor,
+      NodeStatusDiskBytes diskBytes,
+      String node,
+      Long formatLevel,
+      NodeStatusArchive archive,
+      List<NodeStatusShardsItem> shards) {
+    this(clusterId, dataCentre, replica, hasQuorum, clockOffsetUs, clockWithheldUs, peersUp, diskStanding, diskWaitsFor,
+    diskBytes, node, formatLevel, archive, shards, null);
+  }
 }
