@@ -14,6 +14,8 @@ struct PendingCommand {
   SharedBytes bytes;
   Urgency urgency = Urgency::kNow;
   uint32_t hops = 0;
+  int64_t expires_us =
+      INT64_MAX;  // monotonic; from then on it goes into no new value (consensus.md rule 13a)
 };
 
 /// Commands in the order in which they are to leave: as they came, but for those of bulk work, which stand behind all others.

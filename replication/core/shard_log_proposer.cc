@@ -177,6 +177,12 @@ const ShardLog::Batch& ShardLog::MintBatch(LogIndex index) {
   while (!queue_.empty()) {
     PendingCommand& command = queue_.front();
     const size_t size = command.bytes->size();
+    if (moment_.now_us >= command.expires_us) {
+      queued_bytes_ -= size;
+      if (command.urgency != Urgency::kLazy) --urgent_;
+      queue_.pop_front();
+      continue;
+    }
     if (!commands.empty() && bytes + size > limits::kEntryBytesMax) break;
     if (command.urgency == Urgency::kBulk) {
       // Some of it in every entry, however many others come.

@@ -7,6 +7,7 @@
 
 #include "base/check.h"
 #include "base/mark.h"
+#include "replication/core/command_lifetime.h"
 #include "replication/core/limits.h"
 
 namespace paxledger {
@@ -67,6 +68,8 @@ void CommandRouter::Take(ReplicaId from, ForwardedCommands& forwarded) {
 }
 
 void CommandRouter::Gather(ShardId shard, PendingCommand command) {
+  if (command.expires_us == INT64_MAX)
+    command.expires_us = ports_.clock->MonotonicMicros() + kCommandLifetimeUs;
   proposals_[shard.value].push_back(std::move(command));
   proposing_.Add(shard);
 }
@@ -107,6 +110,7 @@ std::optional<ReplicaId> CommandRouter::ElsewhereWithRoom(ShardId shard, uint32_
 }
 
 void CommandRouter::Forward(ReplicaId to, ShardId id, PendingCommand command) {
+  if (command.expires_us != INT64_MAX && ports_.clock->MonotonicMicros() >= command.expires_us) return;
   uint64_t group = (uint64_t{id.value} << 9) | (uint64_t{command.hops & 0x7f} << 2) |
                    static_cast<uint64_t>(command.urgency);
   ForwardedCommands& forwarded = forwards_[{to, group}];
