@@ -62,7 +62,7 @@ paxledger_library(api_handlers
   GROUP # what every payment runs through
     v1/common/batches.cc v1/common/large_pages.cc v1/approvals/four_eyes_rules.cc v1/common/handlers.cc v1/common/sealing.cc v1/transfers/transfers.cc
     v1/transfers/outcomes.cc v1/transfers/settlements.cc v1/transfers/hold_batches.cc
-    middleware/overload/gate.cc middleware/pipeline.cc
+    middleware/overload/gate.cc middleware/pipeline.cc v1/common/stopped_ledgers.cc
   GROUP COLD
     v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/access/access_journal.cc
     middleware/approvals/stored_calls.cc v1/accounts/account_changes.cc v1/accounts/accounts.cc v1/approvals/approvals.cc
@@ -70,7 +70,7 @@ paxledger_library(api_handlers
     v1/common/books_reader.cc v1/cluster/cluster.cc v1/site/console.cc v1/accounts/days.cc v1/site/docs.cc v1/common/errands.cc
     v1/exports/export_statement.cc v1/exports/export_stream.cc v1/exports/exports.cc v1/events/feeds.cc
   GROUP COLD
-    v1/cluster/archive_segments.cc
+    v1/cluster/archive_segments.cc v1/ledgers/statuses.cc
     v1/cluster/fleet.cc v1/transfers/explanations.cc v1/transfers/follow_ups.cc v1/common/future_times.cc v1/imports/import_preview.cc v1/audit/jobs_anywhere.cc
     v1/ledgers/ledgers.cc v1/audit/neighbour_words.cc v1/periods/periods.cc v1/personal/personal.cc v1/audit/proofs.cc
     v1/reconciliations/reconciliation_settings.cc v1/requests/reconciliation_settings_body.cc
@@ -85,7 +85,7 @@ paxledger_library(api_handlers
     v1/accounts/account_totals.cc v1/accounts/code_totals.cc v1/reports/closing_entries.cc v1/reports/report_sums.cc)
 target_sources(api_handlers PRIVATE ${gen}/v1/routes.gen.cc)
 target_link_libraries(api_handlers
-  PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tracing txn_shell
+  PUBLIC api_core api_webhooks audit_desk audit_exports files_core services_alerts services_jobs services_privacy services_tenants services_tracing txn_shell
   PRIVATE api_embedded)
 
 # The HTTPS server's certificate and session tickets.

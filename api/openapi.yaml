@@ -275,6 +275,68 @@ paths:
         "202": {$ref: "#/components/responses/InDoubt"}
         4XX: {$ref: "#/components/responses/Problem"}
         5XX: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteLedger
+      x-route: {handler: DeleteLedger, scope: "cluster:write", priority: bulk, level: 14}
+      summary: Delete a ledger
+      description: |
+        Requires the scope `cluster:write` for all ledgers. The ledger must be `suspended`. Afterwards its routes return 410 `ledger_deleted`, its webhooks
+        end, and API keys for only this ledger are revoked. For 30 days, you can undo the deletion by setting the status. Then the keys of its personal data
+        are destroyed. Its entries stay in journals, archives and backups, and its id cannot be used again.
+
+        Returns 409 `ledger_status_conflict` while a hold or scheduled transfer is open, or the net position with other ledgers is not zero.
+      tags: [ledgers]
+      parameters:
+        - name: force
+          in: query
+          description: Delete the ledger although something is open, or its net position is not zero
+          schema: {type: boolean, default: false}
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/LedgerStatus"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+  /v1/ledgers/{ledger}/status:
+    parameters:
+      - $ref: "#/components/parameters/ledgerParameter"
+    get:
+      operationId: readLedgerStatus
+      x-route: {handler: GetLedgerStatus, scope: "cluster:read", priority: vital, level: 14}
+      summary: Get the status of a ledger
+      description: Requires the scope `cluster:read` for all ledgers. It also works for a deleted ledger.
+      tags: [ledgers]
+      parameters:
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      responses:
+        "200": {$ref: "#/components/responses/LedgerStatus"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setLedgerStatus
+      x-route: {handler: PutLedgerStatus, scope: "cluster:write", priority: vital, level: 14}
+      summary: Suspend or resume a ledger, or undo its deletion
+      description: |
+        Requires the scope `cluster:write` for all ledgers. A suspended ledger rejects writes with 403 `ledger_suspended`, also those of other ledgers that
+        have a leg in it, and pays no scheduled transfer. Reads, exports, webhooks, erasure and the cancellation of an id continue, and holds expire.
+
+        The status is `suspending` until no write can commit any more. Read it until it is `suspended`. While a node is down, that takes about 90 seconds.
+
+        A ledger and its copy cannot both be active, unless the copy is a sandbox. Resuming the second one returns 409 `ledger_status_conflict`.
+      tags: [ledgers]
+      parameters:
+        - $ref: "#/components/parameters/dry_run"
+        - $ref: "#/components/parameters/Request-Timeout-Ms"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/LedgerStatusChange"}
+            example: {status: suspended, reason: Invoice 77 is overdue}
+      responses:
+        "200": {$ref: "#/components/responses/LedgerStatus"}
+        4XX: {$ref: "#/components/responses/Problem"}
+        5XX: {$ref: "#/components/responses/Problem"}
   /v1/ledgers/{ledger}/accounts:
     parameters:
       - $ref: "#/components/parameters/ledgerParameter"
@@ -4555,6 +4617,12 @@ components:
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Ledger"}
+    LedgerStatus:
+      description: The status of the ledger
+      headers: *common-headers
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/LedgerStatus"}
     Period:
       description: The period
       headers:
@@ -4798,6 +4866,18 @@ components:
               description: Retry at another endpoint
               value: {type: "urn:paxledger:problem:door_busy", title: This node is busy; retry at another endpoint, status: 503,
                       detail: This node is busy; retry at another endpoint, instance: /v1/ledgers/main/transfers, code: door_busy, retryable: true, errors: []}
+            ledger_suspended:
+              description: The request would write to a suspended ledger. It had no effect, and its id is still free. Send it again after the ledger is resumed
+              value: {type: "urn:paxledger:problem:ledger_suspended", title: The ledger is suspended, status: 403,
+                      detail: The ledger is suspended, instance: /v1/ledgers/shop/transfers, code: ledger_suspended, retryable: false, errors: []}
+            ledger_deleted:
+              description: The request names a deleted ledger, or has a leg in one. An operator can undo a deletion for 30 days
+              value: {type: "urn:paxledger:problem:ledger_deleted", title: The ledger is deleted, status: 410,
+                      detail: The ledger is deleted, instance: /v1/ledgers/shop/transfers, code: ledger_deleted, retryable: false, errors: []}
+            ledger_status_conflict:
+              description: The ledger cannot be resumed or deleted now. `detail` says what to do first
+              value: {type: "urn:paxledger:problem:ledger_status_conflict", title: The ledger cannot get this status now, status: 409,
+                      detail: The ledger cannot get this status now, instance: /v1/ledgers/shop, code: ledger_status_conflict, retryable: false, errors: []}
             not_a_sandbox:
               description: Only a sandbox can be emptied
               value: {type: "urn:paxledger:problem:not_a_sandbox", title: This ledger is not a sandbox, status: 409,
@@ -5131,6 +5211,10 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Id"}
         metadata: {$ref: "#/components/schemas/Metadata"}
+        status:
+          description: A ledger that is `suspended` rejects writes. One that is `deleted` appears only in the list
+          type: string
+          enum: [active, suspended, deleted]
         placement: {type: string, enum: [together, spread]}
         shard: {description: "The shard that stores the ledger, counted from 0. Absent if the ledger is `spread`", type: integer, format: int64}
         shards: {description: The number of shards in the cluster, type: integer, format: int64}
@@ -5141,6 +5225,39 @@ components:
         day_ends: {$ref: "#/components/schemas/DayEnds"}
         search: {$ref: "#/components/schemas/SearchRules"}
         closed_through: {description: The last closed day, $ref: "#/components/schemas/DateOrNull"}
+        dry_run: {$ref: "#/components/schemas/DryRun"}
+    LedgerStatusChange:
+      x-struct: LedgerStatusBody
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: {type: string, enum: [active, suspended]}
+        reason: {description: One line for other operators. The ledger's own keys cannot read it, type: string, minLength: 1, maxLength: 255, x-read: ReadLine}
+        allow_caller:
+          description: "With `suspended`, the credential of this request may still write, until a later request omits this. Scheduled transfers stay unpaid"
+          type: boolean
+          default: false
+        copy_of: {description: "With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value", $ref: "#/components/schemas/Id"}
+        undelete: {description: "With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return", type: boolean, default: false}
+        force: {description: "With `active`, resume the ledger although its source or its copy is active", type: boolean, default: false}
+    LedgerStatus:
+      type: object
+      required: [ledger, status, reason, waiting_for, changed_at, changed_by]
+      properties:
+        ledger: {$ref: "#/components/schemas/Id"}
+        status:
+          description: "While it is `suspending`, a write that began earlier can still commit"
+          type: string
+          enum: [active, suspending, suspended, deleted]
+        reason: {type: [string, "null"]}
+        waiting_for: {description: "While it is `suspending`, the nodes that are silent or have a write in flight", type: array, items: {type: string}}
+        changed_at: {description: Null if the status was never set, type: [string, "null"], format: date-time}
+        changed_by: {description: The name of the credential that set it, type: [string, "null"]}
+        copy_of: {$ref: "#/components/schemas/Id"}
+        allowed_caller: {description: The name of the credential that may write to the suspended ledger, type: string}
+        erase_at: {description: "Until this time, the deletion can be undone. Then the keys of its personal data are destroyed", type: string, format: date-time}
+        erased: {description: Whether the keys of the deleted ledger's personal data have been destroyed, type: boolean}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     LedgerPage:
       type: object
@@ -6987,6 +7104,9 @@ components:
         - quota_exceeded
         - door_busy
         - not_a_sandbox
+        - ledger_suspended
+        - ledger_deleted
+        - ledger_status_conflict
         - sources_on_several_shards
         - order_declared
         - same_account

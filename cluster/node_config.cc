@@ -310,6 +310,7 @@ NodeConfig ReadConfig(const cluster::NodeDocument& document, Findings& findings)
     return mib == 0 ? 0 : size_t{findings.Number(name, mib, least, kMemoryMibMax)} << 20;
   };
   config.checkpoint_commands_for_tests = document.checkpoint_commands_for_tests();
+  config.undelete_ms_for_tests = document.undelete_ms_for_tests();
   config.memory_bytes = memory("memory_mib", document.memory_mib(), kMemoryMibMin);
   config.memory_budget_bytes = memory("memory_budget_mib", document.memory_budget_mib(), kEngineMemoryMibMin);
   config.memory_dir = document.memory_dir();
@@ -404,6 +405,7 @@ std::string KeysThatNeedARestart(const NodeConfig& started, const NodeConfig& no
   note("signing_key", started.signing_key_path, now.signing_key_path);
   note("checkpoint_commands_for_tests", started.checkpoint_commands_for_tests,
        now.checkpoint_commands_for_tests);
+  note("undelete_ms_for_tests", started.undelete_ms_for_tests, now.undelete_ms_for_tests);
   note("memory_mib", started.memory_bytes, now.memory_bytes);
   note("memory_budget_mib", started.memory_budget_bytes, now.memory_budget_bytes);
   note("memory_dir", started.memory_dir, now.memory_dir);

@@ -111,6 +111,7 @@ struct NodeConfig {
   std::vector<ApiKeyConfig> api_keys;
   size_t memory_bytes = 0;                     // for the node and caches; 0: a share of what the machine has
   uint32_t checkpoint_commands_for_tests = 0;  // 0: by the size of the memory
+  uint32_t undelete_ms_for_tests = 0;          // 0: 30 days
   size_t memory_budget_bytes = 0;              // of them; 0: a share
   std::string memory_dir;                      // empty: the usual ones
   uint32_t nodes_on_machine = 1;               // they share its memory

@@ -22,7 +22,7 @@ paxledger_library(services_state COLD
   approvals/visible_body.cc auth/access_refresher.cc auth/access_store.cc
   auth/signing_secret_check.cc ledgers/calendars.cc ledgers/ledger_catalog.cc ledgers/shard_choice.cc ledgers/tzdata_guard.cc
   runtime/event_id.cc runtime/id_maker.cc runtime/worker_thread.cc settings/settings_saver.cc system_tables/system_rows.cc
-  annotations/annotation_store.cc)
+  annotations/annotation_store.cc ledgers/ledger_status.cc ledgers/status_store.cc ledgers/status_workers.cc)
 target_link_libraries(services_state PUBLIC base_log cluster_settings services_auth txn_shell Threads::Threads)
 
 # The keys that encrypt personal data: their cipher, their files, and their replication.
@@ -47,6 +47,10 @@ paxledger_library(services_jobs COLD jobs/reconciliation_job.cc jobs/reconciliat
   jobs/settings_store.cc jobs/statement_postings.cc
   jobs/upload_expiry.cc jobs/upload_keys.cc)
 target_link_libraries(services_jobs PUBLIC audit_archive audit_desk audit_jobs audit_reconcile services_privacy services_state)
+
+# The deletion of a ledger, which reaches into keys, webhooks and personal data.
+paxledger_library(services_tenants COLD tenants/ledger_deletion.cc)
+target_link_libraries(services_tenants PUBLIC services_jobs services_webhooks)
 
 # The alert rules, and the node's metrics history.
 add_custom_command(

@@ -53,7 +53,7 @@ ROOMS = {
     "warehouse": ("windows", "follower", "destinations", "verify"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",
-                 "webhooks", "settings", "jobs", "annotations"),
+                 "webhooks", "settings", "jobs", "annotations", "tenants"),
     # A subfolder belongs to the longest name that its path begins with. So "v1" stands for the folders of the resources.
     "api": ("http/wire", "v1/requests", "http/routing", "middleware/authentication", "middleware/rate_limits", "middleware/overload",
             "v1/responses", "v1/common", "middleware/sandbox", "middleware/approvals", "v1", "middleware", "http/server"),

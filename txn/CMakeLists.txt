@@ -57,6 +57,7 @@ paxledger_library(txn_shell
     context/remote_shards.cc days/period_closer.cc node_cluster.cc read/reader.cc read/strong_read.cc
     write/account_changer.cc write/convoys.cc write/coordinator.cc write/planner.cc
   GROUP
+    write/write_gate.cc
     compare/digest_survey.cc compare/digest_watch.cc compare/divergence_finder.cc context/neighbours.cc context/node_context.cc
     context/node_mail.cc context/vote_board.cc context/wakeup.cc days/day_books.cc days/period_report.cc
     index/first_entry_backfill.cc index/lookup_backfill.cc index/search/search_merge.cc index/searcher.cc ledger_names.cc list_watches.cc node.cc

@@ -85,6 +85,8 @@ class Node : public LedgerService {
   HistoryReader& history() { return node_.history(); }
   Archiver& archiver() { return archiver_; }
   Registrar& registrar() { return cluster_.registrar(); }
+  /// See Planner::set_gate. Call it before `Start`.
+  void set_write_gate(WriteGate* gate) { planner_.set_gate(gate); }
   /// See NodeFleet::Measure.
   void Measure() { cluster_.fleet().Measure(); }
 

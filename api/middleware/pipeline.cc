@@ -4,8 +4,10 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
+#include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/future_times.h"
 #include "api/v1/common/handlers.h"
+#include "api/v1/common/stopped_ledgers.h"
 #include "base/level.h"
 #include "base/limits.h"
 #include "cluster/settings.h"
@@ -73,6 +75,17 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
   if (reads_ledger || token_is_ahead) {
     if (std::optional<HttpResponse> ended = RejectEndedCredential(call)) co_return *std::move(ended);
   }
+  const StatusRule rule = StatusRuleOf(*call.spec);
+  std::optional<GatedWrite> write;
+  if (rule == StatusRule::kOnlyActive && write.emplace(context, call).needs_refresh()) {
+    std::optional<HttpResponse> problem = co_await write->Refresh(call);
+    if (problem.has_value()) co_return *std::move(problem);
+  }
+  // A test key must not learn that a real ledger exists.
+  const bool is_hidden = IsForSandboxesOnly(call.permit) && !context.ledgers.IsSandbox(call.ledger);
+  if (const auto stop = FindStop(*context.write_gate, call.ledger, rule, call.permit);
+      stop.has_value() && !is_hidden)
+    co_return stop->At(call.path);
   // A read can wait for long, as a poll for events does. A write that has begun always reports its outcome.
   const bool only_reads = call.only_reads();
   const Permit reader = only_reads ? call.permit : Permit();
@@ -82,6 +95,7 @@ Task<HttpResponse> Handle(ApiContext& context, Call call) {
                           : IsSupervised(call) ? Supervise
                                                : call.spec->handler;
   HttpResponse response = co_await handler(context, std::move(call));
+  if (write.has_value()) write->End(response);
   if (std::optional<HttpResponse> ended = RejectEndedCredential(reader, path)) co_return *std::move(ended);
   if (token_is_ahead && response.status == 200) AddStaleness(wanted_mode, 0, &response);
   // The deadline was set by the client's request (RFC 7240).

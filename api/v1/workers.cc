@@ -24,6 +24,11 @@ ApiWorkers::ApiWorkers(ApiContext& context)
                 std::bind_front(RunApproved, std::ref(context))),
       access_log(context.access_log),
       signing_secret(context.node, context.door_key, context.metrics),
-      settings(context.node, context.system_rows, context.origin) {}
+      settings(context.node, context.system_rows, context.origin),
+      statuses(context.node, context.statuses, *context.write_gate),
+      suspensions(context.node, context.statuses),
+      deletions(context.node, {context.statuses, context.access, context.webhooks}, context.ledgers,
+                {context.service, context.clock, context.vault, context.cluster_id}, context.errands,
+                context.origin) {}
 
 }  // namespace paxledger

@@ -6,7 +6,9 @@
 #include "services/approvals/approval_finisher.h"
 #include "services/auth/access_refresher.h"
 #include "services/auth/signing_secret_check.h"
+#include "services/ledgers/status_workers.h"
 #include "services/settings/settings_saver.h"
+#include "services/tenants/ledger_deletion.h"
 #include "services/webhooks/webhook_dispatcher.h"
 
 namespace paxledger {
@@ -15,7 +17,8 @@ namespace paxledger {
 struct ApiWorkers {
   explicit ApiWorkers(ApiContext& context);
   std::vector<Worker*> all() {
-    return {&access, &webhooks, &approvals, &access_log, &signing_secret, &settings};
+    return {&access,   &webhooks, &approvals,   &access_log, &signing_secret,
+            &settings, &statuses, &suspensions, &deletions};
   }
 
   AccessRefresher access;
@@ -24,6 +27,9 @@ struct ApiWorkers {
   AccessLog& access_log;
   SigningSecretCheck signing_secret;
   SettingsSaver settings;
+  StatusRefresher statuses;
+  SuspensionConfirmer suspensions;
+  LedgerEraser deletions;
 };
 
 }  // namespace paxledger

@@ -196,6 +196,26 @@ absl::StatusOr<KeptJob> KeptReconciliations::Find(std::string_view id) {
   return NoteOf(*card).kept;
 }
 
+absl::StatusOr<std::vector<Upload>> KeptReconciliations::ListUploads(std::string_view ledger) {
+  std::vector<Card> unexpired;
+  const absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
+    const JobView job = NoteOf(card).kept.job;
+    if (job.expires_at_us != 0 && !cipher_.HasExpired({job.id, job.expires_at_us})) unexpired.push_back(card);
+    return true;
+  });
+  if (!walked.ok()) return walked;
+  std::vector<Upload> uploads;
+  for (const Card& card : unexpired) {
+    const absl::StatusOr<std::string> bytes = archive_.Load(card);
+    if (!bytes.ok()) return bytes.status();
+    const std::optional<Worksheet> sheet = DecodeWorksheet(*bytes);
+    if (!sheet.has_value()) return OfLaterRelease();
+    if (sheet->ledger == ledger && sheet->own_upload != 0)
+      uploads.push_back(sheet->uploads[sheet->own_upload - 1]);
+  }
+  return uploads;
+}
+
 absl::StatusOr<std::vector<JobView>> KeptReconciliations::List() {
   std::vector<JobView> jobs;
   absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {

@@ -79,6 +79,8 @@ class KeptReconciliations {
   /// Of the account's register, newest first, with numbers below `below`.
   [[nodiscard]] absl::StatusOr<std::vector<KeptJob>> ListOf(const LedgerKey& account, uint64_t below,
                                                             size_t limit);
+  /// The ledger's statements whose retention time has not ended. It reads the cards of all ledgers.
+  [[nodiscard]] absl::StatusOr<std::vector<Upload>> ListUploads(std::string_view ledger);
   /// From now on, the reconciliations of other ledgers are not found. Empty: all are.
   void LimitTo(std::string ledger) { only_ledger_ = std::move(ledger); }
   /// With the decisions. The newest of a register shows the account as it is now. Lines of expired uploads have no text.

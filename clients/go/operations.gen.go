@@ -45,6 +45,34 @@ func (l *Ledger) ChangeLedger(ctx context.Context, body LedgerChange, options ..
 	return callForStruct[LedgerInfo](ctx, l.client, request{route: routeChangeLedger, path: []any{l.name}, body: body, options: options})
 }
 
+var routeDeleteLedger = &route{method: "DELETE", path: "/v1/ledgers/{ledger}", writes: true, identity: identityItself, shape: shapeObject, accepts202: false, priority: 3}
+
+// DeleteLedger calls DELETE /v1/ledgers/{ledger}. Delete a ledger. Requires the scope `cluster:write` for all ledgers. The ledger
+// must be `suspended`. Afterwards its routes return 410 `ledger_deleted`, its webhooks end, and API keys for only this ledger are
+// revoked. For 30 days, you can undo the deletion by setting the status. Then the keys of its personal data are destroyed. Its
+// entries stay in journals, archives and backups, and its id cannot be used again.
+func (l *Ledger) DeleteLedger(ctx context.Context, params *DeleteLedgerParams, options ...Option) (*LedgerStatus, error) {
+	return callForStruct[LedgerStatus](ctx, l.client, request{route: routeDeleteLedger, path: []any{l.name}, query: params, options: options})
+}
+
+var routeReadLedgerStatus = &route{method: "GET", path: "/v1/ledgers/{ledger}/status", writes: false, identity: identityItself, shape: shapeObject, accepts202: false, priority: -1}
+
+// ReadLedgerStatus calls GET /v1/ledgers/{ledger}/status. Get the status of a ledger. Requires the scope `cluster:read` for all
+// ledgers. It also works for a deleted ledger.
+func (l *Ledger) ReadLedgerStatus(ctx context.Context, options ...Option) (*LedgerStatus, error) {
+	return callForStruct[LedgerStatus](ctx, l.client, request{route: routeReadLedgerStatus, path: []any{l.name}, options: options})
+}
+
+var routeSetLedgerStatus = &route{method: "PUT", path: "/v1/ledgers/{ledger}/status", writes: true, identity: identityItself, shape: shapeObject, accepts202: false, priority: -1}
+
+// SetLedgerStatus calls PUT /v1/ledgers/{ledger}/status. Suspend or resume a ledger, or undo its deletion. Requires the scope
+// `cluster:write` for all ledgers. A suspended ledger rejects writes with 403 `ledger_suspended`, also those of other ledgers
+// that have a leg in it, and pays no scheduled transfer. Reads, exports, webhooks, erasure and the cancellation of an id
+// continue, and holds expire.
+func (l *Ledger) SetLedgerStatus(ctx context.Context, body LedgerStatusChange, options ...Option) (*LedgerStatus, error) {
+	return callForStruct[LedgerStatus](ctx, l.client, request{route: routeSetLedgerStatus, path: []any{l.name}, body: body, options: options})
+}
+
 var routeOpenAccount = &route{method: "POST", path: "/v1/ledgers/{ledger}/accounts", writes: true, identity: identityID, shape: shapeResource, accepts202: false, priority: 1}
 
 // OpenAccount calls POST /v1/ledgers/{ledger}/accounts. Create an account. Requires the scope `accounts:open`. Repeating the

@@ -2219,6 +2219,10 @@ type LedgerInfo struct {
 	// Your own JSON object of up to 4 KiB. It is stored as you sent it.
 	Metadata map[string]any `json:"metadata"`
 
+	// A ledger that is `suspended` rejects writes. One that is `deleted` appears only in the list. One of: active, suspended,
+	// deleted.
+	Status string `json:"status,omitempty"`
+
 	// One of: together, spread.
 	Placement string `json:"placement,omitempty"`
 
@@ -2274,6 +2278,61 @@ type LedgerPage struct {
 	HasMore bool `json:"has_more"`
 
 	NextCursor string `json:"next_cursor"`
+}
+
+// LedgerStatus is part of a response.
+type LedgerStatus struct {
+	Ledger string `json:"ledger"`
+
+	// While it is `suspending`, a write that began earlier can still commit. One of: active, suspending, suspended, deleted.
+	Status string `json:"status"`
+
+	Reason string `json:"reason"`
+
+	// While it is `suspending`, the nodes that are silent or have a write in flight.
+	WaitingFor []string `json:"waiting_for"`
+
+	// Null if the status was never set.
+	ChangedAt *time.Time `json:"changed_at"`
+
+	// The name of the credential that set it.
+	ChangedBy string `json:"changed_by"`
+
+	CopyOf string `json:"copy_of,omitempty"`
+
+	// The name of the credential that may write to the suspended ledger.
+	AllowedCaller string `json:"allowed_caller,omitempty"`
+
+	// Until this time, the deletion can be undone. Then the keys of its personal data are destroyed.
+	EraseAt *time.Time `json:"erase_at,omitempty"`
+
+	// Whether the keys of the deleted ledger's personal data have been destroyed.
+	Erased bool `json:"erased,omitempty"`
+
+	// Marks the result of a dry run. Nothing was changed.
+	DryRun bool `json:"dry_run,omitempty"`
+}
+
+// LedgerStatusChange is part of a request.
+type LedgerStatusChange struct {
+	// One of: active, suspended.
+	Status string `json:"status"`
+
+	// One line for other operators. The ledger's own keys cannot read it.
+	Reason string `json:"reason,omitempty"`
+
+	// With `suspended`, the credential of this request may still write, until a later request omits this. Scheduled transfers stay
+	// unpaid.
+	AllowCaller *bool `json:"allow_caller,omitempty"`
+
+	// With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value.
+	CopyOf string `json:"copy_of,omitempty"`
+
+	// With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return.
+	Undelete *bool `json:"undelete,omitempty"`
+
+	// With `active`, resume the ledger although its source or its copy is active.
+	Force *bool `json:"force,omitempty"`
 }
 
 // LineCondition is part of a request.
@@ -5543,6 +5602,12 @@ type ListLedgersParams struct {
 
 	// For pagination, the `next_cursor` of the previous page.
 	Cursor string `query:"cursor"`
+}
+
+// DeleteLedgerParams has the query parameters of DeleteLedger.
+type DeleteLedgerParams struct {
+	// Delete the ledger although something is open, or its net position is not zero.
+	Force *bool `query:"force"`
 }
 
 // ListAccountsParams has the query parameters of ListAccounts.

@@ -50,6 +50,7 @@
 #include "txn/ledger_names.h"
 #include "txn/node.h"
 #include "txn/segments/disk_cache.h"
+#include "txn/write/write_gate.h"
 
 namespace paxledger {
 namespace {
@@ -250,6 +251,7 @@ class NodeProcess::Parts {
   std::unique_ptr<TmpfsMemory> memory_;
   std::unique_ptr<ArchiveThreads> archive_;  // nullptr: the node has no archive
   std::unique_ptr<TlsTransport> transport_;
+  std::shared_ptr<WriteGate> write_gate_ = std::make_shared<WriteGate>(WriteGate::Lease::kRequired);
   std::unique_ptr<LedgerNames> names_;  // what the node answers comes through it
   std::unique_ptr<Node> node_;
   std::unique_ptr<ClockAlarm> alarm_;
@@ -360,6 +362,7 @@ std::optional<Failure> NodeProcess::Parts::TakePorts() {
                                                                        .metrics = &metrics_,
                                                                        .memory = memory_.get(),
                                                                        .guard = &clock_});
+  node_->set_write_gate(write_gate_.get());
   node_->replica().set_set_back_handler([] {
     {
       Log(LogLevel::kError, "ledgerd",
@@ -395,6 +398,8 @@ std::optional<Failure> NodeProcess::Parts::MakeDoor() {
   ApiServerOptions api_options = ApiOptionsOf(setup_);
   ShareDescriptors(&api_options);
   api_options.monitor = &monitor_;
+  api_options.write_gate = write_gate_;
+  if (const uint32_t ms = setup_.config.undelete_ms_for_tests) api_options.undelete_us = int64_t{ms} * 1000;
   api_options.vault = vault_.get();
   if (absl::Status named = CheckAdvertised(api_options.certificate_path, setup_.config.advertise);
       !named.ok())

@@ -7,6 +7,7 @@
 #include "absl/status/status.h"
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
+#include "txn/write/write_gate.h"
 
 namespace paxledger {
 
@@ -54,6 +55,15 @@ ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& al
 
 }  // namespace
 
+Task<absl::StatusOr<std::vector<FourEyes>>> ApprovalPolicy::ListRules(Deadline deadline) {
+  absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(deadline);
+  if (!all.ok()) co_return all;
+  std::erase_if(*all, [this](const FourEyes& rules) {
+    return gate_.AccessOf(rules.ledger).state == LedgerState::kDeleted;
+  });
+  co_return all;
+}
+
 Task<Judged> ApprovalPolicy::OfLimits(LedgerKey account, NewSettings change, LogTime after,
                                       Deadline deadline) {
   const absl::StatusOr<KeptFourEyes> kept = co_await store_.ReadRules(account.ledger, deadline);
@@ -85,7 +95,7 @@ Task<Judged> ApprovalPolicy::OfRules(FourEyes rules, Requester by) {
   waiting.reason = rules.any() ? "it changes the approval rules" : "it removes the approval rules";
   if (!takes_over_keys) co_return waiting;
   // Otherwise one administrator could appoint a checker in a new ledger, and so get a second identity in all others.
-  const absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(by.deadline);
+  const absl::StatusOr<std::vector<FourEyes>> all = co_await ListRules(by.deadline);
   if (!all.ok()) co_return all.status();
   for (std::string& ledger : GoverningLedgers({}, *all, by.permit)) {
     if (ledger != rules.ledger) waiting.ledgers.push_back(std::move(ledger));
@@ -117,13 +127,13 @@ Task<Judged> ApprovalPolicy::OfChart(std::string ledger, Chart chart,
 }
 
 Task<Judged> ApprovalPolicy::OfNewKey(KeyRecord key, Requester by) {
-  const absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(by.deadline);
+  const absl::StatusOr<std::vector<FourEyes>> all = co_await ListRules(by.deadline);
   if (!all.ok()) co_return all.status();
   co_return JudgeKey(key, *all, by.permit);
 }
 
 Task<Judged> ApprovalPolicy::OfKeyRotation(std::string name, Requester by) {
-  const absl::StatusOr<std::vector<FourEyes>> all = co_await store_.ListRules(by.deadline);
+  const absl::StatusOr<std::vector<FourEyes>> all = co_await ListRules(by.deadline);
   if (!all.ok()) co_return all.status();
   if (all->empty()) co_return ApprovalJudgement{};
   const absl::StatusOr<AccessStore::Head> head = co_await keys_.Read(by.deadline);

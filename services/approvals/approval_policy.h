@@ -13,6 +13,8 @@
 
 namespace paxledger {
 
+class WriteGate;
+
 /// Whether a call waits for a second person.
 struct ApprovalJudgement {
   std::vector<std::string> ledgers{};  // whose rules say so; empty: it does not. The first keeps the approval
@@ -44,8 +46,9 @@ class ApprovalPolicy {
   /// The settings that a request would give an account. nullopt: the request will be rejected.
   using NewSettings = std::function<std::optional<AccountSettings>(const Account&)>;
 
-  ApprovalPolicy(NodeClient& node, ApprovalStore& store, AccessStore& keys, const LedgerCatalog& ledgers)
-      : node_(node), store_(store), keys_(keys), ledgers_(ledgers) {}
+  ApprovalPolicy(NodeClient& node, ApprovalStore& store, AccessStore& keys, const LedgerCatalog& ledgers,
+                 const WriteGate& gate)
+      : node_(node), store_(store), keys_(keys), ledgers_(ledgers), gate_(gate) {}
 
   /// Of a refund or a forced capture. A refund that needs no approval is counted.
   Result OfFollowUp(FollowUpRequest request, Requester by);
@@ -61,10 +64,14 @@ class ApprovalPolicy {
   Result OfKeyRotation(std::string name, Requester by);
 
  private:
+  /// A deleted ledger has no checker who could approve anything, so its rules are left out.
+  Task<absl::StatusOr<std::vector<FourEyes>>> ListRules(Deadline deadline);
+
   NodeClient& node_;
   ApprovalStore& store_;
   AccessStore& keys_;
   const LedgerCatalog& ledgers_;
+  const WriteGate& gate_;
 };
 
 }  // namespace paxledger

@@ -34,12 +34,15 @@ Task<absl::Status> FindUploadKey(NodeClient& node, Vault& vault, std::optional<i
 
 }  // namespace
 
+SubjectId SubjectOfUpload(std::string_view cluster_id, const audit::Upload& upload) {
+  // The time is part of the name, because an id can be used again after a failed attempt or a restore.
+  return IdOfSubject(cluster_id, kUploadSubjects, absl::StrCat(upload.id, " ", upload.expires_at_us));
+}
+
 absl::StatusOr<const SecretKey*> UploadKeys::KeyOf(const audit::Upload& upload, IfMissing if_missing) {
   was_used_ = true;
   if (HasExpired(upload)) return nullptr;
-  // The time is part of the name, because an id can be used again after a failed attempt or a restore.
-  Subject subject{
-      IdOfSubject(access_.cluster_id, kUploadSubjects, absl::StrCat(upload.id, " ", upload.expires_at_us))};
+  Subject subject{SubjectOfUpload(access_.cluster_id, upload)};
   if (const auto known = keys_.find(subject.id); known != keys_.end()) return &known->second;
   if (access_.vault == nullptr)
     return absl::UnavailableError(

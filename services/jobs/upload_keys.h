@@ -23,6 +23,9 @@ struct KeyStoreAccess {
   std::string cluster_id;
 };
 
+/// Under which the key store has the key of an upload.
+SubjectId SubjectOfUpload(std::string_view cluster_id, const audit::Upload& upload);
+
 /// Gives each upload a key in the store that also has the keys of personal data. It remembers keys, so use it for one job only.
 class UploadKeys : public audit::UploadCipher {
  public:

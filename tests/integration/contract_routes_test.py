@@ -49,6 +49,8 @@ class ContractRoutes(unittest.TestCase):
         self.must("POST", LEDGER + "/webhooks", HOOK)
         self.must("POST", "/v1/ledgers", {"id": "sandbox-try", "sandbox": True})
         self.must("POST", "/v1/ledgers/sandbox-try/accounts", {"id": "kept", "asset": "USD/2"})
+        self.must("POST", "/v1/ledgers", {"id": "leaving"})
+        self.assertEqual(self.must("PUT", "/v1/ledgers/leaving/status", {"status": "suspended"})["status"], "suspended")
         self.must("PUT", LEDGER + "/chart", {"classes": []})
         self.must("PUT", LEDGER + "/four-eyes", {"periods": True})
         self.approval = self.request("POST", LEDGER + "/periods", {"through": "2021-03-31"})[1]["approval"]
@@ -75,6 +77,8 @@ class ContractRoutes(unittest.TestCase):
         return {
             "createLedger": ({}, {"id": "another"}),
             "changeLedger": ({}, {"time_zone": "Asia/Tokyo"}),
+            "setLedgerStatus": ({}, {"status": "suspended"}),
+            "deleteLedger": ({"ledger": "leaving"}, None),
             "emptySandbox": ({"ledger": "sandbox-try"}, {}),
             "openAccount": ({}, {"id": "another", "asset": "USD/2"}),
             "changeAccount": ({"id": "till"}, {"frozen": "both"}),

@@ -121,6 +121,9 @@ javac -cp {classes} -d . Pay.java $(find clients/java/src -name '*.java')
 java -cp {classes} Pay
 #> posted 1050"""))
 
+    def test_suspending_and_deleting(self):
+        self.check(ROOT / "docs/operating/tenants.md")
+
     def test_operating_tasks(self):
         settings = section("operating/settings.md", "Change a cluster setting")
         self.follow(shell("source ops/dev-shell.sh\nledgerctl ledger create shop"),

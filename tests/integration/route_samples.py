@@ -88,7 +88,7 @@ class Caller:
 @dataclasses.dataclass
 class Row:
     """`needs`: scopes, all of them, or several such sets with | between them. `request`: gives the path and the body of one that was not
-    sent before. `about`: a ledger, * for all, or None where the answer keeps to the caller's own."""
+    sent before. `about`: a ledger, * for all, main* for a path of main that needs all, or None where the answer keeps to the caller's own."""
     operation: str
     needs: str
     about: str
@@ -102,6 +102,8 @@ class Row:
             return 401
         if not any(caller.scopes.issuperset(one.split()) for one in self.needs.split("|")):
             return 403
+        if self.about == "main*":
+            return self.status if caller.covers("*") else 403 if caller.covers("main") else 404
         return self.status if caller.covers(self.about) else 403 if self.about == "*" else 404
 
 
@@ -409,6 +411,9 @@ class RouteSamples(unittest.TestCase):
                 ("endWebhook", "webhooks:write", lambda: (spare_webhook(), None), 200)):
             yield Row(operation, needs, "main", lambda request=request: (MAIN + (made := request())[0], made[1]), status)
         yield Row("emptySandbox", "ledgers:write", "sandbox-1", lambda: ("/v1/ledgers/sandbox-1/empty", {}))
+        yield Row("readLedgerStatus", "cluster:read", "main*", lambda: (MAIN + "/status", None))
+        yield Row("setLedgerStatus", "cluster:write", "main*", lambda: (MAIN + "/status", {"status": "active"}))
+        yield Row("deleteLedger", "cluster:write", "main*", lambda: (MAIN, None), 409)  # it always exists
 
     def rows_of_marketplace(self, name):
         """Settlements, shares and refund options, in a ledger that `fill_marketplace` has filled."""

@@ -101,11 +101,15 @@ paxledger_test(api_test unit AREA api SOURCES
     api/unknown_outcome_test.cc api/changed_account_test.cc api/annotations_test.cc api/chart_level_test.cc services/webhook_sender_test.cc
   LIBS api_nodes)
 
+paxledger_test(stopped_writes_test unit AREA transactions SOURCES txn/tenants/stopped_writes_test.cc LIBS txn_shell_cluster)
+
 paxledger_test(access_test unit AREA access SOURCES
   GROUP
     services/identity_test.cc services/vault_test.cc api/ended_credential_test.cc api/tenant_approvals_test.cc
   GROUP
     api/access_test.cc api/approvals_test.cc api/approved_amounts_test.cc api/disclosure_test.cc
+  GROUP
+    api/ledger_status_test.cc
   LIBS api_nodes)
 
 paxledger_test(tools_test unit AREA cli SOURCES ops/client_tools_test.cc ops/written_text_test.cc

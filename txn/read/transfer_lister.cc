@@ -77,6 +77,28 @@ LedgerKey TransactionAt(const TransferListRequest& request, const LineKey& place
   return {place.ledger.empty() ? request.ledger : place.ledger, TransactionOf(place.transaction)};
 }
 
+bool OnlyOpenPlans(const TransferListRequest& request) {
+  return request.status == FollowUpStatus::kPlanned && request.account.empty() && request.code.empty() &&
+         request.reference.empty();
+}
+
+/// Some of the open plans that debit or credit an account of the ledger. There is no next page. From level 14 on.
+Task<absl::StatusOr<TransferPage>> ListSomePlans(NodeContext& node, FollowUps& follow_ups,
+                                                 TransferListRequest request, Deadline deadline) {
+  const TransferIndex::Range range{request.ledger, LookupKind::kOpenPlans, "", {}, request.limit};
+  const absl::StatusOr<std::vector<LineKey>> places = co_await LookUpInLedger(node, range, deadline);
+  if (!places.ok()) co_return places.status();
+  std::vector<LedgerKey> plans;
+  for (const LineKey& place : *places) {
+    if (plans.size() < request.limit) plans.push_back(TransactionAt(request, place));
+  }
+  const auto reads = co_await ReadListed(follow_ups, std::move(plans), deadline);
+  if (!reads.ok()) co_return reads.status();
+  TransferPage page;
+  for (const std::shared_ptr<TransferRead>& read : *reads) page.transfers.push_back({read, 0});
+  co_return page;
+}
+
 /// A page of the open holds with one reference. The index has no standby legs, so they are found through the booked legs of their order,
 /// and listed after those.
 class HoldsOfReference {
@@ -144,6 +166,11 @@ FollowUpStatus ListedStatus(const TransferRead& read, size_t transfer) {
 }
 
 Task<absl::StatusOr<TransferPage>> TransferLister::List(TransferListRequest request, Deadline deadline) {
+  if (OnlyOpenPlans(request)) {
+    absl::StatusOr<TransferPage> plans =
+        co_await ListSomePlans(node_, follow_ups_, std::move(request), deadline);
+    co_return plans;
+  }
   const bool holds = OnlyOpenHolds(request);
   const bool by_account = request.reference.empty() && !holds && !request.account.empty();
   if (!holds && !by_account && request.reference.empty() && request.code.empty())

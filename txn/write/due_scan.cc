@@ -15,7 +15,8 @@ bool DueScan::ShouldStart(const std::optional<DueQueue::Head>& head, int64_t now
   return now_us >= head_since_us_ + delay_us;
 }
 
-std::vector<std::string> DueScan::Next(DueQueue& queue, LogTime now, int64_t now_us, size_t limit) {
+std::vector<std::string> DueScan::Next(DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
+                                       absl::FunctionRef<bool(std::string_view)> skips) {
   constexpr int64_t kPauseUsMin = 200'000;
   constexpr int64_t kPauseUsMax = 10'000'000;
   constexpr int64_t kPauseUsPerTransfer = 1000;
@@ -23,6 +24,7 @@ std::vector<std::string> DueScan::Next(DueQueue& queue, LogTime now, int64_t now
   for (bool may_begin_round = true; due.size() < limit; round_.pop_back()) {
     if (round_.empty() && std::exchange(may_begin_round, false)) {
       round_ = queue.DueLedgers(now);
+      std::erase_if(round_, skips);
       std::erase_if(cursors_,
                     [this](const auto& one) { return !std::ranges::binary_search(round_, one.first); });
     }

@@ -4,8 +4,10 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "txn/shard/pending/due_queue.h"
 
 namespace paxledger {
@@ -18,7 +20,10 @@ class DueScan {
   /// Whether this replica should work on the queue. It leaves that to an earlier one while the head changes within `delay_us`.
   bool ShouldStart(const std::optional<DueQueue::Head>& head, int64_t now_us, int64_t delay_us);
   /// The ledger keys of up to `limit` transfers. Empty: nothing more is due for now.
-  std::vector<std::string> Next(DueQueue& queue, LogTime now, int64_t now_us, size_t limit);
+  /// It leaves out the ledgers whose stored names `skips` is true of.
+  std::vector<std::string> Next(
+      DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
+      absl::FunctionRef<bool(std::string_view)> skips = [](std::string_view) { return false; });
 
  private:
   struct Cursor {

@@ -1,6 +1,7 @@
 #include "txn/write/planner.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -8,6 +9,7 @@
 #include "base/planted.h"
 #include "ledger/limits.h"
 #include "txn/shard/placement.h"
+#include "txn/write/write_gate.h"
 
 namespace paxledger {
 namespace {
@@ -60,17 +62,37 @@ void Planner::Look(ShardId shard) {
   node_.tasks().Spawn(Fire(shard));
 }
 
+bool Planner::MayPay() const {
+  return !stopped_ && !node_.timers_paused() && (gate_ == nullptr || gate_->IsCurrent(node_.now_us()));
+}
+
+bool Planner::IsStopped(std::string_view ledger) const {
+  return gate_ != nullptr && !gate_->AccessOf(ClientsName(ledger)).Allows("");
+}
+
 Task<void> Planner::Fire(ShardId shard) {
   Work& work = work_[shard];
-  for (bool more = true; more && !stopped_ && !node_.timers_paused() && node_.Hosts(shard);) {
-    std::vector<std::string> due =
-        work.scan.Next(node_.machine(shard).plans(), LogTime{node_.wall_us()}, node_.now_us(), kPlansAtOnce);
+  const auto is_stopped = [this](std::string_view ledger) { return IsStopped(ledger); };
+  for (bool more = true; more && MayPay() && node_.Hosts(shard);) {
+    std::vector<std::string> due = work.scan.Next(node_.machine(shard).plans(), LogTime{node_.wall_us()},
+                                                  node_.now_us(), kPlansAtOnce, is_stopped);
     const bool is_full = due.size() == kPlansAtOnce;
-    const std::vector<Transaction> payments = co_await Payments(shard, std::move(due));
+    std::vector<Transaction> payments = co_await Payments(shard, std::move(due));
+    if (!MayPay()) break;
+    std::optional<WriteGate::Pass> pass;
+    if (gate_ != nullptr) pass.emplace(*gate_);
+    std::erase_if(payments, [this](const Transaction& payment) {
+      const Transfer& leg = payment.transfers.front();
+      return IsStopped(payment.ledger) || IsStopped(leg.debit_ledger) || IsStopped(leg.credit_ledger);
+    });
+    const Deadline deadline{node_.now_us() + kPayUs};
     const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
-    coordinator_.Execute(payments, LogTime{}, Deadline{node_.now_us() + kPayUs},
+    coordinator_.Execute(payments, LogTime{}, deadline,
                          [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); });
     const std::vector<TransactionResult> results = co_await done;
+    if (pass.has_value() &&
+        std::ranges::count(results, TransactionState::kInDoubt, &TransactionResult::state) != 0)
+      pass->NoteUnknownOutcome(deadline.monotonic_us);
     if (work.spent.size() > kSpentKept) work.spent.clear();
     size_t ended = 0;
     for (size_t i = 0; i < results.size(); ++i) {

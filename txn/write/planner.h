@@ -14,6 +14,8 @@
 
 namespace paxledger {
 
+class WriteGate;
+
 /// The payment that is try `number` of a plan: the same whoever makes it.
 Transaction PaymentOf(Transaction plan, uint32_t number, ShardId arbiter);
 
@@ -28,6 +30,8 @@ class Planner {
   /// To be called a few times a second.
   void Look(ShardId shard);
   void Stop() { stopped_ = true; }
+  /// Nothing is paid from or into a ledger that the gate stops. It must outlive the planner.
+  void set_gate(WriteGate* gate) { gate_ = gate; }
 
  private:
   struct Work {
@@ -37,6 +41,9 @@ class Planner {
     absl::flat_hash_map<LedgerKey, uint32_t> spent;
   };
 
+  bool MayPay() const;
+  /// `ledger` is a stored name.
+  bool IsStopped(std::string_view ledger) const;
   Task<void> Fire(ShardId shard);
   /// Of the plans that have these ledger keys.
   Task<std::vector<Transaction>> Payments(ShardId shard, std::vector<std::string> due);
@@ -44,6 +51,7 @@ class Planner {
   NodeContext& node_;
   Settler& settler_;
   Coordinator& coordinator_;
+  WriteGate* gate_ = nullptr;
   std::map<ShardId, Work> work_;
   bool stopped_ = false;
 };

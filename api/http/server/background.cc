@@ -6,6 +6,15 @@
 #include "api/v1/audit/jobs_anywhere.h"
 
 namespace paxledger {
+namespace {
+
+Task<void> ReplyAboutStatus(StatusStore& store, std::string question,
+                            absl::AnyInvocable<void(std::string)> reply) {
+  std::string step = co_await store.Reply(std::move(question));
+  reply(std::move(step));
+}
+
+}  // namespace
 
 ApiBackground::ApiBackground(const ApiDependencies& shared, Tracer* tracer, uint64_t seed)
     : thread_(shared.clock), context_(shared, thread_.queue(), seed) {
@@ -41,6 +50,9 @@ void ApiBackground::Reply(std::string question, absl::AnyInvocable<void(std::str
   if (LogRequestsOfNeighbour(question)) return reply("");
   if (question == SigningSecretCheck::kQuestion) return reply(workers_.signing_secret.Reply());
   if (question == AccessRefresher::kQuestion) return reply(workers_.access.Reply());
+  if (question == StatusRefresher::kQuestion) return reply(workers_.statuses.Reply());
+  if (question.starts_with(StatusStore::kQuestion))
+    return thread_.Spawn(ReplyAboutStatus(context_.statuses, std::move(question), std::move(reply)));
   thread_.Spawn(AnswerNeighbour(context_, std::move(question), std::move(reply)));
 }
 

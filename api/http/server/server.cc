@@ -101,25 +101,27 @@ class ApiServer::State {
       absl::Status asks = AskForClientCertificates(tls_.native_handle(), options_.client_ca_path);
       if (!asks.ok()) return asks;
     }
-    const ApiDependencies api{service_,
-                              clock_,
-                              metrics_,
-                              jobs_,
-                              authenticator_,
-                              refusals_,
-                              draining_,
-                              options_.data_centre,
-                              options_.cluster_id,
-                              options_.origin,
-                              options_.webhooks,
-                              options_.reports,
-                              options_.signing_key.get(),
-                              options_.monitor,
-                              options_.vault,
-                              options_.door_key,
-                              options_.outbound,
-                              options_.console_sign_ins,
-                              &gate_};
+    ApiDependencies api{service_,
+                        clock_,
+                        metrics_,
+                        jobs_,
+                        authenticator_,
+                        refusals_,
+                        draining_,
+                        options_.data_centre,
+                        options_.cluster_id,
+                        options_.origin,
+                        options_.webhooks,
+                        options_.reports,
+                        options_.signing_key.get(),
+                        options_.monitor,
+                        options_.vault,
+                        options_.door_key,
+                        options_.outbound,
+                        options_.console_sign_ins,
+                        &gate_};
+    if (options_.write_gate != nullptr) api.write_gate = options_.write_gate;
+    api.undelete_us = options_.undelete_us.value_or(api.undelete_us);
     const DoorParts parts{options_, api, gate_, tls_, room_, client_authorities_};
     for (size_t i = 0; i < options_.threads; ++i)
       loops_.push_back(std::make_unique<ApiLoop>(parts, i, RandomSeed()));

@@ -30,6 +30,7 @@ class Outbound;
 class TokenVerifier;
 class Tracer;
 class Vault;
+class WriteGate;
 
 struct ApiServerOptions {
   std::string address = "127.0.0.1";
@@ -67,6 +68,9 @@ struct ApiServerOptions {
   std::vector<IpNetwork> trusted_proxies =
       {};  // whose X-Forwarded-For counts; empty: no client's address is recorded
   std::vector<std::string> public_origins = {};  // besides the nodes' own, whose pages may call the API
+  std::shared_ptr<WriteGate> write_gate =
+      {};  // shared with the node; null: the server makes one without a lease
+  std::optional<int64_t> undelete_us = {};  // how long a deletion can be undone; nullopt: 30 days
 };
 
 /// The HTTPS door (openapi.yaml): TLS, HTTP/1.1, JSON and the keys of clients on threads of its own;

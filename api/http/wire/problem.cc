@@ -129,6 +129,12 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"door_busy", 503, "This node is busy; retry at another endpoint", true};
     case ApiCode::kNotASandbox:
       return {"not_a_sandbox", 409, "This ledger is not a sandbox", false};
+    case ApiCode::kLedgerSuspended:
+      return {"ledger_suspended", 403, "The ledger is suspended", false};
+    case ApiCode::kLedgerDeleted:
+      return {"ledger_deleted", 410, "The ledger is deleted", false};
+    case ApiCode::kStatusConflict:
+      return {"ledger_status_conflict", 409, "The ledger cannot get this status now", false};
     case ApiCode::kOrderDeclared:
       return {"order_declared", 409, "A declared order changes only as a whole", false};
     case ApiCode::kSourcesSpread:

@@ -63,6 +63,9 @@ enum class ApiCode : uint8_t {
   kArchiveUnavailable,
   kReconciliationExpired,
   kOrderDeclared,
+  kLedgerSuspended,
+  kLedgerDeleted,
+  kStatusConflict,
 };
 
 /// kArchiveUnavailable or kUnavailable.

@@ -8,6 +8,7 @@
 #include "api/middleware/approvals/stored_calls.h"
 #include "api/middleware/approvals/waiting.h"
 #include "api/middleware/sandbox/sandbox.h"
+#include "api/v1/common/stopped_ledgers.h"
 #include "base/json/json_member.h"
 #include "txn/shard/limits.h"
 
@@ -86,7 +87,8 @@ bool HasRequestId(ApiContext& context, const Call& call) {
 }
 
 bool IsFinal(const HttpResponse& response) {
-  return response.status != 202 && response.status != 429 && response.status < 500;
+  return response.status != 202 && response.status != 429 && response.status < 500 &&
+         !IsSuspensionProblem(response);
 }
 
 bool IsOfEmptiedBooks(const ApiContext& context, const WaitingRequest& request) {
@@ -104,12 +106,28 @@ Task<HttpResponse> CarryOut(ApiContext& context, Approval* approval, Deadline de
   call->deadline = deadline;
   call->request_id = approval->id;
   Fix(context, *approval, &*call);
+  const StatusRule rule = StatusRuleOf(*call->spec);
+  GatedWrite write(context, *call);
+  if (rule == StatusRule::kOnlyActive && write.needs_refresh()) {
+    const absl::Status read = co_await context.statuses.Refresh(deadline);
+    if (!read.ok()) co_return InDoubtAt(approval->id, approval->Url());
+  }
+  // In a suspended ledger it stays approved, and runs after the resume. In a deleted one it fails.
+  if (const auto stop = FindStop(*context.write_gate, call->ledger, rule, call->permit)) {
+    HttpResponse stopped = stop->At(call->path);
+    if (!IsFinal(stopped)) co_return stopped;
+    const absl::Status recorded =
+        co_await context.approvals.RecordEnding(approval, EndingOf(stopped), deadline);
+    recorded.IgnoreError();  // it is still due then
+    co_return stopped;
+  }
   if (FollowUpRouteOf(call->route).has_value() && !IsOfEmptiedBooks(context, *request)) {
     std::optional<HttpResponse> stopped = co_await BindToAmounts(context, approval, *request, &*call);
     if (stopped.has_value()) co_return *std::move(stopped);
   }
   const Handler handler = IsOfEmptiedBooks(context, *request) ? RefuseAsEmptied : call->spec->handler;
   HttpResponse response = co_await handler(context, *std::move(call));
+  write.End(response);
   if (!IsFinal(response)) co_return response;
   const Approval::Ending ending = EndingOf(response);
   const absl::Status recorded = co_await context.approvals.RecordEnding(approval, ending, deadline);

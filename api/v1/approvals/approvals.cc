@@ -12,6 +12,7 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/kept_query.h"
 #include "api/v1/common/query.h"
+#include "api/v1/common/stopped_ledgers.h"
 #include "api/v1/requests/body_fields.h"
 #include "api/v1/responses/render.h"
 #include "base/json/json_fields.h"
@@ -83,6 +84,9 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const absl::StatusOr<bool> known = co_await context.ledgers.Exists(request->ledger, call.deadline);
   if (!known.ok()) co_return ReadProblem(known.status(), ApiCode::kLedgerNotFound, call.path);
   asked->deadline = call.deadline;
+  if (const auto stop =
+          FindStop(*context.write_gate, asked->ledger, StatusRuleOf(*asked->spec), asked->permit))
+    co_return stop->At(call.path);
 
   // Again, since more ledgers may have rules by now, and the account or the rules another version.
   absl::StatusOr<ApprovalJudgement> waiting = ApprovalJudgement{};

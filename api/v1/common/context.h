@@ -22,6 +22,7 @@
 #include "services/auth/auth.h"
 #include "services/auth/console_sign_in.h"
 #include "services/ledgers/shard_choice.h"
+#include "services/ledgers/status_store.h"
 #include "services/ledgers/tzdata_guard.h"
 #include "services/webhooks/options.h"
 #include "services/webhooks/webhook_store.h"
@@ -62,6 +63,8 @@ struct ApiDependencies {
 
   std::vector<ConsoleSignIn> console_sign_ins = {};
   const OverloadGate* gate = nullptr;  // null: the handlers run without a server
+  std::shared_ptr<WriteGate> write_gate = std::make_shared<WriteGate>(WriteGate::Lease::kNone);
+  int64_t undelete_us = int64_t{30} * 86'400'000'000;  // how long the deletion of a ledger can be undone
 };
 
 /// What the handlers of one thread work with: the shared dependencies, and this thread's instance of each service.
@@ -82,12 +85,13 @@ struct ApiContext : ApiDependencies {
   NodeClient node{service, clock, queue};
   SystemRows system_rows{node};
   LedgerCatalog ledgers{node};
+  StatusStore statuses{node, system_rows, *write_gate};
   ShardChooser shard_chooser{node};
   TzdataGuard tzdata{node, system_rows};
   AccessStore access{system_rows, authenticator.keyring(), clock};
   AccessLog access_log{node, refusals, origin, ids};
   ApprovalStore approvals{node, system_rows};
-  ApprovalPolicy approval_policy{node, approvals, access, ledgers};
+  ApprovalPolicy approval_policy{node, approvals, access, ledgers, *write_gate};
   WebhookStore webhooks{system_rows};
   audit::JobTable errands{clock};  // see errands.h
 };

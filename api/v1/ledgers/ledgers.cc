@@ -38,12 +38,14 @@ AccountRow EntryOfMain(const ApiContext& context) {
   return row;
 }
 
-void AppendLedger(std::string* out, std::string_view id, const Account& entry, uint32_t shards,
+void AppendLedger(std::string* out, std::string_view id, const Account& entry, const ApiContext& context,
                   const LedgerRules& rules = {}) {
+  const uint32_t shards = context.service.shards();
   const uint64_t generation = GenerationOf(entry);
   const std::optional<ShardId> shard = ShardOfLedger(id, entry.spec, shards);
   JsonFields to(out);
   AddMetadata(to.Text("id", id), entry.spec.metadata);
+  to.Text("status", LedgerStateName(context.write_gate->AccessOf(id).state));
   to.Text("placement", shard.has_value() ? kTogether : kSpread);
   if (shard.has_value()) to.Number("shard", shard->value);
   to.Number("shards", shards);
@@ -94,6 +96,10 @@ std::optional<HttpResponse> RefuseNew(const ApiContext& context, const Call& cal
   if (!parsed.sandbox && IsForSandboxesOnly(call.permit))
     return ProblemAt(ApiCode::kForbidden, call.path,
                      R"(a test key can only create sandboxes: add "sandbox": true)");
+  if (context.write_gate->AccessOf(id).state == LedgerState::kDeleted)
+    return ProblemAt(
+        ApiCode::kLedgerDeleted, call.path,
+        absl::StrCat("the ledger ", id, " is deleted, and its id cannot be used again. Choose another id"));
   if (id == kMainLedger && !parsed.sandbox)
     return ProblemAt(ApiCode::kIdempotencyConflict, call.path,
                      "the ledger main always exists. Use it, or choose another id");
@@ -258,13 +264,13 @@ Task<HttpResponse> ShowLedger(ApiContext& context, const Call& call, RulesReques
   HttpResponse response;
   if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   if (rules.ok()) {
-    AppendLedger(&response.body, id, *entry, context.service.shards(), *rules);
+    AppendLedger(&response.body, id, *entry, context, *rules);
   } else if (changes) {
     response.status = 202;  // some shards may have them
     response.AddLocation(absl::StrCat("/v1/ledgers/", id));
     JsonFields(&response.body).Text("id", id).Text("status", "in_doubt");
   } else if (call.route == RouteId::kPostLedger) {
-    AppendLedger(&response.body, id, *entry, context.service.shards());
+    AppendLedger(&response.body, id, *entry, context);
   } else {
     response = ReadProblem(rules.status(), ApiCode::kLedgerNotFound, call.path);
   }
@@ -283,7 +289,7 @@ Task<HttpResponse> ShowTried(ApiContext& context, const Call& call, LedgerRules 
   if (!entry.has_value()) co_return ProblemAt(ApiCode::kLedgerNotFound, call.path);
   entry->version += generations;
   HttpResponse response;
-  AppendLedger(&response.body, call.ledger, *entry, context.service.shards(), rules);
+  AppendLedger(&response.body, call.ledger, *entry, context, rules);
   MarkDryRun(&response.body);
   co_return response;
 }
@@ -414,12 +420,11 @@ Task<HttpResponse> GetLedgers(ApiContext& context, Call call) {
   if (has_more) entries.pop_back();
   if (!entries.empty()) next.after = entries.back().key.id;
   if (with_main) entries.insert(entries.begin(), EntryOfMain(context));
-  const uint32_t shards = context.service.shards();
   HttpResponse response;
   {
     JsonFields to(&response.body);
-    to.List("data", entries, [shards](const AccountRow& row, std::string* out) {
-      AppendLedger(out, row.key.id, row.account, shards);
+    to.List("data", entries, [&context](const AccountRow& row, std::string* out) {
+      AppendLedger(out, row.key.id, row.account, context);
     });
     to.Flag("has_more", has_more).TextOrNull("next_cursor", has_more ? EncodeCursor(next) : std::string());
   }

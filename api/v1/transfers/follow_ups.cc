@@ -80,8 +80,11 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
     co_return NoSuchTransfer(call);
   FollowUpRequest request;
   std::optional<HttpResponse> refused = ReadFollowUpBody(context, call, route, &request);
-  if (!refused.has_value() && !call.permit.covers_all())
+  if (!refused.has_value() && MayLackOtherLedger(context, call)) {
     refused = co_await RefuseForeignOriginal(context, call, call.id);
+    if (refused.has_value() && refused->status == 404 && call.permit.covers_all())
+      refused = co_await ExplainNotFound(context, call);
+  }
   if (refused.has_value()) co_return *std::move(refused);
   const bool of_part =
       request.refunds_in_part() && !request.of_transaction && call.permit.scopes().Has(Scope::kTransfersRead);

@@ -31,20 +31,28 @@ Task<HoldOutcomes> SendHolds(ApiContext& context, const Call& call, HoldBatchReq
   co_return outcomes;
 }
 
-/// Only a failure of the archive is passed on, because other problems can describe a ledger that the caller may not see.
+/// Only a stopped ledger and a failure of the archive are passed on, because other problems can describe a ledger that the caller may not see.
+/// Errors: kPermissionDenied  the hold has an account in a suspended ledger
+///         kOutOfRange        the same for a deleted one
 absl::Status HoldNotRead(ApiContext& context, const HttpResponse& problem) {
-  if (!context.json.Parse(problem.body).ok() ||
-      JsonMemberText(context.json.root(), "code") != "archive_unavailable")
-    return absl::UnavailableError("the hold could not be read");
-  const std::string_view detail = JsonMemberText(context.json.root(), "detail");
+  const bool is_json = context.json.Parse(problem.body).ok();
+  const std::string_view code = is_json ? JsonMemberText(context.json.root(), "code") : "";
+  const std::string_view detail = is_json ? JsonMemberText(context.json.root(), "detail") : "";
+  if (code == KindOf(ApiCode::kLedgerSuspended).code) return absl::PermissionDeniedError(ToAbsl(detail));
+  if (code == KindOf(ApiCode::kLedgerDeleted).code) return absl::OutOfRangeError(ToAbsl(detail));
+  if (code != "archive_unavailable") return absl::UnavailableError("the hold could not be read");
   return WithCause(absl::UnavailableError(ToAbsl(detail.substr(0, detail.rfind("; this attempt")))),
                    Cause::kArchiveUnavailable);
 }
 
-/// For a key that is limited to some ledgers, holds across ledgers are checked one by one, and sent afterwards.
+bool IsOfStoppedLedger(const absl::Status& status) {
+  return absl::IsPermissionDenied(status) || absl::IsOutOfRange(status);
+}
+
+/// If the caller may not write to every ledger, holds across ledgers are checked one by one, and sent afterwards.
 Task<HoldOutcomes> ResolvePermitted(ApiContext& context, const Call& call,
                                     const std::vector<FollowUpRequest>& items) {
-  HoldBatchRequest own{call.ledger, items, !call.permit.covers_all()};
+  HoldBatchRequest own{call.ledger, items, MayLackOtherLedger(context, call)};
   HoldOutcomes outcomes = co_await SendHolds(context, call, std::move(own));
   HoldBatchRequest across{call.ledger, {}};
   std::vector<size_t> numbers;
@@ -66,6 +74,10 @@ Task<HoldOutcomes> ResolvePermitted(ApiContext& context, const Call& call,
 
 InvalidItem RejectedItem(size_t place, const FollowUpRequest& item, const absl::Status& status) {
   const std::string pointer = absl::StrCat("/holds/", place);
+  if (IsOfStoppedLedger(status)) {
+    const ApiCode code = absl::IsOutOfRange(status) ? ApiCode::kLedgerDeleted : ApiCode::kLedgerSuspended;
+    return {place, item.id, {{code, FieldPlace::kBody, pointer, std::string(status.message())}}};
+  }
   if (absl::IsNotFound(status))
     return {place,
             item.id,
@@ -110,7 +122,7 @@ Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
   for (size_t i = 0; i < outcomes.size(); ++i) {
     const absl::Status& status = outcomes[i].status();
     if (absl::IsCancelled(status)) co_return AbandonedProblem(call.path);
-    if (absl::IsNotFound(status) || absl::IsInvalidArgument(status)) {
+    if (absl::IsNotFound(status) || absl::IsInvalidArgument(status) || IsOfStoppedLedger(status)) {
       batch.invalid.push_back(RejectedItem(places[i], batch.items[i], status));
       continue;
     }

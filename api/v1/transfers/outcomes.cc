@@ -5,6 +5,7 @@
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/v1/common/missing_transfer.h"
+#include "api/v1/common/stopped_ledgers.h"
 #include "api/v1/responses/render_extras.h"
 #include "base/status/cause.h"
 #include "ledger/payments/follow_up_bodies.h"
@@ -56,6 +57,10 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
       call.path);
 }
 
+bool MayLackOtherLedger(const ApiContext& context, const Call& call) {
+  return !call.permit.covers_all() || context.write_gate->has_stopped_ledgers();
+}
+
 Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call,
                                                         std::string original) {
   const LedgerKey key{call.ledger, TransactionOfTransfer(original).value_or("")};
@@ -67,7 +72,9 @@ Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, con
     co_return ProblemAt(ApiCode::kUnavailable, call.path,
                         "the outcome of the original transfer is still unknown; this attempt had no effect. "
                         "Retry the same request");
-  co_return RefuseForeignAccounts(read->transaction, call);
+  if (std::optional<HttpResponse> refused = RefuseForeignAccounts(read->transaction, call)) co_return refused;
+  const std::optional<LedgerStop> stop = FindStop(*context.write_gate, read->transaction, call.permit);
+  co_return stop.has_value() ? std::optional(stop->At(call.path)) : std::nullopt;
 }
 
 std::optional<size_t> FindTransfer(const Transaction& transaction, const std::string& id) {

@@ -20,7 +20,10 @@ std::vector<size_t> PlacesOf(size_t count, const std::vector<InvalidItem>& inval
 /// For a request whose transfers could not be computed from the ledger's state. Nothing was sent.
 HttpResponse ExpansionProblem(const absl::Status& status, const Call& call);
 
-/// A follow-up moves money in the ledgers of the transfer `original`. Returns the problem if the caller may not.
+/// False: the caller may write to every ledger, so `RefuseForeignOriginal` would find nothing.
+bool MayLackOtherLedger(const ApiContext& context, const Call& call);
+/// A follow-up moves money in the ledgers of the transfer `original`. Returns the problem if the caller does not cover one of them, or it is
+/// suspended or deleted.
 Task<std::optional<HttpResponse>> RefuseForeignOriginal(ApiContext& context, const Call& call,
                                                         std::string original);
 

@@ -10,6 +10,7 @@
 #include "api/v1/common/handlers.h"
 #include "api/v1/common/recorded_requests.h"
 #include "api/v1/common/sealing.h"
+#include "api/v1/common/stopped_ledgers.h"
 #include "api/v1/requests/parse.h"
 #include "api/v1/requests/same_request.h"
 #include "api/v1/responses/render.h"
@@ -72,7 +73,28 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
   std::string id = std::move(transaction.id);
   if (std::optional<HttpResponse> differs = SettleId(call, &id)) return differs;
   GiveId(id.empty() ? MakeId(context, transaction) : std::move(id), &transaction);
-  return RefuseBeyondRights(transaction, call);
+  if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call)) return refused;
+  const std::optional<LedgerStop> stop = FindStop(*context.write_gate, transaction, call.permit);
+  return stop.has_value() ? std::optional(stop->At(call.path)) : std::nullopt;
+}
+
+/// Takes the items out of the batch that have a leg in a suspended or deleted ledger.
+void RejectStoppedItems(const ApiContext& context, const Call& call, ParsedBatch<Transaction>* batch) {
+  if (!context.write_gate->has_stopped_ledgers()) return;
+  const std::vector<size_t> places = PlacesOf(batch->items.size(), batch->invalid);
+  std::vector<Transaction> items = std::exchange(batch->items, {});
+  for (size_t i = 0; i < items.size(); ++i) {
+    std::optional<LedgerStop> stop = FindStop(*context.write_gate, items[i], call.permit);
+    if (!stop.has_value()) {
+      batch->items.push_back(std::move(items[i]));
+      continue;
+    }
+    batch->invalid.push_back(
+        {places[i],
+         items[i].id.empty() ? std::nullopt : std::optional(items[i].id),
+         {{stop->code, FieldPlace::kBody, absl::StrCat("/transfers/", places[i]), std::move(stop->detail)}}});
+  }
+  std::ranges::sort(batch->invalid, {}, &InvalidItem::index);
 }
 
 /// Checks the format level, and encrypts personal data. Returns the problem if there is one.
@@ -229,13 +251,16 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   ParsedBatch<Transaction> batch = std::move(read->batch);
   if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
   RejectFutureCutOffs(context, &batch);
+  for (const Transaction& transaction : batch.items) {
+    if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call))
+      co_return *std::move(refused);
+  }
+  RejectStoppedItems(context, call, &batch);
   std::vector<PostedItem> items;
   items.reserve(batch.items.size());
   uint32_t level = 1;
   for (Transaction& transaction : batch.items) {
     level = std::max(level, LevelOf(transaction));
-    if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call))
-      co_return *std::move(refused);
     if (transaction.id.empty()) GiveId(MakeId(context, transaction), &transaction);
     items.push_back({transaction.id, transaction.transfers.front().kind, {}, {}, IsSettlement(transaction)});
   }

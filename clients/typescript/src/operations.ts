@@ -669,6 +669,35 @@ export abstract class LedgerOperations {
   }
 
   /**
+   * Delete a ledger. Requires the scope `cluster:write` for all ledgers. The ledger must be `suspended`. Afterwards its routes
+   * return 410 `ledger_deleted`, its webhooks end, and API keys for only this ledger are revoked. For 30 days, you can undo the
+   * deletion by setting the status. Then the keys of its personal data are destroyed. Its entries stay in journals, archives and
+   * backups, and its id cannot be used again.
+   * `DELETE /v1/ledgers/{ledger}`
+   */
+  async deleteLedger(query: Query<"deleteLedger"> = {}, options?: CallOptions): Promise<Written<Result<"deleteLedger">>> {
+    return await perform(this.calls, { method: "DELETE", path: `/v1/ledgers/${segment(this.name)}`, identity: "itself", shape: "object", work: 3, query }, options);
+  }
+
+  /**
+   * Get the status of a ledger. Requires the scope `cluster:read` for all ledgers. It also works for a deleted ledger.
+   * `GET /v1/ledgers/{ledger}/status`
+   */
+  async readLedgerStatus(options?: CallOptions): Promise<Result<"readLedgerStatus">> {
+    return await perform(this.calls, { method: "GET", path: `/v1/ledgers/${segment(this.name)}/status`, identity: "itself", shape: "object" }, options);
+  }
+
+  /**
+   * Suspend or resume a ledger, or undo its deletion. Requires the scope `cluster:write` for all ledgers. A suspended ledger
+   * rejects writes with 403 `ledger_suspended`, also those of other ledgers that have a leg in it, and pays no scheduled
+   * transfer. Reads, exports, webhooks, erasure and the cancellation of an id continue, and holds expire.
+   * `PUT /v1/ledgers/{ledger}/status`
+   */
+  async setLedgerStatus(body: Body<"setLedgerStatus">, options?: CallOptions): Promise<Written<Result<"setLedgerStatus">>> {
+    return await perform(this.calls, { method: "PUT", path: `/v1/ledgers/${segment(this.name)}/status`, identity: "itself", shape: "object", body }, options);
+  }
+
+  /**
    * List accounts. Requires the scope `accounts:read`. Accounts are sorted by id. The cursor remembers the filter. With
    * `metadata` or `subject`, the request is a search: results come newest first, and a page can be empty even if `has_more` is
    * true.

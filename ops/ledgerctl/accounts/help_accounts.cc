@@ -197,6 +197,56 @@ The sandbox starts again under the same name, without accounts or transfers. See
 Examples:
   ledgerctl ledger empty sandbox-shop
 )"},
+    {"ledgerctl ledger status", R"(Show whether a ledger is active, suspended or deleted, and why.
+
+Usage: ledgerctl ledger status [ID] [flags]
+
+It needs the scope cluster:read for all ledgers. See docs/operating/tenants.md.
+
+Examples:
+  ledgerctl ledger status shop
+)"},
+    {"ledgerctl ledger suspend", R"(Stop all writes to a ledger.
+
+Usage: ledgerctl ledger suspend ID [flags]
+
+The command returns when no write can commit any more. While a node is down, that takes about 90 seconds.
+Reads, exports and webhooks continue. Scheduled transfers are not paid, and holds still expire.
+See docs/operating/tenants.md.
+
+Examples:
+  ledgerctl ledger suspend shop --reason 'invoice 77 is overdue'
+)"},
+    {"ledgerctl ledger resume", R"(Let a suspended ledger accept writes again.
+
+Usage: ledgerctl ledger resume ID [flags]
+
+A ledger and its copy cannot both be active, because both would pay the same scheduled transfers. --force skips that check.
+
+Examples:
+  ledgerctl ledger resume shop
+)"},
+    {"ledgerctl ledger delete", R"(Delete a suspended ledger.
+
+Usage: ledgerctl ledger delete ID [flags]
+
+Its webhooks end, and API keys for only this ledger are revoked. After 30 days, its personal data is erased.
+Ids, amounts, references and metadata stay in journals, archives and backups. The id cannot be used again.
+No hold or scheduled transfer may be open, and the net position with other ledgers must be zero. --force skips those checks.
+See docs/operating/tenants.md.
+
+Examples:
+  ledgerctl ledger delete shop --dry-run
+)"},
+    {"ledgerctl ledger undelete", R"(Undo the deletion of a ledger, within 30 days.
+
+Usage: ledgerctl ledger undelete ID [flags]
+
+The ledger is then suspended. Its keys and webhooks do not return. A ledger that is not deleted does not change.
+
+Examples:
+  ledgerctl ledger undelete shop
+)"},
     {"ledgerctl ledger balance", R"(Show the trial balance of a ledger.
 
 Usage: ledgerctl ledger balance [flags]

@@ -7,6 +7,7 @@
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_split.h"
 #include "absl/strings/strip.h"
+#include "absl/time/clock.h"
 #include "base/limits.h"
 #include "ops/ledgerctl/accounts/account_views.h"
 #include "ops/ledgerctl/cli/commands.h"
@@ -22,7 +23,7 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl ledger";
 constexpr absl::Duration kTimeout = absl::Seconds(60);
-constexpr char kHelp[] = R"(Create and configure ledgers, and show trial balances.
+constexpr char kHelp[] = R"(Create, configure, suspend and delete ledgers, and show trial balances.
 
 Usage: ledgerctl ledger COMMAND [flags]
 
@@ -52,6 +53,10 @@ std::vector<Flag> LedgerFlags() {
        {"at", "TIME", "", "the balances at this time, such as 2026-03-31T12:00:00Z (default: now)"},
        {"accounts", "", "", "show one row for each account"},
        {"prefix", "TEXT", "", "show one row for each account whose id starts with this text"},
+       {"reason", "TEXT", "", "why, for other operators"},
+       {"no-wait", "", "", "do not wait until the suspension is confirmed"},
+       {"force", "", "", "skip the checks that the help of the command describes"},
+       {"dry-run", "", "", "only check whether it is possible"},
        {"max", "N", "0", "show at most this many; 0 shows all"},
        kAllFlag});
 }
@@ -80,11 +85,12 @@ std::string ShardText(const boost::json::object& ledger) {
 }
 
 ExitCode List(const Arguments& arguments, Client& client) {
-  TextTable table({"ledger", "placement", "shard", "created at"});
+  TextTable table({"ledger", "placement", "shard", "created at", "status"});
   return ShowList(
       kName, arguments, client, {"/v1/ledgers"}, &table, [&](const boost::json::object& ledger, const auto&) {
         const std::string placement = JsonTrue(ledger, "sandbox") ? "sandbox" : JsonText(ledger, "placement");
-        table.Add({JsonText(ledger, "id"), placement, ShardText(ledger), JsonText(ledger, "created_at")});
+        table.Add({JsonText(ledger, "id"), placement, ShardText(ledger), JsonText(ledger, "created_at"),
+                   JsonText(ledger, "status")});
       });
 }
 
@@ -138,7 +144,7 @@ void PrintLedger(const boost::json::object& ledger) {
   if (JsonTrue(ledger, "sandbox"))
     table.Add({"sandbox", absl::StrCat("no real money; generation ", JsonInteger(ledger, "generation"))});
   if (const std::string shard = ShardText(ledger); !shard.empty()) table.Add({"shard", shard});
-  for (const char* name : {"placement", "created_at", "time_zone", "day_ends", "closed_through"}) {
+  for (const char* name : {"status", "placement", "created_at", "time_zone", "day_ends", "closed_through"}) {
     if (const std::string text = JsonText(ledger, name); !text.empty()) table.Add({name, text});
   }
   const boost::json::object& search = JsonObject(ledger, "search");
@@ -226,6 +232,89 @@ ExitCode Empty(const Arguments& arguments, Client& client) {
               [&](const boost::json::object&) { Say("emptied %s\n", id); });
 }
 
+std::string WaitingFor(const boost::json::object& status) {
+  std::vector<std::string> nodes;
+  for (const boost::json::value& node : JsonArray(status, "waiting_for")) {
+    if (node.is_string()) nodes.emplace_back(node.get_string());
+  }
+  return absl::StrJoin(nodes, ", ");
+}
+
+void PrintLedgerStatus(const boost::json::object& status) {
+  if (JsonTrue(status, "dry_run")) Say("dry run: nothing was changed\n");
+  TextTable table({"ledger", JsonText(status, "ledger")});
+  for (const char* name :
+       {"status", "reason", "changed_at", "changed_by", "copy_of", "allowed_caller", "erase_at"}) {
+    if (const std::string text = JsonText(status, name); !text.empty()) table.Add({name, text});
+  }
+  if (status.contains("erased")) table.Add({"erased", JsonTrue(status, "erased") ? "yes" : "no"});
+  if (const std::string nodes = WaitingFor(status); !nodes.empty()) table.Add({"waiting_for", nodes});
+  WriteTable(table);
+}
+
+ClientRequest StatusChange(const Arguments& arguments, boost::json::object body) {
+  if (arguments.Given("reason")) body["reason"] = arguments.Get("reason");
+  return {.method = HttpMethod::kPut,
+          .target = PathOf(arguments) + "/status",
+          .body = boost::json::serialize(body),
+          .timeout = kTimeout};
+}
+
+ExitCode ShowLedgerStatus(const Arguments& arguments, Client& client) {
+  return Send(arguments, client, {.target = PathOf(arguments) + "/status"}, PrintLedgerStatus);
+}
+
+ExitCode SuspendLedger(const Arguments& arguments, Client& client) {
+  constexpr absl::Duration kPatience = absl::Minutes(5);
+  const absl::Time until = absl::Now() + kPatience;
+  ClientAnswer answer = client.Call(StatusChange(arguments, {{"status", "suspended"}}));
+  absl::StatusOr<boost::json::object> status = ReadObject(answer);
+  if (!status.ok()) return ReportFailure(kName, status.status());
+  for (std::string told; JsonText(*status, "status") == "suspending" && !arguments.Given("no-wait");) {
+    const std::string nodes = WaitingFor(*status);
+    if (absl::Now() >= until)
+      return ReportFailure(
+          kName,
+          absl::UnknownError(
+              "the suspension is stored, but not confirmed yet. Check the cluster with `ledgerctl status`"));
+    if (std::exchange(told, nodes) != nodes && !nodes.empty())
+      Complain("waiting for %s; if a node is down, this takes about 90 seconds\n", nodes);
+    client.After(absl::Milliseconds(250), [&] { client.Stop(); });
+    client.Run();
+    answer = client.Call({.target = PathOf(arguments) + "/status", .timeout = kTimeout});
+    status = ReadObject(answer);
+    if (!status.ok()) return ReportFailure(kName, UnreadAfterWrite(status.status()));
+  }
+  if (JsonText(*status, "status") == "active")
+    return ReportFailure(kName, absl::FailedPreconditionError(
+                                    "somebody resumed the ledger before its suspension was confirmed"));
+  arguments.Given("json") ? WriteJson(answer.body) : PrintLedgerStatus(*status);
+  return ExitCode::kOk;
+}
+
+ExitCode ResumeLedger(const Arguments& arguments, Client& client) {
+  return Send(arguments, client,
+              StatusChange(arguments, {{"status", "active"}, {"force", arguments.Given("force")}}),
+              PrintLedgerStatus);
+}
+
+ExitCode DeleteLedger(const Arguments& arguments, Client& client) {
+  const std::string target =
+      absl::StrCat(PathOf(arguments), "?force=", arguments.Given("force") ? "true" : "false",
+                   arguments.Given("dry-run") ? "&dry_run=true" : "");
+  return Send(arguments, client, {.method = HttpMethod::kDelete, .target = target}, PrintLedgerStatus);
+}
+
+ExitCode UndeleteLedger(const Arguments& arguments, Client& client) {
+  // Sent to an active ledger, the same request would suspend it.
+  const absl::StatusOr<boost::json::object> status =
+      ReadObject(client.Call({.target = PathOf(arguments) + "/status", .timeout = kTimeout}));
+  if (!status.ok()) return ReportFailure(kName, status.status());
+  if (JsonText(*status, "status") != "deleted") return ShowLedgerStatus(arguments, client);
+  return Send(arguments, client, StatusChange(arguments, {{"status", "suspended"}, {"undelete", true}}),
+              PrintLedgerStatus);
+}
+
 ExitCode Balance(const Arguments& arguments, Client& client) {
   if (arguments.Given("accounts") || arguments.Given("prefix")) return ListBalances(arguments, client);
   return Send(
@@ -243,10 +332,15 @@ CliCommand LedgerCommand() {
           kExitCodes,
           {
               {"create ID", "placement shard sandbox time-zone day-ends search metadata", Create},
-              {"get [ID]", "", ShowLedger},
+              {"get|show [ID]", "", ShowLedger},
               {"set [ID]", "time-zone day-ends search", Set},
               {"list", "max all", List, {kAllOrMax}},
               {"empty ID", "", Empty},
+              {"status [ID]", "", ShowLedgerStatus},
+              {"suspend ID", "reason no-wait", SuspendLedger},
+              {"resume ID", "reason force", ResumeLedger},
+              {"delete ID", "force dry-run", DeleteLedger},
+              {"undelete ID", "reason", UndeleteLedger},
               {"balance",
                "on at accounts prefix max all",
                Balance,

@@ -37,6 +37,23 @@ def _repeat(choose: Chooser) -> Iterator[Request]:
     yield dataclasses.replace(step, body=step.body and body | choose.pick(changes), label=step.label and choose.new_label())
 
 
+def _suspension(choose: Chooser) -> Iterator[Request]:
+    """Earlier and new requests of all ledgers while one is suspended. The new ones are sent again after the resume."""
+    ledger = choose.ledger()
+    earlier = [step for step in choose.steps if step.parts and step.method != CHECK and not step.label
+               and (step.parts[0] == ledger.id or step.parts[1:2] in (["transfers"], ["transactions"], ["holds"]))]
+    yield Request("PUT", f"/{ledger.id}/status", {"status": "suspended"})
+    yield from choose.random.sample(earlier, min(len(earlier), 10))
+    new = []
+    for action in (payments.transfer, payments.transfer, follow_ups.refund, follow_ups.void):
+        for step in action(choose):
+            new.append(step)
+            yield step
+    yield from _check_view(choose)
+    yield Request("PUT", f"/{ledger.id}/status", {"status": "active"})
+    yield from (step for step in new if not step.label)
+
+
 # The action, its weight, and the features that it needs.
 ACTIONS: list[tuple[Action, float, set[str]]] = [
     (payments.transfer, 10, set()),
@@ -89,7 +106,8 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
 
 
 def _allows_dry_run(step: Request) -> bool:
-    return step.method != CHECK and step.route != "PATCH /*" and not step.route.endswith(("/batch", "/cancel", "/empty", "/webhooks", "/key"))
+    without = ("/batch", "/cancel", "/empty", "/webhooks", "/key", "/status")
+    return step.method != CHECK and step.route != "PATCH /*" and not step.route.endswith(without)
 
 
 def with_archiving(seed: int, steps: Iterator[Request]) -> Iterator[Request]:
@@ -111,9 +129,10 @@ def generate(seed: int, world: World, generated_ids: dict[str, str], old_release
     # A new entry in ACTIONS would change the histories of the seeds that once failed.
     closing = [milestones.job] if "shares" in choose.features else []
     closing += [carts.cart] if choose.features & {"shares", "settlements"} else []
+    closing += [_suspension] if seed % 3 == 0 and not old_release else []
     for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing:
         for step in action(choose):
-            if _allows_dry_run(step) and choose.uses("dry_runs", 0.25):
+            if _allows_dry_run(step) and not step.dry_run and choose.uses("dry_runs", 0.25):
                 yield dataclasses.replace(step, path=step.path + "?dry_run=true", label=None)
                 if action is not administration.create_ledger and choose.chance(0.25):
                     continue

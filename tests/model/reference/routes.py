@@ -2,12 +2,13 @@
 from collections.abc import Callable
 
 from protocol import Request
-from reference import accounts, annotations, background, charts, follow_ups, ledgers, orders, personal, sources, transfers
+from reference import accounts, annotations, background, charts, follow_ups, ledgers, orders, personal, sources, statuses, transfers
 from reference.outcome import Expected, Observed, problem
 from reference.state import Ledger, World
 
 ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "PATCH /*": ledgers.change_ledger,
+    "PUT /*/status": statuses.set_status,
     "PUT /*/chart": charts.set_chart,
     "POST /*/periods": ledgers.close_period,
     "POST /*/empty": ledgers.empty_sandbox,
@@ -35,7 +36,9 @@ def apply(world: World, request: Request, seen: Observed) -> Expected:
     if not request.parts:
         return ledgers.create_ledger(world, request)
     ledger = world.ledgers.get(request.parts[0])
-    return ROUTES[request.route](world, ledger, request, seen) if ledger else problem(404, "ledger_not_found")
+    if ledger is None:
+        return problem(404, "ledger_not_found")
+    return statuses.rejection(world, ledger, request, seen) or ROUTES[request.route](world, ledger, request, seen)
 
 
 def is_specified(world: World, request: Request) -> bool:
@@ -43,6 +46,8 @@ def is_specified(world: World, request: Request) -> bool:
     ledger = world.ledgers.get(request.parts[0]) if request.parts else None
     if ledger is None:
         return True
+    if request.route.endswith("/batch") and not ledger.is_suspended and statuses.reaches_suspended_ledger(world, ledger, request):
+        return False  # Only some items are rejected. tests/integration/ledger_status_test.py checks that.
     if request.route == "PATCH /*":
         # Tries are numbered by the hours since `due_at`. If that moves, a declined payment may be tried again at any time.
         calendar = ledgers.changed_calendar(ledger, request.body or {})

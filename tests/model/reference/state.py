@@ -321,6 +321,7 @@ class Ledger:
     search: Json
     shard: int | None = None  # If the request named it.
     generation: int = 1
+    is_suspended: bool = False
     accounts: dict[str, Account] = dataclasses.field(default_factory=dict)
     transactions: dict[str, Transaction] = dataclasses.field(default_factory=dict)
     periods: list[Period] = dataclasses.field(default_factory=list)

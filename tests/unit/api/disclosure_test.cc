@@ -72,6 +72,8 @@ std::vector<Row> WithFleet(std::vector<Row> rows) {
   for (RouteId route : {kClusterNodes, kPlanRebalance}) rows.push_back({route, {}, ""});
   rows.push_back({kStartRebalance, {}, R"({"moves":[]})"});
   rows.push_back({kSetReconciliationSettings, {}, "{}"});
+  for (RouteId route : {kReadLedgerStatus, kSetLedgerStatus, kDeleteLedger})
+    rows.push_back({route, {}, "{}"});
   for (RouteId route : {kReadChart, kSetChart}) rows.push_back({route, {}, R"({"classes":[]})"});
   for (RouteId route :
        {kReadBalances, kListUnclearedAccounts, kReadBalanceSheet, kReadIncomeStatement, kListAccountTotals})
@@ -316,6 +318,7 @@ std::vector<Doorway> DoorwaysOfLedgers() {
         kReadTransferReconciliation, kReadAccountReconciliation, kReconcileAgain,
         kReadReconciliationSettings}},
       {"operator", kOne, {kChangeLedger, kSetChart, kSetReconciliationSettings, kPutFourEyes, kEmptySandbox}},
+      {"operator", kOne, {kReadLedgerStatus, kSetLedgerStatus, kDeleteLedger}},
       {"admin",
        kOne,
        {kListWebhooks, kPostWebhook, kReadWebhook, kChangeWebhook, kEndWebhook, kRotateWebhook,

@@ -260,7 +260,11 @@ void FollowUpTable::IndexPlans() {
 }
 
 std::vector<std::string> FollowUpTable::PlansOn(std::string_view account, size_t limit) const {
-  return plans_by_account_.Suffixes(std::string(account) + '\0', "", limit);
+  if (!account.ends_with('\0')) return plans_by_account_.Suffixes(std::string(account) + '\0', "", limit);
+  // A key without an id stands for all accounts of its ledger.
+  std::vector<std::string> plans = plans_by_account_.Suffixes(std::string(account), "", limit);
+  for (std::string& plan : plans) plan.erase(0, plan.find('\0') + 1);
+  return plans;
 }
 
 void FollowUpTable::Reschedule(std::string_view ledger, const Calendar& before, const Calendar& now) {

@@ -1882,6 +1882,93 @@ class LedgerOperations(SyncCaller):
         )
         return result
 
+    def delete_ledger(
+        self,
+        *,
+        force: bool | None = None,
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.LedgerStatus:
+        """Delete a ledger. Requires the scope `cluster:write` for all ledgers. The ledger must be `suspended`. Afterwards its routes
+        return 410 `ledger_deleted`, its webhooks end, and API keys for only this ledger are revoked. For 30 days, you can undo
+        the deletion by setting the status. Then the keys of its personal data are destroyed. Its entries stay in journals,
+        archives and backups, and its id cannot be used again.
+
+        DELETE /v1/ledgers/{ledger}
+
+        Args:
+            force: Delete the ledger although something is open, or its net position is not zero.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.LedgerStatus = self._call(
+            _routes.DELETE_LEDGER,
+            options,
+            query={
+                "force": given(force),
+                "dry_run": given(dry_run),
+            },
+        )
+        return result
+
+    def read_ledger_status(
+        self,
+        *,
+        options: RequestOptions | None = None,
+    ) -> models.LedgerStatus:
+        """Get the status of a ledger. Requires the scope `cluster:read` for all ledgers. It also works for a deleted ledger.
+
+        GET /v1/ledgers/{ledger}/status
+        """
+        result: models.LedgerStatus = self._call(
+            _routes.READ_LEDGER_STATUS,
+            options,
+        )
+        return result
+
+    def set_ledger_status(
+        self,
+        *,
+        status: Literal["active", "suspended"],
+        reason: Text | None = None,
+        allow_caller: bool | None = None,
+        copy_of: Text | None = None,
+        undelete: bool | None = None,
+        force: bool | None = None,
+        dry_run: bool | None = None,
+        options: RequestOptions | None = None,
+    ) -> models.LedgerStatus:
+        """Suspend or resume a ledger, or undo its deletion. Requires the scope `cluster:write` for all ledgers. A suspended ledger
+        rejects writes with 403 `ledger_suspended`, also those of other ledgers that have a leg in it, and pays no scheduled
+        transfer. Reads, exports, webhooks, erasure and the cancellation of an id continue, and holds expire.
+
+        PUT /v1/ledgers/{ledger}/status
+
+        Args:
+            reason: One line for other operators. The ledger's own keys cannot read it.
+            allow_caller: With `suspended`, the credential of this request may still write, until a later request omits this.
+            Scheduled transfers stay unpaid.
+            copy_of: With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value.
+            undelete: With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return.
+            force: With `active`, resume the ledger although its source or its copy is active.
+            dry_run: Shows what would happen, and changes nothing.
+        """
+        result: models.LedgerStatus = self._call(
+            _routes.SET_LEDGER_STATUS,
+            options,
+            query={
+                "dry_run": given(dry_run),
+            },
+            body={
+                "status": status,
+                "reason": given(reason),
+                "allow_caller": given(allow_caller),
+                "copy_of": given(copy_of),
+                "undelete": given(undelete),
+                "force": given(force),
+            },
+        )
+        return result
+
     def open_account(
         self,
         *,

@@ -18,6 +18,15 @@ READ_LEDGER = Route(
 CHANGE_LEDGER = Route(
     "PATCH", "/v1/ledgers/{ledger}", models.LedgerInfo, params.LedgerChange,
     writes=True, identity="itself", shape="resource", accepts_202=False, priority=3)
+DELETE_LEDGER = Route(
+    "DELETE", "/v1/ledgers/{ledger}", models.LedgerStatus, None,
+    writes=True, identity="itself", shape="object", accepts_202=False, priority=3)
+READ_LEDGER_STATUS = Route(
+    "GET", "/v1/ledgers/{ledger}/status", models.LedgerStatus, None,
+    writes=False, identity="itself", shape="object", accepts_202=False, priority=-1)
+SET_LEDGER_STATUS = Route(
+    "PUT", "/v1/ledgers/{ledger}/status", models.LedgerStatus, params.LedgerStatusChange,
+    writes=True, identity="itself", shape="object", accepts_202=False, priority=-1)
 OPEN_ACCOUNT = Route(
     "POST", "/v1/ledgers/{ledger}/accounts", models.AccountResult, params.NewAccount,
     writes=True, identity="id", shape="resource", accepts_202=False, priority=1)

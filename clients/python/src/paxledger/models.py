@@ -1959,6 +1959,10 @@ class LedgerInfo(Model):
     id: str
     metadata: dict[str, Any]
     """Your own JSON object of up to 4 KiB. It is stored as you sent it."""
+    status: str | None = None
+    """A ledger that is `suspended` rejects writes. One that is `deleted` appears only in the list. One of: active, suspended,
+    deleted.
+    """
     placement: str | None = None
     """One of: together, spread."""
     shard: int | None = None
@@ -1990,6 +1994,29 @@ class LedgerPage(Model):
     data: list[LedgerInfo]
     has_more: bool
     next_cursor: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LedgerStatus(Model):
+    ledger: str
+    status: str
+    """While it is `suspending`, a write that began earlier can still commit. One of: active, suspending, suspended, deleted."""
+    reason: str | None = None
+    waiting_for: list[str]
+    """While it is `suspending`, the nodes that are silent or have a write in flight."""
+    changed_at: dt.datetime | None = None
+    """Null if the status was never set."""
+    changed_by: str | None = None
+    """The name of the credential that set it."""
+    copy_of: str | None = None
+    allowed_caller: str | None = None
+    """The name of the credential that may write to the suspended ledger."""
+    erase_at: dt.datetime | None = None
+    """Until this time, the deletion can be undone. Then the keys of its personal data are destroyed."""
+    erased: bool | None = None
+    """Whether the keys of the deleted ledger's personal data have been destroyed."""
+    dry_run: bool | None = None
+    """Marks the result of a dry run. Nothing was changed."""
 
 
 @dataclass(frozen=True, kw_only=True)

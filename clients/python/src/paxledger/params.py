@@ -267,6 +267,22 @@ class LedgerChange(TypedDict, total=False):
     """The fields by which you can search transfers and accounts. An update replaces the whole object. Null disables these searches."""
 
 
+class LedgerStatusChange(TypedDict, total=False):
+    status: Required[Literal["active", "suspended"]]
+    reason: Text
+    """One line for other operators. The ledger's own keys cannot read it."""
+    allow_caller: bool
+    """With `suspended`, the credential of this request may still write, until a later request omits this. Scheduled transfers stay
+    unpaid.
+    """
+    copy_of: Text
+    """With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value."""
+    undelete: bool
+    """With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return."""
+    force: bool
+    """With `active`, resume the ledger although its source or its copy is active."""
+
+
 class MappingRecord(TypedDict, total=False):
     name: Required[Text]
     text: Required[Text]

@@ -22,6 +22,7 @@ import io.paxledger.model.DeadLetter;
 import io.paxledger.model.DeadLetterPage;
 import io.paxledger.model.Decisions;
 import io.paxledger.model.DeclineRequest;
+import io.paxledger.model.DeleteLedgerQuery;
 import io.paxledger.model.EmptySandboxRequest;
 import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
@@ -37,6 +38,8 @@ import io.paxledger.model.IncomeStatement;
 import io.paxledger.model.Job;
 import io.paxledger.model.LedgerChange;
 import io.paxledger.model.LedgerInfo;
+import io.paxledger.model.LedgerStatus;
+import io.paxledger.model.LedgerStatusChange;
 import io.paxledger.model.ListAccountReconciliationsQuery;
 import io.paxledger.model.ListAccountTotalsQuery;
 import io.paxledger.model.ListAccountsQuery;
@@ -169,6 +172,75 @@ public abstract class LedgerOperations {
    */
   public LedgerInfo changeLedger(LedgerChange body, RequestOptions options) {
     return Call.run(transport, new Request(Routes.CHANGE_LEDGER, options, ledger).body(body.toJson()), Json.type(LedgerInfo.class));
+  }
+
+  /**
+   * Delete a ledger. Requires the scope <code>cluster:write</code> for all ledgers. The ledger must be <code>suspended</code>.
+   * Afterwards its routes return 410 <code>ledger_deleted</code>, its webhooks end, and API keys for only this ledger are
+   * revoked. For 30 days, you can undo the deletion by setting the status. Then the keys of its personal data are destroyed. Its
+   * entries stay in journals, archives and backups, and its id cannot be used again. Calls <code>DELETE
+   * /v1/ledgers/{ledger}</code>.
+   */
+  public LedgerStatus deleteLedger() {
+    return deleteLedger(new DeleteLedgerQuery(), new RequestOptions());
+  }
+
+  /**
+   * Delete a ledger. Requires the scope <code>cluster:write</code> for all ledgers. The ledger must be <code>suspended</code>.
+   * Afterwards its routes return 410 <code>ledger_deleted</code>, its webhooks end, and API keys for only this ledger are
+   * revoked. For 30 days, you can undo the deletion by setting the status. Then the keys of its personal data are destroyed. Its
+   * entries stay in journals, archives and backups, and its id cannot be used again. Calls <code>DELETE
+   * /v1/ledgers/{ledger}</code>.
+   */
+  public LedgerStatus deleteLedger(DeleteLedgerQuery query) {
+    return deleteLedger(query, new RequestOptions());
+  }
+
+  /**
+   * Delete a ledger. Requires the scope <code>cluster:write</code> for all ledgers. The ledger must be <code>suspended</code>.
+   * Afterwards its routes return 410 <code>ledger_deleted</code>, its webhooks end, and API keys for only this ledger are
+   * revoked. For 30 days, you can undo the deletion by setting the status. Then the keys of its personal data are destroyed. Its
+   * entries stay in journals, archives and backups, and its id cannot be used again. Calls <code>DELETE
+   * /v1/ledgers/{ledger}</code>.
+   */
+  public LedgerStatus deleteLedger(DeleteLedgerQuery query, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.DELETE_LEDGER, options, ledger).query(query.toJson()), Json.type(LedgerStatus.class));
+  }
+
+  /**
+   * Get the status of a ledger. Requires the scope <code>cluster:read</code> for all ledgers. It also works for a deleted ledger.
+   * Calls <code>GET /v1/ledgers/{ledger}/status</code>.
+   */
+  public LedgerStatus readLedgerStatus() {
+    return readLedgerStatus(new RequestOptions());
+  }
+
+  /**
+   * Get the status of a ledger. Requires the scope <code>cluster:read</code> for all ledgers. It also works for a deleted ledger.
+   * Calls <code>GET /v1/ledgers/{ledger}/status</code>.
+   */
+  public LedgerStatus readLedgerStatus(RequestOptions options) {
+    return Call.run(transport, new Request(Routes.READ_LEDGER_STATUS, options, ledger), Json.type(LedgerStatus.class));
+  }
+
+  /**
+   * Suspend or resume a ledger, or undo its deletion. Requires the scope <code>cluster:write</code> for all ledgers. A suspended
+   * ledger rejects writes with 403 <code>ledger_suspended</code>, also those of other ledgers that have a leg in it, and pays no
+   * scheduled transfer. Reads, exports, webhooks, erasure and the cancellation of an id continue, and holds expire. Calls
+   * <code>PUT /v1/ledgers/{ledger}/status</code>.
+   */
+  public LedgerStatus setLedgerStatus(LedgerStatusChange body) {
+    return setLedgerStatus(body, new RequestOptions());
+  }
+
+  /**
+   * Suspend or resume a ledger, or undo its deletion. Requires the scope <code>cluster:write</code> for all ledgers. A suspended
+   * ledger rejects writes with 403 <code>ledger_suspended</code>, also those of other ledgers that have a leg in it, and pays no
+   * scheduled transfer. Reads, exports, webhooks, erasure and the cancellation of an id continue, and holds expire. Calls
+   * <code>PUT /v1/ledgers/{ledger}/status</code>.
+   */
+  public LedgerStatus setLedgerStatus(LedgerStatusChange body, RequestOptions options) {
+    return Call.run(transport, new Request(Routes.SET_LEDGER_STATUS, options, ledger).body(body.toJson()), Json.type(LedgerStatus.class));
   }
 
   /**

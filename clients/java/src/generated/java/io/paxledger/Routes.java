@@ -12,6 +12,12 @@ final class Routes {
       false, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 2);
   static final Route CHANGE_LEDGER = new Route("PATCH", "/v1/ledgers/{ledger}",
       true, Route.Identity.ITSELF, Route.Shape.RESOURCE, false, 3);
+  static final Route DELETE_LEDGER = new Route("DELETE", "/v1/ledgers/{ledger}",
+      true, Route.Identity.ITSELF, Route.Shape.OBJECT, false, 3);
+  static final Route READ_LEDGER_STATUS = new Route("GET", "/v1/ledgers/{ledger}/status",
+      false, Route.Identity.ITSELF, Route.Shape.OBJECT, false, -1);
+  static final Route SET_LEDGER_STATUS = new Route("PUT", "/v1/ledgers/{ledger}/status",
+      true, Route.Identity.ITSELF, Route.Shape.OBJECT, false, -1);
   static final Route OPEN_ACCOUNT = new Route("POST", "/v1/ledgers/{ledger}/accounts",
       true, Route.Identity.ID, Route.Shape.RESOURCE, false, 1);
   static final Route LIST_ACCOUNTS = new Route("GET", "/v1/ledgers/{ledger}/accounts",

@@ -9,6 +9,8 @@ import java.util.Map;
 /**
  * Part of a response.
  * @param metadata Your own JSON object of up to 4 KiB. It is stored as you sent it.
+ * @param status A ledger that is <code>suspended</code> rejects writes. One that is <code>deleted</code> appears only in the
+ * list. One of: active, suspended, deleted. May be null.
  * @param placement One of: together, spread. May be null.
  * @param shard The shard that stores the ledger, counted from 0. Absent if the ledger is <code>spread</code>. May be null.
  * @param shards The number of shards in the cluster. May be null.
@@ -26,6 +28,7 @@ import java.util.Map;
 public record LedgerInfo(
     @JsonProperty("id") String id,
     @JsonProperty("metadata") Map<String, Object> metadata,
+    @JsonProperty("status") String status,
     @JsonProperty("placement") String placement,
     @JsonProperty("shard") Long shard,
     @JsonProperty("shards") Long shards,
