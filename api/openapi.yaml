@@ -4830,6 +4830,10 @@ components:
               description: The node is cut off from the other nodes or from the token's issuer. Retry at another endpoint
               value: {type: "urn:paxledger:problem:access_not_confirmed", title: This node cannot verify the credential at the moment, status: 503,
                       detail: This node cannot verify the credential at the moment, instance: /v1/ledgers/main/transfers, code: access_not_confirmed, retryable: true, errors: []}
+            cluster_closed:
+              description: Only the keys of the configuration file work until the operator opens the cluster. Retry later
+              value: {type: "urn:paxledger:problem:cluster_closed", title: The operator has closed the cluster, status: 503,
+                      detail: The operator has closed the cluster, instance: /v1/ledgers/main/transfers, code: cluster_closed, retryable: true, errors: []}
             key_not_found:
               description: The key does not exist, or covers ledgers that you have no access to
               value: {type: "urn:paxledger:problem:key_not_found", title: No such key, status: 404,
@@ -7094,6 +7098,7 @@ components:
         - reconciliation_expired
         - no_key_store
         - access_not_confirmed
+        - cluster_closed
         - key_not_found
         - no_door_key
         - approval_needed

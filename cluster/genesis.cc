@@ -14,6 +14,7 @@
 #include "cluster/genesis.pb.h"
 #include "cluster/json_document.h"
 #include "cluster/placement.h"
+#include "cluster/settings.h"
 #include "replication/core/limits.h"
 
 namespace paxledger {
@@ -183,7 +184,8 @@ absl::Status ReadRestored(const cluster::GenesisDocument& document, Genesis& gen
   RestoredBooks restored{{from.books(), from.generation(), ReadCuts(from), from.drill()},
                          from.from_cluster(),
                          {},
-                         from.paused()};
+                         from.paused(),
+                         from.closed()};
   if (!IsClusterId(restored.books.id) || !IsClusterId(restored.from_cluster) ||
       restored.books.generation == 0)
     return absl::InvalidArgumentError("restored: books, from_cluster and generation are required");
@@ -292,6 +294,7 @@ std::string FormatGenesis(const Genesis& genesis) {
     WriteCuts(genesis.restored->books.cuts, restored);
     restored.set_drill(genesis.restored->books.drill);
     restored.set_paused(genesis.restored->paused);
+    restored.set_closed(genesis.restored->closed);
     restored.set_from_cluster(genesis.restored->from_cluster);
     for (const RestoredBooks::Shard& shard : genesis.restored->shards) {
       cluster::RestoredShard& one = *restored.add_shards();
@@ -319,7 +322,9 @@ Directory CreationDirectory(const Genesis& genesis) {
   directory.level = genesis.level;
   if (genesis.even_placement) PlaceEvenly(genesis.shards, directory);
   if (genesis.restored.has_value() && genesis.restored->paused)
-    directory.settings.values.push_back({{.name = std::string(kTimersPausedName)}, "1"});
+    PutValue({.name = std::string(kTimersPausedName)}, "1", directory.settings.values);
+  if (genesis.restored.has_value() && genesis.restored->closed)
+    PutValue({.name = std::string(kAccessClosedName)}, "1", directory.settings.values);
   return directory;
 }
 
@@ -367,7 +372,8 @@ Digest GenesisDigest(const Genesis& genesis) {
       out.Varint(shard.index.value);
       out.Raw(shard.chain.view());
     }
-    out.U8((genesis.restored->books.drill ? 1 : 0) | (genesis.restored->paused ? 2 : 0));
+    out.U8((genesis.restored->books.drill ? 1 : 0) | (genesis.restored->paused ? 2 : 0) |
+           (genesis.restored->closed ? 4 : 0));
     for (const BooksCut& cut : genesis.restored->books.cuts) {
       out.Varint(cut.generation);
       out.I64(cut.complete_until_us);

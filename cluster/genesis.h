@@ -39,6 +39,7 @@ struct RestoredBooks {
   std::string from_cluster;  // whose backup it was
   std::vector<Shard> shards;
   bool paused = false;  // the cluster starts with the setting timers.paused
+  bool closed = false;  // the cluster starts with the setting access.closed
   friend bool operator==(const RestoredBooks&, const RestoredBooks&) = default;
 };
 

@@ -32,7 +32,10 @@ enum class Setting : uint8_t {
   kArchiveScrubPeriodS = 16,
   kTimersPaused = 17,
   kShutdownLeaveNote = 18,
+  kAccessClosed = 19,
 };
+
+inline constexpr std::string_view kAccessClosedName = "access.closed";
 
 struct SettingSpec {
   Setting id;
@@ -92,6 +95,8 @@ struct FleetView {
   NodeEntry self;
   Directory directory;
   Settings settings;
+  bool is_closed =
+      false;  // by access.closed, which also holds for a node that runs with the default settings
 };
 
 }  // namespace paxledger

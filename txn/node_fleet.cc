@@ -71,10 +71,14 @@ void NodeFleet::Show() {
   if (changed(Setting::kBackfillMibPerSecond))
     node_.replica().SetBackfillRate(bytes(Setting::kBackfillMibPerSecond));
   node_.remote().set_hedges(view->settings.Of(Setting::kCallsHedge) != 0);
-  // A pause protects money, so --default-settings does not end it.
-  node_.set_timers_paused(options.default_settings ? view->directory.settings.ValueOf(
-                                                         {.name = std::string(kTimersPausedName)}) == "1"
-                                                   : view->settings.Of(Setting::kTimersPaused) != 0);
+  // A pause and a closed cluster protect money, so --default-settings does not end them.
+  const auto is_on = [&](Setting setting, std::string_view name) {
+    return options.default_settings ? view->directory.settings.ValueOf({.name = std::string(name)}) == "1"
+                                    : view->settings.Of(setting) != 0;
+  };
+  view->is_closed = is_on(Setting::kAccessClosed, kAccessClosedName);
+  node_.ports().metrics->gauge("paxledger_access_closed").Set(view->is_closed ? 1 : 0);
+  node_.set_timers_paused(is_on(Setting::kTimersPaused, kTimersPausedName));
   node_.ports().metrics->gauge("paxledger_timers_paused").Set(node_.timers_paused() ? 1 : 0);
   node_.replica().Spare(options.default_settings ? std::set<ReplicaId>() : CordonedNodes(view->directory));
   std::lock_guard lock(mutex_);

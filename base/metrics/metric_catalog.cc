@@ -6,6 +6,8 @@ namespace paxledger {
 namespace {
 
 constexpr MetricSpec kMetrics[] = {
+    {"access_closed", "0 or 1",
+     "1 while the cluster is closed to all but the keys of the configuration file"},
     {"access_unread_seconds", "seconds",
      "Time since this node last refreshed the keys stored in the cluster"},
     {"accounts_changed_total", "accounts", "Updates to the limits, status or metadata of accounts"},

@@ -79,7 +79,7 @@ constexpr char kRejoinHelp[] = R"(
 )";
 
 constexpr char kRestoreHelp[] = R"(
-  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill] [--pause]
+  ledgerd init --restore URL --identity KEY [--at TIME] [--cluster ID] [--drill] [--pause] [--closed]
                --data-centres dc1,dc2,dc3 --peers dc1=host:port,dc2=host:port,dc3=host:port [--out genesis.json]
       Writes the genesis file of a new cluster that starts from a backup (ledgerctl backup run). The new
       cluster has its own id, so that it cannot be mistaken for the old one. Its backup is stored separately.
@@ -87,6 +87,8 @@ constexpr char kRestoreHelp[] = R"(
       --at        Restores the data as it was at TIME. Default: the latest data in the backup. If the backup
                   has a gap, `--at gap` restores everything before it.
       --pause     Pauses scheduled transfers and expiries until you remove the setting timers.paused.
+      --closed    Accepts only the keys of the configuration file, and sends no webhook, until you remove the
+                  setting access.closed.
       --cluster   The cluster to restore, if URL holds the backups of several.
       --drill     Creates a read-only test cluster. It rejects all writes, signs nothing and is not backed up.
 

@@ -47,8 +47,11 @@ absl::StatusOr<BooksFound> FindBooks(const RestoreRequest& request) {
     if (books.ok() && books->id == listing.books.id) generation = std::max(generation, books->generation);
   }
   BooksFound found;
-  found.books = {
-      {listing.books.id, generation + 1, listing.books.cuts, request.drill}, *cluster, {}, request.pause};
+  found.books = {{listing.books.id, generation + 1, listing.books.cuts, request.drill},
+                 *cluster,
+                 {},
+                 request.pause,
+                 request.closed};
   BooksCut& here = found.books.books.cuts.emplace_back(BooksCut{generation + 1, cut.at_us, {}});
   // Random, because two restores from copies of one backup can have the same generation.
   std::random_device device;

@@ -14,6 +14,7 @@ struct RestoreRequest {
   std::string cluster;   // whose books, where the store has several
   bool drill = false;
   bool pause = false;
+  bool closed = false;
 };
 
 struct BooksFound {

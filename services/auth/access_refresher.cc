@@ -34,6 +34,7 @@ Task<int64_t> AccessRefresher::RunOnce() {
   if (!read_at_us_.has_value()) read_at_us_ = began_us;
   // A node that starts does not know the level yet.
   if (node_.has_cluster() && node_.fleet()->directory.nodes.empty()) co_return kRoundUs / 20;
+  node_.fleet()->is_closed ? keyring_.Close() : keyring_.Open();
   if (!node_.has_cluster() || !node_.IsActive(Feature::kAccess)) {
     // No other node can have changed anything.
     keyring_.Confirm(began_us);

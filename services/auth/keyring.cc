@@ -118,12 +118,6 @@ std::optional<Principal> ReadPayload(std::string_view payload) {
   return said;
 }
 
-Identity Unconfirmed(std::shared_ptr<const Principal> principal) {
-  return {Access::kUnconfirmed, std::move(principal),
-          "unable to verify the credential: this node has not refreshed its list of revoked keys recently; "
-          "this attempt had no effect. Retry at another endpoint"};
-}
-
 }  // namespace
 
 Keyring::Keyring()
@@ -230,8 +224,21 @@ void Keyring::Confirm(int64_t asked_at_us) {
   if (until_us > confirmed_until_us_) confirmed_until_us_ = until_us;
 }
 
-bool Keyring::IsConfirmed(Clock* clock) const {
-  return (clock == nullptr ? 0 : clock->MonotonicMicros()) < confirmed_until_us_;
+std::optional<Identity> Keyring::Withheld(const std::shared_ptr<const Principal>& principal,
+                                          Clock* clock) const {
+  // Read first, because the first confirmation follows the news that the cluster is closed.
+  const bool is_confirmed = (clock == nullptr ? 0 : clock->MonotonicMicros()) < confirmed_until_us_;
+  if (is_closed_) {
+    return Identity{
+        Access::kClosed, principal,
+        "the operator has closed the cluster, and only the keys of its configuration file work; this "
+        "attempt had no effect. Retry when the operator has opened the cluster"};
+  }
+  if (is_confirmed) return std::nullopt;
+  return Identity{
+      Access::kUnconfirmed, principal,
+      "unable to verify the credential: this node has not refreshed its list of revoked keys recently; "
+      "this attempt had no effect. Retry at another endpoint"};
 }
 
 Identity Keyring::Judge(const Entry& entry, Clock* clock) const {
@@ -239,7 +246,7 @@ Identity Keyring::Judge(const Entry& entry, Clock* clock) const {
   if (HasExpired(*entry.principal, clock))
     return {Access::kUnauthenticated, entry.principal, "the key has expired, or was rotated"};
   if (entry.use == nullptr) return {Access::kGranted, entry.principal};
-  if (!IsConfirmed(clock)) return Unconfirmed(entry.principal);
+  if (std::optional<Identity> withheld = Withheld(entry.principal, clock)) return *std::move(withheld);
   const int64_t hour_us = WallOf(clock) / kHourUs * kHourUs;
   if (entry.use->hour_us < hour_us) {
     const std::lock_guard lock(mutex_);
@@ -253,14 +260,12 @@ Identity Keyring::JudgeIssued(std::shared_ptr<const Principal> principal, const 
                               Clock* clock) const {
   if (known.list != nullptr && known.list->Refuses(principal->issued, WallOf(clock)))
     return {Access::kUnauthenticated, std::move(principal), "the token has been blocked by an administrator"};
-  if (!IsConfirmed(clock)) return Unconfirmed(std::move(principal));
+  if (std::optional<Identity> withheld = Withheld(principal, clock)) return *std::move(withheld);
   return {Access::kGranted, std::move(principal)};
 }
 
 /// Of what may be a key of the cluster: that it is none is known only with the list.
-Identity Keyring::Unknown(Clock* clock) const {
-  return IsConfirmed(clock) ? Identity{} : Unconfirmed(nullptr);
-}
+Identity Keyring::Unknown(Clock* clock) const { return Withheld(nullptr, clock).value_or(Identity{}); }
 
 Identity Keyring::OfBearer(std::string_view token, const ClientCertificate* certificate, Clock* clock) const {
   const Digest digest = Sha256(token);

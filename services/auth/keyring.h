@@ -51,6 +51,9 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   /// The list lacked nothing at that moment of the monotonic clock.
   void Confirm(int64_t asked_at_us);
   void WithdrawConfirmation() { confirmed_until_us_ = INT64_MIN; }
+  /// While the cluster is closed, only the keys of the file and their short tokens count. Call it before the first `Confirm`.
+  void Close() { is_closed_ = true; }
+  void Open() { is_closed_ = false; }
 
   /// `clock`: null where nothing ends.
   Identity OfBearer(std::string_view token, const ClientCertificate* certificate, Clock* clock) const;
@@ -83,7 +86,8 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
 
   std::shared_ptr<const Known> known() const;
   void AddKey(const KeyRecord& key, const Table& old, Table* table);
-  bool IsConfirmed(Clock* clock) const;
+  /// Why a credential that is not of the file does not count at the moment; nullopt: it does.
+  std::optional<Identity> Withheld(const std::shared_ptr<const Principal>& principal, Clock* clock) const;
   Identity Judge(const Entry& entry, Clock* clock) const;
   Identity JudgeIssued(std::shared_ptr<const Principal> principal, const Known& known, Clock* clock) const;
   Identity Unknown(Clock* clock) const;
@@ -97,6 +101,7 @@ class Keyring : public std::enable_shared_from_this<Keyring> {
   Clock* clock_ = nullptr;
   std::string sealing_key_;  // empty: there is no signing secret
   std::atomic<bool> follows_cluster_ = false;
+  std::atomic<bool> is_closed_ = false;
   std::atomic<int64_t> confirmed_until_us_ = INT64_MIN;
   std::mutex changing_;  // taken first, so that no request waits while a table is made
   mutable std::mutex mutex_;

@@ -53,7 +53,7 @@ struct Principal {
   std::weak_ptr<const Keyring> keyring{};  // that knows whether it still holds
 };
 
-enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden, kUnconfirmed };
+enum class Access : uint8_t { kGranted, kUnauthenticated, kForbidden, kUnconfirmed, kClosed };
 
 /// Who a proof says that its bearer is.
 struct Identity {

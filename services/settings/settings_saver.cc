@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/text/fields.h"
 #include "cluster/rollout/release_plan.h"
+#include "cluster/settings.h"
 
 namespace paxledger {
 
@@ -23,9 +24,10 @@ namespace {
 constexpr char kSettingRows[] = "setting:";
 constexpr int64_t kSavesApartUs = 250'000;
 
-/// A cordon and the state of an upgrade describe machines, which a restore replaces. Each restore chooses its own pause.
+/// A cordon and the state of an upgrade describe machines, which a restore replaces. Each restore chooses whether it starts paused or closed.
 bool SurvivesRestore(const SettingKey& key) {
-  return key.name != kRestOfNode && key.name != kProgramOfNode && key.name != kTimersPausedName;
+  return key.name != kRestOfNode && key.name != kProgramOfNode && key.name != kTimersPausedName &&
+         key.name != kAccessClosedName;
 }
 
 std::string EncodeSavedSetting(const SavedSetting& saved) {

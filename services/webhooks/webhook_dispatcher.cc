@@ -68,6 +68,9 @@ Task<void> WebhookDispatcher::Look() {
     if (std::exchange(peers_up_, cluster->peers_up) != cluster->peers_up) {
       for (const auto& [id, known] : known_) unsettled_.insert(id);
     }
+    const std::shared_ptr<const FleetView> fleet = context_.node.fleet();
+    // A node that starts does not know the settings yet.
+    pool_->is_closed = fleet->is_closed || (context_.node.has_cluster() && fleet->directory.nodes.empty());
     pool_->confirmed_us = asked_us;
     std::erase_if(unsettled_, [&](const std::string& id) { return Settle(id, *cluster); });
     EventsRequest owed;
@@ -131,6 +134,7 @@ bool WebhookDispatcher::Assign(WebhookSender::Rows rows, const ClusterReport& cl
   if (rows.subscription.status != Subscription::Status::kActive ||
       context_.draining.load(std::memory_order_relaxed))
     return true;
+  if (pool_->is_closed) return false;
   if (!is_mine) {
     if (std::ranges::count(cluster.peers_up, holder) > 0) return true;
     if (!MayTake(rows, cluster, free_since_us->emplace(free_since_us->value_or(pool_->confirmed_us))))

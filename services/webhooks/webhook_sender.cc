@@ -92,7 +92,8 @@ void WebhookSender::Turn() {
       schedule_ == nullptr || schedule_->pace().under_way() + restore_pace_.under_way() == 0;
   const bool is_due = leaves ? is_quiet : schedule_ == nullptr || (has_news_ && turn_us >= store_at_us_);
   if (is_due && !keeping_ && turn_us >= keep_at_us_) tasks_.Spawn(Keep(shared_from_this()));
-  if (leaves || schedule_ == nullptr || turn_us - pool_->confirmed_us > kUnconfirmedUsMax) return;
+  if (leaves || schedule_ == nullptr || pool_->is_closed || turn_us - pool_->confirmed_us > kUnconfirmedUsMax)
+    return;
   if (AnnounceRestores()) Send();
   pool_->owed_bytes += schedule_->open_bytes() - std::exchange(owed_bytes_, schedule_->open_bytes());
   const bool has_room =

@@ -40,6 +40,7 @@ struct SenderPool {
   /// When the last read of all leases began, on the monotonic clock. Without one for some seconds nothing is sent: another node may have
   /// taken over.
   int64_t confirmed_us = 0;
+  bool is_closed = false;     // the cluster is, so events wait
   bool skips_others = false;  // see EventsPage
   size_t owed_bytes = 0;
 };

@@ -86,7 +86,7 @@ paxledger_process_test(planted_faults_test.py AREA audit NEEDS tamper)
 paxledger_process_test(proofs_test.py AREA audit FULL EXCEPT "every_transfer|what_was_changed")
 paxledger_process_test(rewritten_journal_test.py AREA audit FULL NEEDS tamper)
 
-paxledger_process_test(after_restore_test.py AREA backup FULL EXCEPT skips_known_ids)
+paxledger_process_test(after_restore_test.py AREA backup FULL EXCEPT "skips_known_ids|a_closed_cluster")
 paxledger_process_test(backup_test.py AREA backup FULL EXCEPT "what_is_confirmed|drill_restores" SANITIZED)
 paxledger_process_test(backup_snapshot_test.py AREA backup FULL)
 paxledger_process_test(object_store_test.py AREA backup FULL EXCEPT "transient|profile|encryption" SANITIZED)

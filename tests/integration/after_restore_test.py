@@ -1,10 +1,12 @@
 """What a point-in-time restore does to webhook receivers, settings and API keys."""
 import json
+import pathlib
 import time
 import unittest
 
 from backups import Backup
 from cluster import Cluster, until
+from tokens_test import AUDIENCE, ISSUER, Certificate, Issuer, Key
 from webhooks_test import Receiver, is_signed
 
 CONFIG = {"webhooks": {"loopback_for_tests": True, "faster_for_tests": 20}}
@@ -28,18 +30,19 @@ class AfterRestore(unittest.TestCase):
     def pay(self, cluster, name):
         return self.must(cluster, "POST", MAIN + "/transfers", {"id": name, "debit_account": "buyer", "credit_account": "shop", "amount": "1"})
 
-    def restore(self, old, backup, *flags, names=("dc1",)):
+    def restore(self, old, backup, *flags, names=("dc1",), config=None, wait=True):
         """With the signing secret of the old cluster, as the manual says."""
         for name in old.names:
             old.kill(name)
         secret = json.load(open(old.config_path("dc1"), encoding="utf-8"))["door_key_file"]
         new = self.enterContext(Cluster(names=names, restore=["--restore", backup.url, "--identity", backup.key, *flags],
-                                        extra_config={**CONFIG, "door_key_file": secret}))
+                                        extra_config={**CONFIG, "door_key_file": secret, **(config or {})}))
         new.start(entry=f"restore --from {backup.url} --identity {backup.key}")
         for name in names:
             self.assertEqual(new.end_of(name, 60), 0, new.log(name))
         new.start()
-        new.wait_ready()
+        if wait:
+            new.wait_ready()
         return new
 
     def settings(self, cluster):
@@ -125,6 +128,73 @@ class AfterRestore(unittest.TestCase):
         newest = self.restore(new, backup, "--cluster", self.must(new, "GET", "/v1/cluster")["cluster_id"])
         until(lambda: self.settings(newest) == wanted | {("request.timeout_ms", None): "3200"}, 30, "the settings are restored again")
         newest.ledgerctl("audit", "run")
+
+    def issuer_config(self, folder, key):
+        authority = Certificate(folder, "issuers")
+        issuer = Issuer(Certificate(folder, "issuer", "IP:127.0.0.1", authority))
+        self.addCleanup(issuer.server_close)
+        self.addCleanup(issuer.shutdown)
+        issuer.keys = [key]
+        return {"issuers": [{"name": "staff", "issuer": ISSUER, "audience": AUDIENCE, "key_set_url": issuer.url + "/keys", "ca_file": authority.pem,
+                             "rights": ["accounts:read"], "ledgers": ["main"]}]}
+
+    def outcome(self, cluster, name, credential):
+        try:
+            status, body = cluster.call(name, "GET", MAIN + "/accounts/shop", headers={"Authorization": "Bearer " + credential})
+        except OSError:
+            return "down"
+        self.assertTrue(status == 200 or body["retryable"], body)
+        return body.get("code", "ok")
+
+    def assert_closed_from_the_start(self, cluster, credentials):
+        def is_closed():
+            outcomes = {self.outcome(cluster, name, one) for name in cluster.names for one in credentials}
+            self.assertLessEqual(outcomes, {"down", "access_not_confirmed", "cluster_closed"})
+            return outcomes == {"cluster_closed"}
+        until(is_closed, 60, "all nodes say that the cluster is closed")
+        cluster.wait_ready()
+        self.assertTrue(is_closed())
+
+    def test_a_closed_cluster_serves_only_the_operator_until_it_is_opened(self):
+        old, backup = self.begin()
+        key_file = pathlib.Path(old.folder, "shop.key")
+        old.ledgerctl("keys", "create", "shop", "--scopes", "reader", "--key-file", key_file)
+        stored, signer = key_file.read_text().strip(), Key("ES256")
+        token = old.call("dc1", "POST", "/v1/access/tokens", {"seconds": 600}, headers={"Authorization": "Bearer " + stored})[1]["access_token"]
+        credentials = [stored, token, signer.token()]
+        receiver = self.enterContext(Receiver())
+        self.must(old, "POST", MAIN + "/webhooks", {"id": "shop", "url": receiver.url})
+        point = self.pay(old, "kept")["committed_at"]
+        self.pay(old, "lost")
+        until(lambda: backup.copy() and backup.status()["restorable_until"] > point, 30, "the backup covers the restore point")
+        ids = pathlib.Path(old.folder, "ids.csv")
+        ids.write_text(backup.read("--ledger", "main", "--format", "csv", "--after", point))
+        old.kill("dc1")
+        silent = self.enterContext(Receiver())
+        heard = len(receiver.heard)
+
+        names = ("dc1", "dc2", "dc3")
+        new = self.restore(old, backup, "--closed", "--at", point, names=names, config=self.issuer_config(old.folder, signer), wait=False)
+        self.assert_closed_from_the_start(new, [*credentials, "a-key-from-after-the-restore-point"])
+        self.assertEqual(self.outcome(new, "dc2", self.must(new, "POST", "/v1/access/tokens", {"seconds": 600})["access_token"]), "ok")
+        self.must(new, "POST", MAIN + "/webhooks", {"id": "new", "url": silent.url})
+        new.ledgerctl("backup", "resend", *backup.source, "--ledger", "main", "--ids", ids)
+        self.pay(new, "while-closed")
+        self.assertEqual(new.balance("dc1", "shop"), 3)
+        new.ledgerctl("audit", "run")
+        backup.copy(new)
+        for entry in ("run --default-settings", "run"):
+            for name in names:
+                new.kill(name)
+            new.start(entry=entry)
+            self.assert_closed_from_the_start(new, credentials)
+        self.assertEqual((len(receiver.heard), silent.heard, new.metric("dc3", "paxledger_access_closed")), (heard, [], 1))
+
+        new.ledgerctl("cluster", "set", "access.closed=", "--at-once")
+        until(lambda: {self.outcome(new, name, one) for name in names for one in credentials} == {"ok"}, 30, "all credentials work")
+        until(lambda: "while-closed" in receiver.ids() and "while-closed" in silent.ids(), 60, "the events that waited are delivered")
+        again = self.restore(new, backup, "--cluster", self.must(new, "GET", "/v1/cluster")["cluster_id"])
+        until(lambda: self.outcome(again, "dc1", stored) == "ok", 30, "a restore of the closed cluster is open")
 
     def test_changes_of_keys_after_the_restore_point_are_listed(self):
         cluster, backup = self.begin()

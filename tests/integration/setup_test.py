@@ -23,6 +23,12 @@ USAGE, DATA, UNREACHABLE, CONFIGURATION = 64, 65, 68, 78
 THREE = "dc1=db1.example,dc2=db2.example,dc3=db3.example"
 CREATE = section("operating/production.md", "Create the cluster")
 RESTORE = section("operating/restore.md", "Restore the cluster")
+WHILE_CLOSED = """source paxledger-restored/env.sh
+ledgerctl cluster settings
+#> access.closed …
+ledgerctl audit run
+ledgerctl backup run --once --to file:/mnt/backup --recipient backup.pub
+ledgerctl cluster set access.closed= --at-once"""
 SEVERAL = section("operating/production.md", "Run several nodes on each server")
 BACK_UP = """
 ledgerctl backup key --out backup.key > backup.pub
@@ -430,8 +436,8 @@ class Manual(unittest.TestCase):
         audit = "paxledger-restored/env.sh ledgerctl account list --ledger smoke-test --json | grep -c '\"id\": *\"b\"'\n#> 1"
         self.servers.follow(section("operating/production.md", "Try these steps on one machine").replace("setup create", "setup create --shards 2")
                             + section("operating/production.md", "Make a test transfer") + shell(BACK_UP + "kill $(jobs -p); wait")
-                            + RESTORE[RESTORE.index("\n2. "):RESTORE.index("\n3. ")]
-                            + section("operating/restore.md", "Restore without SSH") + shell(audit))
+                            + RESTORE[RESTORE.index("\n2. "):RESTORE.index("\n3. ")].replace(" --closed", "").replace(" --pause", " --pause --closed")
+                            + section("operating/restore.md", "Restore without SSH") + shell(audit) + shell(WHILE_CLOSED))
 
 
 if __name__ == "__main__":

@@ -109,6 +109,8 @@ ProblemKind KindOf(ApiCode code) {  // tidy:allow(size) one switch, so that the 
       return {"no_key_store", 409, "This node has no master key for personal data", false};
     case ApiCode::kAccessNotConfirmed:
       return {"access_not_confirmed", 503, "This node cannot verify the credential at the moment", true};
+    case ApiCode::kClusterClosed:
+      return {"cluster_closed", 503, "The operator has closed the cluster", true};
     case ApiCode::kKeyNotFound:
       return {"key_not_found", 404, "No such key", false};
     case ApiCode::kNoDoorKey:

@@ -46,6 +46,7 @@ enum class ApiCode : uint8_t {
   kSubjectForgotten,
   kNoKeyStore,
   kAccessNotConfirmed,
+  kClusterClosed,
   kKeyNotFound,
   kNoDoorKey,
   kApprovalNeeded,

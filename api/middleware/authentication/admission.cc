@@ -29,6 +29,7 @@ bool IsPrintable(std::string_view text) {
 HttpResponse RefuseStranger(const Identity& identity, std::string_view path) {
   if (identity.access == Access::kUnconfirmed)
     return ProblemAt(ApiCode::kAccessNotConfirmed, path, identity.cause);
+  if (identity.access == Access::kClosed) return ProblemAt(ApiCode::kClusterClosed, path, identity.cause);
   const bool is_known = !identity.cause.empty();
   HttpResponse response = ProblemAt(
       ApiCode::kUnauthenticated, path,

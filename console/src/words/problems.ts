@@ -41,6 +41,7 @@ const SENTENCES: Record<Problem["code"], string> = {
   reconciliation_expired: "This statement was erased at the end of its retention time. Upload it again to see the result.",
   no_key_store: "This cluster is not configured to store personal data.",
   access_not_confirmed: "The server cannot verify your permissions right now.",
+  cluster_closed: "The operator has closed the cluster. Only the keys of its configuration file work until it is opened.",
   key_not_found: "API key not found.",
   no_door_key: "This node has no signing secret, so it cannot issue session tokens.",
   approval_needed: "This request needs approval from a second person.",

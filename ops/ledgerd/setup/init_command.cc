@@ -1,5 +1,7 @@
 #include "ops/ledgerd/setup/init_command.h"
 
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <map>
 
@@ -63,6 +65,7 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                                                      {"cluster", "ID", "", ""},
                                                      {"drill", "", "", ""},
                                                      {"pause", "", "", ""},
+                                                     {"closed", "", "", ""},
                                                      {"out", "FILE", "genesis.json", ""}},
                                                     words);
   if (!line.ok()) return line.status();
@@ -85,10 +88,12 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
   if (main_ledger != "together" && main_ledger != "spread")
     return absl::InvalidArgumentError("--main-ledger must be together or spread");
   const bool restores = line->Given("restore");
-  if (restores != line->Given("identity") || (!restores && (line->Given("at") || line->Given("cluster") ||
-                                                            line->Given("drill") || line->Given("pause"))))
+  const auto is_given = [&line](const char* flag) { return line->Given(flag); };
+  if (restores != line->Given("identity") ||
+      (!restores && std::ranges::any_of(std::array{"at", "cluster", "drill", "pause", "closed"}, is_given)))
     return absl::InvalidArgumentError(
-        "--restore and --identity must be given together; --pause, --at, --cluster and --drill require both");
+        "--restore and --identity must be given together; --pause, --closed, --at, --cluster and --drill "
+        "require both");
   if (restores && (line->Given("shards") || line->Given("main-ledger")))
     return absl::InvalidArgumentError(
         "--shards and --main-ledger cannot be used with --restore: the backup determines them");
@@ -97,7 +102,7 @@ absl::StatusOr<InitOptions> ReadOptions(const std::vector<std::string>& words) {
                       *mode,
                       main_ledger == "together",
                       {line->Get("restore"), line->Get("identity"), line->Get("at"), line->Get("cluster"),
-                       line->Given("drill"), line->Given("pause")}},
+                       line->Given("drill"), line->Given("pause"), line->Given("closed")}},
                      line->Get("out")};
 }
 

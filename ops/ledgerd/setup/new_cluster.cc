@@ -51,6 +51,11 @@ void PrintCluster(const std::string& path, const NewCluster& cluster) {
     std::printf(
         "scheduled transfers and expiries are paused until you run: ledgerctl cluster set timers.paused= "
         "--at-once\n");
+  if (found.books.closed)
+    std::printf(
+        "only the keys of the configuration file work, and no webhook is sent, until you run: ledgerctl "
+        "cluster set "
+        "access.closed= --at-once\n");
   if (found.entries_left > 0)
     std::printf("%llu later entries of the backup are left out\n",
                 static_cast<unsigned long long>(found.entries_left));

@@ -69,7 +69,7 @@ constexpr char kSetupHelp[] = R"(
       Issues new certificates for the existing keys. Install them with `ledgerd setup deploy`.
 
   ledgerd setup restore --old DIR --folder DIR --from URL --identity KEY [--at TIME] [--cluster ID] [--drill]
-                        [--pause] [--nodes dc1=HOST,...] [NODE FLAGS]
+                        [--pause] [--closed] [--nodes dc1=HOST,...] [NODE FLAGS]
       Creates the folder of a cluster that starts from a backup. It keeps the CA, the signing keys, the signing
       secret and the configuration of the folder --old, and issues certificates for the new cluster id. Without
       --nodes, it uses the old hosts. With --nodes, the default of --nodes-per-host is the old cluster's number.
@@ -367,7 +367,8 @@ absl::Status RestoreCommand(const Arguments& line) {
   const auto specs = line.Given("nodes") ? ReadNodeList(line, *old) : ReuseNodeList(line, *old);
   if (!specs.ok()) return specs.status();
   const RestoreRequest source{line.Get("from"),    line.Get("identity"), line.Get("at"),
-                              line.Get("cluster"), line.Given("drill"),  line.Given("pause")};
+                              line.Get("cluster"), line.Given("drill"),  line.Given("pause"),
+                              line.Given("closed")};
   const absl::StatusOr<NewCluster> planned =
       PlanCluster({MembersOf(*specs), 0, old->genesis.mode, true, source});
   if (!planned.ok()) return planned.status();
@@ -538,10 +539,11 @@ std::map<std::string, Subcommand> Subcommands() {
                    with_node_flags({value("nodes"), value("shards"), value("mode", "leaderless"),
                                     value("main-ledger", "together"), toggle("local")}),
                    {"nodes"}};
-  all["restore"] = {RestoreCommand,
-                    with_node_flags({value("old"), value("from"), value("identity"), value("at"),
-                                     value("cluster"), toggle("drill"), toggle("pause"), value("nodes")}),
-                    {"old", "folder", "from", "identity"}};
+  all["restore"] = {
+      RestoreCommand,
+      with_node_flags({value("old"), value("from"), value("identity"), value("at"), value("cluster"),
+                       toggle("drill"), toggle("pause"), toggle("closed"), value("nodes")}),
+      {"old", "folder", "from", "identity"}};
   all["add-node"] = {AddNodeCommand, with_node_flags({value("dc"), value("host")}), {"dc", "host"}, 1};
   all["renew"] = {RenewCommand, {value("only"), value("https-names"), value("days", "365")}, {}};
   all["deploy"] = {
