@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
-#include "base/digest.h"
 #include "ledger/calendar.h"
 #include "txn/shard/placement.h"
 #include "warehouse/follower/shard_follower.h"
@@ -63,14 +62,10 @@ absl::Status Exporter::CheckDestination(const Position& position) const {
 
 absl::StatusOr<bool> Exporter::IsInJournals(const Position& position) {
   const bool was_restored = position.generation != origin_.books.generation && !origin_.books.cuts.empty();
+  const BooksCut* restore = was_restored ? &origin_.books.cuts.back() : nullptr;
   for (const ShardPosition& shard : position.shards) {
-    if (was_restored && shard.through > origin_.books.cuts.back().last.at(shard.shard.value)) return false;
-  }
-  for (const ShardPosition& shard : position.shards) {
-    if (shard.through == LogIndex{}) continue;
-    const absl::StatusOr<std::string> entry = source_.ReadEntry(shard.shard, shard.through);
-    if (!entry.ok()) return entry.status();
-    if (Sha256(*entry).hex() != shard.through_sha256) return false;
+    absl::StatusOr<bool> has = source_.HasEntry(shard.shard, shard.through, shard.through_sha256, restore);
+    if (!has.value_or(false)) return has;
   }
   return true;
 }

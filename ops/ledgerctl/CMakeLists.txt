@@ -37,10 +37,10 @@ paxledger_library(ledgerctl_commands
     payments/annotations_command.cc payments/leg_words.cc payments/order_check.cc payments/order_legs.cc accounts/totals_command.cc
     help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
   GROUP COLD
-    warehouse/export_command.cc warehouse/https_source.cc)
+    warehouse/export_command.cc warehouse/https_source.cc warehouse/usage_command.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
   cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_tools
-  warehouse_io version services_auth OpenSSL::Crypto)
+  warehouse_io warehouse_usage version services_auth OpenSSL::Crypto)
 target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 
 paxledger_program(ledgerctl COLD main.cc)

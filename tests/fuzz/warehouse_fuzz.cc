@@ -12,6 +12,7 @@
 #include "txn/shard/journal/pages.h"
 #include "warehouse/destinations/daily_files.h"
 #include "warehouse/destinations/export_files.h"
+#include "warehouse/usage/usage_state.h"
 #include "warehouse/verify/row_checker.h"
 #include "warehouse/windows/window.h"
 
@@ -79,6 +80,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   warehouse::ForEachLine(input, [](std::string_view) { return absl::OkStatus(); }).IgnoreError();
   warehouse::ReadManifest(input);
   warehouse::ParseDayIndex(input).IgnoreError();
+  warehouse::DecodeUsagePosition(input).IgnoreError();
+  warehouse::DecodeIdState(input);
   warehouse::ReadResponse(input);
   warehouse::CheckRows(input);
   warehouse::WriteRow(input);

@@ -84,6 +84,7 @@ paxledger_test(backup_test unit AREA backup SOURCES backup/backup_format_test.cc
   LIBS audit_core backup_replay txn_core)
 
 paxledger_test(exporter_test unit AREA warehouse SOURCES warehouse/exporter_test.cc LIBS warehouse_core)
+paxledger_test(usage_test unit AREA warehouse SOURCES warehouse/usage_test.cc LIBS warehouse_usage)
 
 # API servers over those nodes.
 paxledger_library(api_nodes api/api_nodes.cc)

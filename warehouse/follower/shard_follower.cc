@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
@@ -18,14 +17,8 @@
 namespace paxledger::warehouse {
 namespace {
 
-constexpr size_t kPageEntries = 1000;
 constexpr size_t kRecentBytes = 32 << 20;  // for all shards together
 constexpr size_t kTransferBytes = 1024;    // the memory of an ordinary transfer that waits
-
-absl::Status Contradiction(ShardId shard, LogIndex entry, absl::string_view what) {
-  return absl::DataLossError(absl::StrCat("entry ", entry.value, " of shard ", shard.value, " ", what,
-                                          ". Check the cluster with `ledgerctl audit run`"));
-}
 
 /// Whether it refunds a payment that touches no account of `ledger`. Only a refund with `paid_by` has other accounts than its payment.
 bool RefundsPaymentOutside(std::string_view ledger, const Transaction& transaction,
@@ -47,22 +40,15 @@ ShardFollower::ShardFollower(Source& source, const Origin& origin, const ShardPo
       origin_(origin),
       position_(position),
       until_(until),
-      read_{position.resume.value - 1},
-      read_sha256_(position.through_sha256),
-      clock_(position.clock),
-      recent_(
-          [&source, shard = position.shard](LogIndex index) -> absl::StatusOr<SharedBytes> {
-            absl::StatusOr<std::string> value = source.ReadEntry(shard, index);
-            if (!value.ok()) return value.status();
-            return std::make_shared<const std::string>(*std::move(value));
-          },
-          {kPageEntries, kRecentBytes / origin.shards.size()}) {}
+      cursor_(source, position.shard,
+              {LogIndex{position.resume.value - 1}, position.through_sha256, position.clock},
+              kRecentBytes / origin.shards.size()) {}
 
 absl::Status ShardFollower::Start() {
   if (position_.through == LogIndex{}) return absl::OkStatus();
   if (position_.rules_entry != LogIndex{}) {
     const absl::StatusOr<const CommandView*> command =
-        recent_.FindRules(position_.rules_entry, position_.rules_command);
+        cursor_.FindRules(position_.rules_entry, position_.rules_command);
     if (!command.ok()) return command.status();
     rules_.front() = {position_.rules_entry, position_.rules_command, *(*command)->rules};
   }
@@ -87,73 +73,42 @@ absl::Status ShardFollower::Start() {
 }
 
 absl::StatusOr<size_t> ShardFollower::ReadPage() {
-  const absl::StatusOr<std::string> bytes = source_.ReadJournal(position_.shard, Next(read_), kPageEntries);
-  if (!bytes.ok()) return bytes.status();
-  const absl::StatusOr<JournalPage> page = ParseJournalPage(*bytes);
-  if (!page.ok()) return page.status();
-  if (page->first != Next(read_))
-    return Contradiction(position_.shard, Next(read_), "is missing from its page");
-  for (const JournalPage::Entry& entry : page->entries) {
-    if (absl::Status applied = Apply(entry.value, entry.row); !applied.ok()) return applied;
-  }
-  if (!page->entries.empty()) read_sha256_ = Sha256(page->entries.back().value).hex();
-  is_at_end_ = read_ >= page->head.applied;
+  const absl::Status applied =
+      cursor_.ReadPage([this](const JournalCursor::Entry& entry) { return Apply(entry); });
+  if (!applied.ok()) return applied;
+  is_at_end_ = read() >= cursor_.end();
   return (std::exchange(added_, 0) + kTransferBytes - 1) / kTransferBytes;
 }
 
-absl::Status ShardFollower::Apply(std::string_view value, std::string_view row_bytes) {
-  read_ = Next(read_);
-  const absl::StatusOr<const DecodedEntry*> entry =
-      recent_.Add(read_, std::make_shared<const std::string>(value));
-  if (!entry.ok()) return entry.status();
-  const SharedBytes pinned =
-      (*entry)->bytes();  // a lookup may drop the entry while `commands_` points into it
-  const absl::StatusOr<EntryRow> row = row_bytes.empty() ? EntryRow{} : DecodeEntryRow(read_, row_bytes);
-  if (!row.ok()) return row.status();
-  const Envelope& envelope = (*entry)->envelope();
-  int64_t not_before_us = 0;
-  commands_.resize(envelope.commands.size());
-  for (uint32_t i = 0; i < commands_.size(); ++i) {
-    if (!(*entry)->Read(i, &commands_[i])) commands_[i] = {};  // a Close, which does nothing here
-    not_before_us = std::max(not_before_us, commands_[i].not_before_us);
-  }
-  clock_ = clocks_.emplace_back(EntryTime(envelope, clock_, not_before_us));
-  if (IsActive(Feature::kStrictOrder, envelope.level) && position_.strict_since == LogTime{})
-    position_.strict_since = clock_;
+absl::Status ShardFollower::Apply(const JournalCursor::Entry& entry) {
+  const EntryRow& row = entry.row;
+  clocks_.push_back(clock());
+  if (IsActive(Feature::kStrictOrder, entry.envelope.level) && position_.strict_since == LogTime{})
+    position_.strict_since = clock();
 
-  size_t transaction = 0;
   size_t posting = 0;
   uint64_t leaf =
-      row->transfers - static_cast<uint64_t>(std::ranges::count(row->postings, Side::kDebit, &Posting::side));
+      row.transfers - static_cast<uint64_t>(std::ranges::count(row.postings, Side::kDebit, &Posting::side));
   // In the order of the commands, because a payment can open an account that a later command of the entry tries to open or changes.
-  for (const CommandView& command : commands_) {
-    absl::Status applied = ApplyCommand(command, *row);
-    if (applied.ok() && transaction < row->transactions.size() &&
-        IsCommitOf(command, row->transactions[transaction]))
-      applied = ApplyTransaction(*row, static_cast<uint32_t>(transaction++), &posting, &leaf);
+  for (size_t i = 0; i < entry.commands.size(); ++i) {
+    absl::Status applied = ApplyCommand(entry.commands[i], row);
+    if (const std::optional<uint32_t> commit = entry.commits[i]; applied.ok() && commit.has_value())
+      applied = ApplyTransaction(row, *commit, &posting, &leaf);
     if (!applied.ok()) return applied;
   }
-  if (transaction != row->transactions.size() || posting != row->postings.size())
-    return Contradiction(position_.shard, read_, "posted more than its commands explain");
+  if (posting != row.postings.size()) return cursor_.Contradiction("posted more than its commands explain");
   // Last, so that a Prepare that is repeated in the entry of its Finish does not stay open.
-  for (const CommandView& command : commands_) {
+  for (const CommandView& command : entry.commands) {
     if (command.kind == CommandKind::kFinish) open_votes_.Finished(command);
   }
   return absl::OkStatus();
-}
-
-bool ShardFollower::IsCommitOf(const CommandView& command, const PostedTransaction& posted) const {
-  if (command.kind == CommandKind::kExecute)
-    return posted.body_at == read_ && posted.command == command.position;
-  return command.kind == CommandKind::kFinish && command.decision.kind == DecisionKind::kCommitted &&
-         command.id == posted.id && command.decision.committed_at == posted.committed_at;
 }
 
 absl::Status ShardFollower::ApplyCommand(const CommandView& command, const EntryRow& row) {
   if (command.kind == CommandKind::kClose) return absl::OkStatus();  // it has no ledger
   const bool is_own = command.ledger == origin_.stored_ledger;
   if (command.kind == CommandKind::kPrepare && Touches(command.body))
-    open_votes_.Prepared(command, {read_, clock_});
+    open_votes_.Prepared(command, {read(), clock()});
   if (command.kind == CommandKind::kSetRules && is_own) SetRules(command);
   if (command.kind != CommandKind::kOpenAccount && command.kind != CommandKind::kChangeAccount)
     return absl::OkStatus();
@@ -163,15 +118,14 @@ absl::Status ShardFollower::ApplyCommand(const CommandView& command, const Entry
     // The row lists the openings that were put off.
     if (is_listed || account != nullptr || !IsHere(command.ledger, command.id)) return absl::OkStatus();
     AddAccount(command.ledger, command.id, command.spec.asset, command.spec.normal_side);
-    if (is_own) AddOpening(command.id, command.spec, clock_, read_);
+    if (is_own) AddOpening(command.id, command.spec, clock(), read());
     KeepAnnotations(command);
   } else if (is_listed && !is_own) {
     KeepAnnotations(command);
-  } else if (is_own && is_listed && !IsExported(read_, clock_)) {
-    if (account == nullptr)
-      return Contradiction(position_.shard, read_, "changed an account that was never opened");
+  } else if (is_own && is_listed && !IsExported(read(), clock())) {
+    if (account == nullptr) return cursor_.Contradiction("changed an account that was never opened");
     changes_.push_back(
-        {read_, read_, clock_, std::string(command.id), account, command.version + 1, command.settings});
+        {read(), read(), clock(), std::string(command.id), account, command.version + 1, command.settings});
     added_ += kTransferBytes + command.settings.metadata.size();
   }
   return absl::OkStatus();
@@ -179,32 +133,27 @@ absl::Status ShardFollower::ApplyCommand(const CommandView& command, const Entry
 
 void ShardFollower::KeepAnnotations(const CommandView& command) {
   std::optional<AnnotationRecord> record = AnnotationWrittenBy(command);
-  if (!record.has_value() || record->transaction.ledger != origin_.stored_ledger || IsExported(read_, clock_))
+  if (!record.has_value() || record->transaction.ledger != origin_.stored_ledger ||
+      IsExported(read(), clock()))
     return;
   added_ += kTransferBytes + record->annotations.size();
-  annotations_.push_back({read_, clock_, *std::move(record)});
+  annotations_.push_back({read(), clock(), *std::move(record)});
 }
 
 void ShardFollower::SetRules(const CommandView& command) {
-  if (RulesTakeEffect(rules(), *command.rules, clock_, position_.shard,
+  if (RulesTakeEffect(rules(), *command.rules, clock(), position_.shard,
                       ShardOfRules(command.ledger, origin_.shard_count)))
-    rules_.push_back({read_, command.position, *command.rules});
+    rules_.push_back({read(), command.position, *command.rules});
 }
 
 absl::Status ShardFollower::ApplyTransaction(const EntryRow& row, uint32_t number, size_t* posting,
                                              uint64_t* leaf) {
   const PostedTransaction& posted = row.transactions[number];
-  const absl::StatusOr<const CommandView*> found =
-      posted.body_at == read_ && posted.command < commands_.size()
-          ? &commands_[posted.command]
-          : recent_.FindBody(posted.body_at, posted.command);
+  const absl::StatusOr<const CommandView*> found = cursor_.FindBody(posted);
   if (!found.ok()) return found.status();
   const CommandView& command = **found;
-  if ((command.kind != CommandKind::kExecute && command.kind != CommandKind::kPrepare) ||
-      command.id != posted.id)
-    return Contradiction(position_.shard, read_, "refers to the body of another transaction");
   const VotePosition vote{posted.body_at, posted.command};
-  Booking booking{read_,
+  Booking booking{read(),
                   posted.body_at,
                   posted.committed_at,
                   OrderingVote(position_.strict_since, posted.committed_at, vote),
@@ -216,11 +165,11 @@ absl::Status ShardFollower::ApplyTransaction(const EntryRow& row, uint32_t numbe
     if (absl::Status located = Locate(command, i, vote, &booking); !located.ok()) return located;
   }
   if (posted.held != 0) booking.transfers.front().amount = posted.held;
-  const bool is_exported = IsExported(read_, booking.at);
+  const bool is_exported = IsExported(read(), booking.at);
   for (; *posting < row.postings.size() && row.postings[*posting].transaction == number; ++*posting) {
     const Posting& line = row.postings[*posting];
     if (line.transfer >= booking.transfers.size() || booking.transfers[line.transfer].asset == nullptr)
-      return Contradiction(position_.shard, read_, "posted to an account that was never opened");
+      return cursor_.Contradiction("posted to an account that was never opened");
     BookedTransfer& booked = booking.transfers[line.transfer];
     const bool debit = line.side == Side::kDebit;
     booked.posted = true;
@@ -281,7 +230,7 @@ absl::Status ShardFollower::Locate(const CommandView& command, uint32_t number, 
       });
       const AccountClass* of = then->rules.chart.ClassOf(transfer.credit_account);
       if (of == nullptr || !of->open_on_first_credit.has_value())
-        return Contradiction(position_.shard, read_, "credits an account that was never opened");
+        return cursor_.Contradiction("credits an account that was never opened");
       const AccountSpec& spec = *of->open_on_first_credit;
       credit = &AddAccount(own, transfer.credit_account, spec.asset, spec.normal_side);
       AddOpening(transfer.credit_account, spec, booking->at, booking->body_at);
@@ -308,7 +257,7 @@ void ShardFollower::Keep(Booking booking) {
     touches = touches || booked.debit != nullptr || booked.credit != nullptr;
     if (!booked.leaf.has_value() || booked.has_row) continue;
     const Digest hash = LeafHashOf(booking.transaction, i, booked, booking.at, booking.digest);
-    other_leaves_.push_back({read_, booking.at, {*booked.leaf, 0, hash}});
+    other_leaves_.push_back({read(), booking.at, {*booked.leaf, 0, hash}});
     booked.leaf.reset();
     added_ += sizeof(OtherLeaf);
   }
@@ -355,11 +304,11 @@ AccountState& ShardFollower::AddAccount(std::string_view ledger, std::string_vie
 }
 
 void ShardFollower::AddOpening(std::string_view id, const AccountSpec& spec, LogTime at, LogIndex body_at) {
-  if (IsExported(read_, at)) return;
+  if (IsExported(read(), at)) return;
   const AccountSettings settings{spec.limit,    spec.overdraft, spec.metadata,
                                  Frozen::kNone, false,          spec.extras};
   changes_.push_back(
-      {read_, body_at, at, std::string(id), FindAccount(origin_.stored_ledger, id), 1, settings});
+      {read(), body_at, at, std::string(id), FindAccount(origin_.stored_ledger, id), 1, settings});
   added_ += kTransferBytes + spec.metadata.size();
 }
 

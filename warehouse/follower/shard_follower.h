@@ -13,8 +13,7 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "ledger/rules.h"
-#include "txn/shard/journal/command_lookup.h"
-#include "txn/shard/state/entry_row.h"
+#include "warehouse/follower/journal_cursor.h"
 #include "warehouse/follower/open_votes.h"
 #include "warehouse/follower/source.h"
 #include "warehouse/windows/bookings.h"
@@ -38,7 +37,7 @@ class ShardFollower {
 
   /// The last page reached the end of the journal.
   bool is_at_end() const { return is_at_end_; }
-  LogTime clock() const { return clock_; }
+  LogTime clock() const { return cursor_.place().clock; }
   /// Every row with this time or an earlier one was read.
   LogTime closed_until() const;
   /// The newest that were read.
@@ -63,7 +62,7 @@ class ShardFollower {
     LedgerRules rules;
   };
 
-  absl::Status Apply(std::string_view value, std::string_view row_bytes);
+  absl::Status Apply(const JournalCursor::Entry& entry);
   absl::Status ApplyCommand(const CommandView& command, const EntryRow& row);
   void SetRules(const CommandView& command);
   /// For an OpenAccount or ChangeAccount that took effect.
@@ -75,8 +74,8 @@ class ShardFollower {
   void TakeLeaves(Window* window);
   void MoveResume();
 
-  /// Whether this command of the current entry made `posted` take effect.
-  bool IsCommitOf(const CommandView& command, const PostedTransaction& posted) const;
+  /// The last entry that was read.
+  LogIndex read() const { return cursor_.place().index; }
   bool IsHere(std::string_view ledger, std::string_view account) const;
   bool Touches(const TransactionView& body) const;
   bool IsExported(LogIndex entry, LogTime at) const { return entry <= position_.through && at <= until_; }
@@ -90,15 +89,11 @@ class ShardFollower {
   ShardPosition position_;  // of the last window
   LogTime until_;           // likewise
 
-  LogIndex read_;  // the last entry that was read
-  std::string read_sha256_;
-  LogTime clock_;
+  JournalCursor cursor_;
   std::deque<LogTime> clocks_;  // after each entry from `position_.resume` on
   bool is_at_end_ = false;
   size_t added_ = 0;
 
-  CommandLookup recent_;               // a Finish needs the entry of its Prepare
-  std::vector<CommandView> commands_;  // of the entry that is being applied, by position
   std::string key_;
 
   std::set<std::string, std::less<>> assets_;

@@ -28,8 +28,8 @@ void WriteHashes(ShardId shard, std::vector<Subtree> leaves, Pending pending, Wi
 
 LogTime ShardFollower::closed_until() const {
   // A window cannot be written before the entries of the last one were read again.
-  if (read_ < position_.through) return LogTime{};
-  return open_votes_.ClosedUntil(clock_);
+  if (read() < position_.through) return LogTime{};
+  return open_votes_.ClosedUntil(clock());
 }
 
 std::optional<LogTime> ShardFollower::FirstRowTime() const {
@@ -70,8 +70,8 @@ ShardPosition ShardFollower::TakeRows(Window* window) {
   std::erase_if(changes_, is_due);
   TakeLeaves(window);
   MoveResume();
-  position_.through = read_;
-  position_.through_sha256 = read_sha256_;
+  position_.through = read();
+  position_.through_sha256 = cursor_.place().sha256;
   return position_;
 }
 
@@ -103,7 +103,7 @@ void ShardFollower::TakeLeaves(Window* window) {
 }
 
 void ShardFollower::MoveResume() {
-  LogIndex resume = open_votes_.FirstEntry(Next(read_));
+  LogIndex resume = open_votes_.FirstEntry(Next(read()));
   for (const Booking& booking : bookings_) resume = std::min(resume, booking.body_at);
   for (const AccountChange& change : changes_) resume = std::min(resume, change.body_at);
   if (!annotations_.empty()) resume = std::min(resume, annotations_.front().entry);

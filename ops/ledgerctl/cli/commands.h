@@ -27,6 +27,7 @@ CliCommand ApprovalCommand();
 CliCommand AccessJournalCommand();
 CliCommand WebhookCommand();
 CliCommand ExportCommand();
+CliCommand UsageCommand();
 CliCommand EventsCommand();
 CliCommand StatusCommand();
 CliCommand AlertsCommand();

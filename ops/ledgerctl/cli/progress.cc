@@ -69,9 +69,10 @@ std::string Progress::Line() const {
     const auto full = static_cast<size_t>(share * static_cast<double>(kBarWidth));
     absl::StrAppend(&line, "[", std::string(full, '#'), std::string(kBarWidth - full, '.'), "] ");
   }
-  absl::StrAppendFormat(&line, "%3.0f%%  %s/%s  %s %s/s  %s %s", share * 100, Grouped(counts_.done),
-                        Grouped(total_), Grouped(static_cast<uint64_t>(rate)), words_.unit, words_.refused,
-                        Grouped(counts_.refused));
+  absl::StrAppendFormat(&line, "%3.0f%%  %s/%s  %s %s/s", share * 100, Grouped(counts_.done), Grouped(total_),
+                        Grouped(static_cast<uint64_t>(rate)), words_.unit);
+  if (!words_.refused.empty())
+    absl::StrAppendFormat(&line, "  %s %s", words_.refused, Grouped(counts_.refused));
   if (counts_.retried > 0) absl::StrAppend(&line, "  retried ", Grouped(counts_.retried));
   if (counts_.done < total_ && rate > 0) {
     const auto left = static_cast<uint64_t>(static_cast<double>(total_ - counts_.done) / rate + 0.5);

@@ -1,5 +1,8 @@
 #include "ops/ledgerctl/warehouse/https_source.h"
 
+#include <algorithm>
+#include <vector>
+
 #include "absl/strings/str_cat.h"
 #include "base/json/json_member.h"
 #include "base/text/fields.h"
@@ -17,13 +20,12 @@ ClientAnswer HttpsSource::Get(std::string target) {
   return answer;
 }
 
-absl::StatusOr<std::string> HttpsSource::GetBody(std::string target) {
-  ClientAnswer answer = Get(std::move(target));
+absl::StatusOr<std::string> HttpsSource::BodyOf(ClientAnswer answer) {
   absl::Status status = AnswerStatus(answer);
   if (answer.http_status == 429 || answer.http_status >= 500) return absl::UnavailableError(status.message());
   if (answer.http_status == 403) {
     return absl::PermissionDeniedError(absl::StrCat(
-        status.message(), ". An export needs a key with the role auditor and access to all ledgers"));
+        status.message(), ". This command needs a key with the role auditor and access to all ledgers"));
   }
   if (!status.ok()) return status;
   return std::move(answer.body);
@@ -35,18 +37,45 @@ absl::StatusOr<boost::json::object> HttpsSource::GetObject(std::string target) {
   return ParseJsonObject(*body);
 }
 
-absl::StatusOr<Origin> HttpsSource::ReadOrigin() {
+absl::StatusOr<JournalSource::Cluster> HttpsSource::ReadCluster() {
   const absl::StatusOr<std::string> body = GetBody("/v1/audit/status");
   if (!body.ok()) return body.status();
   const absl::StatusOr<NodeStatus> status = ParseNodeStatus(*body);
   if (!status.ok()) return status.status();
   if (status->shards.empty()) return absl::UnavailableError("the node has no shards yet");
+  return Cluster{status->cluster_id, status->books.id.empty() ? BooksId{status->cluster_id} : status->books,
+                 static_cast<uint32_t>(status->shards.size())};
+}
+
+// Before a node proves that its tree extends another, it catches up with a majority. Unlike a snapshot read, that writes nothing.
+absl::StatusOr<LogIndex> HttpsSource::CatchUp(ShardId shard) {
+  const absl::StatusOr<boost::json::object> heads =
+      GetObject(absl::StrCat("/v1/audit/tree-heads?shard=", shard.value));
+  if (!heads.ok()) return heads.status();
+  const std::vector<boost::json::object> data = JsonObjects(*heads, "data");
+  if (data.empty())
+    return absl::UnavailableError(absl::StrCat("the node shows no tree head of shard ", shard.value));
+  ClientAnswer answer =
+      Get(absl::StrCat("/v1/audit/tree-heads/consistency?shard=", shard.value,
+                       "&from=", std::max<int64_t>(JsonInteger(data.front(), "tree_size"), 1)));
+  // The tree is still empty.
+  if (answer.http_status == 400)
+    return LogIndex{static_cast<uint64_t>(JsonInteger(data.front(), "log_index"))};
+  const absl::StatusOr<std::string> body = BodyOf(std::move(answer));
+  if (!body.ok()) return body.status();
+  const absl::StatusOr<boost::json::object> proof = ParseJsonObject(*body);
+  if (!proof.ok()) return proof.status();
+  return LogIndex{static_cast<uint64_t>(JsonInteger(JsonObject(*proof, "head"), "log_index"))};
+}
+
+absl::StatusOr<Origin> HttpsSource::ReadOrigin() {
+  absl::StatusOr<Cluster> cluster = ReadCluster();
+  if (!cluster.ok()) return cluster.status();
   const absl::StatusOr<boost::json::object> ledger = GetObject("/v1/ledgers/" + UrlEncode(ledger_));
   if (absl::IsNotFound(ledger.status()))
     return absl::NotFoundError(absl::StrCat("there is no ledger named ", ledger_));
   if (!ledger.ok()) return ledger.status();
-  return OriginOf(status->books.id.empty() ? BooksId{status->cluster_id} : status->books,
-                  static_cast<uint32_t>(status->shards.size()), *ledger);
+  return OriginOf(std::move(cluster->books), cluster->shard_count, *ledger);
 }
 
 absl::StatusOr<LogTime> HttpsSource::ReadMoment() {

@@ -14,6 +14,8 @@ class HttpsSource : public Source {
  public:
   HttpsSource(Client& client, std::string ledger) : client_(client), ledger_(std::move(ledger)) {}
 
+  absl::StatusOr<Cluster> ReadCluster() override;
+  absl::StatusOr<LogIndex> CatchUp(ShardId shard) override;
   absl::StatusOr<Origin> ReadOrigin() override;
   absl::StatusOr<LogTime> ReadMoment() override;
   absl::StatusOr<std::string> ReadJournal(ShardId shard, LogIndex from, size_t entries) override;
@@ -25,7 +27,8 @@ class HttpsSource : public Source {
 
  private:
   ClientAnswer Get(std::string target);
-  absl::StatusOr<std::string> GetBody(std::string target);
+  static absl::StatusOr<std::string> BodyOf(ClientAnswer answer);
+  absl::StatusOr<std::string> GetBody(std::string target) { return BodyOf(Get(std::move(target))); }
   absl::StatusOr<boost::json::object> GetObject(std::string target);
 
   Client& client_;

@@ -28,6 +28,10 @@ class MachineSource : public Source {
   absl::StatusOr<Origin> ReadOrigin() override {
     return Origin{books, ledger, count(), ShardsOfLedger(ledger, count())};
   }
+  absl::StatusOr<Cluster> ReadCluster() override {
+    return Cluster{absl::StrCat(books.id, books.generation), books, count()};
+  }
+  absl::StatusOr<LogIndex> CatchUp(ShardId shard) override { return shards[shard.value].machine->applied(); }
   absl::StatusOr<LogTime> ReadMoment() override { return moment; }
   absl::StatusOr<std::string> ReadJournal(ShardId shard, LogIndex from, size_t entries) override {
     const auto& [machine, journal] = shards[shard.value];
