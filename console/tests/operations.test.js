@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { source } from "./source.js";
 
 const { healthOf, verdictOf } = await source("operations/health.ts");
+const { busiestOf } = await source("operations/busiest.ts");
 const { lately, remember, sumsAt } = await source("operations/metrics.ts");
 const { entryOf, VARIABLES } = await source("operations/runbook-text.ts");
 
@@ -57,4 +58,12 @@ test("each alert has its page of the runbook, with words first and no fence left
   }
   assert.deepEqual(entryOf("ClockOff").blocks[1], { kind: "commands", text: "chronyc makestep" });
   assert.match(VARIABLES, /^node=/);
+});
+
+test("the busiest ledgers are added up over the nodes, also if one runs an older release", () => {
+  const load = (ledger, requests, rejected = 0) => ({ ledger, requests, rejected });
+  const nodes = [{ busiest_ledgers: [load("a", 5, 1), load("b", 4)] }, {}, { busiest_ledgers: [load("b", 3, 2), load("c", 1)] }];
+  assert.deepEqual(busiestOf(nodes), [load("b", 7, 2), load("a", 5, 1), load("c", 1)]);
+  const many = busiestOf([{ busiest_ledgers: Array.from({ length: 25 }, (_, number) => load(`l${number}`, number)) }]);
+  assert.deepEqual([many.length, many[0].ledger], [20, "l24"]);
 });

@@ -61,6 +61,7 @@ export async function fillSamples(cluster, days) {
     [`reconcile/${reconciliation}`]: ["fee-1"],
     "reconcile-settings/bank:operating": ["No rules yet."],
     now: ["dc3"],
+    ledgers: ["All ledgers", "Busiest ledgers"],
     safety: ["Run an audit"],
     [`report/${report.id}`]: ["Download HTML report"],
     changes: ["default values"],

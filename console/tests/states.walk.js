@@ -28,6 +28,7 @@ const EMPTY = {
   "reconcile/nothing": "Reconciliation not found.",
   "reconcile-settings/nobody": "Account “nobody” was not found in main.",
   now: "dc3",
+  ledgers: "1 active ledger.",
   safety: "Run an audit",
   "report/nothing": "Audit report not found.",
   changes: "No settings have been changed.",

@@ -64,10 +64,15 @@ function Content({ at, page }: { at: Place; page?: Page }) {
   const zone = knownZone(query.zone ?? rules.data?.time_zone);
   if (!page) return <Headline title="Page not found.">Choose a page from the menu.</Headline>;
   if (!isAllowed(page)) return <Headline title="You do not have permission to view this page.">Ask your administrator for access, or sign in with a different key.</Headline>;
+  if (rules.problem?.code === "ledger_deleted" && !page.cluster)
+    return <Headline title={`${ledger} is deleted.`}>Its data can no longer be read here. An operator can undo a deletion for 30 days. Choose another ledger at the top of the page.</Headline>;
   if (!rules.data && !page.cluster) return <Shown read={rules} doing={`Loading ${ledger}`} whole>{() => null}</Shown>;
   return (
     <>
       {rules.data?.sandbox && !page.cluster && <Notice tone="wait">{ledger} is a sandbox. No real money moves.</Notice>}
+      {rules.data?.status === "suspended" && !page.cluster && (
+        <Notice tone="wait">{ledger} is suspended. You can read it, but it accepts no payments or changes until an operator resumes it.</Notice>
+      )}
       <View key={JSON.stringify([ledger, page.name, id])} page={page} ledger={ledger} id={id} query={query} zone={zone} rules={rules.data} />
       <p class="print-only lesser">
         PaxLedger, ledger {ledger}. Opened {timeText(Date.now(), zone)} by {userName()}. Times in {zoneText(zone)}.
@@ -77,7 +82,7 @@ function Content({ at, page }: { at: Place; page?: Page }) {
 }
 
 async function firstLedger(caller: Schemas["Caller"]): Promise<string | undefined> {
-  return reaches("main") ? "main" : (caller.ledgers.find((name) => !name.endsWith("*")) ?? (await listLedgers())[0]?.id);
+  return reaches("main") ? "main" : (caller.ledgers.find((name) => !name.endsWith("*")) ?? (await listLedgers()).find(({ status }) => status !== "deleted")?.id);
 }
 
 /** Leads from an address without a page to the first that the role has. */

@@ -7,7 +7,8 @@ import { helpShown } from "./keyboard";
 import { arrival, go, href, type Place } from "./router";
 
 function LedgerChoice({ at, stays }: { at: Place; stays: string }) {
-  const names = new Set(useRead(listLedgers, []).data?.map(({ id }) => id)).add(at.ledger);
+  const statuses = new Map(useRead(listLedgers, []).data?.map(({ id, status }) => [id, status]));
+  if (!statuses.has(at.ledger)) statuses.set(at.ledger, undefined);
   const change = (ledger: string) => {
     go(href(ledger, stays, "", { q: at.query.q }));
     // The arrow keys choose too, and may be on their way to another ledger.
@@ -15,8 +16,8 @@ function LedgerChoice({ at, stays }: { at: Place; stays: string }) {
   };
   return (
     <select aria-label="Ledger" value={at.ledger} onChange={(event) => change(event.currentTarget.value)}>
-      {[...names].map((name) => (
-        <option key={name}>{name}</option>
+      {[...statuses].map(([name, status = "active"]) => (
+        <option key={name} value={name}>{status === "active" ? name : `${name} (${status})`}</option>
       ))}
     </select>
   );

@@ -11,6 +11,7 @@ function eitherRole(): Scope[] {
 
 export const pages: Page[] = [
   { ...OF_CLUSTER, name: "now", title: "Health", needs: ["cluster:read"], load: () => import("./now") },
+  { ...OF_CLUSTER, name: "ledgers", title: "Ledgers", needs: ["cluster:read", "ledgers:read"], load: () => import("./ledgers") },
   { ...OF_CLUSTER, name: "safety", title: "Backups and audits", get needs() { return eitherRole(); }, load: () => import("./safety") },
   { ...OF_CLUSTER, name: "report", title: "Audit report", under: "safety", needs: ["audit:read"], load: () => import("./report") },
   { ...OF_CLUSTER, name: "changes", title: "Settings", needs: ["cluster:read"], load: () => import("./changes") },
