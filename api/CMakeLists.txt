@@ -20,7 +20,7 @@ paxledger_library(api_core
     middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
     v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
     v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
-    v1/requests/annotation_patch.cc v1/responses/render_annotations.cc middleware/overload/ledger_traffic.cc
+    v1/requests/annotation_patch.cc v1/responses/render_annotations.cc middleware/overload/ledger_traffic.cc middleware/rate_limits/slots.cc
     v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc v1/requests/share_fields.cc
     middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc v1/requests/settlement_fields.cc http/server/client_address.cc http/wire/problem.cc
   GROUP # the only unit of the server that compiles Beast's HTTP templates

@@ -3,7 +3,7 @@ paxledger_library(base_core
   json/json_string.cc json/quote_numbers.cc mark.cc memory_limit.cc merkle.cc metrics/metric_catalog.cc metrics/metrics.cc node_name.cc sha256_stream.cc
   async/timer_wheel.cc metrics/turn_meter.cc text/utf8.cc wide_amount.cc json/canonical_json.cc text/fields.cc time_zones.cc
   text/arguments.cc json/transfer_json.cc bulk/byte_buffer.cc bulk/key_order.cc bulk/sha256_batch.cc status/cause.cc text/moment.cc
-  text/text_file.cc text/url_encode.cc)
+  text/text_file.cc text/url_encode.cc capacity/fair_shares.cc)
 target_link_libraries(base_core PUBLIC paxledger_options
   absl::cord absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span OpenSSL::Crypto xxhash)
 

@@ -47,18 +47,18 @@ bool JobRun::GiveWay(int64_t worked_us) {
   return rest_us > 0;
 }
 
-absl::StatusOr<BegunJob> JobTable::StartOrFind(JobKind kind, std::string id, const Digest& body, Work work) {
+absl::StatusOr<BegunJob> JobTable::StartOrFind(JobKind kind, std::string id, const Digest& body, Work work,
+                                               const JobClaim& claim) {
   std::lock_guard lock(mutex_);
   if (const Job* there = Lookup(kind, id)) return AsBegun(*there, body);
   if (over_) return absl::UnavailableError("this node is shutting down");
-  const auto waiting = std::count_if(jobs_.begin(), jobs_.end(), [](const std::shared_ptr<Job>& job) {
-    return job->view.state == JobState::kWaiting;
-  });
-  if (static_cast<size_t>(waiting) >= limits::kJobsWaitingMax)
-    return absl::ResourceExhaustedError("too many jobs are waiting");
+  if (!HasRoomFor(claim))
+    return absl::ResourceExhaustedError("too many jobs are waiting; this attempt had no effect. Retry later");
   auto job = std::make_shared<Job>();
   job->kind = kind;
   job->body = body;
+  job->claim = claim;
+  job->round = NextRoundOf(claim.claimant);
   job->view.id = std::move(id);
   job->view.created_at_us = clock_.WallMicros();
   job->work = std::move(work);
@@ -67,6 +67,34 @@ absl::StatusOr<BegunJob> JobTable::StartOrFind(JobKind kind, std::string id, con
   if (!thread_.joinable()) thread_ = std::jthread([this](const std::stop_token& stop) { RunAll(stop); });
   changed_.notify_one();
   return begun;
+}
+
+bool JobTable::HasRoomFor(const JobClaim& claim) const {
+  FairShares waiting(SharedLimit::WithReserve(limits::kJobsWaitingMax));
+  FairShares large(SharedLimit::WithReserve(limits::kLargeJobsWaitingMax));
+  for (const std::shared_ptr<Job>& job : jobs_) {
+    if (job->view.state != JobState::kWaiting) continue;
+    waiting.Add(job->claim.claimant);
+    if (job->claim.has_large_upload) large.Add(job->claim.claimant);
+  }
+  return waiting.Admits(claim.claimant) && (!claim.has_large_upload || large.Admits(claim.claimant));
+}
+
+uint64_t JobTable::NextRoundOf(const Claimant& claimant) const {
+  // Not the current round: it would never end while new ledgers keep coming.
+  uint64_t round = round_ + 1;
+  for (const std::shared_ptr<Job>& job : jobs_) {
+    if (job->claim.claimant.ledger == claimant.ledger) round = std::max(round, job->round + 1);
+  }
+  return round;
+}
+
+std::shared_ptr<JobTable::Job> JobTable::NextToRun() const {
+  std::shared_ptr<Job> next;
+  for (const std::shared_ptr<Job>& job : jobs_) {
+    if (job->view.state == JobState::kWaiting && (next == nullptr || job->round < next->round)) next = job;
+  }
+  return next;
 }
 
 absl::StatusOr<BegunJob> JobTable::AsBegun(const Job& job, const Digest& body) {
@@ -134,18 +162,16 @@ void JobTable::RunAll(const std::stop_token& stop) {
   while (true) {
     std::shared_ptr<Job> next;
     const bool found = changed_.wait(lock, stop, [&] {
-      const auto job = std::find_if(jobs_.begin(), jobs_.end(), [](const std::shared_ptr<Job>& one) {
-        return one->view.state == JobState::kWaiting;
-      });
-      if (job != jobs_.end()) next = *job;
+      next = NextToRun();
       return next != nullptr;
     });
     if (!found || stop.stop_requested()) return;
     next->view.state = JobState::kRunning;
+    round_ = next->round;
     lock.unlock();
     RunOne(*next, stop);
     lock.lock();
-    ForgetOld();
+    ForgetOld(*next);
   }
 }
 
@@ -168,19 +194,23 @@ void JobTable::RunOne(Job& job, const std::stop_token& stop) {
   }
 }
 
-void JobTable::ForgetOld() {
-  size_t kept = 0;
-  size_t bytes = 0;
-  for (size_t i = jobs_.size(); i-- > 0;) {
-    if (!Ended(jobs_[i]->view)) continue;
-    bytes += BytesOf(jobs_[i]->view);
-    // The newest stays, whatever its size.
-    const bool fits = kept == 0 || (kept < limits::kJobsKept && bytes <= limits::kJobBytesKept);
-    if (fits) {
-      ++kept;
-    } else {
-      jobs_.erase(jobs_.begin() + static_cast<std::ptrdiff_t>(i));
-    }
+void JobTable::ForgetOld(const Job& newest) {
+  FairShares count({.limit = limits::kJobsKept});
+  FairShares bytes({.limit = limits::kJobBytesKept});
+  for (const std::shared_ptr<Job>& job : jobs_) {
+    if (!Ended(job->view)) continue;
+    count.Add(job->claim.claimant);
+    bytes.Add(job->claim.claimant, BytesOf(job->view));
+  }
+  while (count.total() > 1 && (count.is_over_limit() || bytes.is_over_limit())) {
+    const FairShares& full = count.is_over_limit() ? count : bytes;
+    // The first of the highest is the oldest of them.
+    const auto dropped = std::ranges::max_element(jobs_, {}, [&](const std::shared_ptr<Job>& job) {
+      return std::pair(Ended(job->view) && job.get() != &newest, full.ExcessOf(job->claim.claimant));
+    });
+    count.Remove((*dropped)->claim.claimant);
+    bytes.Remove((*dropped)->claim.claimant, BytesOf((*dropped)->view));
+    jobs_.erase(dropped);
   }
 }
 

@@ -20,6 +20,8 @@
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
 #include "absl/time/time.h"
+#include "audit/jobs/limits.h"
+#include "base/capacity/fair_shares.h"
 #include "base/clock.h"
 #include "base/digest.h"
 
@@ -46,6 +48,12 @@ struct JobView {
   absl::Status failure;
   std::shared_ptr<const Documents> result;  // where done
   int64_t expires_at_us = 0;                // of a stored result; 0: never
+};
+
+/// Whose job it is, and what it needs while it waits.
+struct JobClaim {
+  Claimant claimant{};
+  bool has_large_upload = false;
 };
 
 struct BegunJob {
@@ -99,7 +107,8 @@ class JobRun {
 };
 
 /// Does what takes longer than a request: one job after another, behind the payments in priority, and keeps the newest results
-/// within kJobsKept and kJobBytesKept (audit/jobs/limits.h). Nothing of it is on disk.
+/// within kJobsKept and kJobBytesKept (audit/jobs/limits.h). Nothing of it is on disk. Ledgers take turns, and each has a fair share of the
+/// queue and of the kept results.
 /// Owns:    its thread, which the first job starts.
 /// Threads: any.
 class JobTable {
@@ -114,10 +123,10 @@ class JobTable {
 
   /// Begins the job, or finds the one that was begun under this id for the same request, whose digest is `body`.
   /// Errors: kAlreadyExists      the id belongs to another request
-  ///         kResourceExhausted  kJobsWaitingMax are waiting already
+  ///         kResourceExhausted  too many jobs are waiting already
   ///         kUnavailable        after Stop
   [[nodiscard]] absl::StatusOr<BegunJob> StartOrFind(JobKind kind, std::string id, const Digest& body,
-                                                     Work work);
+                                                     Work work, const JobClaim& claim = {});
   /// The job that was begun under this id for the same request.
   /// Errors: kNotFound       there is none
   ///         kAlreadyExists  the id belongs to another request
@@ -139,6 +148,8 @@ class JobTable {
     JobView view;
     Work work;
     std::optional<int64_t> retention_us;
+    JobClaim claim;
+    uint64_t round = 0;  // in which it runs; a round has at most one job of each ledger
   };
 
   void RunAll(const std::stop_token& stop);
@@ -146,14 +157,20 @@ class JobTable {
   static absl::StatusOr<BegunJob> AsBegun(const Job& job, const Digest& body);
   /// nullptr: there is none. Under the lock.
   const Job* Lookup(JobKind kind, std::string_view id) const;
-  /// The oldest that ended go first. Under the lock.
-  void ForgetOld();
+  // Under the lock.
+  bool HasRoomFor(const JobClaim& claim) const;
+  uint64_t NextRoundOf(const Claimant& claimant) const;
+  /// nullptr: no job waits.
+  std::shared_ptr<Job> NextToRun() const;
+  /// Forgets the oldest finished jobs, first of the ledgers that have too many. `newest` stays, whatever its size.
+  void ForgetOld(const Job& newest);
 
   Clock& clock_;
   const RestAfter rest_after_;
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
   std::deque<std::shared_ptr<Job>> jobs_;  // oldest first
+  uint64_t round_ = 0;                     // of the job that began last
   bool over_ = false;
   std::jthread thread_;
 };

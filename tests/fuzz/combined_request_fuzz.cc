@@ -143,7 +143,7 @@ size_t CheckCombined(const std::string& body) {
   HandlerDoor door(service, clock);
   ConnectionShared shared{ApiContext(door.context(), door.context().queue, 1), options, http_metrics, gate,
                           authorities};
-  shared.requests_in_flight_max = kPartsLimit;
+  shared.requests.set_limit(kPartsLimit);
 
   HttpRequest outer = HandlerDoor::Request("POST", kTransfersPath, body);
   outer.content_type = kCombinedMediaType;

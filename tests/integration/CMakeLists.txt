@@ -17,6 +17,8 @@ paxledger_test(server_test integration AREA api SOURCES
 target_compile_definitions(server_test PRIVATE PAXLEDGER_LEDGERCTL="$<TARGET_FILE:ledgerctl>")
 add_dependencies(server_test ledgerctl)
 
+paxledger_test(capacity_test integration AREA api SOURCES node_capacity_test.cc LIBS api_server base_io OpenSSL::SSL)
+
 # Much load for a long virtual time: too slow for the sanitizers.
 paxledger_test(sim_test full AREA transactions SOURCES sim_test.cc ${PROJECT_SOURCE_DIR}/tests/unit/txn/txn_routing_test.cc
   LIBS txn_shell_cluster)

@@ -85,6 +85,10 @@ class FakeService : public StubLedgerService {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [&] { return calls_ >= n; });
   }
+  size_t calls() {
+    std::lock_guard lock(mutex_);
+    return calls_;
+  }
   size_t executed() {
     std::lock_guard lock(mutex_);
     return executed_.size();

@@ -3,7 +3,7 @@ paxledger_library(txn_shell_cluster txn/txn_shell_cluster.cc)
 target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 
 paxledger_test(base_test unit AREA storage SOURCES base/base_test.cc base/checked_rows_test.cc ops/descriptors_test.cc base/durable_file_test.cc
-  base/sha256_batch_test.cc services/shared_map_test.cc
+  base/fair_shares_test.cc base/sha256_batch_test.cc services/shared_map_test.cc
   LIBS base_core)
 
 paxledger_test(files_test unit AREA reconciliation SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "api/http/server/http_connection.h"
-#include "api/http/wire/limits.h"
 #include "base/metrics/turn_meter.h"
 
 namespace paxledger {
@@ -58,11 +57,11 @@ ApiLoop::ApiLoop(const DoorParts& parts, size_t thread, uint64_t seed)
       tick_(io_),
       beat_(io_) {
   const ApiServerOptions& options = parts.options;
-  shared_.requests_in_flight_max = std::max<size_t>(1, options.requests_in_flight_max / options.threads);
-  shared_.body_bytes_in_flight_max =
-      std::max(options.body_bytes_in_flight_max / options.threads, limits::kBodyBytesMax);
+  const size_t requests_max = std::max<size_t>(1, options.requests_in_flight_max / options.threads);
+  shared_.requests.set_limit(requests_max);
+  shared_.delayed.set_limit(requests_max);
   // A quarter of the connections stays for other requests.
-  shared_.api.event_streams.set_max(std::max<size_t>(
+  shared_.api.event_streams.set_limit(std::max<size_t>(
       1, std::min(options.event_streams_max, options.connections_max / 4 * 3) / options.threads));
   shared_.date = HttpDate(parts.api.clock.WallMicros());
   shared_.api.aside = std::make_unique<WorkThread>();
@@ -80,7 +79,7 @@ void ApiLoop::Adopt(tcp::socket socket) {
     return;
   }
   const int descriptor = socket.native_handle();
-  tasks_.Spawn(Serve(std::make_unique<HttpConnection>(std::move(socket), tls_, shared_), descriptor));
+  tasks_.Spawn(Serve(std::make_unique<HttpConnection>(std::move(socket), tls_, shared_, room_), descriptor));
 }
 
 void ApiLoop::TurnAway(tcp::socket socket) {

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "api/http/server/http_connection.h"
+#include "api/http/wire/limits.h"
+#include "api/http/wire/message.h"
 
 namespace paxledger {
 namespace {
@@ -18,8 +20,16 @@ constexpr uint32_t kSilentMs = 5'000;  // before it, nobody is asked to leave: h
 constexpr int64_t kLeavesWithinUs = 2'500'000;  // or else he is at work, and keeps his place
 constexpr int64_t kAskedAgainUs = 10'000'000;
 
-/// The part of all places that is kept free.
-size_t SparePlaces(size_t max) { return max / 32; }
+/// Each connection needs a file descriptor, so the reserve is a part of `max`.
+SharedLimit ConnectionCapacity(size_t max) { return {.limit = max - max / 16, .reserve = max / 16}; }
+
+/// The part of all places that is kept free, so that a ledger's idle connections do not keep out its new ones.
+size_t SparePlaces(size_t max) { return max / 32 + ConnectionCapacity(max).reserve; }
+
+/// The reserve has room for the largest body.
+SharedLimit BodyCapacity(size_t bytes) {
+  return {.limit = bytes, .reserve = std::min(bytes, kStatementBytesMax)};
+}
 
 /// How long nothing went either way. The kernel knows, so that no request has to note it.
 uint32_t SilenceMs(int socket) {
@@ -30,6 +40,16 @@ uint32_t SilenceMs(int socket) {
 }
 
 }  // namespace
+
+DoorRoom::DoorRoom(size_t connections_max, size_t body_bytes_max)
+    : body_bytes(BodyCapacity(std::max(body_bytes_max, limits::kBodyBytesMax))) {
+  LimitConnections(connections_max);
+}
+
+void DoorRoom::LimitConnections(size_t connections_max) {
+  max = connections_max;
+  connections.set_capacity(ConnectionCapacity(connections_max));
+}
 
 ConnectionList::Place ConnectionList::Add(HttpConnection& connection, int socket) {
   return entries_.insert(entries_.end(), Entry{.connection = &connection, .socket = socket});

@@ -5,15 +5,21 @@
 #include <cstdint>
 #include <list>
 
+#include "api/middleware/rate_limits/slots.h"
+
 namespace paxledger {
 
 class HttpConnection;
 
-/// How many clients the API server has, over all its threads.
+/// The connections and request bodies of the API server, over all its threads.
 /// Threads: any.
 struct DoorRoom {
-  explicit DoorRoom(size_t most) : max(most) {}
-  std::atomic<size_t> max;
+  DoorRoom(size_t connections_max, size_t body_bytes_max);
+  void LimitConnections(size_t connections_max);
+
+  Slots connections{SharedLimit{}};  // those of `open` that have sent a request with a valid credential
+  Slots body_bytes;
+  std::atomic<size_t> max{0};
   std::atomic<size_t> open{0};
   std::atomic<size_t> leaving{0};  // of these, asked to leave a moment ago
 };

@@ -6,6 +6,7 @@
 
 #include "absl/strings/str_cat.h"
 #include "api/middleware/authentication/cors.h"
+#include "api/middleware/sandbox/sandbox_outcome.h"
 #include "api/v1/common/routes.h"
 #include "base/log.h"
 #include "cluster/settings.h"
@@ -15,10 +16,19 @@
 namespace paxledger {
 namespace {
 
-constexpr size_t kVitalSlots = 16;
-
 bool IsPoll(const Call& call) {
   return call.route == RouteId::kListEvents && call.Parameter("wait") != nullptr;
+}
+
+bool IsDelayed(const Call& call) {
+  return !call.sandbox_outcome.empty() &&
+         ParseSandboxOutcome(call.sandbox_outcome).value_or(SandboxOutcome{}).late_ms > 0;
+}
+
+std::string WhyNoRoom(const Call& call) {
+  if (IsPoll(call)) return "too many requests are waiting for events. Retry in a moment";
+  return absl::StrCat("too many concurrent requests", IsDelayed(call) ? " with Sandbox-Outcome: late" : "",
+                      "; this attempt had no effect. Retry in a moment");
 }
 
 }  // namespace
@@ -43,6 +53,7 @@ void Exchange::NameRequest() {
 
 void Exchange::Attribute(const Call& call) {
   ledger_ = call.ledger;
+  claimant_ = ClaimantOf(call);
   staged_ = !call.sandbox_outcome.empty();
 }
 
@@ -50,35 +61,28 @@ std::optional<HttpResponse> Exchange::Judge(const Call& call, uint64_t body_byte
   route_ = call.spec;
   std::optional<HttpResponse> refused =
       shared_.gate.Judge(call, body_bytes, *shared_.api.node.fleet(), &pass_);
-  shed_ = refused.has_value();
   // Who runs into his quota is served as was agreed: nobody is to be paged for that.
   if (refused.has_value() && !pass_.over_quota) shared_.metrics.CountRefusal(*route_);
   return refused;
 }
 
-size_t* Exchange::FindRoom(const Call& call) {
-  if (IsPoll(call) || (call.route == RouteId::kListEvents && call.wants_event_stream)) {
-    const Slots& streams = shared_.api.event_streams;
-    // If the streams alone are at their limit, the handler rejects the next one, and ends an old one for it.
-    const bool has_room = shared_.polls_in_flight + streams.taken() < streams.max() ||
-                          (call.wants_event_stream && streams.taken() == streams.max());
-    return has_room ? &shared_.polls_in_flight : nullptr;
-  }
-  if (shared_.requests_in_flight < shared_.requests_in_flight_max) return &shared_.requests_in_flight;
-  const bool has_slot = pass_.work == WorkClass::kVital && shared_.vital_in_flight < kVitalSlots;
-  return has_slot ? &shared_.vital_in_flight : nullptr;
+Slots::Slot Exchange::TakeSlot(const Call& call) {
+  // Requests that only wait take no room from those that work.
+  if (IsPoll(call)) return shared_.api.event_streams.Take(claimant_);
+  if (IsDelayed(call)) return shared_.delayed.Take(claimant_);
+  Slots::Slot slot = shared_.requests.Take(claimant_);
+  if (slot == nullptr && pass_.work == WorkClass::kVital) slot = shared_.vital.Take(claimant_);
+  return slot;
 }
 
 Task<HttpResponse> Exchange::Answer(Call call) {
-  size_t* in_flight = FindRoom(call);
-  if (in_flight == nullptr) {
+  // The handler takes the slot of an event stream, because the stream outlives this function.
+  const bool needs_slot = call.route != RouteId::kListEvents || !call.wants_event_stream;
+  Slots::Slot slot = needs_slot ? TakeSlot(call) : nullptr;
+  if (needs_slot && slot == nullptr) {
     shared_.metrics.CountAnswer(*route_, 429, 0);
-    co_return ProblemAt(ApiCode::kOverloaded, call.path,
-                        IsPoll(call)
-                            ? "too many requests are waiting for events. Retry in a moment"
-                            : "too many concurrent requests; this attempt had no effect. Retry in a moment");
+    co_return ProblemAt(ApiCode::kOverloaded, call.path, WhyNoRoom(call));
   }
-  ++*in_flight;
   NameRequest();
   call.request_id = request_id_;
   call.client_address = head_.client_address;
@@ -93,7 +97,7 @@ Task<HttpResponse> Exchange::Answer(Call call) {
     shared_.metrics.request_seconds.Record(took_us);
     shared_.metrics.CountAnswer(*route_, response.status, took_us);
   }
-  --*in_flight;
+  slot.reset();
   co_return response;
 }
 
@@ -116,8 +120,8 @@ void Exchange::Close(HttpResponse* response) {
   const int status = response->status;
   shared_.metrics.CountRequest(status);
   if (!ledger_.empty()) {
-    const bool simulated = staged_ && took_us_.has_value();
-    const bool rejected = shed_ || (status == 429 && !simulated);
+    // A handler's 503 is a failure, and not a rejection.
+    const bool rejected = took_us_.has_value() ? status == 429 && !staged_ : status == 429 || status == 503;
     shared_.gate.CountRequest(ledger_,
                               rejected ? LedgerTraffic::Result::kRejected : LedgerTraffic::Result::kServed);
   }

@@ -16,6 +16,8 @@
 
 namespace paxledger {
 
+inline constexpr size_t kVitalRequestsMax = 16;
+
 /// What the connections of one thread share.
 /// Threads: that thread.
 struct ConnectionShared {
@@ -24,14 +26,13 @@ struct ConnectionShared {
   HttpMetrics& metrics;
   OverloadGate& gate;
   const ClientAuthorities& client_authorities;
-  size_t requests_in_flight_max = 0;  // this thread's part of the bounds in `options`
-  size_t body_bytes_in_flight_max = 0;
-  size_t requests_in_flight = 0;
-  size_t body_bytes_in_flight = 0;
-  size_t polls_in_flight = 0;  // that wait for events; as many as requests, but they take no room from them
-  size_t vital_in_flight = 0;  // probes and operators' commands that found no room among the requests
-  bool closing = false;        // no further request is read
-  std::string date = {};       // of the Date header, renewed by the thread's tick
+  // This thread's part of the limit in `options`, and as many again for responses that a sandbox is asked to delay.
+  Slots requests{limits::kRequestsInFlightMax};
+  Slots delayed{limits::kRequestsInFlightMax};
+  // For probes and operators' commands that found no room among the requests.
+  Slots vital{kVitalRequestsMax};
+  bool closing = false;   // no further request is read
+  std::string date = {};  // of the Date header, renewed by the thread's tick
 };
 
 /// The path of a request; empty where it cannot be shown.
@@ -52,6 +53,7 @@ class Exchange {
   void Attribute(const Call& call);
   /// It is a combined request, whose parts count instead.
   void LeaveCountingToParts() { ledger_.clear(); }
+  const Claimant& claimant() const { return claimant_; }
   /// What overload and quotas have against it; see OverloadGate::Judge.
   std::optional<HttpResponse> Judge(const Call& call, uint64_t body_bytes);
   /// Of a call that `Judge` has let pass.
@@ -60,18 +62,18 @@ class Exchange {
   void Close(HttpResponse* response);
 
  private:
-  /// The count of those under way that has room for the call; nullptr: none has.
-  size_t* FindRoom(const Call& call);
+  /// nullptr: there is no room for the call.
+  Slots::Slot TakeSlot(const Call& call);
   void NameRequest();
   void AddFields(const FleetView& fleet, HttpResponse* response) const;
 
   ConnectionShared& shared_;
   const HttpRequest& head_;
   GatePass pass_;
+  Claimant claimant_;
   const RouteSpec* route_ = nullptr;  // null: it was refused before it was a call
   std::string ledger_;                // empty: it names none of its caller's
   bool staged_ = false;               // a test asked for its outcome, so it is no failure of the node
-  bool shed_ = false;
   std::string request_id_;
   std::optional<Trace> trace_;
   std::optional<int64_t> took_us_;  // nullopt: it was refused before it was begun

@@ -145,8 +145,8 @@ struct HttpConnection::DiscardSome {
 };
 
 HttpConnection::HttpConnection(asio::ip::tcp::socket socket, asio::ssl::context& tls,
-                               ConnectionShared& shared)
-    : stream_(std::move(socket), tls), shared_(shared) {
+                               ConnectionShared& shared, DoorRoom& room)
+    : stream_(std::move(socket), tls), shared_(shared), room_(room) {
   ErrorCode ignored;
   stream_.next_layer().set_option(asio::ip::tcp::no_delay(true), ignored);
   // A stream of events waits for hours, and heartbeats to a machine that is gone would pile up for a quarter of one.
@@ -226,6 +226,7 @@ Task<void> HttpConnection::Run() {
     if (!goes_on) break;
   }
   co_await Close();
+  connection_slot_.reset();
 }
 
 Task<bool> HttpConnection::Greet() {
@@ -362,20 +363,34 @@ Task<HttpConnection::Got> HttpConnection::ReadBody() {
   }
 }
 
+std::optional<HttpResponse> HttpConnection::AdmitConnection(const Call& call) {
+  if (connection_slot_ != nullptr || call.permit.principal == nullptr) return std::nullopt;
+  connection_slot_ = room_.connections.Take(exchange_->claimant());
+  if (connection_slot_ != nullptr) return std::nullopt;
+  shared_.metrics.connections_refused.Add();
+  keep_alive_ = false;
+  Problem problem{
+      KindOf(ApiCode::kOverloaded),
+      "this node has no more client connections for this ledger or key; this attempt had no effect. "
+      "Use an open connection, or retry at another endpoint",
+      call.path,
+      {}};
+  problem.kind.status = 503;  // another node may have room
+  return RenderProblem(problem);
+}
+
 bool HttpConnection::HoldBody() {
   const size_t bytes = parser_.request().body.size();
-  shared_.body_bytes_in_flight += bytes - body_bytes_held_;
-  body_bytes_held_ = bytes;
-  return bytes <= kPoliteBodyBytesMax ||
-         shared_.body_bytes_in_flight <=
-             std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_.request()));
+  if (bytes <= kPoliteBodyBytesMax) return true;
+  if (body_slot_ != nullptr) return room_.body_bytes.Grow(body_slot_, bytes);
+  body_slot_ = room_.body_bytes.Take(exchange_->claimant(), bytes);
+  return body_slot_ != nullptr;
 }
 
 std::optional<HttpResponse> HttpConnection::AdmitBody(uint64_t announced) {
   // What has come counts, not what others announced: they may never send it.
-  const bool has_room = announced <= kPoliteBodyBytesMax ||
-                        shared_.body_bytes_in_flight + announced <=
-                            std::max(shared_.body_bytes_in_flight_max, BodyBytesMax(parser_.request()));
+  const bool has_room =
+      announced <= kPoliteBodyBytesMax || room_.body_bytes.HasRoom(exchange_->claimant(), announced);
   if (has_room) return std::nullopt;
   return ProblemAt(ApiCode::kOverloaded, Path(),
                    "too many concurrent large requests; this attempt had no effect. Retry in a moment");
@@ -409,7 +424,8 @@ Task<bool> HttpConnection::ServeOne() {
     refused = std::move(*problem);
   } else {
     exchange_->Attribute(std::get<Call>(admitted));
-    refused = AdmitBody(announced);
+    refused = AdmitConnection(std::get<Call>(admitted));
+    if (!refused.has_value()) refused = AdmitBody(announced);
   }
   // Who asked whether to send the body is told now, and may then send it or another request: nobody could tell which.
   const bool asked = announced > 0 && !parser_.request().expect.empty() && in_.size() == 0;
@@ -439,7 +455,7 @@ Task<bool> HttpConnection::ServeOne() {
     if (!by_head) refused = exchange_->Judge(call, call.body.size());
     if (!refused.has_value()) refused = co_await AnswerOf(std::move(call));
   }
-  shared_.body_bytes_in_flight -= std::exchange(body_bytes_held_, 0);
+  body_slot_.reset();
   if (got == Got::kNothing) co_return false;
   if (got == Got::kProblem) refused = std::move(response_);
   const bool written = co_await Write(*std::move(refused));
@@ -456,7 +472,7 @@ Task<bool> HttpConnection::ServeCombined(Permit permit) {
   const bool written = co_await Write(std::move(response));
   Enter(Phase::kWork, absl::InfiniteDuration());
   co_await combined->Join();
-  shared_.body_bytes_in_flight -= std::exchange(body_bytes_held_, 0);
+  body_slot_.reset();
   co_return written&& keep_alive_;
 }
 

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "api/http/server/connection_list.h"
 #include "api/http/server/exchange.h"
 #include "api/http/server/request_parser.h"
 #include "base/async/task.h"
@@ -21,12 +22,12 @@ namespace paxledger {
 /// One client: reads requests, has them done and writes the answers, one after the other, so that pipelined
 /// requests are answered in their order. Silent clients, and those that send slowly, are cut off by deadlines; who reads slowly is
 /// served for as long as he reads at all.
-/// Owns:    its socket. Borrows `shared`.
+/// Owns:    its socket. Borrows `shared` and `room`.
 /// Threads: the thread of `shared`.
 class HttpConnection {
  public:
   HttpConnection(boost::asio::ip::tcp::socket socket, boost::asio::ssl::context& tls,
-                 ConnectionShared& shared);
+                 ConnectionShared& shared, DoorRoom& room);
   HttpConnection(const HttpConnection&) = delete;
   HttpConnection& operator=(const HttpConnection&) = delete;
 
@@ -93,6 +94,8 @@ class HttpConnection {
   std::string_view Path();
   Got Refuse(ApiCode code, std::string detail = "");
   Got RefuseParse();
+  /// A connection counts for the ledger of its first request with a credential. Returns the last response if that ledger has too many.
+  std::optional<HttpResponse> AdmitConnection(const Call& call);
   /// Counts what has come of the body. False: there is no room for it.
   bool HoldBody();
   /// What stands against reading the body; nullopt: nothing.
@@ -100,6 +103,7 @@ class HttpConnection {
 
   boost::asio::ssl::stream<boost::asio::ip::tcp::socket> stream_;
   ConnectionShared& shared_;
+  DoorRoom& room_;
   boost::beast::flat_buffer in_;
   std::string out_;
   std::shared_ptr<const ClientCertificate> certificate_;  // null: the client showed none
@@ -117,7 +121,8 @@ class HttpConnection {
   bool cut_ = false;
   bool keep_alive_ = false;
   End end_ = End::kPlain;
-  size_t body_bytes_held_ = 0;  // of shared_.body_bytes_in_flight
+  Slots::Slot connection_slot_;  // from its first request with a valid credential
+  Slots::Slot body_slot_;        // of a large body, until its response is ready
   bool head_only_ = false;
   std::shared_ptr<BodyStream> body_stream_;  // that is being written
   int64_t looked_us_ = 0;                    // at the socket's queue...

@@ -83,7 +83,7 @@ class ApiServer::State {
         metrics_(metrics),
         gate_(clock, metrics),
         jobs_(clock, [this](int64_t worked_us) { return gate_.RestAfter(worked_us); }),
-        room_(options_.connections_max) {
+        room_(options_.connections_max, options_.body_bytes_in_flight_max) {
     options_.threads = std::max<size_t>(1, options_.threads);
     metrics_.gauge("paxledger_http_connections_max").Set(static_cast<int64_t>(room_.max));
   }
@@ -134,7 +134,7 @@ class ApiServer::State {
   absl::Status ReplaceKeys(const std::vector<ApiKey>& keys) { return authenticator_.Replace(keys); }
 
   void LimitConnections(size_t connections_max) {
-    room_.max = connections_max;
+    room_.LimitConnections(connections_max);
     metrics_.gauge("paxledger_http_connections_max").Set(static_cast<int64_t>(connections_max));
   }
 

@@ -31,7 +31,6 @@ inline constexpr size_t kFieldErrorsMax = 16;        // named of one object; the
 inline constexpr size_t kConnectionsMax = 16'384;
 inline constexpr size_t kConnectionsUsual = 1000;  // an operator is warned where fewer find room
 inline constexpr size_t kRequestsInFlightMax = 2048;
-inline constexpr size_t kBodyBytesInFlightMax =
-    256 << 20;  // announced by requests that are being read or answered
+inline constexpr size_t kBodyBytesInFlightMax = 256 << 20;  // of large bodies that are being read or answered
 
 }  // namespace paxledger::limits

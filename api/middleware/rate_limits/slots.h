@@ -1,70 +1,71 @@
 #pragma once
 
 #include <cstddef>
-#include <deque>
+#include <list>
 #include <memory>
-#include <utility>
+#include <mutex>
+#include <optional>
 
 #include "absl/functional/any_invocable.h"
+#include "base/capacity/fair_shares.h"
 
 namespace paxledger {
 
-/// How many of a kind there may be at a time. A slot is taken before the first wait, or many at once would all find room. Whoever gave
-/// his back to go on later waits for one, in turn; who begins does not.
+struct Call;
+
+/// The ledger of the call, and the tenant that its credential stands for. A credential for all ledgers belongs to the platform, so each ledger
+/// that it names is a tenant of its own. Calls without a ledger have one more claimant for each tenant, one for the platform, and one for callers
+/// without a credential.
+Claimant ClaimantOf(const Call& call);
+
+/// The places of one resource, divided by `FairShares`. Take a slot before the first wait, or many requests at once would all find room. A
+/// request that returned its slot to continue later waits for one. A new request does not wait.
 /// Owns:    nothing; outlives its slots.
-/// Threads: one.
+/// Threads: any.
 class Slots {
  public:
-  explicit Slots(size_t max) : max_(max) {}
+  explicit Slots(SharedLimit capacity) : shares_(capacity) {}
+  explicit Slots(size_t limit) : Slots(SharedLimit::WithReserve(limit)) {}
   Slots(const Slots&) = delete;
   Slots& operator=(const Slots&) = delete;
 
   struct GiveBack {
-    void operator()(Slots* slots) const { slots->Free(); }
+    Claimant claimant;
+    size_t amount;
+    void operator()(Slots* slots) const { slots->Free(claimant, amount); }
   };
-  /// Free again where it is destroyed.
+  /// Free again when it is destroyed.
   using Slot = std::unique_ptr<Slots, GiveBack>;
+  static Claimant HolderOf(const Slot& slot) { return slot.get_deleter().claimant; }
 
-  /// nullptr: none is free.
-  Slot Take() {
-    if (taken_ == max_) {
-      is_wanted_ = true;
-      return nullptr;
-    }
-    ++taken_;
-    return Slot(this);
-  }
+  /// nullptr: there is no room for this claimant.
+  Slot Take(const Claimant& claimant, size_t amount = 1);
+  bool HasRoom(const Claimant& claimant, size_t amount) const;
+  /// Makes `slot` hold `amount` in all. False: there is no room, and it holds what it held.
+  bool Grow(Slot& slot, size_t amount);
+  /// Calls `ready` with a slot, at once or when the claimant's turn comes. `ready` is dropped if the slots are destroyed before.
+  void Await(const Claimant& claimant, absl::AnyInvocable<void(Slot)> ready);
 
-  /// Calls `ready` with a slot, at once or when one is free; it must not call back. Dropped unheard where the slots end before.
-  void Await(absl::AnyInvocable<void(Slot)> ready) {
-    if (Slot free = Take()) return ready(std::move(free));
-    waiting_.push_back(std::move(ready));
-  }
-  /// Before any is taken.
-  void set_max(size_t max) { max_ = max; }
-  size_t max() const { return max_; }
-  size_t taken() const { return taken_; }
-  /// Somebody waits for a slot, and whoever has one should let him, now and then.
-  bool is_awaited() const { return !waiting_.empty(); }
-  /// Somebody was refused one since the last came back.
-  bool is_wanted() const { return is_wanted_; }
+  void set_capacity(SharedLimit capacity);
+  void set_limit(size_t limit) { set_capacity(SharedLimit::WithReserve(limit)); }
+  size_t taken() const;
+  /// Somebody waits for a slot, so each holder should return its own now and then.
+  bool is_awaited() const;
+  /// Since the last slot came back, somebody was rejected who held no more than `holder` does.
+  bool IsWantedFrom(const Claimant& holder) const;
 
  private:
-  void Free() {
-    is_wanted_ = false;
-    if (waiting_.empty()) {
-      --taken_;
-      return;
-    }
-    absl::AnyInvocable<void(Slot)> next = std::move(waiting_.front());
-    waiting_.pop_front();
-    next(Slot(this));
-  }
+  struct Waiter {
+    Claimant claimant;
+    absl::AnyInvocable<void(Slot)> ready;
+  };
 
-  size_t max_;
-  size_t taken_ = 0;
-  bool is_wanted_ = false;
-  std::deque<absl::AnyInvocable<void(Slot)>> waiting_;
+  void Free(const Claimant& claimant, size_t amount);
+
+  mutable std::mutex mutex_;  // guards all that follows
+  FairShares shares_;
+  std::optional<size_t> least_held_by_rejected_;
+  std::list<Waiter> waiting_;
 };
 
 }  // namespace paxledger

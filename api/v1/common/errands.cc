@@ -14,7 +14,7 @@ namespace {
 
 enum class Effect : uint8_t { kReads, kWrites };
 
-Task<HttpResponse> Run(ApiContext& context, std::string path, Errand work, Effect effect) {
+Task<HttpResponse> Run(ApiContext& context, std::string path, Claimant claimant, Errand work, Effect effect) {
   Answer<absl::StatusOr<HttpResponse>> answer(context.queue);
   const absl::StatusOr<audit::BegunJob> begun = context.errands.StartOrFind(
       audit::JobKind::kReconciliation, context.ids.Uuid7(context.clock.WallMicros()), Digest(),
@@ -27,7 +27,8 @@ Task<HttpResponse> Run(ApiContext& context, std::string path, Errand work, Effec
           done(absl::ResourceExhaustedError("the node does not have enough memory for this request now"));
         }
         return audit::Documents();
-      });
+      },
+      {.claimant = claimant});
   if (!begun.ok()) co_return ProblemAt(ApiCode::kOverloaded, path, std::string(begun.status().message()));
   std::optional<absl::StatusOr<HttpResponse>> done = co_await answer;
   if (!done.has_value()) co_return AbandonedProblem(path);
@@ -55,11 +56,12 @@ absl::StatusOr<audit::BegunJob> StartJob(ApiContext& context, const Call& call, 
         return absl::PermissionDeniedError(
             "the job did not run: while it waited, the credential that started it expired, was revoked, lost "
             "permissions or could no longer be verified. Start it again with a new id");
-      });
+      },
+      {.claimant = ClaimantOf(call), .has_large_upload = identity.upload_bytes > limits::kBodyBytesMax});
 }
 
-Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand work) {
-  return Run(context, std::move(path), std::move(work), Effect::kReads);
+Task<HttpResponse> RunErrand(ApiContext& context, const Call& call, Errand work) {
+  return Run(context, call.path, ClaimantOf(call), std::move(work), Effect::kReads);
 }
 
 Task<HttpResponse> RunWritingErrand(ApiContext& context, const Call& call, Errand work) {
@@ -68,7 +70,7 @@ Task<HttpResponse> RunWritingErrand(ApiContext& context, const Call& call, Erran
     if (std::optional<HttpResponse> ended = RejectEndedCredential(permit, path)) return *std::move(ended);
     return work(archive);
   };
-  return Run(context, call.path, std::move(checked), Effect::kWrites);
+  return Run(context, call.path, ClaimantOf(call), std::move(checked), Effect::kWrites);
 }
 
 absl::StatusOr<HttpResponse> Kept(const absl::Status& status) {

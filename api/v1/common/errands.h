@@ -11,6 +11,7 @@ namespace paxledger {
 struct JobIdentity {
   std::string id;
   Digest request;
+  size_t upload_bytes = 0;  // that the job keeps while it waits
 };
 /// `JobTable::StartOrFind` for a client. If its credential has ended when the job's turn comes, the job fails without running.
 absl::StatusOr<audit::BegunJob> StartJob(ApiContext& context, const Call& call, audit::JobKind kind,
@@ -20,7 +21,7 @@ using Errand = absl::AnyInvocable<absl::StatusOr<HttpResponse>(audit::Archive&)>
 
 /// Answers a call from the archive, on a thread that holds up neither payments nor jobs. `errand` may outlive the call, so it owns what it uses.
 /// A failure becomes the problem of its code.
-Task<HttpResponse> RunErrand(ApiContext& context, std::string path, Errand work);
+Task<HttpResponse> RunErrand(ApiContext& context, const Call& call, Errand work);
 /// The same for work that writes to the archive. It does not start once the caller's credential has ended. If the archive is unavailable, the
 /// outcome is unknown.
 Task<HttpResponse> RunWritingErrand(ApiContext& context, const Call& call, Errand work);

@@ -117,6 +117,7 @@ class EventStream : public BodyStream {
   EventStream(ApiContext& context, Slots::Slot slot, EventsRequest request, Scopes may)
       : context_(context),
         form_{request.filter, may, context.origin.cuts},
+        claimant_(Slots::HolderOf(slot)),
         slot_(std::move(slot)),
         request_(std::move(request)),
         lease_until_us_(context.clock.MonotonicMicros() + kStreamLeaseUs) {}
@@ -126,9 +127,9 @@ class EventStream : public BodyStream {
 
   Task<std::optional<std::string>> Next() override {
     if (over_ || context_.draining.load(std::memory_order_relaxed)) co_return std::nullopt;
-    if (slot_ == nullptr) slot_ = context_.event_streams.Take();
+    if (slot_ == nullptr) slot_ = context_.event_streams.Take(claimant_);
     const bool is_due =
-        context_.event_streams.is_wanted() && context_.clock.MonotonicMicros() >= lease_until_us_;
+        context_.clock.MonotonicMicros() >= lease_until_us_ && context_.event_streams.IsWantedFrom(claimant_);
     if (slot_ == nullptr || is_due) co_return std::nullopt;
     std::optional<absl::StatusOr<EventsPage>> page =
         co_await AwaitEvents(context_, request_, begun_ ? kHeartbeatUs : 0);
@@ -149,6 +150,7 @@ class EventStream : public BodyStream {
  private:
   ApiContext& context_;
   const EventsForm form_;
+  const Claimant claimant_;
   Slots::Slot slot_;
   EventsRequest request_;
   const int64_t lease_until_us_;
@@ -223,7 +225,7 @@ Task<HttpResponse> GetEvents(ApiContext& context, Call call) {
     HttpResponse rendered = co_await RenderLargePage(context, call, items, std::move(render));
     co_return rendered;
   }
-  Slots::Slot slot = context.event_streams.Take();
+  Slots::Slot slot = context.event_streams.Take(ClaimantOf(call));
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many event streams are open: retry at another data centre, or retry later");

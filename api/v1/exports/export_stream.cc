@@ -72,7 +72,7 @@ Task<bool> ExportStream::TakeTurn() {
   if (context_.exports.is_awaited()) slot_.reset();
   if (slot_ != nullptr) co_return true;
   Answer<Slots::Slot> turn(context_.queue);
-  context_.exports.Await(turn.Callback());
+  context_.exports.Await(claimant_, turn.Callback());
   std::optional<Slots::Slot> slot = co_await turn;
   if (slot.has_value()) slot_ = *std::move(slot);
   co_return slot_ != nullptr;

@@ -22,7 +22,8 @@ namespace paxledger {
 /// client takes long to read what was made, another export has it.
 class ExportStream : public BodyStream {
  public:
-  ExportStream(ApiContext& context, Slots::Slot slot) : context_(context), slot_(std::move(slot)) {}
+  ExportStream(ApiContext& context, Slots::Slot slot)
+      : context_(context), claimant_(Slots::HolderOf(slot)), slot_(std::move(slot)) {}
 
   /// Makes the first piece before the response begins, while a failure can still change its status. Call it at most once, before `Next`.
   Task<absl::Status> Prefetch();
@@ -48,6 +49,7 @@ class ExportStream : public BodyStream {
   Task<absl::Status> Fill(int64_t span_us);
 
   ApiContext& context_;
+  const Claimant claimant_;
   Slots::Slot slot_;
   State state_ = State::kGoesOn;
   bool begun_ = false;

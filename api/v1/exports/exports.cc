@@ -190,7 +190,7 @@ Task<HttpResponse> OpenExport(ApiContext& context, const Call& call) {
   const LogTime latest = std::max(query.from, query.until);
   std::optional<HttpResponse> early = co_await AwaitTime(context, call, latest, in_future);
   if (early.has_value()) co_return *std::move(early);
-  Slots::Slot slot = context.exports.Take();
+  Slots::Slot slot = context.exports.Take(ClaimantOf(call));
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many exports are running: retry this one later");

@@ -125,7 +125,7 @@ Task<HttpResponse> GetCollection(ApiContext& context, Call call) {
     if (*day < 0) errors.push_back(WrongParameter(name, "must be a date such as 2026-01-31"));
   }
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  HttpResponse response = co_await RunErrand(context, call.path, std::bind_front(ReadPage, request));
+  HttpResponse response = co_await RunErrand(context, call, std::bind_front(ReadPage, request));
   co_return response;
 }
 

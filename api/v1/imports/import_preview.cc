@@ -269,7 +269,7 @@ Task<HttpResponse> PostImportPreview(ApiContext& context, Call call) {
   Errand preview = [request = std::move(request)](audit::Archive& archive) mutable {
     return Preview(std::move(request), archive);
   };
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(preview));
+  HttpResponse response = co_await RunErrand(context, call, std::move(preview));
   co_return response;
 }
 

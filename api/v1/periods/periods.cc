@@ -128,7 +128,7 @@ class ReportStream : public BodyStream {
 };
 
 Task<HttpResponse> SendReport(ApiContext& context, Call call, ClosedPeriod period) {
-  Slots::Slot slot = context.exports.Take();
+  Slots::Slot slot = context.exports.Take(ClaimantOf(call));
   if (slot == nullptr)
     co_return ProblemAt(ApiCode::kOverloaded, call.path,
                         "too many reports and exports are in progress. Retry later");

@@ -32,7 +32,6 @@ namespace {
 constexpr audit::JobKind kKind = audit::JobKind::kReconciliation;
 
 constexpr char kPath[] = "/v1/audit/reconciliations";
-constexpr std::ptrdiff_t kLargeWaitingMax = 2;  // jobs before one whose file is larger than any other body
 
 constexpr int64_t kDryRunKeptUs = 300'000'000;
 
@@ -161,7 +160,7 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
     HttpResponse begun = co_await JobAnywhere(context, call, meaning);
     if (begun.status == 202 || begun.status == 409) co_return begun;
     Errand find = OnStored(context, std::bind_front(BegunAndKept, call, meaning));
-    HttpResponse kept = co_await RunErrand(context, call.path, std::move(find));
+    HttpResponse kept = co_await RunErrand(context, call, std::move(find));
     if (kept.status != 404) co_return kept;
   }
   const std::string id = request.id;
@@ -173,13 +172,10 @@ Task<HttpResponse> Begin(ApiContext& context, Call call, ParsedReconciliation pa
   if (!read->account.has_value()) co_return ProblemAt(ApiCode::kAccountNotFound, own_path);
   request.asset = read->account->spec.asset;
   request.opened_at = read->account->opened_at;
-  const bool crowded = std::ranges::count(context.jobs.List(kKind), audit::JobState::kWaiting,
-                                          &audit::JobView::state) >= kLargeWaitingMax;
-  if (crowded && request.csv.size() > limits::kBodyBytesMax)
-    co_return ProblemAt(ApiCode::kOverloaded, call.path, "too many jobs are waiting");
 
+  const JobIdentity identity{id, meaning, request.csv.size()};
   absl::StatusOr<audit::BegunJob> job =
-      StartJob(context, call, kKind, {id, meaning},
+      StartJob(context, call, kKind, identity,
                [access = KeyStoreOf(context), taken = std::move(request)](audit::JobRun& run) mutable {
                  return RunReconciliation(access, std::move(taken), run);
                });
@@ -246,7 +242,7 @@ Task<HttpResponse> PostDecisions(ApiContext& context, Call call) {
 
 Task<HttpResponse> GetReconciliations(ApiContext& context, Call call) {
   Errand list = OnStored(context, ListKept);
-  HttpResponse kept = co_await RunErrand(context, call.path, std::move(list));
+  HttpResponse kept = co_await RunErrand(context, call, std::move(list));
   if (kept.status != 200) co_return kept;
   HttpResponse response = co_await JobAnywhere(context, std::move(call), Digest(), std::move(kept.body));
   co_return response;
@@ -261,7 +257,7 @@ Task<HttpResponse> GetReconciliation(ApiContext& context, Call call) {
   const bool runs_here = own.has_value() && own->state == audit::JobState::kRunning;
   if (own.has_value() && own->state != audit::JobState::kDone && !runs_here) co_return RenderJob(*own, call);
   Errand read = OnStored(context, std::bind_front(ReadKept, call));
-  HttpResponse kept = co_await RunErrand(context, call.path, std::move(read));
+  HttpResponse kept = co_await RunErrand(context, call, std::move(read));
   if (own.has_value() && runs_here && kept.status != 200) co_return RenderJob(*own, call);
   if (kept.status != 404 || !sees_job) co_return kept;
   HttpResponse response = co_await JobAnywhere(context, std::move(call));
@@ -291,7 +287,7 @@ Task<HttpResponse> GetAccountReconciliations(ApiContext& context, Call call) {
         .TextOrNull("next_cursor", has_more ? absl::StrCat(kept->back().number) : "");
     return page;
   });
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(list));
+  HttpResponse response = co_await RunErrand(context, call, std::move(list));
   co_return response;
 }
 
@@ -325,7 +321,7 @@ Task<HttpResponse> GetAccountReconciliation(ApiContext& context, Call call) {
                  AddMembers(&found.body, newest);
                  return found;
                });
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(review));
+  HttpResponse response = co_await RunErrand(context, call, std::move(review));
   co_return response;
 }
 
@@ -348,7 +344,7 @@ Task<HttpResponse> GetTransferReconciliation(ApiContext& context, Call call) {
         found.body = RenderTransferStatus(*current, transfer);
         return found;
       });
-  HttpResponse response = co_await RunErrand(context, call.path, std::move(find));
+  HttpResponse response = co_await RunErrand(context, call, std::move(find));
   co_return response;
 }
 

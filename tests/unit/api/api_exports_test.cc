@@ -198,7 +198,7 @@ TEST_F(ExportsTest, AreBoundedWhereManyBeginAtOnce) {
 TEST_F(ExportsTest, StreamsOfEventsAreBoundedSoToo) {
   HttpRequest request = HandlerDoor::Request("GET", "/v1/ledgers/main/events");
   request.accept = "text/event-stream";
-  door_.context().event_streams.set_max(8);
+  door_.context().event_streams.set_limit(8);
   std::vector<HandlerDoor::Awaited> streams;
   for (size_t i = 0; i <= 8; ++i) streams.push_back(door_.Send(request));
   for (size_t i = 0; i < 8; ++i) EXPECT_EQ(door_.Await(streams[i]).status, 200) << i;
