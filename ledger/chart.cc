@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <functional>
-#include <map>
+#include <bit>
 
+#include "base/check.h"
 #include "base/digest.h"
 #include "base/limits.h"
 #include "base/text/decimal.h"
@@ -26,33 +26,161 @@ constexpr unsigned kChartIsStrict = 1;
 constexpr unsigned kChartHasYearStart = 2;
 constexpr unsigned kChartHasClosingCode = 4;
 
-/// The patterns that begin with the same segments. A lookup takes time by the length of the id, not by the number of classes.
-struct PatternNode {
-  std::map<std::string_view, PatternNode, std::less<>> exact;
-  std::unique_ptr<PatternNode> any_one;
-  const AccountClass* ends_here = nullptr;
-  const AccountClass* takes_rest = nullptr;
+/// A set of classes, by their positions in the chart.
+class ClassSet {
+ public:
+  static constexpr size_t kWordBits = 64;
+  static constexpr size_t kWords = (limits::kChartClassesMax + kWordBits - 1) / kWordBits;
 
-  void Add(Segments pattern, const AccountClass* of) {
-    if (pattern.done()) {
-      ends_here = of;
-    } else if (const std::string_view segment = pattern.Next(); segment == kAnySegments) {
-      takes_rest = of;
-    } else if (segment == kOneSegment) {
-      if (any_one == nullptr) any_one = std::make_unique<PatternNode>();
-      any_one->Add(pattern, of);
-    } else {
-      exact[segment].Add(pattern, of);
+  void Add(size_t position) { words_[position / kWordBits] |= uint64_t{1} << (position % kWordBits); }
+  void AddCommon(const ClassSet& a, const ClassSet& b) {
+    for (size_t i = 0; i < kWords; ++i) words_[i] |= a.words_[i] & b.words_[i];
+  }
+  bool Has(size_t position) const {
+    return (words_[position / kWordBits] >> (position % kWordBits) & 1) != 0;
+  }
+  void KeepIfInEither(const ClassSet& a, const ClassSet& b) {
+    for (size_t i = 0; i < kWords; ++i) words_[i] &= a.words_[i] | b.words_[i];
+  }
+  bool empty() const {
+    uint64_t any = 0;
+    for (const uint64_t word : words_) any |= word;
+    return any == 0;
+  }
+  std::optional<size_t> First() const {
+    for (size_t i = 0; i < kWords; ++i) {
+      if (words_[i] != 0) return i * kWordBits + static_cast<size_t>(std::countr_zero(words_[i]));
     }
+    return std::nullopt;
   }
 
-  const AccountClass* Find(Segments id) const {
-    if (takes_rest != nullptr) return takes_rest;
-    if (id.done()) return ends_here;
-    const auto next = exact.find(id.Next());
-    const AccountClass* found = next == exact.end() ? nullptr : next->second.Find(id);
-    return found != nullptr || any_one == nullptr ? found : any_one->Find(id);
+ private:
+  std::array<uint64_t, kWords> words_{};
+};
+
+/// For each position of a segment, which patterns have what there. An id or a pattern is compared with all patterns at once, one segment after
+/// the other, so the time depends on its length and not on how the wildcards are mixed. A tree of patterns would have to backtrack.
+/// Borrows: the patterns.
+class PatternIndex {
+ public:
+  PatternIndex() = default;
+  /// Has room for the patterns of these classes, but none of them yet.
+  explicit PatternIndex(const std::vector<AccountClass>& classes)
+      : place_bits_(static_cast<int>(std::bit_width(classes.size())) + 1) {
+    Check(classes.size() <= limits::kChartClassesMax, "a chart has a bounded number of classes");
+    std::string patterns;
+    for (const AccountClass& one : classes) patterns.append(one.match).push_back(' ');
+    multiplier_ = Checksum64(Sha256(patterns).view()) | 1;
   }
+
+  /// Returns the position of the first earlier pattern that can match the same id.
+  std::optional<size_t> Add(std::string_view pattern) {
+    ClassSet overlapping;
+    ClassSet candidates = all_;  // that are compatible with the segments so far
+    Segments segments(pattern);
+    for (size_t depth = 0;; ++depth) {
+      if (depth == columns_.size()) columns_.emplace_back().places.assign(size_t{1} << place_bits_, kNone);
+      Column& column = columns_[depth];
+      overlapping.AddCommon(candidates, column.takes_rest);
+      if (segments.done()) {
+        overlapping.AddCommon(candidates, column.ended);
+        column.ended.Add(size_);
+        break;
+      }
+      const std::string_view segment = segments.Next();
+      if (segment == kAnySegments) {
+        overlapping.AddCommon(candidates, all_);
+        column.takes_rest.Add(size_);
+        break;
+      }
+      AddSegment(column, segment, &candidates);
+    }
+    all_.Add(size_++);
+    return overlapping.First();
+  }
+
+  /// The position of the pattern that matches `id`.
+  std::optional<size_t> Find(std::string_view id) const {
+    ClassSet found;
+    ClassSet candidates = all_;
+    Segments segments(id);
+    for (const Column& column : columns_) {
+      found.AddCommon(candidates, column.takes_rest);
+      if (segments.done()) {
+        found.AddCommon(candidates, column.ended);
+        break;
+      }
+      KeepMatching(column, column.places[PlaceOf(column, segments.Next())], &candidates);
+      if (candidates.empty()) break;
+    }
+    return found.First();
+  }
+
+ private:
+  static constexpr uint16_t kNone = UINT16_MAX;
+
+  struct Literal {
+    std::string_view text;
+    uint16_t first = 0;  // the position of the first class that has it
+    uint16_t set =
+        kNone;  // in `Column::sets`, if several classes have it. A set for each would take megabytes
+  };
+
+  struct Column {
+    ClassSet ended;  // just before it
+    ClassSet takes_rest;
+    ClassSet any_one;
+    ClassSet has_literal;
+    std::vector<Literal> literals;
+    std::vector<ClassSet> sets;
+    // A hash table of indexes into `literals`. It never grows, which makes it several times faster than a general map.
+    std::vector<uint16_t> places;
+  };
+
+  /// The literal's place in the column's table, or the empty place where it belongs.
+  size_t PlaceOf(const Column& column, std::string_view text) const {
+    size_t place = (Checksum64(text) * multiplier_) >> (64 - place_bits_);
+    while (column.places[place] != kNone && column.literals[column.places[place]].text != text)
+      place = (place + 1) & (column.places.size() - 1);
+    return place;
+  }
+
+  /// Keeps the candidates that have `*` in the column, or the literal with this index.
+  static void KeepMatching(const Column& column, uint16_t index, ClassSet* candidates) {
+    const Literal* literal = index == kNone ? nullptr : &column.literals[index];
+    if (literal != nullptr && literal->set != kNone)
+      return candidates->KeepIfInEither(column.any_one, column.sets[literal->set]);
+    const bool keeps_first = literal != nullptr && candidates->Has(literal->first);
+    candidates->KeepIfInEither(column.any_one, column.any_one);
+    if (keeps_first) candidates->Add(literal->first);
+  }
+
+  /// Also keeps the candidates that are compatible with the segment.
+  void AddSegment(Column& column, std::string_view segment, ClassSet* candidates) const {
+    if (segment == kOneSegment) {
+      column.any_one.Add(size_);
+      return candidates->KeepIfInEither(column.any_one, column.has_literal);
+    }
+    column.has_literal.Add(size_);
+    uint16_t& index = column.places[PlaceOf(column, segment)];
+    KeepMatching(column, index, candidates);
+    if (index == kNone) {
+      index = static_cast<uint16_t>(column.literals.size());
+      return column.literals.push_back({segment, static_cast<uint16_t>(size_)});
+    }
+    Literal& literal = column.literals[index];
+    if (literal.set == kNone) {
+      literal.set = static_cast<uint16_t>(column.sets.size());
+      column.sets.emplace_back().Add(literal.first);
+    }
+    column.sets[literal.set].Add(size_);
+  }
+
+  int place_bits_ = 1;
+  uint64_t multiplier_ = 1;  // depends on all patterns, so that nobody can choose literals that collide
+  std::vector<Column> columns_;
+  ClassSet all_;
+  size_t size_ = 0;
 };
 
 ClassRequirements ReadRequirements(ByteReader& in, unsigned flags) {
@@ -117,6 +245,21 @@ AccountClass ReadClass(ByteReader& in) {
   return read;
 }
 
+Chart DecodeChart(ByteReader& in) {
+  const unsigned flags = in.U8();
+  FiscalYear year = ReadFiscalYear(in, flags);
+  const uint64_t count = in.Varint();
+  if (flags >= 2 * kChartHasClosingCode || count > limits::kChartClassesMax) in.Fail();
+  std::vector<AccountClass> classes;
+  while (classes.size() < count && in.ok()) classes.push_back(ReadClass(in));
+  if (!in.ok()) return {};
+  Chart chart(std::move(classes), (flags & kChartIsStrict) != 0 ? Chart::Strict::kYes : Chart::Strict::kNo,
+              std::move(year));
+  if (!chart.has_overlap()) return chart;
+  in.Fail();
+  return {};
+}
+
 }  // namespace
 
 std::string_view AccountTypeName(AccountType type) { return kTypeNames.at(static_cast<size_t>(type) - 1); }
@@ -140,15 +283,10 @@ ClassRequirements ClassRequirements::UnmetBy(const AccountSpec& spec) const {
 }
 
 std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountClass>& classes) {
-  std::vector<std::string_view> prefixes;
-  prefixes.reserve(classes.size());
+  PatternIndex patterns(classes);
   for (size_t later = 0; later < classes.size(); ++later) {
-    const std::string_view prefix = prefixes.emplace_back(PatternPrefix(classes[later].match));
-    for (size_t earlier = 0; earlier < later; ++earlier) {
-      if ((prefix.starts_with(prefixes[earlier]) || prefixes[earlier].starts_with(prefix)) &&
-          PatternsOverlap(classes[earlier].match, classes[later].match))
-        return std::pair(earlier, later);
-    }
+    if (const std::optional<size_t> earlier = patterns.Add(classes[later].match))
+      return std::pair(*earlier, later);
   }
   return std::nullopt;
 }
@@ -157,17 +295,19 @@ struct Chart::Parts {
   std::vector<AccountClass> classes;
   bool strict = false;
   FiscalYear fiscal_year;
-  PatternNode patterns;  // points into `classes`
+  PatternIndex patterns;  // points into `classes`
+  bool has_overlap = false;
   uint64_t fingerprint = 0;
 };
 
 Chart::Chart(std::vector<AccountClass> classes, Strict strict, FiscalYear fiscal_year) {
   auto parts = std::make_shared<Parts>();
   parts->classes = std::move(classes);
+  parts->patterns = PatternIndex(parts->classes);
   parts->strict = strict == Strict::kYes;
   parts->fiscal_year = std::move(fiscal_year);
   for (const AccountClass& one : parts->classes) {
-    parts->patterns.Add(Segments(one.match), &one);
+    if (parts->patterns.Add(one.match).has_value()) parts->has_overlap = true;
     // A sum, so that the order of the classes does not count.
     parts->fingerprint += Checksum64(one.match + (one.clears_within_hours.has_value() ? "!" : ""));
   }
@@ -178,6 +318,8 @@ const std::vector<AccountClass>& Chart::classes() const {
   static const std::vector<AccountClass> kNone;
   return parts_ == nullptr ? kNone : parts_->classes;
 }
+
+bool Chart::has_overlap() const { return parts_ != nullptr && parts_->has_overlap; }
 
 bool Chart::strict() const { return parts_ != nullptr && parts_->strict; }
 
@@ -194,7 +336,8 @@ bool Chart::HasChartRules() const {
 uint64_t Chart::fingerprint() const { return parts_ == nullptr ? 0 : parts_->fingerprint; }
 
 const AccountClass* Chart::ClassOf(std::string_view id) const {
-  return parts_ == nullptr ? nullptr : parts_->patterns.Find(Segments(id));
+  const std::optional<size_t> position = parts_ == nullptr ? std::nullopt : parts_->patterns.Find(id);
+  return position.has_value() ? &parts_->classes[*position] : nullptr;
 }
 
 const AccountClass* Chart::Find(std::string_view match) const {
@@ -216,19 +359,22 @@ void WriteChart(ByteWriter& out, const Chart& chart) {
   for (const AccountClass& one : chart.classes()) WriteClass(out, one);
 }
 
+// Every change of a ledger's rules carries its chart, and a node decodes such a command several times on each of the ledger's shards. So each
+// thread remembers its last chart. A chart's bytes say where it ends, so an input that begins with the same bytes has the same chart.
 Chart ReadChart(ByteReader& in) {
-  const unsigned flags = in.U8();
-  FiscalYear year = ReadFiscalYear(in, flags);
-  const uint64_t count = in.Varint();
-  if (flags >= 2 * kChartHasClosingCode || count > limits::kChartClassesMax) in.Fail();
-  std::vector<AccountClass> classes;
-  while (classes.size() < count && in.ok()) classes.push_back(ReadClass(in));
-  if (!in.ok() || FindOverlap(classes).has_value()) {
-    in.Fail();
-    return {};
+  thread_local std::string last_bytes;
+  thread_local Chart last;
+  const std::string_view input = ByteReader(in).Raw(in.remaining());
+  if (!last_bytes.empty() && input.starts_with(last_bytes)) {
+    in.Raw(last_bytes.size());
+    return last;
   }
-  return {std::move(classes), (flags & kChartIsStrict) != 0 ? Chart::Strict::kYes : Chart::Strict::kNo,
-          std::move(year)};
+  Chart chart = DecodeChart(in);
+  if (in.ok() && !chart.empty()) {
+    last_bytes = input.substr(0, input.size() - in.remaining());
+    last = chart;
+  }
+  return chart;
 }
 
 }  // namespace paxledger

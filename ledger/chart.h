@@ -48,7 +48,7 @@ struct AccountClass {
   friend bool operator==(const AccountClass&, const AccountClass&) = default;
 };
 
-/// The positions of two classes that can match the same id, the earlier one first.
+/// The positions of two classes that can match the same id, the earlier one first. There are at most `kChartClassesMax` classes.
 std::optional<std::pair<size_t, size_t>> FindOverlap(const std::vector<AccountClass>& classes);
 
 /// A ledger's chart of accounts (accounting.md). It never changes, and a copy is cheap.
@@ -58,11 +58,12 @@ class Chart {
   /// Without classes.
   Chart() = default;
   enum class Strict : uint8_t { kNo, kYes };
-  /// The patterns must be valid, and must not overlap.
+  /// At most `kChartClassesMax` classes with valid patterns. A chart whose patterns overlap must not be used.
   Chart(std::vector<AccountClass> classes, Strict strict, FiscalYear fiscal_year = {});
 
   const std::vector<AccountClass>& classes() const;
   bool empty() const { return classes().empty(); }
+  bool has_overlap() const;
   /// An account without a class cannot be opened.
   bool strict() const;
   const FiscalYear& fiscal_year() const;

@@ -16,13 +16,15 @@ import unittest
 from cluster import program, until
 from route_samples import CHART, MAIN, Caller, RouteSamples, sha256, time_in
 
-SIZES = {"ledgers": 100, "accounts": 500, "past transfers": 1000, "legs": 100, "open holds": 300, "scheduled transfers": 300, "shards": 4}
+SIZES = {"ledgers": 100, "accounts": 500, "past transfers": 1000, "legs": 100, "open holds": 300, "scheduled transfers": 300, "shards": 4,
+         "classes": 100}
 # An operation may grow only with what it is listed under, and then at most linearly.
 MAY_GROW = {
     "ledgers": "readAuditReport readAuditIndexes",
     "accounts": "readTrialBalance readPeriodReport readBalances exportBooks setChart closePeriod",
     "past transfers": "",  # of other ledgers, and the lines and settlements of the accounts that are settled
     "legs": "listPostings listEvents listTransactions listTransfers exportBooks readTransferProof",
+    "classes": "readChart setChart",
     "open holds": "",
     "scheduled transfers": "",
     # Events, rules, scheduled transfers and stored records can be on any shard. The last line describes each shard.
@@ -109,6 +111,8 @@ class Growth(RouteSamples):
                                                      "PAXLEDGER_ALLOCATIONS_FILE": self.allocations.name})
             self.key(scopes=["*"], sha256=sha256("approver"))  # the requests that it approves must be another person's
             self.caller = Caller(("admin",), "secret", "all", "approver", self.root.connection)
+            branches = [{"match": f"org:*:branch:*:gl:{n}", "type": "asset"} for n in range(sizes["classes"] - len(CHART["classes"]))]
+            self.chart = {"classes": CHART["classes"] + branches}
             self.fill()
             self.populate(sizes)
             until(lambda: self.measure(time.sleep, 1)[0].bytes < IDLE_BYTES_MAX, 120, "the continuous audit has caught up")

@@ -118,6 +118,8 @@ class Receiver(http.server.BaseHTTPRequestHandler):
 
 
 class RouteSamples(unittest.TestCase):
+    chart = CHART  # of the main ledger
+
     def setUp(self):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
 
@@ -260,7 +262,7 @@ class RouteSamples(unittest.TestCase):
             {"debit_account": "alice", "credit_account": "till", "credit_ledger": "shop-1", "amount": "5"}]})
         self.payment(id="early", effective_date="2020-01-01")
         self.do("POST", MAIN + "/periods", {"through": "2020-01-31"})
-        self.do("PUT", MAIN + "/chart", CHART)
+        self.do("PUT", MAIN + "/chart", self.chart)
         self.fill_marketplace(MAIN, weeks=4)
         self.do("POST", "/v1/ledgers", {"id": "wide", "placement": "spread"})  # the journal has this name, on every shard
         self.do("PUT", "/v1/ledgers/wide/chart", CHART)
@@ -387,8 +389,8 @@ class RouteSamples(unittest.TestCase):
                 ("changeAnnotations", "transfers:annotate", lambda: (notes, {"annotations": {"n": self.new(), "m": "mark-transfer"}}), 200),
                 ("changeAnnotations", "transfers:annotate transfers:read", lambda: (notes + "?dry_run=true", {"annotations": None}), 200),
                 ("changeLedger", "ledgers:write", lambda: ("", {"search": {"reference": True, "refused": True}}), 200),
-                ("setChart", "ledgers:write", lambda: ("/chart", CHART), 200),
-                ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", CHART), 200),
+                ("setChart", "ledgers:write", lambda: ("/chart", self.chart), 200),
+                ("setChart", "ledgers:write accounts:read", lambda: ("/chart?dry_run=true", self.chart), 200),
                 ("runLedgerAudit", "audit:run", lambda: ("/audit/reports", {}), 202),
                 ("reconcileLedgerFile", "audit:run", lambda: ("/audit/statements?account=" + self.account(), "Date,Amount\n2026-01-01,1"), 202),
                 ("reconcileAgain", "audit:run", lambda: (f"/accounts/{self.reconciled_account()}/reconciliation", {}), 202),

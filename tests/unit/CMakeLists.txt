@@ -36,8 +36,10 @@ paxledger_test(cluster_test unit AREA cluster SOURCES
   cluster/placement_planner_test.cc cluster/settings_test.cc ops/memory_shares_test.cc sim/sim_checkers_test.cc sim/sim_ports_test.cc
   LIBS client_core cluster_core cluster_proto replication_net_proto txn_shell_cluster)
 
+paxledger_test(chart_test unit AREA transactions SOURCES ledger/chart_test.cc ledger/chart_index_test.cc LIBS ledger_core)
+
 paxledger_test(txn_core_test unit AREA transactions SOURCES
-  ledger/calendar_test.cc ledger/chart_test.cc ledger/chart_rules_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
+  ledger/calendar_test.cc ledger/chart_rules_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
   txn/shard/recent_lookups_test.cc txn/shard/id_store_test.cc txn/shard/history_conversion_test.cc txn/shard/read_ahead_test.cc
   txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/shortfall_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/share_rules_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc

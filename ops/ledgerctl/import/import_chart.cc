@@ -5,6 +5,7 @@
 
 #include "clients/cpp/src/requests.h"
 #include "ledger/account_pattern.h"
+#include "ledger/limits.h"
 #include "ops/ledgerctl/cli/json_read.h"
 
 namespace paxledger {
@@ -20,6 +21,8 @@ absl::Status ImportChart::Read(Client& client, const std::string& ledger_path) {
   std::vector<AccountClass> classes;
   for (const boost::json::object& one : JsonObjects(*chart, "classes")) {
     const std::string& match = classes.emplace_back(AccountClass{JsonText(one, "match")}).match;
+    if (classes.size() > limits::kChartClassesMax)
+      return absl::InternalError("the ledger's chart has more classes than this release supports");
     if (!IsAccountPattern(match))
       return absl::InternalError("the ledger's chart has a pattern that this release does not know");
     boost::json::object settings = JsonObject(one, "open_on_first_credit");
