@@ -212,7 +212,8 @@ AccessDecision DecideNewKey(const ApiContext& context, const Call& call, KeyReco
   if (there != nullptr && *there == key) return {RenderKey(key, now_us)};
   if (there != nullptr || context.authenticator.keyring().FileHas(key.name))
     return {ProblemAt(ApiCode::kIdempotencyConflict, call.path,
-                      "another key has or had this name, and names cannot be reused: choose a new name")};
+                      "another key has or had this name, and names cannot be reused: choose a new name. "
+                      "All ledgers share the names of keys, so begin it with the name of your ledger")};
   if (key.HasEnded(now_us)) return {WrongField(call, "/expires_at", "must be in the future")};
   std::optional<HttpResponse> refused = RefuseProof(context, call, list, key.proofs.front());
   if (!refused.has_value()) refused = RefuseOneMore(context, call, list, now_us);
