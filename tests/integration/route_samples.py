@@ -415,7 +415,13 @@ class RouteSamples(unittest.TestCase):
         yield Row("emptySandbox", "ledgers:write", "sandbox-1", lambda: ("/v1/ledgers/sandbox-1/empty", {}))
         yield Row("readLedgerStatus", "cluster:read", "main*", lambda: (MAIN + "/status", None))
         yield Row("setLedgerStatus", "cluster:write", "main*", lambda: (MAIN + "/status", {"status": "active"}))
-        yield Row("deleteLedger", "cluster:write", "main*", lambda: (MAIN, None), 409)  # it always exists
+        yield Row("deleteLedger", "cluster:write", "leaving", lambda: (self.suspended_ledger(), None))
+
+    def suspended_ledger(self):
+        path = "/v1/ledgers/" + self.do("POST", "/v1/ledgers", {"id": "leaving-" + self.new()})["id"]
+        self.do("PUT", path + "/status", {"status": "suspended"})
+        until(lambda: self.do("GET", path + "/status")["status"] == "suspended", 120, "the suspension is confirmed")
+        return path
 
     def rows_of_marketplace(self, name):
         """Settlements, shares and refund options, in a ledger that `fill_marketplace` has filled."""

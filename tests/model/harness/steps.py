@@ -92,6 +92,8 @@ def _send(session: Session, request: Request) -> Response:
         path = f"{request.path}/{response.body['through']}"
         closed = session.wait(lambda: session.read("period", path), _is_closed)
         return dataclasses.replace(closed, status=201)
+    if request.route == "PUT /*/status" and response.body.get("status") == "suspending":  # A write of another history is in flight.
+        return session.wait(lambda: session.read("status", request.path), lambda status: status.body["status"] != "suspending")
     return response
 
 

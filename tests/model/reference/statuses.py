@@ -7,7 +7,7 @@ _CONTINUE = ("PUT /*/status", "POST /*/webhooks", "DELETE /*/subjects/*/key", "P
 
 
 def set_status(world: World, ledger: Ledger, request: Request, seen: Observed) -> Expected:
-    """No write is in flight, so a suspension is confirmed at once."""
+    """The harness waits for the confirmation of a suspension."""
     status = (request.body or {})["status"]
     ledger.is_suspended = status == "suspended"
     return Expected(200, {"ledger": ledger.id, "status": status, "waiting_for": []}, None)
