@@ -124,8 +124,8 @@ TEST_F(LedgerctlTest, AwaitsAnAuditThoughTheNodeRefusesToAnswerNowAndThen) {
       std::async(std::launch::async, [this] { return Run("audit report --json"); });
   service_.AwaitCalls(1);
   HttpClient other(server_->port());
-  other.Send(
-      "GET /v1/ledgers/main/accounts/alice HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer all\r\n\r\n");
+  // A request of a ledger would leave the operator a place.
+  other.Send(HttpClient::Request("GET", "/v1/ledgers"));
   const Counter& refused = metrics_.counter("paxledger_http_requests_total{status=\"429\"}");
   while (refused.value() == 0) std::this_thread::yield();
   service_.Release();
