@@ -14,4 +14,4 @@ target_link_libraries(warehouse_io PUBLIC object_store_io warehouse_core PRIVATE
 
 # What each ledger has used, by day.
 paxledger_library(warehouse_usage usage/counting.cc usage/usage_folder.cc usage/usage_meter.cc usage/usage_state.cc)
-target_link_libraries(warehouse_usage PUBLIC warehouse_core PRIVATE RocksDB::rocksdb-shared)
+target_link_libraries(warehouse_usage PUBLIC warehouse_core absl::flat_hash_set PRIVATE RocksDB::rocksdb-shared)

@@ -112,7 +112,8 @@ class Usage(unittest.TestCase):
     def book_timers(self, ledger):
         self.send(ledger, "/transfers", leg("bank", "shop", id="expires", pending=True, timeout_seconds=1), transactions=2, legs=2)
         self.send(ledger, "/transfers", leg("bank", "shop", id="rent", execute_on=str(self.today)), transactions=2, legs=2)
-        self.send(ledger, "/transfers", leg("bank", "shop", id="later", execute_on=str(self.today + datetime.timedelta(days=30))), transactions=1, legs=1)
+        later = str(self.today + datetime.timedelta(days=30))
+        self.send(ledger, "/transfers", leg("bank", "shop", id="later", execute_on=later), transactions=1, legs=1)
         self.send(ledger, "/transfers/later/void", {"id": "not-later"}, transactions=1, legs=1)
 
     def test_rows_equal_what_was_sent_and_what_the_auditor_counts(self):
@@ -146,7 +147,8 @@ class Usage(unittest.TestCase):
             debit, credit = ("bank", "wallet") if number % 3 == 0 else ("wallet", shops[number % 8])
 
             def outcome():
-                status, _ = self.cluster.call(self.cluster.names[number % 3], "POST", "/v1/ledgers/main/transfers", leg(debit, credit, id=f"t{number}"))
+                name = self.cluster.names[number % 3]
+                status, _ = self.cluster.call(name, "POST", "/v1/ledgers/main/transfers", leg(debit, credit, id=f"t{number}"))
                 return status if status in (200, 201, 422) else None
             return until(outcome, 60, f"t{number} has an outcome") == 422
 
@@ -157,6 +159,18 @@ class Usage(unittest.TestCase):
         self.expected["main"].update(transactions=300 - declines, legs=300 - declines, declines=declines)
         self.assert_expected()
         self.assert_equals_the_audit_and_a_fresh_run()
+
+    def test_a_deleted_ledger_keeps_its_usage(self):
+        self.begin(names=("dc1",), shards=2)
+        self.send("", "", {"id": "gone"})
+        self.open("gone", "bank", "shop")
+        self.send("gone", "/transfers", leg("bank", "shop", id="paid"), transactions=1, legs=1)
+        self.send("gone", "/transfers", leg("bank", "nobody", id="declined"), (422,), declines=1)
+        self.send("gone", "/status", {"status": "suspended"}, method="PUT")
+        until(lambda: self.cluster.call("dc1", "GET", "/v1/ledgers/gone/status")[1]["status"] == "suspended", 30, "the ledger is suspended")
+        self.send("gone", "/transfers", leg("bank", "shop", id="rejected"), (403,))
+        self.assertEqual(self.cluster.call("dc1", "DELETE", "/v1/ledgers/gone")[0], 200)
+        self.assert_expected()
 
     def test_days_formats_and_wrong_input(self):
         self.begin(names=("dc1",), shards=2)
@@ -183,9 +197,11 @@ class Usage(unittest.TestCase):
                          [{name: str(value).lower() for name, value in row.items()} for row in document["data"]])
         self.assertRegex(self.usage().stdout, rf"(?s)^ *day +ledger .*{first} +main +1 +1 +0 +2 .*yes\n.*\n\n *day +sandbox .*sandbox-a")
         closed = self.usage("--from", first, "--until", first, "--complete", "--json")
-        self.assertEqual((json.loads(closed.stdout), closed.stderr), ({"from": first, "until": first, "incomplete_from": None, "data": document["data"][:1]}, ""))
+        self.assertEqual((json.loads(closed.stdout), closed.stderr),
+                         ({"from": first, "until": first, "incomplete_from": None, "data": document["data"][:1]}, ""))
         self.assertEqual(json.loads(self.usage(*ALL_DAYS, "--json", "--ledger", "sandbox-a").stdout)["data"], document["data"][2:])
-        for flags in (("--from", first), ("--from", second, "--until", first), ("--from", "2026-02-30", "--until", first), (*ALL_DAYS, "--format", "xml")):
+        for flags in (("--from", first), ("--from", second, "--until", first), ("--from", "2026-02-30", "--until", first),
+                      (*ALL_DAYS, "--format", "xml")):
             self.assertEqual(self.usage(*flags).returncode, 2, flags)
         self.assertEqual(self.usage(state=self.cluster.key_file).returncode, 1)
 
@@ -194,7 +210,8 @@ class Usage(unittest.TestCase):
         self.begin(names=("dc1",), shards=1, extra_config=archive_config(archive, delay_ms_for_tests=200))
         self.open("main", "bank", "shop")
         for batch in range(30):
-            self.send("main", "/transfers/batch", {"transfers": [leg("bank", "shop", id=f"{batch}-{n}") for n in range(1000)]}, transactions=1000, legs=1000)
+            self.send("main", "/transfers/batch", {"transfers": [leg("bank", "shop", id=f"{batch}-{n}") for n in range(1000)]},
+                      transactions=1000, legs=1000)
         keep_local(self.cluster, 0)
         self.cluster.ledgerctl("archive", "wait", "--timeout", "90s")
         command = [program("ledgerctl"), "usage", *ALL_DAYS, "--state", self.state, "--endpoints", f"https://127.0.0.1:{self.cluster.https['dc1']}",

@@ -190,7 +190,9 @@ absl::Status UsageMeter::CountEntry(ShardId shard, JournalCursor& cursor, const 
 
 absl::Status UsageMeter::CountAtHome(const CommandView& command, const IdEvent& event) {
   const std::string key = UsageState::KeyOfId(command.ledger, command.id);
-  const absl::StatusOr<IdState> before = state_.ReadId(key);
+  // Most payments commit at once. The shard allows that only for an unused id, which saves the lookup.
+  const bool is_unused = event.kind == IdEvent::Kind::kExecuted && event.attempt == 1;
+  const absl::StatusOr<IdState> before = is_unused ? IdState{} : state_.ReadId(key);
   if (!before.ok()) return before.status();
   const IdStep step = CountId(*before, event);
   if (step.state == *before) return absl::OkStatus();

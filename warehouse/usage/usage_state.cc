@@ -15,6 +15,7 @@ constexpr uint8_t kUsageVersion = 1;
 constexpr std::string_view kPositionKey = "p";
 constexpr size_t kHashBytes = 16;
 constexpr size_t kDayKeyBytes = 5;
+constexpr size_t kRecentAccountsMax = 100'000;
 
 absl::Status DamagedState() {
   return absl::FailedPreconditionError("the state folder is damaged. Remove it to count again");
@@ -136,6 +137,8 @@ absl::StatusOr<IdState> UsageState::ReadId(const std::string& key) {
 
 absl::StatusOr<bool> UsageState::NoteAccount(std::string_view ledger, std::string_view id) {
   std::string key = HashedKey('a', ledger, id);
+  if (recent_accounts_.size() == kRecentAccountsMax) recent_accounts_.clear();
+  if (!recent_accounts_.insert(key).second) return false;
   const absl::StatusOr<std::string> known = Get(key);
   if (!known.ok()) return known.status();
   if (known->empty()) unsaved_.emplace(std::move(key), "1");

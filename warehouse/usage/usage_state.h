@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "absl/container/flat_hash_set.h"
 #include "absl/status/statusor.h"
 #include "warehouse/follower/journal_cursor.h"
 #include "warehouse/usage/counting.h"
@@ -66,7 +67,8 @@ class UsageState {
 
   UsageStore& store_;
   UsageStore::Rows unsaved_;
-  std::map<std::string, Usage> added_;  // by the key of the row
+  absl::flat_hash_set<std::string> recent_accounts_;  // by key; saves most lookups
+  std::map<std::string, Usage> added_;                // by the key of the row
 };
 
 }  // namespace paxledger::warehouse
