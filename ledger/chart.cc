@@ -119,11 +119,13 @@ class PatternIndex {
  private:
   static constexpr uint16_t kNone = UINT16_MAX;
 
+  /// A set for each literal would take megabytes, so one that few classes have lists their positions instead.
   struct Literal {
+    static constexpr size_t kFewMax = 6;
     std::string_view text;
-    uint16_t first = 0;  // the position of the first class that has it
-    uint16_t set =
-        kNone;  // in `Column::sets`, if several classes have it. A set for each would take megabytes
+    std::array<uint16_t, kFewMax> few{};
+    uint16_t count = 0;    // of `few`
+    uint16_t set = kNone;  // in `Column::sets`
   };
 
   struct Column {
@@ -150,9 +152,11 @@ class PatternIndex {
     const Literal* literal = index == kNone ? nullptr : &column.literals[index];
     if (literal != nullptr && literal->set != kNone)
       return candidates->KeepIfInEither(column.any_one, column.sets[literal->set]);
-    const bool keeps_first = literal != nullptr && candidates->Has(literal->first);
+    const ClassSet before = *candidates;
     candidates->KeepIfInEither(column.any_one, column.any_one);
-    if (keeps_first) candidates->Add(literal->first);
+    for (size_t i = 0; literal != nullptr && i < literal->count; ++i) {
+      if (before.Has(literal->few[i])) candidates->Add(literal->few[i]);
+    }
   }
 
   /// Also keeps the candidates that are compatible with the segment.
@@ -166,12 +170,17 @@ class PatternIndex {
     KeepMatching(column, index, candidates);
     if (index == kNone) {
       index = static_cast<uint16_t>(column.literals.size());
-      return column.literals.push_back({segment, static_cast<uint16_t>(size_)});
+      column.literals.push_back({segment});
     }
     Literal& literal = column.literals[index];
+    if (literal.count < Literal::kFewMax) {
+      literal.few[literal.count++] = static_cast<uint16_t>(size_);
+      return;
+    }
     if (literal.set == kNone) {
       literal.set = static_cast<uint16_t>(column.sets.size());
-      column.sets.emplace_back().Add(literal.first);
+      ClassSet& set = column.sets.emplace_back();
+      for (const uint16_t position : literal.few) set.Add(position);
     }
     column.sets[literal.set].Add(size_);
   }
