@@ -23,7 +23,7 @@ std::optional<Enum> EnumNamed(const std::string_view (&names)[kCount], std::stri
 
 /// Why the request may not change a deleted ledger, if it may not.
 absl::Status CheckUndelete(const LedgerStatus& current, const StatusRequest& request) {
-  if (request.now_us >= current.erase_at_us || current.cleanup >= LedgerStatus::Cleanup::kErasing)
+  if (current.cleanup >= LedgerStatus::Cleanup::kErasing)
     return absl::NotFoundError("the ledger is deleted, and the time to undo that is over");
   if (request.state == LedgerState::kSuspended && request.undeletes) return absl::OkStatus();
   return absl::NotFoundError(

@@ -3,23 +3,57 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
-#include <variant>
+#include <set>
+#include <utility>
 #include <vector>
 
+#include "base/bytes.h"
 #include "base/level.h"
 #include "base/log.h"
 #include "base/text/fields.h"
-#include "services/auth/access_list.h"
 #include "services/runtime/peer_call.h"
 
 namespace paxledger {
 namespace {
 
 constexpr int64_t kStatusRoundUs = 1'000'000;
-constexpr PeerCall<std::monostate, uint64_t> kFingerprintCall{
-    [](const std::monostate&) { return std::string(StatusRefresher::kQuestion); }, ParseUint64};
+
+std::string AskForCopy(const uint64_t& fingerprint) {
+  return std::string(StatusRefresher::kQuestion) + std::to_string(fingerprint);
+}
+
+constexpr PeerCall<uint64_t, std::vector<WriteGate::Change>> kCopyCall{AskForCopy, DecodeStatusCopy};
 
 }  // namespace
+
+std::string EncodeStatusCopy(const std::vector<WriteGate::Change>& copy) {
+  std::string bytes;
+  ByteWriter out(&bytes);
+  out.U8(1);
+  for (const WriteGate::Change& one : copy) {
+    out.Bytes(one.ledger);
+    out.Varint(one.version);
+    out.U8(static_cast<uint8_t>(one.access.state));
+    out.Bytes(one.access.writer);
+  }
+  return bytes;
+}
+
+std::optional<std::vector<WriteGate::Change>> DecodeStatusCopy(std::string_view bytes) {
+  ByteReader in(bytes);
+  if (in.U8() != 1) return std::nullopt;
+  std::vector<WriteGate::Change> copy;
+  while (in.ok() && in.remaining() > 0) {
+    WriteGate::Change& one = copy.emplace_back();
+    one.ledger = in.Bytes();
+    one.version = in.Varint();
+    one.access.state = static_cast<LedgerState>(in.U8());
+    one.access.writer = in.Bytes();
+    if (!IsId(one.ledger) || one.access.state > LedgerState::kDeleted) return std::nullopt;
+  }
+  if (!in.AtEnd()) return std::nullopt;
+  return copy;
+}
 
 Task<int64_t> StatusRefresher::RunOnce() {
   const int64_t began_us = node_.clock().MonotonicMicros();
@@ -39,22 +73,30 @@ Task<int64_t> StatusRefresher::RunOnce() {
   co_return std::max(kStatusRoundUs / 20, began_us + kStatusRoundUs - node_.clock().MonotonicMicros());
 }
 
-std::string StatusRefresher::Reply() const { return has_copy_ ? std::to_string(gate_.fingerprint()) : ""; }
+std::string StatusRefresher::Reply(std::string_view question) const {
+  if (!has_copy_) return "";
+  if (question == AskForCopy(gate_.fingerprint())) return EncodeStatusCopy({});
+  return EncodeStatusCopy(gate_.List());
+}
 
 // One shard without a majority must not stop the payments of all others. A suspension is confirmed only after all nodes of a majority of data
-// centres have it, so a copy that equals those of a majority lacks no confirmed suspension.
+// centres have it, so the copies of another majority, taken together, lack no confirmed suspension.
 Task<void> StatusRefresher::RenewWithPeers() {
   const int64_t asked_at_us = node_.clock().MonotonicMicros();
-  const uint64_t own = gate_.fingerprint();
-  const absl::StatusOr<PeerReplies<uint64_t>> replies = co_await CallPeers(
-      node_, kFingerprintCall, std::monostate(), std::nullopt, Deadline{asked_at_us + kStatusRoundUs});
+  absl::StatusOr<PeerReplies<std::vector<WriteGate::Change>>> replies = co_await CallPeers(
+      node_, kCopyCall, gate_.fingerprint(), std::nullopt, Deadline{asked_at_us + kStatusRoundUs});
   if (!replies.ok()) co_return;
-  const auto heard_if = [own](std::optional<uint64_t> copy) { return copy == own ? copy : std::nullopt; };
-  std::vector<HeardAccess> heard{
-      {node_.fleet()->self.data_centre, has_copy_ ? std::optional(own) : std::nullopt}};
-  for (const PeerReply<uint64_t>& reply : *replies)
-    heard.push_back({reply.data_centre, heard_if(reply.response)});
-  if (NodesConfirm(own, heard)) gate_.Renew(asked_at_us);
+  std::set<std::string> all{node_.fleet()->self.data_centre};
+  std::set<std::string> heard = has_copy_ ? all : std::set<std::string>();
+  for (PeerReply<std::vector<WriteGate::Change>>& reply : *replies) {
+    all.insert(reply.data_centre);
+    if (!reply.response.has_value()) continue;
+    heard.insert(reply.data_centre);
+    gate_.Install(*std::move(reply.response));
+  }
+  if (2 * heard.size() <= all.size()) co_return;
+  has_copy_ = true;
+  gate_.Renew(asked_at_us);
 }
 
 Task<int64_t> SuspensionConfirmer::RunOnce() {

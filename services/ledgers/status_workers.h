@@ -2,26 +2,32 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "services/ledgers/status_store.h"
 #include "services/runtime/worker.h"
 
 namespace paxledger {
 
+/// Format:  docs/internals/formats.md#ledger-statuses
+std::string EncodeStatusCopy(const std::vector<WriteGate::Change>& copy);
+std::optional<std::vector<WriteGate::Change>> DecodeStatusCopy(std::string_view bytes);
+
 /// Reads the statuses every second, and so renews the lease under which this node starts writes.
 class StatusRefresher : public Worker {
  public:
-  /// What it asks other nodes when it cannot read the statuses.
+  /// Begins what it asks other nodes when it cannot read the statuses.
   static constexpr std::string_view kQuestion = "F";
 
   StatusRefresher(NodeClient& node, StatusStore& store, WriteGate& gate)
       : node_(node), store_(store), gate_(gate) {}
 
   Task<int64_t> RunOnce() override;
-  /// The reply to `kQuestion`: the fingerprint of this node's copy.
-  std::string Reply() const;
+  /// This node's copy, unless the asking node has an equal one.
+  std::string Reply(std::string_view question) const;
 
  private:
   Task<void> RenewWithPeers();

@@ -77,7 +77,8 @@ class Suspension(StatusCase):
         now = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
         writes = [(SHOP + "/transfers", {"id": "new", **MOVE}), (SHOP + "/transfers/paid/refund", {}),
                   (SHOP + "/accounts", {"id": "c", "asset": "USD/2"}),
-                  (SHOP + "/transfers", {"id": "payout", "debit_account": "b", "credit_account": "a", "amount_mode": "settle", "until": now}),
+                  (SHOP + "/transfers", {"id": "payout", "debit_account": "b", "credit_account": "a", "amount": "100", "amount_mode": "settle",
+                                        "until": now}),
                   (BANK + "/transfers", {"id": "new", **INTO_SHOP}), (BANK + "/transfers/paid/refund", {}),
                   (BANK + "/transactions", {"id": "order", "transfers": [MOVE, MOVE | {"debit_ledger": "shop"}]}),
                   (BANK + "/transfers", {"id": "later", "execute_on": day(3), **INTO_SHOP}), (BANK + "/transfers/held/capture", {})]
@@ -178,6 +179,25 @@ class Suspension(StatusCase):
         self.assertEqual(approve(200, own)["status"], "done")
 
 
+class StatusesWithoutMajority(StatusCase):
+    def test_ledgers_of_other_shards_go_on_and_a_suspension_holds(self) -> None:
+        self.begin(Cluster(shards=2, nodes_per_dc=2))
+        self.nodes = itertools.cycle(["dc3-b"])
+        for ledger in ("open", "stopped"):
+            self.create(ledger, shard=1)
+        self.suspend("/v1/ledgers/stopped")
+        view = self.expect(200, "GET", "/v1/cluster")
+        for node in view["nodes"]:
+            if node["data_centre"] != "dc3" and node["number"] in view["shards"][0]["members"]:
+                self.cluster.kill(node["name"])
+        self.expect(503, "GET", "/v1/ledgers/open/status")
+        leases_end = time.monotonic() + 22
+        while time.monotonic() < leases_end:
+            self.expect(201, "POST", "/v1/ledgers/open/transfers", MOVE)
+            self.expect("ledger_suspended", "POST", "/v1/ledgers/stopped/transfers", MOVE)
+            time.sleep(0.2)
+
+
 class Deletion(StatusCase):
     def test_a_deletion_is_checked_ends_access_and_can_be_undone(self) -> None:
         self.begin(Cluster(shards=3, extra_config=CONFIG))
@@ -230,16 +250,22 @@ class Deletion(StatusCase):
             self.addCleanup(connection.close)
             connection.request("POST", ledger + "/audit/statements?account=b&retention_seconds=3600", "Date,Amount\n2026-01-01,1.00",
                                {"Authorization": f"Bearer {KEY}", "Idempotency-Key": "upload"})
-            self.assertEqual(connection.getresponse().status, 202)
-            until(lambda: self.cluster.call("dc1", "GET", ledger + "/audit/reconciliations/upload")[1]["status"] == "done", 30, "it is stored")
+            job = ledger + "/audit/reconciliations/" + json.load(connection.getresponse())["id"]
+            until(lambda: self.expect(200, "GET", job)["status"] not in ("waiting", "running"), 30, "the job ends")
+            self.assertEqual(self.status_of(job), "done", self.expect(200, "GET", job))
         before = len(subject_keys(self.cluster.folder))
         self.suspend()
+        self.cluster.ledgerctl("cluster", "set", "timers.paused=on", "--at-once")
+        erase_at = datetime.datetime.fromisoformat(self.expect(200, "DELETE", SHOP)["erase_at"])
+        time.sleep(max(0, erase_at.timestamp() + 3 - time.time()))  # some rounds of the worker that would erase
+        self.expect(200, "PUT", SHOP + "/status", {"status": "suspended", "undelete": True})
+        self.cluster.ledgerctl("cluster", "set", "timers.paused=", "--at-once")
         self.expect(200, "DELETE", SHOP)
         until(lambda: self.expect(200, "GET", SHOP + "/status")["erased"], 60, "the keys are destroyed")
         self.expect("ledger_deleted", "PUT", SHOP + "/status", {"status": "suspended", "undelete": True})
         self.assertEqual(before - len(subject_keys(self.cluster.folder)), 6, "five subjects and an upload, on every disk")
         self.assertEqual(self.expect(200, "GET", BANK + "/transfers/paid/personal")["personal"], text["personal"])
-        self.expect(200, "GET", BANK + "/audit/reconciliations/upload")
+        self.expect(200, "GET", job)
         self.cluster.ledgerctl("audit", "run")
 
 

@@ -67,6 +67,14 @@ uint64_t WriteGate::VersionOf(std::string_view ledger) const {
   return found == ledgers_.end() ? 0 : found->second.version;
 }
 
+std::vector<WriteGate::Change> WriteGate::List() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<Change> all;
+  all.reserve(ledgers_.size());
+  for (const auto& [ledger, known] : ledgers_) all.push_back({ledger, known.version, known.access});
+  return all;
+}
+
 uint64_t WriteGate::fingerprint() const {
   const std::lock_guard lock(mutex_);
   return fingerprint_;

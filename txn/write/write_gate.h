@@ -81,6 +81,8 @@ class WriteGate {
   bool has_stopped_ledgers() const { return stopped_.load() != 0; }
   /// 0: the ledger never had a status.
   uint64_t VersionOf(std::string_view ledger) const;
+  /// The whole copy, which another node can install.
+  std::vector<Change> List() const;
   /// Equal on two nodes if their copies are.
   uint64_t fingerprint() const;
   /// Whether all writes have ended that began before the ledger's access last changed here.

@@ -50,7 +50,7 @@ void ApiBackground::Reply(std::string question, absl::AnyInvocable<void(std::str
   if (LogRequestsOfNeighbour(question)) return reply("");
   if (question == SigningSecretCheck::kQuestion) return reply(workers_.signing_secret.Reply());
   if (question == AccessRefresher::kQuestion) return reply(workers_.access.Reply());
-  if (question == StatusRefresher::kQuestion) return reply(workers_.statuses.Reply());
+  if (question.starts_with(StatusRefresher::kQuestion)) return reply(workers_.statuses.Reply(question));
   if (question.starts_with(StatusStore::kQuestion))
     return thread_.Spawn(ReplyAboutStatus(context_.statuses, std::move(question), std::move(reply)));
   thread_.Spawn(AnswerNeighbour(context_, std::move(question), std::move(reply)));

@@ -79,8 +79,10 @@ GatedWrite::GatedWrite(ApiContext& context, const Call& call)
     : context_(context),
       pass_(*context.write_gate),
       is_batch_(call.spec->Is(kBatch)),
-      // An outcome that a test asked a sandbox for must not delay the suspension of another ledger.
-      can_commit_late_(!call.only_reads() && call.sandbox_outcome.empty()),
+      // An outcome that a test asked a sandbox for must not delay the suspension of another ledger. Nor must the 202 of a
+      // period that is closing, which books nothing.
+      can_commit_late_(!call.only_reads() && call.sandbox_outcome.empty() &&
+                       call.route != RouteId::kClosePeriod),
       // Without a time limit of its own, it can get a longer one by the account that pays.
       deadline_us_(call.unlimited_since_us.has_value()
                        ? *call.unlimited_since_us + limits::kRequestTimeoutMaxUs

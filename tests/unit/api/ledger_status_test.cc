@@ -133,7 +133,8 @@ TEST(StatusChanges, ADeletionNeedsAConfirmedSuspensionAndCanBeUndoneInTime) {
   };
   EXPECT_TRUE(is_gone({.state = kActive, .now_us = 6}));
   EXPECT_TRUE(is_gone({.state = kSuspended, .now_us = 6})) << "a late retry of the suspension is no undo";
-  EXPECT_TRUE(is_gone({.state = kSuspended, .now_us = 105, .undeletes = true}));
+  EXPECT_FALSE(is_gone({.state = kSuspended, .now_us = 500, .undeletes = true}))
+      << "a pause has kept the erasure from beginning";
   const StatusRequest undo{.state = kSuspended, .now_us = 104, .undeletes = true};
   LedgerStatus back = Confirmed();
   back.changed_us = 104;
