@@ -470,6 +470,9 @@ void NodeProcess::Parts::ShareDescriptors(ApiServerOptions* options) {
 std::optional<Failure> NodeProcess::Parts::Recover() {
   std::promise<void> started;
   absl::Status recovered = node_->Recover([this, &started] {
+    // Other nodes can still have commands that the previous process forwarded. A suspension waits for them.
+    if (node_->replica().incarnation().value > 1)
+      WriteGate::Pass(*write_gate_).NoteUnknownOutcome(clock_.MonotonicMicros());
     transport_->Start(node_->replica().lineage(), node_->replica());
     node_->Start();
     alarm_->Start();

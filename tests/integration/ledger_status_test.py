@@ -179,6 +179,17 @@ class Suspension(StatusCase):
         self.assertEqual(approve(200, own)["status"], "done")
 
 
+class Restart(StatusCase):
+    def test_a_suspension_waits_for_what_the_previous_process_may_have_forwarded(self) -> None:
+        self.begin(Cluster(extra_config=CONFIG))
+        self.cluster.kill("dc3")
+        killed = time.monotonic()
+        self.cluster.start("dc3")
+        self.cluster.wait_ready()
+        self.suspend(seconds=60)
+        self.assertGreater(time.monotonic() - killed, 10, "a command lives for 10 s at the node that it was forwarded to")
+
+
 class StatusesWithoutMajority(StatusCase):
     def test_ledgers_of_other_shards_go_on_and_a_suspension_holds(self) -> None:
         self.begin(Cluster(shards=2, nodes_per_dc=2))
