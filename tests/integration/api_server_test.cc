@@ -198,8 +198,9 @@ TEST_F(ApiServerTest, AnswersOperators) {
   ExpectProblem(answer, 503, "unavailable");
   EXPECT_THAT(answer.body, HasSubstr("no quorum"));
   EXPECT_THAT(client.Call("GET", "/").body, HasSubstr("data centre dc1"));
-  EXPECT_EQ(client.Call("GET", "/v1/ledgers/main").body,
-            R"({"id":"main","metadata":{},"placement":"spread","shards":2,"created_at":null})");
+  EXPECT_EQ(
+      client.Call("GET", "/v1/ledgers/main").body,
+      R"({"id":"main","metadata":{},"status":"active","placement":"spread","shards":2,"created_at":null})");
   EXPECT_THAT(client.Call("GET", "/v1/audit/status").body, HasSubstr(R"("digests_at":null)"));
   EXPECT_THAT(client.Call("GET", "/v1/audit/status?indexes=5,7").body,
               HasSubstr(R"("digests_at":{"index":5,)"));
@@ -518,9 +519,10 @@ TEST_F(ApiServerTest, LedgersAreCreatedListedAndMustExist) {
   HttpAnswer created = client.Call("POST", "/v1/ledgers", R"({"id":"new","metadata":{"owner":"eu"}})");
   EXPECT_EQ(created.status, 201) << created.body;
   EXPECT_EQ(created.headers["location"], "/v1/ledgers/new");
-  EXPECT_THAT(created.body,
-              testing::StartsWith(
-                  R"({"id":"new","metadata":{"owner":"eu"},"placement":"spread","shards":2,"created_at":)"));
+  EXPECT_THAT(
+      created.body,
+      testing::StartsWith(
+          R"({"id":"new","metadata":{"owner":"eu"},"status":"active","placement":"spread","shards":2,"created_at":)"));
   EXPECT_EQ(client.Call("POST", "/v1/ledgers", R"({"id":"exists"})").status, 200);
   HttpAnswer unknown = client.Call("POST", "/v1/ledgers", R"({"id":"unknown"})");
   EXPECT_EQ(unknown.status, 202);
@@ -539,7 +541,7 @@ TEST_F(ApiServerTest, LedgersAreCreatedListedAndMustExist) {
   EXPECT_THAT(
       client.Call("GET", "/v1/ledgers?limit=2").body,
       testing::StartsWith(
-          R"({"data":[{"id":"main","metadata":{},"placement":"spread","shards":2,"created_at":null},{"id":"acct:0",)"));
+          R"({"data":[{"id":"main","metadata":{},"status":"active","placement":"spread","shards":2,"created_at":null},{"id":"acct:0",)"));
   // The fake service knows nobody but alice, so only a ledger of that name exists.
   EXPECT_EQ(client.Call("GET", "/v1/ledgers/alice/accounts/alice").status, 200);
   ExpectProblem(client.Call("GET", "/v1/ledgers/bob/accounts/alice"), 404, "ledger_not_found");
