@@ -15,16 +15,21 @@ target_link_libraries(backup_snapshots PUBLIC backup_core PRIVATE base_log OpenS
 
 # What opens a node's database.
 paxledger_library(backup_replay COLD
-  replay/access_changes.cc replay/ledger_export.cc replay/reclaim_space.cc replay/replayed_ledgers.cc replay/replayer.cc writer/salvage.cc
-  format/history_archive.cc replay/gap_bridge.cc replay/recorded_changes.cc writer/archived_entries.cc)
+  replay/ledger_export.cc replay/reclaim_space.cc replay/replayed_ledgers.cc replay/replayer.cc writer/salvage.cc
+  format/history_archive.cc replay/gap_bridge.cc replay/recorded_change.cc replay/recorded_changes.cc replay/control_changes.cc
+  writer/archived_entries.cc)
 target_link_libraries(backup_replay
   PUBLIC audit_exports audit_text backup_snapshots base_io object_store_io replication_store replication_driver txn_segments
-  PRIVATE services_auth services_state RocksDB::rocksdb-shared)
+  PRIVATE services_auth services_state services_webhooks RocksDB::rocksdb-shared)
 
 # What only ledgerctl runs.
 paxledger_library(backup_tools COLD
-  resend/id_list.cc resend/recorded_request.cc resend/resend.cc verify/everything.cc verify/incremental.cc verify/replay_check.cc
+  archive/copy.cc archive/repair.cc archive/segment_list.cc verify/everything.cc verify/incremental.cc verify/replay_check.cc
   verify/restored_audit.cc verify/result.cc
   GROUP COLD
-    archive/copy.cc archive/repair.cc archive/segment_list.cc resend/change_sender.cc resend/recorded_amounts.cc resend/transaction_sender.cc)
-target_link_libraries(backup_tools PUBLIC backup_replay client_core PRIVATE audit_scratch)
+    resend/change_sender.cc resend/change_series.cc resend/id_list.cc resend/missing_payments.cc resend/recorded_amounts.cc
+    resend/recorded_context.cc resend/recorded_request.cc resend/resend.cc resend/transaction_sender.cc
+  GROUP COLD
+    copy/account_copy.cc copy/copied_transaction.cc copy/copy_position.cc copy/copy_writer.cc copy/ledger_copy.cc copy/source_ledger.cc
+    copy/spool.cc)
+target_link_libraries(backup_tools PUBLIC backup_replay client_core PRIVATE audit_scratch services_state RocksDB::rocksdb-shared)

@@ -49,7 +49,7 @@ COMMAND_GROUP_MAY_INCLUDE = {"audit": {"import"}, "warehouse": {"audit"}, "clust
 ROOMS = {
     "files": ("cells", "claims", "formats", "profiles", "rows", "payments"),
     "txn": ("shard", "segments", "context", "write", "read", "index", "orders", "days", "balances", "compare", "archive"),
-    "backup": ("format", "snapshots", "writer", "replay", "verify", "resend", "archive"),
+    "backup": ("format", "snapshots", "writer", "replay", "verify", "resend", "copy", "archive"),
     "warehouse": ("windows", "follower", "destinations", "verify", "usage"),
     "audit": ("reconcile", "proof", "report", "fold", "export", "jobs"),
     "services": ("runtime", "http_client", "system_tables", "auth", "tracing", "alerts", "privacy", "ledgers", "access_log", "approvals",

@@ -91,17 +91,26 @@ audit::PostedSums SumsOf(const Account& account) {
   return {account.totals.debits_posted, account.totals.credits_posted};
 }
 
+std::string EndOfRow(const LedgerPart& part, std::string_view ledger, std::string row) {
+  if (part.ledger.empty()) AppendCsvField(&row.append(","), ledger);
+  return row.append("\n");
+}
+
 absl::Status WriteChangeRows(const LedgerPart& part, int64_t after_us, WritePiece write) {
-  const absl::StatusOr<std::vector<RecordedChange>> changes = ChangesOf(part.replayed, part.ledger);
+  const absl::StatusOr<std::vector<RecordedChange>> changes =
+      ChangesOf(part.replayed, after_us, [&part](const RecordedChange& change) {
+        const bool is_of_account =
+            change.subject == part.account &&
+            (change.kind == RecordedChange::Kind::kOpening || change.kind == RecordedChange::Kind::kAccount);
+        return (part.ledger.empty() || change.ledger == part.ledger) &&
+               (part.account.empty() || is_of_account);
+      });
   if (!changes.ok()) return changes.status();
   for (const RecordedChange& change : *changes) {
-    const bool is_of_account =
-        change.subject == part.account && change.kind != RecordedChange::Kind::kAnnotations;
-    if (change.at_us <= after_us || (!part.account.empty() && !is_of_account)) continue;
     std::string row;
     AppendCsvField(&row, change.id());
-    write(absl::StrCat(row, ",", audit::TimeText(change.at_us), ",", ToAbsl(change.kind_name()),
-                       ",,,,,,,,0\n"));
+    absl::StrAppend(&row, ",", audit::TimeText(change.at_us), ",", ToAbsl(change.kind_name()), ",,,,,,,,0");
+    write(EndOfRow(part, change.ledger, std::move(row)));
   }
   return absl::OkStatus();
 }
@@ -163,14 +172,16 @@ absl::Status ExportCamt053(const LedgerPart& part, WritePiece write) {
 absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write) {
   static constexpr std::array<std::string_view, 9> kKinds = {"move",    "hold", "post", "void",  "expire",
                                                              "reverse", "plan", "void", "adjust"};
-  write(
+  write(EndOfRow(
+      part, "ledger",
       "transaction_id,committed_at,kind,debit_ledger,debit_account,credit_ledger,credit_account,code,"
-      "reference,asset,amount\n");
+      "reference,asset,amount"));
   const absl::Status read = ForEachTransfer(part.replayed, [&](const Booked& booked) {
     const audit::ExportedTransfer transfer = Exported(booked);
     const bool own = booked.transaction.ledger == part.ledger;
-    const bool wanted =
-        after_us == 0 ? Concerns(part, transfer) : own && (part.account.empty() || Concerns(part, transfer));
+    const bool wanted = part.ledger.empty() ? !IsSystemLedger(booked.transaction.ledger)
+                        : after_us == 0     ? Concerns(part, transfer)
+                                            : own && (part.account.empty() || Concerns(part, transfer));
     if (!wanted || booked.committed_at_us <= after_us) return;
     const std::string time = audit::TimeText(booked.committed_at_us);
     std::string row;
@@ -182,7 +193,8 @@ absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece writ
       AppendCsvField(&row, cell);
       row.push_back(',');
     }
-    write(absl::StrCat(row, FormatDecimal(booked.amount(), AssetScale(booked.asset).value_or(0)), "\n"));
+    row += FormatDecimal(booked.amount(), AssetScale(booked.asset).value_or(0));
+    write(EndOfRow(part, booked.transaction.ledger, std::move(row)));
   });
   return read.ok() && after_us != 0 ? WriteChangeRows(part, after_us, write) : read;
 }

@@ -15,7 +15,7 @@ namespace paxledger::backup {
 
 struct LedgerPart {
   Replayer& replayed;
-  std::string ledger;
+  std::string ledger;                 // only for `ExportCsv`, empty: all
   std::string account;                // only this one; empty: all
   std::vector<AccountLine> accounts;  // those
   int64_t at_us = 0;                  // nothing in the books is later
@@ -28,7 +28,7 @@ using WritePiece = absl::FunctionRef<void(std::string_view)>;
 /// Errors: kInvalidArgument  the format cannot hold the account
 [[nodiscard]] absl::Status ExportCamt053(const LedgerPart& part, WritePiece write);
 /// A row for each transfer, holds too; the first column is its transaction's id. With `after_us` above 0: only of the ledger's own transactions that were
-/// committed later, since ids are a ledger's own. A row for each later RecordedChange follows those.
+/// committed later, since ids are a ledger's own. A row for each later RecordedChange follows those. For all ledgers, a last column has the ledger.
 [[nodiscard]] absl::Status ExportCsv(const LedgerPart& part, int64_t after_us, WritePiece write);
 
 }  // namespace paxledger::backup

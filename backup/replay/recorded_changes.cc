@@ -2,9 +2,14 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <utility>
 
+#include "absl/container/flat_hash_set.h"
 #include "absl/strings/str_cat.h"
+#include "backup/replay/control_changes.h"
 #include "backup/replay/replayed_ledgers.h"
+#include "base/text/fields.h"
 #include "ledger/formats/request_fields.h"
 #include "txn/shard/annotation_record.h"
 #include "txn/shard/journal/decoded_entry.h"
@@ -14,6 +19,223 @@
 namespace paxledger::backup {
 
 namespace {
+
+std::string ChartJson(const Chart& chart) {
+  std::string json;
+  {
+    JsonFields to(&json);
+    AddChartFields(to, chart);
+  }
+  return json;
+}
+
+class ChangeCollector {
+ public:
+  using Kind = RecordedChange::Kind;
+
+  ChangeCollector(Replayer& replayed, std::optional<int64_t> after_us,
+                  absl::FunctionRef<void(RecordedChange)> take)
+      : replayed_(replayed), after_us_(after_us), take_(take), controls_(after_us) {}
+
+  absl::Status AddShard(ShardId shard) {
+    shard_ = shard;
+    at_ = {};
+    for (index_ = LogIndex{1}; index_ <= replayed_.machine(shard).applied(); index_ = Next(index_)) {
+      const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(replayed_.ReadValue(shard, index_));
+      if (!entry.ok()) return entry.status();
+      const absl::StatusOr<std::string> bytes = replayed_.machine(shard).ReadEntryRow(index_);
+      if (!bytes.ok()) return bytes.status();
+      const absl::StatusOr<EntryRow> row = bytes->empty() ? EntryRow() : DecodeEntryRow(index_, *bytes);
+      if (!row.ok()) return row.status();
+      AddEntry(*entry, *row);
+    }
+    return absl::OkStatus();
+  }
+
+  void AddControls() { std::ranges::for_each(controls_.Take(), take_); }
+
+ private:
+  void AddEntry(const DecodedEntry& entry, const EntryRow& row) {
+    absl::flat_hash_set<uint32_t> committed;
+    for (const PostedTransaction& posted : row.transactions) {
+      if (posted.body_at == index_) committed.insert(posted.command);
+    }
+    std::vector<uint32_t> positions;
+    at_ = entry.ForEachCommand(
+        [&](const CommandView& command) {
+          if (IsChange(command) || (MayEndId(command) && !committed.contains(command.position)))
+            positions.push_back(command.position);
+        },
+        at_);
+    ids_of_entry_.clear();
+    const absl::flat_hash_set<uint32_t> listed(row.changes.begin(), row.changes.end());
+    CommandView command;
+    for (const uint32_t position : positions) {
+      if (!entry.Read(position, &command) || IsEmptied(replayed_, command.ledger)) continue;
+      // The row lists the changes that took effect, and the openings that did not.
+      if (!IsChange(command)) {
+        AddUnbookedId(command);
+      } else if (command.kind == CommandKind::kSetRules) {
+        AddRules(command);
+      } else if (command.kind == CommandKind::kChangeAccount
+                     ? listed.contains(position)
+                     : !listed.contains(position) && IsFirstOpening(command)) {
+        AddWrite(command);
+      }
+    }
+  }
+
+  static bool IsChange(const CommandView& command) {
+    return command.kind >= CommandKind::kOpenAccount && command.kind <= CommandKind::kSetRules;
+  }
+
+  static bool MayEndId(const CommandView& command) {
+    if (command.kind == CommandKind::kResolve) return command.attempt == kCancellationAttempt;
+    return command.kind == CommandKind::kExecute ||
+           (command.kind == CommandKind::kFinish && command.decision.kind == DecisionKind::kRefused);
+  }
+
+  bool IsFirstOpening(const CommandView& command) {
+    LedgerKey key{std::string(command.ledger), std::string(command.id)};
+    const Account* account = replayed_.machine(shard_).FindAccount(key);
+    return account != nullptr && account->opened_at == at_ &&
+           ids_of_entry_.emplace(KeyKind::kAccount, std::move(key)).second;
+  }
+
+  void Emit(std::string_view stored_ledger, RecordedChange change) {
+    if (at_.value <= after_us_.value_or(0) || IsSystemLedger(stored_ledger)) return;
+    change.ledger = ClientsName(stored_ledger);
+    change.at_us = at_.value;
+    take_(std::move(change));
+  }
+
+  void AddUnbookedId(const CommandView& command) {
+    const LedgerKey key{std::string(command.ledger), std::string(command.id)};
+    // The cluster must stay free to try a scheduled transfer again.
+    if (at_.value <= after_us_.value_or(0) || !IsLongId(key.id) || IsIdOfScheduledPayment(key.id) ||
+        shard_ != ShardOfTransaction(key.ledger, key.id, replayed_.shards()))
+      return;
+    const std::vector<TransactionRecord> records = replayed_.machine(shard_).FindTransaction(key);
+    if (records.empty() || records.front().conflict || records.front().of.digest != command.digest) return;
+    const TransactionRecord& record = records.front();
+    const bool is_cancelled = command.kind == CommandKind::kResolve;
+    const bool is_declined = record.decision.value_or(Decision{}).kind == DecisionKind::kRefused &&
+                             (command.kind == CommandKind::kFinish || record.body_at == index_);
+    if ((!is_cancelled && !is_declined) || !ids_of_entry_.emplace(KeyKind::kTransaction, key).second) return;
+    Emit(key.ledger, {.kind = is_cancelled ? Kind::kCancelledId : Kind::kDeclinedId,
+                      .subject = key.id,
+                      .effect = is_cancelled ? "a late request can be booked: cancel the id" : ""});
+  }
+
+  void AddWrite(const CommandView& command) {
+    const bool is_opening = command.kind == CommandKind::kOpenAccount;
+    if (const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command))
+      return AddAnnotations(*record);
+    if (command.ledger == kBookOfLedgers && is_opening) return AddCreation(command);
+    if (!IsSystemLedger(command.ledger)) return is_opening ? AddOpening(command) : AddAccountChange(command);
+    controls_.Add({std::string(ClientsName(command.ledger)), std::string(command.id)}, at_.value,
+                  is_opening ? command.spec.metadata : command.settings.metadata);
+  }
+
+  void AddCreation(const CommandView& command) {
+    const bool is_sandbox = GenerationOfSandbox(replayed_, command.id) != 0;
+    RecordedChange change{Kind::kLedger};
+    {
+      JsonFields to(&change.after);
+      to.Text("id", command.id).Flag("sandbox", is_sandbox);
+      if (!is_sandbox)
+        to.Text("placement", PlacementOf(command.spec) == LedgerPlacement::kSpread ? "spread" : "together");
+      if (!is_sandbox && !command.spec.metadata.empty()) to.Json("metadata", command.spec.metadata);
+    }
+    change.effect = "the ledger is missing: resend it";
+    Emit(command.id, std::move(change));
+  }
+
+  void AddAnnotations(const AnnotationRecord& record) {
+    if (IsEmptied(replayed_, record.transaction.ledger)) return;
+    std::string& latest = annotations_.try_emplace(record.transaction, R"({"annotations":{}})").first->second;
+    const std::string after = absl::StrCat(R"({"annotations":)", record.annotations, "}");
+    Emit(record.transaction.ledger, {.kind = Kind::kAnnotations,
+                                     .subject = record.transaction.id,
+                                     .version = record.version,
+                                     .before = std::exchange(latest, after),
+                                     .after = after});
+  }
+
+  void AddOpening(const CommandView& command) {
+    const LedgerKey key{std::string(command.ledger), std::string(command.id)};
+    Account opened;
+    opened.spec = command.spec;
+    if (replayed_.machine(shard_).FindAccount(key)->version > 1) accounts_[key] = SettingsOf(opened);
+    Emit(key.ledger, {.kind = Kind::kOpening, .subject = key.id, .spec = command.spec});
+  }
+
+  void AddAccountChange(const CommandView& command) {
+    const LedgerKey key{std::string(command.ledger), std::string(command.id)};
+    // The limit of an account that the chart opened is not known here.
+    std::string before = accounts_.contains(key) ? AccountSettingsJson(accounts_[key])
+                                                 : R"({"frozen":"none","status":"open"})";
+    const std::string& sealed = command.settings.extras->personal.sealed;
+    Emit(key.ledger,
+         {.kind = Kind::kAccount,
+          .subject = key.id,
+          .version = command.version + 1,
+          .before = std::move(before),
+          .after = AccountSettingsJson(command.settings),
+          .has_personal_data = !sealed.empty() && sealed != accounts_[key].extras->personal.sealed});
+    accounts_[key] = command.settings;
+  }
+
+  void AddRules(const CommandView& command) {
+    if (shard_ != ShardOfRules(command.ledger, replayed_.shards())) return;
+    const LedgerRules& rules = *command.rules;
+    LedgerRules& before = rules_[std::string(command.ledger)];
+    if (!RulesTakeEffect(before, rules, at_, shard_, shard_)) return;
+    if (LedgerSettingsJson(rules) != LedgerSettingsJson(before)) {
+      Emit(command.ledger, {.kind = Kind::kSettings,
+                            .version = rules.version,
+                            .before = LedgerSettingsJson(before),
+                            .after = LedgerSettingsJson(rules)});
+    }
+    if (rules.chart_version != before.chart_version) {
+      Emit(command.ledger, {.kind = Kind::kChart,
+                            .version = rules.chart_version,
+                            .before = before.chart_version == 0 ? "" : ChartJson(before.chart),
+                            .after = ChartJson(rules.chart)});
+    }
+    if (rules.closed_through.has_value() && rules.closed_through != before.closed_through) {
+      RecordedChange change{.kind = Kind::kPeriod, .subject = DateText(*rules.closed_through)};
+      JsonFields(&change.after).Text("through", change.subject);
+      Emit(command.ledger, std::move(change));
+    }
+    before = rules;
+  }
+
+  Replayer& replayed_;
+  const std::optional<int64_t> after_us_;
+  const absl::FunctionRef<void(RecordedChange)> take_;
+  ControlHistory controls_;
+  // Of the entry that is being read.
+  ShardId shard_;
+  LogIndex index_;
+  LogTime at_;
+  std::set<std::pair<KeyKind, LedgerKey>> ids_of_entry_;  // an entry can have a command twice
+  // The latest states, by stored names.
+  std::map<std::string, LedgerRules> rules_;
+  std::map<LedgerKey, AccountSettings> accounts_;  // only those that change
+  std::map<LedgerKey, std::string> annotations_;
+};
+
+}  // namespace
+
+std::string LedgerSettingsJson(const LedgerRules& rules) {
+  std::string json;
+  {
+    JsonFields to(&json);
+    AddLedgerSettings(to, rules);
+  }
+  return json;
+}
 
 std::string AccountSettingsJson(const AccountSettings& settings) {
   constexpr std::string_view kFrozen[] = {"none", "debits", "credits", "both"};
@@ -29,160 +251,32 @@ std::string AccountSettingsJson(const AccountSettings& settings) {
   return json;
 }
 
-std::string LedgerSettingsJson(const LedgerRules& rules) {
-  std::string json;
-  {
-    JsonFields to(&json);
-    AddLedgerSettings(to, rules);
-  }
-  return json;
-}
-
-class ChangeCollector {
- public:
-  using Kind = RecordedChange::Kind;
-
-  ChangeCollector(Replayer& replayed, const std::string& ledger) : replayed_(replayed), ledger_(ledger) {}
-
-  void AddCreation() {
-    const bool is_sandbox = GenerationOfSandbox(replayed_, ledger_) != 0;
-    const Account* entry = replayed_.FindAccount({std::string(kBookOfLedgers), ledger_});
-    if (entry == nullptr) return;
-    JsonFields to(&changes_.emplace_back(RecordedChange{Kind::kLedger, entry->opened_at.value}).after);
-    to.Text("id", ledger_).Flag("sandbox", is_sandbox);
-    if (is_sandbox) return;
-    to.Text("placement", PlacementOf(entry->spec) == LedgerPlacement::kSpread ? "spread" : "together");
-    if (!entry->spec.metadata.empty()) to.Json("metadata", entry->spec.metadata);
-  }
-
-  absl::Status AddShard(ShardId shard) {
-    LogTime at;
-    for (LogIndex index{1}; index <= replayed_.machine(shard).applied(); index = Next(index)) {
-      const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(replayed_.ReadValue(shard, index));
-      if (!entry.ok()) return entry.status();
-      bool has_change = false;
-      at = entry->ForEachCommand(
-          [&](const CommandView& command) { has_change = has_change || IsChange(command); }, at);
-      if (!has_change) continue;
-      const absl::StatusOr<std::string> bytes = replayed_.machine(shard).ReadEntryRow(index);
-      if (!bytes.ok()) return bytes.status();
-      const absl::StatusOr<EntryRow> row = bytes->empty() ? EntryRow() : DecodeEntryRow(index, *bytes);
-      if (!row.ok()) return row.status();
-      entry->ForEachCommand([&](const CommandView& command) {
-        if (!IsChange(command)) return;
-        const bool is_listed = std::ranges::count(row->changes, command.position) > 0;
-        if (const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command)) {
-          // The first opening takes effect, and the row lists the changes that do.
-          if (record->version == 1 ? !annotations_.contains(record->transaction.id) : is_listed)
-            AddAnnotations(*record, at);
-          return;
-        }
-        if (command.kind == CommandKind::kSetRules) AddRules(shard, command, at);
-        if (command.kind == CommandKind::kOpenAccount && !is_listed) AddOpening(command, at);
-        if (command.kind == CommandKind::kChangeAccount && is_listed) AddAccountChange(command, at);
-      });
-    }
-    return absl::OkStatus();
-  }
-
-  std::vector<RecordedChange> Take() {
-    std::ranges::sort(changes_, {}, [](const RecordedChange& one) {
-      return std::tie(one.at_us, one.kind, one.subject, one.version);
-    });
-    return std::move(changes_);
-  }
-
- private:
-  bool IsChange(const CommandView& command) {
-    if (command.kind < CommandKind::kOpenAccount || command.kind > CommandKind::kSetRules) return false;
-    const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command);
-    const std::string_view stored = record.has_value() ? record->transaction.ledger : command.ledger;
-    return ClientsName(stored) == ledger_ && !IsEmptied(replayed_, stored);
-  }
-
-  void AddAnnotations(const AnnotationRecord& record, LogTime at) {
-    std::string& latest =
-        annotations_.try_emplace(record.transaction.id, R"({"annotations":{}})").first->second;
-    const std::string after = absl::StrCat(R"({"annotations":)", record.annotations, "}");
-    changes_.push_back({Kind::kAnnotations, at.value, record.transaction.id, record.version, latest, after});
-    latest = after;
-  }
-
-  void AddOpening(const CommandView& command, LogTime at) {
-    const std::string id(command.id);
-    const Account* account = replayed_.FindAccount({std::string(command.ledger), id});
-    if (account == nullptr || account->opened_at != at || accounts_.contains(id)) return;
-    Account opened;
-    opened.spec = command.spec;
-    accounts_[id] = SettingsOf(opened);
-    changes_.push_back({.kind = Kind::kOpening, .at_us = at.value, .subject = id, .spec = command.spec});
-  }
-
-  void AddAccountChange(const CommandView& command, LogTime at) {
-    const std::string id(command.id);
-    // The limit of an account that the chart opened is not known here.
-    const std::string before =
-        accounts_.contains(id) ? AccountSettingsJson(accounts_[id]) : R"({"frozen":"none","status":"open"})";
-    const std::string& sealed = command.settings.extras->personal.sealed;
-    changes_.push_back({Kind::kAccount,
-                        at.value,
-                        id,
-                        command.version + 1,
-                        before,
-                        AccountSettingsJson(command.settings),
-                        {},
-                        !sealed.empty() && sealed != accounts_[id].extras->personal.sealed});
-    accounts_[id] = command.settings;
-  }
-
-  void AddRules(ShardId shard, const CommandView& command, LogTime at) {
-    const LedgerRules& rules = *command.rules;
-    if (shard != ShardOfRules(command.ledger, replayed_.shards()) ||
-        !RulesTakeEffect(rules_, rules, at, shard, shard))
-      return;
-    if (LedgerSettingsJson(rules) != LedgerSettingsJson(rules_))
-      changes_.push_back({Kind::kSettings, at.value, "", rules.version, LedgerSettingsJson(rules_),
-                          LedgerSettingsJson(rules)});
-    if (rules.chart_version != rules_.chart_version) {
-      changes_.push_back({Kind::kChart, at.value, "", rules.chart_version});
-      JsonFields chart(&changes_.back().after);
-      AddChartFields(chart, rules.chart);
-    }
-    if (rules.closed_through.has_value() && rules.closed_through != rules_.closed_through) {
-      changes_.push_back({Kind::kPeriod, at.value, DateText(*rules.closed_through)});
-      JsonFields(&changes_.back().after).Text("through", changes_.back().subject);
-    }
-    rules_ = rules;
-  }
-
-  Replayer& replayed_;
-  const std::string& ledger_;
-  LedgerRules rules_;
-  std::map<std::string, AccountSettings> accounts_;
-  std::map<std::string, std::string> annotations_;  // by transaction: `after` of its last change
-  std::vector<RecordedChange> changes_;
-};
-
-}  // namespace
-
-std::string_view RecordedChange::kind_name() const {
-  constexpr std::string_view kNames[] = {"create_ledger",  "change_ledger", "set_chart", "open_account",
-                                         "change_account", "close_period",  "annotate"};
-  return kNames[static_cast<size_t>(kind)];
-}
-
-std::string RecordedChange::id() const {
-  return absl::StrCat("!/", ToAbsl(kind_name()), subject.empty() ? "" : "/", subject,
-                      version == 0 ? "" : absl::StrCat("/", version));
-}
-
-absl::StatusOr<std::vector<RecordedChange>> ChangesOf(Replayer& replayed, const std::string& ledger) {
-  ChangeCollector collector(replayed, ledger);
-  collector.AddCreation();
+absl::Status ForEachChange(Replayer& replayed, std::optional<int64_t> after_us,
+                           absl::FunctionRef<void(RecordedChange)> take) {
+  ChangeCollector collector(replayed, after_us, take);
   for (ShardId shard; shard.value < replayed.shards(); ++shard.value) {
     if (absl::Status added = collector.AddShard(shard); !added.ok()) return added;
   }
-  return collector.Take();
+  collector.AddControls();
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<RecordedChange>> ChangesOf(
+    Replayer& replayed, std::optional<int64_t> after_us,
+    absl::FunctionRef<bool(const RecordedChange&)> is_wanted) {
+  std::vector<RecordedChange> changes;
+  std::set<LedgerKey> ended_ids;  // several nodes can finish one transaction, in different entries
+  const absl::Status read = ForEachChange(replayed, after_us, [&](RecordedChange change) {
+    const bool ends_id =
+        change.kind == RecordedChange::Kind::kDeclinedId || change.kind == RecordedChange::Kind::kCancelledId;
+    if (is_wanted(change) && (!ends_id || ended_ids.insert({change.ledger, change.subject}).second))
+      changes.push_back(std::move(change));
+  });
+  if (!read.ok()) return read;
+  std::ranges::sort(changes, {}, [](const RecordedChange& one) {
+    return std::tie(one.at_us, one.kind, one.ledger, one.subject, one.version);
+  });
+  return changes;
 }
 
 }  // namespace paxledger::backup

@@ -1,33 +1,31 @@
 #pragma once
 
-#include <string>
+#include <cstdint>
+#include <optional>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
+#include "absl/status/statusor.h"
+#include "backup/replay/recorded_change.h"
 #include "backup/replay/replayer.h"
-#include "ledger/account.h"
+#include "ledger/rules.h"
 
 namespace paxledger::backup {
 
-/// A request that changed a ledger without moving money.
-struct RecordedChange {
-  enum class Kind : uint8_t { kLedger, kSettings, kChart, kOpening, kAccount, kPeriod, kAnnotations };
-  Kind kind;
-  int64_t at_us = 0;
-  std::string subject{};  // the id of the account or transaction, or the last day of the period
-  uint64_t version = 0;   // that the account, the chart, the settings or the annotations have after it
-  std::string before{};   // of kSettings, kAccount and kAnnotations: the fields as JSON
-  std::string after{};    // the same, or the body of the request; empty for kOpening
-  AccountSpec spec{};     // of kOpening
-  bool has_personal_data = false;
-
-  std::string_view kind_name() const;
-  /// Stands in the column of transaction ids. No transaction has such an id.
-  std::string id() const;
-};
-
-/// In the order of time. Accounts that the chart opened on their first credit have no opening.
+/// Visits the changes of all ledgers that a restore to `after_us` leaves out. Those of one series come in their order. A control comes once, as
+/// the difference between its state at that time and its last one. Without a time, it comes once for each state that it has had.
+/// Accounts that the chart opened on their first credit have no opening.
 /// Errors: kDataLoss  a row is damaged
-[[nodiscard]] absl::StatusOr<std::vector<RecordedChange>> ChangesOf(Replayer& replayed,
-                                                                    const std::string& ledger);
+[[nodiscard]] absl::Status ForEachChange(Replayer& replayed, std::optional<int64_t> after_us,
+                                         absl::FunctionRef<void(RecordedChange)> take);
+
+/// Those of them that are wanted, in the order of time.
+[[nodiscard]] absl::StatusOr<std::vector<RecordedChange>> ChangesOf(
+    Replayer& replayed, std::optional<int64_t> after_us,
+    absl::FunctionRef<bool(const RecordedChange&)> is_wanted);
+
+// The fields of the requests that give these settings, as JSON.
+std::string LedgerSettingsJson(const LedgerRules& rules);
+std::string AccountSettingsJson(const AccountSettings& settings);
 
 }  // namespace paxledger::backup

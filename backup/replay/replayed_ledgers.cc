@@ -29,7 +29,8 @@ Transaction AsClientsKnowIt(Transaction body) {
 
 /// The transfers of an entry that debit accounts of its shard.
 absl::Status TakeRow(const EntryRow& row, CommandLookup& journal, Replayer& replayed, ShardId shard,
-                     absl::FunctionRef<void(const Booked&)> take) {
+                     absl::FunctionRef<void(std::span<const Booked>)> take) {
+  std::vector<Booked> part;
   auto posting = row.postings.begin();
   for (uint32_t number = 0; number < row.transactions.size(); ++number) {
     const PostedTransaction& place = row.transactions[number];
@@ -43,9 +44,12 @@ absl::Status TakeRow(const EntryRow& row, CommandLookup& journal, Replayer& repl
     const Transaction known = AsClientsKnowIt(body);
     for (size_t i = 0; i < posted.size(); ++i) {
       const Account* debit = replayed.machine(shard).FindAccount(DebitKey(body, body.transfers[i]));
-      if (debit != nullptr)
-        take({known, known.transfers[i], posted[i], debit->spec.asset, place.committed_at.value, place.held});
+      if (debit == nullptr) continue;
+      part.push_back({known, known.transfers[i], posted[i], debit->spec.asset, place.committed_at.value,
+                      place.held, body.ledger, shard});
     }
+    if (!part.empty()) take(part);
+    part.clear();
   }
   return absl::OkStatus();
 }
@@ -83,27 +87,53 @@ bool IsEmptied(Replayer& replayed, std::string_view stored_ledger) {
   return generation != 0 && !IsOfGeneration(stored_ledger, generation);
 }
 
-std::vector<AccountLine> AccountsOf(Replayer& replayed, std::string_view ledger) {
-  std::vector<AccountLine> lines;
+void ForEachAccount(Replayer& replayed, absl::FunctionRef<bool(const AccountRow&)> take) {
   for (uint32_t shard = 0; shard < replayed.shards(); ++shard) {
     for (std::string after; replayed.Hosts(ShardId{shard});) {
       const std::vector<AccountRow> rows =
           replayed.machine(ShardId{shard}).ListAllAccounts(after, kAccountsAtOnce);
       for (const AccountRow& row : rows) {
-        if (ClientsName(row.key.ledger) != ledger || IsEmptied(replayed, row.key.ledger)) continue;
-        lines.push_back({row.key.id, row.account});
+        if (!IsEmptied(replayed, row.key.ledger) && !take(row)) return;
       }
       if (rows.size() < kAccountsAtOnce) break;
       after.clear();
       AppendLedgerKey(&after, rows.back().key.ledger, rows.back().key.id);
     }
   }
-  std::sort(lines.begin(), lines.end(),
-            [](const AccountLine& a, const AccountLine& b) { return a.id < b.id; });
+}
+
+std::vector<AccountLine> AccountsOf(Replayer& replayed, std::string_view ledger) {
+  std::vector<AccountLine> lines;
+  ForEachAccount(replayed, [&](const AccountRow& row) {
+    if (ClientsName(row.key.ledger) == ledger) lines.push_back({row.key.id, row.account});
+    return true;
+  });
+  std::ranges::sort(lines, {}, &AccountLine::id);
   return lines;
 }
 
+absl::StatusOr<std::optional<Transaction>> FindCommitted(Replayer& replayed, const LedgerKey& key) {
+  const ShardId home = ShardOfTransaction(key.ledger, key.id, replayed.shards());
+  std::optional<Transaction> found;
+  for (const TransactionRecord& record : replayed.machine(home).FindTransaction(key)) {
+    if (record.decision.value_or(Decision{}).kind != DecisionKind::kCommitted) continue;
+    const absl::StatusOr<DecodedEntry> entry = DecodedEntry::Own(replayed.ReadValue(home, record.body_at));
+    if (!entry.ok()) return entry.status();
+    entry->ForEachCommand([&](const CommandView& command) {
+      // An earlier attempt in the same entry may have other transfers.
+      if (command.kind <= CommandKind::kPrepare && command.id == key.id && command.ledger == key.ledger &&
+          command.digest == record.of.digest && (!found.has_value() || command.attempt == record.of.attempt))
+        found = AsClientsKnowIt(command.body.Own());
+    });
+  }
+  return found;
+}
+
 absl::Status ForEachTransfer(Replayer& replayed, absl::FunctionRef<void(const Booked&)> take) {
+  return ForEachPart(replayed, [&take](std::span<const Booked> part) { std::ranges::for_each(part, take); });
+}
+
+absl::Status ForEachPart(Replayer& replayed, absl::FunctionRef<void(std::span<const Booked>)> take) {
   for (uint32_t shard = 0; shard < replayed.shards(); ++shard) {
     ShardMachine& machine = replayed.machine(ShardId{shard});
     CommandLookup journal([&](LogIndex index) { return replayed.ReadValue(ShardId{shard}, index); },

@@ -1,139 +1,255 @@
 #include "backup/resend/change_sender.h"
 
-#include <algorithm>
+#include <boost/json/object.hpp>
+#include <utility>
 
+#include "backup/replay/recorded_changes.h"
 #include "backup/resend/personal_data.h"
 #include "backup/resend/recorded_request.h"
+#include "base/digest.h"
 #include "base/json/exact_json.h"
 #include "base/json/json_objects.h"
 #include "base/text/url_encode.h"
 #include "clients/cpp/src/answer_status.h"
+#include "services/approvals/four_eyes.h"
 
 namespace paxledger::backup {
 
 namespace {
 
 using ChangeKind = RecordedChange::Kind;
+using ChangeAction = ChangeSeries::Step::Action;
 
-boost::json::object FieldsOf(const std::string& json) {
-  return ParseJsonObject(json).value_or(boost::json::object());
+bool IsOfSeries(ChangeKind kind) {
+  return kind == ChangeKind::kSettings || kind == ChangeKind::kChart || kind == ChangeKind::kAccount ||
+         kind == ChangeKind::kAnnotations;
 }
 
-/// The merge patch (RFC 7396) from `before` to `after`.
-boost::json::object PatchBetween(const boost::json::object& before, const boost::json::object& after) {
-  boost::json::object patch;
-  for (const auto& member : before) {
-    if (!after.contains(member.key())) patch[member.key()] = nullptr;
-  }
-  for (const auto& member : after) {
-    const boost::json::value* old = before.if_contains(member.key());
-    if (old != nullptr && *old == member.value()) continue;
-    const bool merges = old != nullptr && old->is_object() && member.value().is_object();
-    patch[member.key()] =
-        merges ? PatchBetween(old->get_object(), member.value().get_object()) : member.value();
-  }
-  return patch;
+bool CanBeUndone(ChangeKind kind) {
+  return IsOfSeries(kind) || kind == ChangeKind::kTokenBlock || kind == ChangeKind::kApprovalRules ||
+         kind == ChangeKind::kSuspension;
 }
 
-/// Whether `patch` would leave `current` as it is.
-bool IsApplied(const boost::json::object& patch, const boost::json::object& current) {
-  return std::all_of(patch.begin(), patch.end(), [&](const auto& member) {
-    const boost::json::value found =
-        current.contains(member.key()) ? current.at(member.key()) : boost::json::value();
-    if (member.value().is_object())
-      return IsApplied(member.value().get_object(), JsonObject(current, member.key()));
-    return found == member.value() || (member.value().is_null() && found == boost::json::object());
-  });
-}
-
-/// A chart is replaced as a whole, so an optional field that it lacks is null.
 boost::json::object FieldsAfter(const RecordedChange& change) {
-  boost::json::object after = FieldsOf(change.after);
-  if (change.kind != ChangeKind::kChart) return after;
-  for (const char* name : {"year_starts", "closing_code"}) after.emplace(name, nullptr);
-  return after;
+  return ParseJsonObject(change.after).value_or(boost::json::object());
 }
 
-boost::json::object BodyOf(const RecordedChange& change) {
-  const boost::json::object after = FieldsAfter(change);
-  boost::json::object body = PatchBetween(FieldsOf(change.before), after);
-  if (body.contains("search")) body["search"] = after.at("search");  // it is replaced as a whole
-  return body;
+/// Where the thing that the change is about can be read. Empty: the request is sent in any case.
+std::string ReadPathOf(const RecordedChange& change) {
+  const std::string target = RequestOf(change, change.ledger).target;
+  if (change.kind == ChangeKind::kLedger || change.kind == ChangeKind::kPeriod)
+    return LedgerPath(change.ledger);
+  if (change.kind == ChangeKind::kApprovalDeclined) return target.substr(0, target.rfind('/'));
+  return change.kind == ChangeKind::kTokenBlock ? "" : target;
 }
 
-ClientRequest RequestFor(const std::string& ledger_path, const RecordedChange& change) {
-  if (change.kind == ChangeKind::kLedger) return {HttpMethod::kPost, "/v1/ledgers", change.after};
-  if (change.kind == ChangeKind::kPeriod) return {HttpMethod::kPost, ledger_path + "/periods", change.after};
-  if (change.kind == ChangeKind::kChart) return {HttpMethod::kPut, ledger_path + "/chart", change.after};
-  if (change.kind == ChangeKind::kAnnotations)
-    return {HttpMethod::kPatch, ledger_path + "/transactions/" + UrlEncode(change.subject) + "/annotations",
-            ExactJsonText(BodyOf(change))};
-  return {HttpMethod::kPatch,
-          change.kind == ChangeKind::kAccount ? ledger_path + "/accounts/" + UrlEncode(change.subject)
-                                              : ledger_path,
-          ExactJsonText(BodyOf(change))};
-}
-
-/// Whether an earlier run has made the change. Making it again could undo a later one for a moment.
-bool IsPast(const RecordedChange& change, const RecordedChange& last, const boost::json::object& current) {
-  if (change.kind == ChangeKind::kLedger) return true;
-  if (change.kind == ChangeKind::kPeriod) return JsonText(current, "closed_through") >= change.subject;
-  // Versions prove nothing here, because others may have annotated the transaction since the restore.
-  if (change.kind == ChangeKind::kAnnotations) {
-    const boost::json::object newest = FieldsOf(last.after);
-    return JsonObject(current, "annotations") == JsonObject(newest, "annotations") || BodyOf(change).empty();
+/// For a change that belongs to no series. `current` is empty if the cluster does not have the thing.
+ChangeAction ActionFor(const RecordedChange& change, const boost::json::object& current) {
+  const auto send_if = [](const auto& is_due) {
+    return is_due ? ChangeAction::kSend : ChangeAction::kNothing;
+  };
+  // A key or a webhook that was created after the restore can have the same name.
+  const auto is_same = [&](std::string_view created) {
+    return JsonText(current, created) == JsonText(FieldsAfter(change), created);
+  };
+  const std::string status = JsonText(current, "status");
+  switch (change.kind) {
+    case ChangeKind::kLedger:
+      return send_if(current.empty());
+    case ChangeKind::kPeriod:
+      return send_if(JsonText(current, "closed_through") < change.subject);
+    case ChangeKind::kKeyRevoked:
+      return send_if(is_same("made_at") && status != "revoked");
+    case ChangeKind::kWebhookEnded:
+      return send_if(is_same("created_at") && (status == "active" || status == "paused"));
+    case ChangeKind::kApprovalDeclined:
+      if (status == "approved" || status == "done") return ChangeAction::kReportNewer;
+      return send_if(status == "pending");
+    case ChangeKind::kErasure:
+    case ChangeKind::kSuspension:
+      return send_if(status == "active");
+    case ChangeKind::kApprovalRules: {
+      const FourEyes rules = DecodeFourEyes(ExactJsonText(current)).value_or(FourEyes{});
+      if (!rules.any()) return ChangeAction::kSend;
+      return rules == DecodeFourEyes(change.after) ? ChangeAction::kNothing : ChangeAction::kReportNewer;
+    }
+    default:
+      return ChangeAction::kSend;
   }
-  if (IsApplied(BodyOf(change), current)) return true;
-  const bool has_version = change.kind == ChangeKind::kSettings ||
-                           static_cast<uint64_t>(JsonInteger(current, "version")) >= change.version;
-  return has_version && IsApplied(FieldsAfter(last), current);
-}
-
-bool NoteIfDeclined(const std::string& what, const ClientAnswer& answer, ResendTally* tally) {
-  const int status = answer.http_status;
-  if (!answer.failure.ok() || (status != 400 && status != 404 && status != 409 && status != 422))
-    return false;
-  tally->refused.push_back(absl::StrCat(what, ": ", DescribeProblem(status, answer.body)));
-  return true;
 }
 
 }  // namespace
 
-absl::Status OpenAccount(Client& client, const LedgerKey& key, AccountSpec spec, ResendTally* tally) {
+ClientRequest RequestOf(const RecordedChange& change, std::string_view ledger) {
+  using enum HttpMethod;
+  const std::string path = LedgerPath(ledger);
+  const std::string subject = UrlEncode(change.subject);
+  switch (change.kind) {
+    case ChangeKind::kLedger:
+      return {kPost, "/v1/ledgers", change.after};
+    case ChangeKind::kChart:
+      return {kPut, path + "/chart", change.after};
+    case ChangeKind::kAccount:
+      return {kPatch, path + "/accounts/" + subject, change.after};
+    case ChangeKind::kPeriod:
+      return {kPost, path + "/periods", change.after};
+    case ChangeKind::kAnnotations:
+      return {kPatch, path + "/transactions/" + subject + "/annotations", change.after};
+    case ChangeKind::kDeclinedId:
+    case ChangeKind::kCancelledId:
+      return CancelRequest(ledger, CancelTarget::kTransaction, change.subject);
+    case ChangeKind::kKeyRevoked:
+      return {kDelete, "/v1/access/keys/" + subject};
+    case ChangeKind::kTokenBlock:
+      return {kPost, "/v1/access/blocked-tokens", change.after};
+    case ChangeKind::kApprovalDeclined:
+      return {kPost, path + "/approvals/" + subject + "/decline", change.after};
+    case ChangeKind::kWebhookEnded:
+      return {kDelete, path + "/webhooks/" + subject};
+    case ChangeKind::kErasure:
+      return {kDelete, path + "/subjects/" + subject + "/key"};
+    case ChangeKind::kApprovalRules: {
+      boost::json::object rules = FieldsAfter(change);
+      rules.erase("ledger");
+      return {kPut, path + "/approval-rules", ExactJsonText(rules)};
+    }
+    case ChangeKind::kSuspension:
+      return {kPut, path + "/status", change.after};
+    default:
+      return {kPatch, path, change.after};
+  }
+}
+
+std::string ChangeSender::ReceiptPath(const RecordedChange& change) const {
+  const Digest digest = Sha256(absl::StrCat(cluster_id_, " ", change.ledger, " ", change.id()));
+  return absl::StrCat(LedgerPath(change.ledger.empty() ? "main" : change.ledger),
+                      "/transactions/resent:", digest.hex().substr(0, 32));
+}
+
+absl::StatusOr<bool> ChangeSender::HasReceipt(const RecordedChange& change) {
+  const ClientAnswer answer = client_.Call({.target = ReceiptPath(change)});
+  if (!answer.failure.ok() || answer.http_status == 401 || answer.http_status > 422)
+    return AnswerStatus(answer);
+  return answer.http_status == 200;
+}
+
+absl::Status ChangeSender::WriteReceipt(const RecordedChange& change) {
+  const ClientAnswer answer = client_.Call({HttpMethod::kPost, ReceiptPath(change) + "/cancel", "{}"});
+  // An old format level cannot cancel ids. Without a receipt, a later run takes the change for somebody else's, and reports what follows it.
+  return ProblemCode(answer.body) == "upgrade_unfinished" || answer.http_status == 403 ? absl::OkStatus()
+                                                                                       : AnswerStatus(answer);
+}
+
+absl::Status ChangeSender::AddListed(const RecordedChange& change) {
+  if (!IsOfSeries(change.kind)) return absl::OkStatus();
+  const absl::StatusOr<bool> is_sent = HasReceipt(change);
+  if (!is_sent.ok()) return is_sent.status();
+  positions_[{change.ledger, change.id()}] = series_[{change.ledger, change.series()}].Add(
+      change, *is_sent ? ChangeSeries::Role::kSent : ChangeSeries::Role::kListed);
+  return absl::OkStatus();
+}
+
+void ChangeSender::AddSkipped(const RecordedChange& change) {
+  if (IsOfSeries(change.kind))
+    series_[{change.ledger, change.series()}].Add(change, ChangeSeries::Role::kSkipped);
+}
+
+absl::Status ChangeSender::OpenAccount(const LedgerKey& key, AccountSpec spec) {
   const bool sealed = !spec.extras->personal.sealed.empty();
-  ClientAnswer answer = client.Call(RequestOf(key, spec));
+  ClientAnswer answer = client_.Call(RequestOf(key, spec));
   if (RefusesSubject(answer)) {
     spec.extras.Edit().personal = {};
-    answer = client.Call(RequestOf(key, spec));
+    answer = client_.Call(RequestOf(key, spec));
   }
   if (answer.http_status == 404)
     return absl::FailedPreconditionError(
         absl::StrCat("the cluster has no ledger ", key.ledger,
                      ": create it with `ledgerctl ledger create`, then run this command again"));
-  if (answer.http_status == 201 && sealed) tally->notes.push_back(SealedNote("account " + key.id));
-  return answer.http_status == 409 || NoteIfDeclined("account " + key.id, answer, tally)
-             ? absl::OkStatus()
-             : AnswerStatus(answer);
+  if (answer.http_status == 403 && !IsLedgerInactive(answer)) return AnswerStatus(answer);
+  if (answer.http_status == 201 && sealed) tally_.notes.push_back(SealedNote("account " + key.id));
+  const auto exists = [&] {
+    return client_.Call({.target = LedgerPath(key.ledger) + "/accounts/" + UrlEncode(key.id)}).http_status ==
+           200;
+  };
+  if (answer.http_status == 409 || (IsLedgerInactive(answer) && exists())) return absl::OkStatus();
+  return tally_.NoteIfDeclined("account " + key.id, answer) ? absl::OkStatus() : AnswerStatus(answer);
 }
 
-absl::Status SendChange(Client& client, const std::string& ledger, const RecordedChange& change,
-                        const RecordedChange& last, ResendTally* tally) {
-  const std::string ledger_path = "/v1/ledgers/" + UrlEncode(ledger);
-  ClientRequest request = RequestFor(ledger_path, change);
-  const absl::StatusOr<boost::json::object> current =
-      ReadObject(client.Call({.target = request.method == HttpMethod::kPost ? ledger_path : request.target}));
-  if (!current.ok() && !absl::IsNotFound(current.status())) return current.status();
-  if (change.has_personal_data) tally->notes.push_back(SealedNote(change.id()));
-  if (current.ok() && IsPast(change, last, *current)) return absl::OkStatus();
-  if (change.kind == ChangeKind::kPeriod && !tally->refused.empty()) {
-    tally->refused.push_back(change.id() + ": the period stays open, because something else was declined");
+absl::StatusOr<ChangeSeries::Step> ChangeSender::Plan(const RecordedChange& change) {
+  const bool is_of_series = IsOfSeries(change.kind);
+  if (!is_of_series && CanBeUndone(change.kind)) {
+    const absl::StatusOr<bool> is_sent = HasReceipt(change);
+    if (!is_sent.ok()) return is_sent.status();
+    if (*is_sent) return ChangeSeries::Step{};
+  }
+  const std::string body = RequestOf(change, change.ledger).body;
+  const std::string path = ReadPathOf(change);
+  if (path.empty()) return ChangeSeries::Step{ChangeAction::kSend, body};
+  const ClientAnswer answer = client_.Call({.target = path});
+  const bool is_missing = answer.http_status == 404;
+  if (answer.http_status == 403 || answer.http_status == 410 ||
+      (is_missing && is_of_series && change.kind != ChangeKind::kChart)) {
+    tally_.NoteIfDeclined(change.id(), answer);
+    return ChangeSeries::Step{};
+  }
+  if (RefusesSubject(answer)) return ChangeSeries::Step{};
+  absl::StatusOr<boost::json::object> current = is_missing ? boost::json::object() : ReadObject(answer);
+  if (!current.ok()) return current.status();
+  // A ledger shows its settings only after their first change.
+  if (change.kind == ChangeKind::kSettings && !current->contains("time_zone"))
+    current = ParseJsonObject(LedgerSettingsJson({}));
+  if (!is_of_series) return ChangeSeries::Step{ActionFor(change, *current), body};
+  return series_.at({change.ledger, change.series()})
+      .Plan(positions_.at({change.ledger, change.id()}), *current);
+}
+
+absl::Status ChangeSender::CancelId(const RecordedChange& change) {
+  ClientRequest request = RequestOf(change, change.ledger);
+  const ClientAnswer earlier = client_.Call({.target = request.target.substr(0, request.target.rfind('/'))});
+  const ClientAnswer answer = client_.Call(std::move(request));
+  if (tally_.NoteIfDeclined(change.id(), answer)) return absl::OkStatus();
+  const absl::StatusOr<boost::json::object> outcome = ReadObject(answer);
+  if (!outcome.ok()) return outcome.status();
+  const std::string status = JsonText(*outcome, "status");
+  if (status == "cancelled" && earlier.http_status == 404) ++tally_.changes;
+  if (status != "cancelled" && status != "refused") {
+    tally_.refused.push_back(absl::StrCat(change.id(),
+                                          ": the old cluster booked nothing under this id, but it is ",
+                                          status, " in this one. Void or refund it if it is not wanted"));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status ChangeSender::Send(const RecordedChange& change, const std::string& waits_for) {
+  if (change.kind == ChangeKind::kByHand) {
+    tally_.by_hand.push_back(absl::StrCat(change.id(), ": ", change.effect));
     return absl::OkStatus();
   }
-  const ClientAnswer answer = client.Call(std::move(request));
-  if (NoteIfDeclined(change.id(), answer, tally)) return absl::OkStatus();
-  absl::Status sent = AnswerStatus(answer);
-  if (sent.ok()) ++tally->changes;
-  return sent;
+  if (change.kind == ChangeKind::kDeclinedId || change.kind == ChangeKind::kCancelledId)
+    return CancelId(change);
+  const absl::StatusOr<ChangeSeries::Step> step = Plan(change);
+  if (!step.ok()) return step.status();
+  if (change.has_personal_data) tally_.notes.push_back(SealedNote(change.id()));
+  ClientRequest request = RequestOf(change, change.ledger);
+  if (step->action == ChangeAction::kReportNewer) {
+    tally_.refused.push_back(absl::StrCat(change.id(), ": not repeated, because ", ReadPathOf(change),
+                                          " has changed since the restore. The old cluster set ",
+                                          change.after));
+  }
+  if (step->action != ChangeAction::kSend) return absl::OkStatus();
+  if (!waits_for.empty()) {
+    tally_.refused.push_back(absl::StrCat(change.id(), ": ", waits_for));
+    return absl::OkStatus();
+  }
+  request.body = step->body;
+  if (step->if_version.has_value()) request.if_match = absl::StrCat("\"", *step->if_version, "\"");
+  const ClientAnswer answer = client_.Call(std::move(request));
+  if (tally_.NoteIfDeclined(change.id(), answer)) return absl::OkStatus();
+  if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
+  ++tally_.changes;
+  if (IsOfSeries(change.kind))
+    series_.at({change.ledger, change.series()}).NoteSent(positions_.at({change.ledger, change.id()}));
+  return CanBeUndone(change.kind) ? WriteReceipt(change) : absl::OkStatus();
 }
 
 }  // namespace paxledger::backup

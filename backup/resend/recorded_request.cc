@@ -79,6 +79,8 @@ std::string AddTransaction(const Transaction& transaction, const std::vector<std
 
 }  // namespace
 
+std::string LedgerPath(std::string_view ledger) { return "/v1/ledgers/" + UrlEncode(ledger); }
+
 std::string RefundedAsOne(const Transaction& transaction) {
   const Transfer& first = transaction.transfers.front();
   return transaction.transfers.size() > 1 && IsPart(first) && !transaction.derived.any()
@@ -91,13 +93,12 @@ ClientRequest RequestOf(const Transaction& transaction, const std::vector<std::s
   const bool expiry = transaction.transfers.front().kind == TransferKind::kExpire;
   const std::string path = AddTransaction(
       transaction, original, JsonFields(&request.body).TextIfAny("id", expiry ? "" : transaction.id));
-  request.target = absl::StrCat("/v1/ledgers/", UrlEncode(transaction.ledger), "/", path);
+  request.target = absl::StrCat(LedgerPath(transaction.ledger), "/", path);
   return request;
 }
 
 ClientRequest RequestOf(const LedgerKey& key, const AccountSpec& spec) {
-  ClientRequest request{.method = HttpMethod::kPost,
-                        .target = absl::StrCat("/v1/ledgers/", UrlEncode(key.ledger), "/accounts")};
+  ClientRequest request{.method = HttpMethod::kPost, .target = LedgerPath(key.ledger) + "/accounts"};
   {
     JsonFields to(&request.body);
     to.Text("id", key.id)

@@ -25,8 +25,8 @@ TransactionSender::TransactionSender(Client& client, const std::string& ledger,
 }
 
 absl::StatusOr<boost::json::object> TransactionSender::ReadTransfer(const std::string& id) {
-  return ReadObject(client_.Call(
-      {.target = absl::StrCat("/v1/ledgers/", UrlEncode(ledger_), "/transfers/", UrlEncode(id))}));
+  return ReadObject(
+      client_.Call({.target = absl::StrCat(LedgerPath(ledger_), "/transfers/", UrlEncode(id))}));
 }
 
 absl::StatusOr<std::string> TransactionSender::StatusOf(const std::string& id) {
@@ -100,6 +100,13 @@ absl::Status TransactionSender::SendScheduledPayment(RecordedTransaction payment
                                           ": create a transfer if the money is still owed"));
   }
   return absl::OkStatus();
+}
+
+bool TransactionSender::IsBooked(const Transfer& transfer) {
+  const bool is_expiry = transfer.kind == TransferKind::kExpire;
+  const absl::StatusOr<boost::json::object> now = ReadTransfer(is_expiry ? transfer.of : transfer.id);
+  return now.ok() && !JsonText(*now, "committed_at").empty() &&
+         !(is_expiry && JsonText(*now, "status") == "pending");
 }
 
 bool TransactionSender::IsThereSealed(const Transfer& transfer) {
@@ -184,11 +191,13 @@ absl::Status TransactionSender::Book(const RecordedTransaction& recorded) {
 absl::Status TransactionSender::Count(const Transaction& transaction, const ClientAnswer& answer) {
   if (!answer.failure.ok()) return WithContext(transaction.id, AnswerStatus(answer));
   const TransferKind kind = transaction.transfers.front().kind;
+  const bool is_inactive = IsLedgerInactive(answer);
   const bool is_declined =
-      answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422;
+      is_inactive || answer.http_status == 404 || answer.http_status == 409 || answer.http_status == 422;
   // Its payment follows, and is counted.
   if (is_declined && kind == TransferKind::kPlan && paid_.contains(transaction.id)) return absl::OkStatus();
-  if (kind == TransferKind::kExpire && ProblemCode(answer.body) == "pending_expired") {
+  if ((kind == TransferKind::kExpire && ProblemCode(answer.body) == "pending_expired") ||
+      (is_inactive && IsBooked(transaction.transfers.front()))) {
     ++tally_.there;
   } else if (is_declined) {
     tally_.refused.push_back(

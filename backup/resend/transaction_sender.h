@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "backup/resend/recorded_amounts.h"
-#include "backup/resend/resend.h"
+#include "backup/resend/resend_tally.h"
 
 namespace paxledger::backup {
 
@@ -28,6 +28,7 @@ class TransactionSender {
   absl::StatusOr<boost::json::object> ReadTransfer(const std::string& id);
   /// Empty if the cluster does not have the transfer.
   absl::StatusOr<std::string> StatusOf(const std::string& id);
+  bool IsBooked(const Transfer& transfer);
   bool IsThereSealed(const Transfer& transfer);
   ClientAnswer DryRun(const std::vector<std::string>& original, Transaction* transaction);
   absl::Status SendScheduled(const RecordedTransaction& recorded);

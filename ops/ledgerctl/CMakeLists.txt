@@ -21,7 +21,7 @@ paxledger_library(ledgerctl_commands
     audit/audit_report.cc audit/audit_run.cc audit/audit_verify.cc audit/audit_watch.cc
     audit/audit_settings.cc audit/help_audit.cc audit/proof_file.cc audit/reconciliation_view.cc
   GROUP COLD
-    backup/backup_access_changes.cc backup/backup_command.cc backup/backup_flags.cc backup/backup_read.cc backup/backup_resend.cc
+    backup/backup_access_changes.cc backup/backup_command.cc backup/backup_copy.cc backup/backup_flags.cc backup/backup_read.cc backup/backup_resend.cc
     backup/backup_run.cc backup/backup_salvage.cc backup/backup_verify.cc backup/backup_writer.cc backup/https_journal_source.cc
     backup/metrics_server.cc backup/backup_maintenance.cc backup/archive_maintenance.cc
   GROUP COLD

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "backup/copy/copy_position.h"
 #include "backup/format/journal_feed.h"
 #include "backup/format/slice.h"
 #include "backup/resend/id_list.h"
@@ -66,7 +67,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   backup::ReadEntries({{}, {std::string(input)}}, &marks, [](const backup::CopiedEntry&) {
     return absl::OkStatus();
   }).IgnoreError();
-  backup::ReadIdList(input).IgnoreError();
+  backup::DecodeCopyPosition(input).IgnoreError();
+  for (const char* ledger : {"", "main"}) backup::ReadIdList(input, ledger).IgnoreError();
   LineOfKey(input, "a[1].b");
   return 0;
 }

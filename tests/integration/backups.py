@@ -3,7 +3,7 @@ import json
 import os
 import subprocess
 
-from cluster import Cluster, program
+from cluster import Cluster, program, until
 
 
 class Backup:
@@ -18,6 +18,10 @@ class Backup:
 
     def copy(self, cluster=None, check=True):
         return (cluster or self.cluster).ledgerctl("backup", "run", "--once", *self.to, check=check)
+
+    def copy_until(self, point):
+        """So that a restore to that time is possible."""
+        until(lambda: self.copy() and (self.status()["restorable_until"] or "") > point, 60, "the backup reaches the point")
 
     def start_writer(self):
         cluster = self.cluster

@@ -164,6 +164,39 @@ done"""),
             section("operating/restore.md", "Salvage entries from surviving disks").replace("/mnt/dc1 /mnt/dc2", "var/dc?/data")])
         self.follow(text.replace("/mnt/backup", "$PWD/backup").replace("2026-12-19T11:59:00Z", "$point"))
 
+    def test_copying_and_moving_a_ledger(self):
+        page = (ROOT / "docs/operating/copy-a-ledger.md").read_text(encoding="utf-8")
+        copy, move = page.split("## Move a ledger to another cluster")
+        first_pass, rest = move.split("2. Suspend the source, and bring")
+        pay = "ledgerctl transfer create --debit bank --credit ada"
+        back_up = "ledgerctl backup run --to file:/mnt/backup --recipient backup.pub --once"
+        text = "".join([
+            shell(f"""source ops/dev-shell.sh
+mkdir /mnt/backup scratch && ledgerctl backup key --out backup.key >backup.pub
+ledgerd try --folder var/west >var/west.log &
+until grep -qsx ready var/west.log; do sleep 0.1; done; kill $! && wait $!
+jq 'del(.api_keys[].ledgers)' var/west/node.json >var/west/all.json
+ledgerd run --config var/west/all.json 2>var/west.log &
+west=$!
+ledgerctl ledger create shop && ledgerctl account create bank --asset USD/2 --ledger shop
+api ${{main%main}}shop/accounts --fail -d '{{"id":"ada","asset":"USD/2","subject":"ada","personal":{{"name":"Ada"}}}}'
+api $main/transfers --fail -d '{{"id":"gift","debit_account":"hello-alice","credit_account":"ada","credit_ledger":"shop","amount":"400"}}'
+point=$(date -u +%FT%T.%6NZ)
+{pay} --ledger shop --amount 90.00
+until [[ $(ledgerctl backup status --from file:/mnt/backup --json | jq -r '.. | .restorable_until? | strings') > $point ]]; do
+  sleep 2; {back_up}
+done"""),
+            copy,
+            shell(f"until {pay} --ledger shop-2 --amount 0.20 --id one; do sleep 0.2; done\n{back_up}\n"
+                  "until curl -sf --cacert var/west/ca.pem https://127.0.0.1:7100/readyz; do sleep 0.1; done"),
+            first_pass,
+            shell(f"{pay} --ledger shop-2 --amount 0.03\nledgerctl backup copy $backup $new $old --ledger shop-2 --as shop-2  # exits with 3"),
+            rest,
+            shell("ledgerctl account show ada --ledger shop-2 $new --json | jq -r .balances.credits_posted\n#> 423\n"
+                  "curl -sS --cacert var/west/ca.pem -H \"Authorization: Bearer $(cat var/west/api-key)\" "
+                  "https://127.0.0.1:7100/v1/ledgers/shop-2/accounts/ada/personal | jq -r .personal.name\n#> Ada\nkill $west")])
+        self.follow(text.replace("/mnt/backup", "$PWD/backup").replace("2026-12-19T11:59:00Z", "$point"))
+
     def test_a_wrong_page_is_noticed(self):
         _, differences = run("```sh\necho one\n#> o…\necho two\n#> one\ntrue  # exits with 1\nfalse  # exits with 1\n```\n")
         self.assertEqual(differences, ["FAILED (0): expected exit code 1", "not printed: one"])

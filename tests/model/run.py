@@ -30,6 +30,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--old-release", action="store_true", help="tolerate the absence of the fields and routes of format level 7")
     parser.add_argument("--archive", action="store_true", help="move history to an archive while the histories run")
     parser.add_argument("--paused", action="store_true", help="run with the setting timers.paused")
+    parser.add_argument("--copies", action="store_true", help="at the end, copy each ledger from a backup and compare it with its source")
     parser.add_argument("--patience", type=float, default=Options.patience_seconds, metavar="SECONDS",
                         help="the deadline for events, webhooks, expiries and scheduled payments (default: %(default)s)")
     return parser.parse_args()
@@ -61,7 +62,8 @@ def _print_failures(arguments: argparse.Namespace, options: Options, summary: ru
 def main() -> int:
     arguments = _parse_arguments()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # So that the cluster is stopped and removed.
-    options = Options(arguments.bin, arguments.old_release, arguments.contract, arguments.patience, arguments.archive, arguments.paused)
+    options = Options(arguments.bin, arguments.old_release, arguments.contract, arguments.patience, arguments.archive, arguments.paused,
+                      arguments.copies)
     if arguments.replay:
         return _replay(options, arguments.replay)
     began = time.monotonic()

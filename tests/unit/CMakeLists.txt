@@ -83,7 +83,8 @@ paxledger_test(audit_test unit AREA audit SOURCES
 
 paxledger_test(backup_test unit AREA backup SOURCES backup/backup_format_test.cc backup/backup_aws_test.cc backup/backup_copier_test.cc backup/backup_cut_test.cc
   GROUP backup/backup_snapshot_test.cc backup/replayer_test.cc
-  LIBS audit_core backup_replay txn_core)
+  GROUP backup/change_series_test.cc backup/control_changes_test.cc backup/copied_transaction_test.cc
+  LIBS audit_core backup_replay backup_tools services_webhooks txn_core)
 
 paxledger_test(exporter_test unit AREA warehouse SOURCES warehouse/exporter_test.cc LIBS warehouse_core)
 paxledger_test(usage_test unit AREA warehouse SOURCES warehouse/usage_test.cc LIBS warehouse_usage)

@@ -1,4 +1,5 @@
-// `ledgerctl backup access-changes`: the changes to API keys and blocked tokens that a point-in-time restore undoes.
+// `ledgerctl backup access-changes`: the controls that a point-in-time restore undoes.
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -6,8 +7,10 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
-#include "backup/replay/access_changes.h"
+#include "audit/report/text.h"
 #include "backup/replay/gap_bridge.h"
+#include "backup/replay/recorded_changes.h"
+#include "backup/replay/replayed_ledgers.h"
 #include "base/json/json_fields.h"
 #include "base/text/moment.h"
 #include "ops/ledgerctl/backup/backup_flags.h"
@@ -21,11 +24,12 @@ namespace {
 
 constexpr std::string_view kName = "ledgerctl backup access-changes";
 constexpr char kHelp[] =
-    R"(List the changes to API keys and blocked tokens that a point-in-time restore undoes.
+    R"(List the changes to keys and other controls that a point-in-time restore undoes.
 
 Usage: ledgerctl backup access-changes --from URL --identity FILE --scratch DIR --after TIME [flags]
 
-Give the time that you restored to. A key that was revoked or rotated later works again in the restored cluster, with its old secret.
+Give the time that you restored to. The list covers API keys, blocked tokens, approvals and their rules, webhooks, cancelled ids, erasures,
+settings, and new or suspended ledgers. `ledgerctl backup resend` repeats those that only forbid, and you repeat the others.
 Changes that never reached the backup cannot be listed.
 
 Examples:
@@ -40,23 +44,49 @@ Exit codes:
   4  the store does not respond
 )";
 
-using backup::LostChange;
+using backup::RecordedChange;
 
-void PrintLostChanges(const Arguments& arguments, const std::vector<LostChange>& lost) {
+/// Scripts know the changes of keys and blocks by other names than `backup read` has.
+std::string_view NameOfChange(const RecordedChange& change) {
+  constexpr std::pair<std::string_view, std::string_view> kNames[] = {{"create_key", "created"},
+                                                                      {"revoke_key", "revoked"},
+                                                                      {"rotate_key", "rotated"},
+                                                                      {"block_token", "token_block"},
+                                                                      {"unblock_token", "token_block"}};
+  for (const auto& [kind, name] : kNames) {
+    if (kind == change.kind_name()) return name;
+  }
+  return change.kind_name();
+}
+
+void PrintLostChanges(const Arguments& arguments, std::vector<RecordedChange> lost, const backup::Cut& cut) {
+  std::ranges::sort(lost, {},
+                    [](const RecordedChange& one) { return std::tie(one.ledger, one.subject, one.kind); });
+  const auto is_resent = [](const RecordedChange& one) { return one.kind != RecordedChange::Kind::kByHand; };
   if (arguments.Given("json")) {
     std::string out;
-    JsonFields(&out).List("data", lost, [](const LostChange& one, std::string* to) {
-      JsonFields(to).Text("change", one.change).Text("name", one.name);
-    });
-    WriteJson(out);
-  } else if (lost.empty()) {
-    Say("the backup has no change to API keys or blocked tokens after %s\n", arguments.Get("after"));
-  } else {
-    TextTable table({"change", "key or token", "in the restored cluster"});
-    for (const LostChange& one : lost)
-      table.Add({std::string(one.change), one.name, std::string(one.effect)});
-    WriteTable(table);
+    JsonFields(&out)
+        .List("data", lost,
+              [&](const RecordedChange& one, std::string* to) {
+                JsonFields(to)
+                    .Text("change", NameOfChange(one))
+                    .Text("name", one.subject)
+                    .TextOrNull("ledger", one.ledger)
+                    .Flag("resent", is_resent(one))
+                    .Text("effect", one.effect);
+              })
+        .Text("complete_until", audit::TimeText(cut.at_us));
+    return WriteJson(out);
   }
+  TextTable table({"ledger", "change", "name", "repeated by", "in the restored cluster"});
+  for (const RecordedChange& one : lost) {
+    table.Add({one.ledger.empty() ? "*" : one.ledger, std::string(NameOfChange(one)), one.subject,
+               is_resent(one) ? "resend" : "you", one.effect});
+  }
+  if (lost.empty())
+    Say("the backup has no change to keys or other controls after %s\n", arguments.Get("after"));
+  if (!lost.empty()) WriteTable(table);
+  SayWhereBackupEnds(kName, cut);
 }
 
 ExitCode ListAccessChanges(const Arguments& arguments) {
@@ -70,13 +100,24 @@ ExitCode ListAccessChanges(const Arguments& arguments) {
   const absl::Status bridged =
       backup::BridgeGap(opened->source, *after_us, opened->workspace, &opened->listing);
   if (!bridged.ok()) return ReportBackupError(kName, bridged);
-  const absl::StatusOr<std::vector<LostChange>> lost =
-      backup::FindLostAccessChanges(opened->source, opened->listing, *after_us, opened->workspace);
-  if (!lost.ok()) return ReportBackupError(kName, lost.status());
-  PrintLostChanges(arguments, *lost);
+  const backup::BackupSource& source = opened->source;
+  const absl::StatusOr<backup::Cut> cut =
+      backup::NewestCut(*source.store, opened->listing, source.identities);
+  if (!cut.ok()) return ReportBackupError(kName, cut.status());
+  const auto list = [&](backup::Replayer& replayed) {
+    absl::StatusOr<std::vector<RecordedChange>> lost =
+        backup::ChangesOf(replayed, *after_us, [](const RecordedChange& change) {
+          return change.is_control() || change.kind == RecordedChange::Kind::kLedger;
+        });
+    if (lost.ok()) PrintLostChanges(arguments, *std::move(lost), *cut);
+    return lost.status();
+  };
+  const absl::Status listed = backup::ReadReplayed(source, opened->listing, *cut, opened->workspace, list);
+  if (!listed.ok()) return ReportBackupError(kName, listed);
   if (!opened->listing.has_hole()) return ExitCode::kOk;
   Complain(
-      "%s: the backup has a gap, so later changes may be missing. Review all API keys of the restored "
+      "%s: the backup has a gap, so later changes may be missing. Review all keys and controls of the "
+      "restored "
       "cluster\n",
       kName);
   return ExitCode::kUnfinished;

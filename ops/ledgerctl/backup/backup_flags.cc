@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "audit/report/text.h"
 #include "backup/replay/gap_bridge.h"
 #include "ops/ledgerctl/cli/progress.h"
 #include "ops/ledgerctl/cli/read_file.h"
@@ -33,7 +34,8 @@ class ScratchFolder {
       return absl::InvalidArgumentError(absl::StrCat("another command is using --scratch ", scratch));
     std::error_code error;
     for (const fs::directory_entry& entry : fs::directory_iterator(scratch, error)) {
-      if (entry.path() != folder->path() && entry.path().filename() != "lost+found")
+      const std::string name = entry.path().filename();
+      if (entry.path() != folder->path() && name != "lost+found" && !name.starts_with(kCopyPositionPrefix))
         return absl::InvalidArgumentError(absl::StrCat("--scratch ", scratch, " must be an empty folder"));
     }
     fs::remove_all(folder->path(), error);
@@ -132,6 +134,20 @@ absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at)
   }
   opened.listing = std::move(found->listing);
   return std::move(found->cut);
+}
+
+absl::StatusOr<std::string> LedgerOrAll(const Arguments& arguments) {
+  const bool is_all = arguments.Given("all-ledgers");
+  if (is_all && arguments.Given("ledger"))
+    return absl::InvalidArgumentError("--all-ledgers cannot be combined with --ledger");
+  if (!is_all && arguments.Get("ledger").empty())
+    return absl::InvalidArgumentError("--ledger must not be empty");
+  return is_all ? "" : arguments.Get("ledger");
+}
+
+void SayWhereBackupEnds(std::string_view name, const backup::Cut& cut) {
+  Complain("%s: the backup is complete up to %s; later transfers and controls may be missing\n", name,
+           audit::TimeText(cut.at_us));
 }
 
 std::vector<Flag> WithArchiveFlags(std::vector<Flag> own) {

@@ -17,6 +17,8 @@
 namespace paxledger {
 
 class ScratchFolder;
+/// The only files that stay in --scratch between commands.
+inline constexpr std::string_view kCopyPositionPrefix = "paxledger-copy-";
 
 /// --from, --identity, --scratch, --cluster; --json and --help where `own` has no --help. `own` comes first.
 std::vector<Flag> WithBackupFlags(std::vector<Flag> own);
@@ -37,6 +39,12 @@ struct OpenedBackup {
 /// It also brings the listing up to date.
 /// Errors: those of `ParseRecoveryTarget` and `ChooseRecoveryPoint`
 [[nodiscard]] absl::StatusOr<backup::Cut> FindCut(OpenedBackup& opened, const std::string& at);
+
+/// The value of --ledger, or an empty text for --all-ledgers.
+/// Errors: kInvalidArgument  both are given
+[[nodiscard]] absl::StatusOr<std::string> LedgerOrAll(const Arguments& arguments);
+/// Says on standard error from which time on a list of changes can be incomplete.
+void SayWhereBackupEnds(std::string_view name, const backup::Cut& cut);
 
 /// Adds --archive and --archive-key.
 std::vector<Flag> WithArchiveFlags(std::vector<Flag> own);

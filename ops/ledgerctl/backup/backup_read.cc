@@ -45,6 +45,7 @@ Exit codes:
 std::vector<Flag> ReadFlags() {
   return WithBackupFlags(
       {{"ledger", "NAME", "main", "the ledger to show"},
+       {"all-ledgers", "", "", "with csv: all ledgers, with a last column `ledger`"},
        {"at", "TIME", "", "the point in time, in RFC 3339 format, or `gap` (default: the end of the backup)"},
        {"format", "FORMAT", "table", "the output format"},
        {"account", "ID", "", "only this account"},
@@ -74,9 +75,12 @@ absl::Status CheckFormat(const Arguments& arguments) {
     return absl::InvalidArgumentError("camt.053 is the statement of one account: give --account");
   if (format != "csv" && arguments.Given("after"))
     return absl::InvalidArgumentError("--after requires --format csv");
+  if (arguments.Given("all-ledgers") && (format != "csv" || arguments.Given("account")))
+    return absl::InvalidArgumentError(
+        "--all-ledgers requires --format csv, and cannot be combined with --account");
   if (format != "table" && arguments.Given("json"))
     return absl::InvalidArgumentError("--json cannot be combined with --format");
-  return absl::OkStatus();
+  return LedgerOrAll(arguments).status();
 }
 
 void Print(const Arguments& arguments, const std::vector<Line>& lines, int64_t at_us) {
@@ -121,12 +125,13 @@ absl::Status Export(const backup::LedgerPart& part, const std::string& format, i
 
 ExitCode ShowLedger(const Arguments& arguments, backup::Replayer& replayed, const backup::Cut& cut,
                     int64_t after_us) {
-  backup::LedgerPart part{replayed, arguments.Get("ledger"), arguments.Get("account"),
-                          backup::AccountsOf(replayed, arguments.Get("ledger")), cut.at_us};
+  backup::LedgerPart part{replayed, *LedgerOrAll(arguments), arguments.Get("account"), {}, cut.at_us};
+  if (!part.ledger.empty()) part.accounts = backup::AccountsOf(replayed, part.ledger);
+  if (part.ledger.empty()) SayWhereBackupEnds(kName, cut);
   for (const backup::Mark& mark : cut.shards) part.at_us = std::max(part.at_us, mark.clock_us);
   if (!part.account.empty())
     std::erase_if(part.accounts, [&](const Line& line) { return line.id != part.account; });
-  if (part.accounts.empty()) {
+  if (part.accounts.empty() && !part.ledger.empty()) {
     Complain("%s: ledger %s has no account %sat that time\n", kName, part.ledger,
              part.account.empty() ? "" : part.account + " ");
     return ExitCode::kUnfinished;

@@ -53,6 +53,7 @@ CliCommand BackupRunCommand();
 CliCommand BackupVerifyCommand();
 CliCommand BackupReadCommand();
 CliCommand BackupResendCommand();
+CliCommand BackupCopyCommand();
 CliCommand BackupAccessChangesCommand();
 CliCommand BackupSalvageCommand();
 CliCommand BackupExpireCommand();

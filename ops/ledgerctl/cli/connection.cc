@@ -130,6 +130,20 @@ absl::StatusOr<ClientOptions> ReadClientOptions(const Arguments& arguments, size
   return options;
 }
 
+absl::StatusOr<std::unique_ptr<Client>> ConnectToOther(const Arguments& arguments,
+                                                       const std::string& prefix) {
+  absl::StatusOr<ClientOptions> options = ReadClientOptions(arguments, 1);
+  if (!options.ok()) return options.status();
+  absl::StatusOr<std::vector<std::string>> endpoints = SplitEndpoints(arguments.Get(prefix + "endpoints"));
+  if (!endpoints.ok()) return endpoints.status();
+  options->endpoints = *std::move(endpoints);
+  if (arguments.Given(prefix + "ca")) options->ca_file = arguments.Get(prefix + "ca");
+  const absl::StatusOr<std::string> key = ReadFile(arguments.Get(prefix + "api-key-file"));
+  if (!key.ok()) return absl::InvalidArgumentError(key.status().message());
+  options->api_key = KeyInFile(*key);
+  return Client::Create(*std::move(options));
+}
+
 std::string LedgerPath(const Arguments& arguments) {
   return absl::StrCat("/v1/ledgers/", UrlEncode(arguments.Get("ledger")));
 }

@@ -37,6 +37,10 @@ std::vector<Flag> WithConnectionFlags(std::vector<Flag> own);
 [[nodiscard]] absl::StatusOr<std::unique_ptr<Client>> Connect(const Arguments& arguments,
                                                               size_t connections_max);
 
+/// To a second cluster, whose flags `endpoints`, `api-key-file` and `ca` begin with `prefix`. The last defaults to --ca.
+[[nodiscard]] absl::StatusOr<std::unique_ptr<Client>> ConnectToOther(const Arguments& arguments,
+                                                                     const std::string& prefix);
+
 /// What `Connect` would use: just the endpoints that were named, since most commands ask each of them.
 [[nodiscard]] absl::StatusOr<ClientOptions> ReadClientOptions(const Arguments& arguments,
                                                               size_t connections_max);

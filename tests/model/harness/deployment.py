@@ -18,6 +18,7 @@ from protocol import Json
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "integration"))
 import cluster  # type: ignore  # noqa: E402
 from archive_setup import archive_config, keep_local  # type: ignore  # noqa: E402
+from harness.copies import copy_differences  # noqa: E402
 
 SHARDS = 4
 
@@ -30,6 +31,7 @@ class Options:
     patience_seconds: float = 60  # The deadline for what the cluster does asynchronously.
     archive: bool = False  # History leaves the nodes all the time, and each seed waits for that at moments of its own.
     timers_paused: bool = False  # No hold expires, and no scheduled transfer is paid.
+    copies: bool = False  # At the end, each ledger is copied from a backup.
 
 
 class Deployment:
@@ -57,6 +59,9 @@ class Deployment:
 
     def archive_reads(self) -> int:
         return int(sum(self._nodes.metric(name, "paxledger_archive_reads_total") for name in self._nodes.names)) if self.options.archive else 0
+
+    def copy_differences(self) -> list[str]:
+        return copy_differences(self._nodes) if self.options.copies else []
 
     def audit(self) -> Json | str:
         """Audits the whole journal. Returns the report if it passed, else what is wrong."""

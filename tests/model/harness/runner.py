@@ -58,6 +58,7 @@ def run_seeds(options: Options, seeds: Sequence[int], jobs: int, keep_going: boo
             results = _run_on(deployment, waiting[:SEEDS_PER_CLUSTER], jobs, keep_going)
             summary.archive_reads += deployment.archive_reads()
             report = deployment.audit()
+            summary.audit_findings += deployment.copy_differences()
         # The model cannot predict the audit of an outdated history, so its seed moves to the next cluster. One that failed stays failed.
         postponed = [result.seed for result in results if not result.differences and result.is_outdated(wall_clock())]
         waiting[:SEEDS_PER_CLUSTER] = postponed
