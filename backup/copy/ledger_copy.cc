@@ -98,6 +98,7 @@ class CopyRun {
       if (change.kind == CopiedKind::kLedger) body = ParseJsonObject(change.after).value_or(body);
     }
     if (options_.is_sandbox) body.clear();
+    body.erase("shard");
     body["id"] = options_.copy;
     body["sandbox"] = options_.is_sandbox;
     if (options_.shard.has_value()) body["shard"] = *options_.shard;

@@ -13,6 +13,7 @@
 #include "ledger/formats/request_fields.h"
 #include "txn/shard/annotation_record.h"
 #include "txn/shard/journal/decoded_entry.h"
+#include "txn/shard/ledger_entry.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/entry_row.h"
 
@@ -145,6 +146,10 @@ class ChangeCollector {
       to.Text("id", command.id).Flag("sandbox", is_sandbox);
       if (!is_sandbox)
         to.Text("placement", PlacementOf(command.spec) == LedgerPlacement::kSpread ? "spread" : "together");
+      // An order with sources can span ledgers only if they share a shard.
+      if (const auto shard = ShardOfLedger(command.id, command.spec, replayed_.shards());
+          shard && !is_sandbox)
+        to.Number("shard", shard->value);
       if (!is_sandbox && !command.spec.metadata.empty()) to.Json("metadata", command.spec.metadata);
     }
     change.effect = "the ledger is missing: resend it";

@@ -243,7 +243,14 @@ absl::Status ChangeSender::Send(const RecordedChange& change, const std::string&
   }
   request.body = step->body;
   if (step->if_version.has_value()) request.if_match = absl::StrCat("\"", *step->if_version, "\"");
-  const ClientAnswer answer = client_.Call(std::move(request));
+  ClientAnswer answer = client_.Call(request);
+  // The cluster may have fewer shards, or a format level at which nobody chooses one.
+  if (change.kind == ChangeKind::kLedger && (answer.http_status == 400 || answer.http_status == 409)) {
+    boost::json::object anywhere = FieldsAfter(change);
+    anywhere.erase("shard");
+    request.body = ExactJsonText(anywhere);
+    answer = client_.Call(std::move(request));
+  }
   if (tally_.NoteIfDeclined(change.id(), answer)) return absl::OkStatus();
   if (absl::Status sent = AnswerStatus(answer); !sent.ok()) return sent;
   ++tally_.changes;

@@ -46,7 +46,7 @@ SECTIONS = {
     "audit-report": Section("audit-report", "10000", 10),
     "import": Section("import", "--rounds 1 1000", 3),
     "reconciliation": Section("reconciliation", "--rounds 1 1000", 3),
-    "copy": Section("copy", "10000", 12),
+    "copy": Section("copy", "10000", 2),
     "overload": Section("overload", "--quick", 8, (1, 0)),
     "clients": Section("clients --seconds 2", "--rounds 1 --seconds 1", 3),
 }

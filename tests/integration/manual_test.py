@@ -175,7 +175,8 @@ done"""),
 mkdir /mnt/backup scratch && ledgerctl backup key --out backup.key >backup.pub
 ledgerd try --folder var/west >var/west.log &
 until grep -qsx ready var/west.log; do sleep 0.1; done; kill $! && wait $!
-jq 'del(.api_keys[].ledgers)' var/west/node.json >var/west/all.json
+openssl rand -hex 32 >var/west/api-key && digest=$(tr -d '\\n' <var/west/api-key | sha256sum)
+jq --arg digest "${{digest%% *}}" '.api_keys[0] |= {{name, scopes, sha256: $digest}}' var/west/node.json >var/west/all.json
 ledgerd run --config var/west/all.json 2>var/west.log &
 west=$!
 ledgerctl ledger create shop && ledgerctl account create bank --asset USD/2 --ledger shop
@@ -192,7 +193,7 @@ done"""),
             first_pass,
             shell(f"{pay} --ledger shop-2 --amount 0.03\nledgerctl backup copy $backup $new $old --ledger shop-2 --as shop-2  # exits with 3"),
             rest,
-            shell("ledgerctl account show ada --ledger shop-2 $new --json | jq -r .balances.credits_posted\n#> 423\n"
+            shell("ledgerctl account get ada --ledger shop-2 $new --json | jq -r .balances.credits_posted\n#> 423\n"
                   "curl -sS --cacert var/west/ca.pem -H \"Authorization: Bearer $(cat var/west/api-key)\" "
                   "https://127.0.0.1:7100/v1/ledgers/shop-2/accounts/ada/personal | jq -r .personal.name\n#> Ada\nkill $west")])
         self.follow(text.replace("/mnt/backup", "$PWD/backup").replace("2026-12-19T11:59:00Z", "$point"))
