@@ -55,6 +55,7 @@ WRONG_RESPONSES = {
     "reconciliation": ("GET .*/reconciliations/", '"missing_here":0', '"missing_here":1'),
     "exports": ("GET .*/export", "-47.11", "-47.12"),
     "events": ("GET .*/events", '"type":"hold"', '"type":"payment"'),
+    "status": ("GET [?]limit", '"status":"active"', '"status":"deleted"'),
     "replays": ("POST .*/transfers$", '"amount":"4711"', '"amount":"4712"'),
     "cursors": ("GET .*[?]cursor", '"code":"cursor_expired"', '"code":"not_found"'),
 }
@@ -138,6 +139,31 @@ class Detection(unittest.TestCase):
                 for member, *fault in faults:
                     with self.subTest(fault), with_wrong_response(*fault, replayed=False):
                         self.assertIn(member, [found.kind.rpartition(": ")[2] for found in runner.replay(deployment, 0, steps).differences])
+
+    def test_a_wrong_deletion_is_detected(self):
+        steps = HISTORY[:6] + [Request("PUT", "/one{run}/status", {"status": "suspended"}), Request("DELETE", "/one{run}"),
+                               Request("DELETE", "/one{run}?force=true"), Request(CHECK, "status"), Request(CHECK, "accounts")]
+        faults = {"got 409 other": ("DELETE ", '"code":"ledger_status_conflict"', '"code":"other"'),
+                  "erase_at": ("DELETE ", '"erase_at":"20', '"erase_at":"21'),
+                  "got 410 other": ("GET .*/accounts/a$", '"code":"ledger_deleted"', '"code":"other"')}
+        with deploy(Options()) as deployment:
+            self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
+            for kind, fault in faults.items():
+                with self.subTest(kind), with_wrong_response(*fault):
+                    (difference,) = runner.replay(deployment, 0, steps).differences
+                    self.assertIn(kind, difference.kind)
+
+    def test_a_suspension_may_take_longer_than_the_patience(self):
+        steps = [HISTORY[0], Request("PUT", "/one{run}/status", {"status": "suspended"})]
+        send, late = Client.send, [{"status": "suspending", "waiting_for": ["dc2"]}] * 4
+
+        def confirm_late(client, method, path, body=""):
+            response = send(client, method, path, body)
+            return dataclasses.replace(response, body=response.body | late.pop()) if late and path.endswith("/status") else response
+
+        with deploy(Options(patience_seconds=0)) as deployment, mock.patch.object(Client, "send", confirm_late):
+            self.assertEqual(runner.replay(deployment, 0, steps).differences, [])
+        self.assertEqual(late, [])
 
     def test_a_wrong_part_of_a_combined_response_is_detected(self):
         parts = [HISTORY[4].body, {"id": "new", "debit_account": "a", "credit_account": "b", "amount": "5"}]

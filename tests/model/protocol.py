@@ -64,7 +64,10 @@ class Request:
 
     @property
     def dry_run(self) -> bool:
-        return self.path.endswith("?dry_run=true")
+        return self.has_flag("dry_run")
+
+    def has_flag(self, name: str) -> bool:
+        return f"{name}=true" in self.path.partition("?")[2].split("&")
 
     @property
     def route(self) -> str:

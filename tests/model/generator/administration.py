@@ -45,8 +45,8 @@ def create_ledger(choose: Chooser) -> Iterator[Request]:
         yield from set_chart(choose, ledger)
 
 
-def create_ledger_again(choose: Chooser) -> Iterator[Request]:
-    ledger = choose.ledger()
+def create_ledger_again(choose: Chooser, ledger: Ledger | None = None) -> Iterator[Request]:
+    ledger = ledger or choose.ledger()
     body = next(step.body or {} for step in choose.steps if not step.parts and step.method == "POST" and (step.body or {})["id"] == ledger.id)
     current = {"time_zone": ledger.calendar.time_zone, "day_ends": ledger.calendar.day_ends, "search": ledger.search}
     change: Json = choose.pick(({}, current, _calendar(choose), {"search": _search(choose)}, {"placement": "together"}, {"metadata": {"team": "b"}}))

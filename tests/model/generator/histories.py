@@ -1,12 +1,13 @@
 """Mixes the actions into a history."""
 import dataclasses
 import random
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from generator import administration, annotations, carts, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
-from generator.chooser import Chooser
+from generator.chooser import AMOUNT_MAX, Chooser
 from protocol import ARCHIVE, CHECK, Json, Request
-from reference.state import World
+from reference import statuses
+from reference.state import Ledger, World
 
 Action = Callable[[Chooser], Iterator[Request]]
 
@@ -37,12 +38,11 @@ def _repeat(choose: Chooser) -> Iterator[Request]:
     yield dataclasses.replace(step, body=step.body and body | choose.pick(changes), label=step.label and choose.new_label())
 
 
-def _suspension(choose: Chooser) -> Iterator[Request]:
-    """Earlier and new requests of all ledgers while one is suspended. The new ones are sent again after the resume."""
-    ledger = choose.ledger()
-    earlier = [step for step in choose.steps if step.parts and step.method != CHECK and not step.label
+def _while_stopped(choose: Chooser, ledger: Ledger, stop: Iterable[Request], restart: Iterable[Request]) -> Iterator[Request]:
+    """Earlier and new requests of all ledgers while one is stopped. The new ones are sent again after the resume."""
+    earlier = [step for step in choose.steps if step.parts and step.method != CHECK and not step.label and step.route != "PUT /*/status"
                and (step.parts[0] == ledger.id or step.parts[1:2] in (["transfers"], ["transactions"], ["holds"]))]
-    yield Request("PUT", f"/{ledger.id}/status", {"status": "suspended"})
+    yield from stop
     yield from choose.random.sample(earlier, min(len(earlier), 10))
     new = []
     for action in (payments.transfer, payments.transfer, follow_ups.refund, follow_ups.void):
@@ -50,8 +50,57 @@ def _suspension(choose: Chooser) -> Iterator[Request]:
             new.append(step)
             yield step
     yield from _check_view(choose)
-    yield Request("PUT", f"/{ledger.id}/status", {"status": "active"})
+    yield from restart
     yield from (step for step in new if not step.label)
+
+
+def _set_status(ledger: Ledger, status: str, **fields: bool) -> Request:
+    return Request("PUT", f"/{ledger.id}/status", {"status": status, **fields})
+
+
+def _suspension(choose: Chooser) -> Iterator[Request]:
+    ledger = choose.ledger()
+    yield from _while_stopped(choose, ledger, [_set_status(ledger, "suspended")], [_set_status(ledger, "active")])
+
+
+def _wind_up(choose: Chooser, ledger: Ledger) -> Iterator[Request]:
+    """Tries to remove each of the obstacles to a deletion, or leaves it, so that each is sometimes the only one."""
+    for status in ("pending", "planned"):
+        for transfer in statuses.open_transfers(choose.world, ledger) if choose.chance(0.7) else []:
+            if transfer.status == status:
+                yield from follow_ups.void(choose, transfer)
+    for asset, net in statuses.net_positions(ledger).items() if choose.chance(0.5) else []:
+        keys = [account.key for account in choose.world.accounts() if account.asset == asset]
+        own, other = choose.pick([key for key in keys if key[0] == ledger.id]), choose.pick([key for key in keys if key[0] != ledger.id])
+        leg = payments.between(ledger, *((own, other) if net > 0 else (other, own)), min(abs(net), AMOUNT_MAX))
+        yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | leg)
+
+
+def _delete(choose: Chooser, ledger: Ledger) -> Iterator[Request]:
+    path = f"/{ledger.id}"
+    yield Request(CHECK, "webhooks")  # They end with the deletion.
+    yield Request("DELETE", path + choose.pick(("", "?force=true")))
+    yield _set_status(ledger, "suspended")
+    yield Request("DELETE", path + choose.pick(("?dry_run=true", "?force=true&dry_run=true")))
+    yield Request(CHECK, "status")
+    yield Request("DELETE", path + choose.pick(("", "?force=false")))
+    if ledger.status != "deleted":
+        yield Request("DELETE", path + "?force=true")
+    yield Request(CHECK, "status")
+    yield Request("DELETE", path)
+    yield from administration.create_ledger_again(choose, ledger)
+    yield _set_status(ledger, choose.pick(("active", "suspended")))
+
+
+def _deletion(choose: Chooser) -> Iterator[Request]:
+    """It is always undone, so that the final views and the copies can read the ledger."""
+    ledger = choose.ledger()
+    yield from _wind_up(choose, ledger)
+    undo = [_set_status(ledger, "suspended", undelete=True), Request(CHECK, "status"), _set_status(ledger, "active")]
+    yield from _while_stopped(choose, ledger, _delete(choose, ledger), undo)
+    if ledger.webhooks:
+        yield from administration.create_webhook(choose, ledger)
+        yield from payments.transfer(choose)
 
 
 # The action, its weight, and the features that it needs.
@@ -107,7 +156,7 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
 
 def _allows_dry_run(step: Request) -> bool:
     without = ("/batch", "/cancel", "/empty", "/webhooks", "/key", "/status")
-    return step.method != CHECK and step.route != "PATCH /*" and not step.route.endswith(without)
+    return step.method != CHECK and step.route not in ("PATCH /*", "DELETE /*") and not step.route.endswith(without)
 
 
 def with_archiving(seed: int, steps: Iterator[Request]) -> Iterator[Request]:
@@ -130,6 +179,7 @@ def generate(seed: int, world: World, generated_ids: dict[str, str], old_release
     closing = [milestones.job] if "shares" in choose.features else []
     closing += [carts.cart] if choose.features & {"shares", "settlements"} else []
     closing += [_suspension] if seed % 3 == 0 and not old_release else []
+    closing += [_deletion] if seed % 5 == 0 and not old_release else []
     for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing:
         for step in action(choose):
             if _allows_dry_run(step) and not step.dry_run and choose.uses("dry_runs", 0.25):

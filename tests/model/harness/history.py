@@ -80,6 +80,8 @@ def _check_view(session: Session, view: str) -> None:
     await_expiries(session)
     session.view = view
     for ledger in list(session.world.ledgers.values()):
+        if ledger.status == "deleted" and view != "status":
+            continue
         with contextlib.suppress(Stop):
             VIEWS[view](session, ledger)
     session.view = "write"

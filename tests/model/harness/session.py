@@ -60,9 +60,12 @@ class Session:
         for where, description in differences(pattern, value, self.old_release):
             self.report(f"{what}: {where}", f"{context}: {where}: {description}")
 
-    def wait(self, attempt: Callable[[], T], is_done: Callable[[T], object]) -> T:
-        """Polls for something that is documented as asynchronous. Returns the last result, also if the deadline has passed."""
-        deadline = time.monotonic() + (0 if self._timed_out else self.deployment.options.patience_seconds)
+    def wait(self, attempt: Callable[[], T], is_done: Callable[[T], object], documented_seconds: float = 0) -> T:
+        """Polls for something that is documented as asynchronous. Returns the last result, also if the deadline has passed.
+
+        The patience begins after the time that the manual allows.
+        """
+        deadline = time.monotonic() + documented_seconds + (0 if self._timed_out else self.deployment.options.patience_seconds)
         pause = 0.02
         while not is_done(result := attempt()):
             if time.monotonic() > deadline:

@@ -55,6 +55,8 @@ def _with_smaller_bodies(steps: Steps) -> list[Steps]:
 
 
 def _fixed_members(step: Request) -> set[str]:
+    if step.route == "PUT /*/status":
+        return {"status"}
     opens_account = step.method == "POST" and step.parts[1:2] == ["accounts"]
     may_lack_id = step.route.startswith("POST /*/transfers/*/")
     return _REQUIRED | ({"asset"} if opens_account else set()) | (set() if may_lack_id else {"id"})

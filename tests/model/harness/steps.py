@@ -12,6 +12,7 @@ from reference.outcome import Observed
 _LABEL = re.compile(r"\{(?!run\})([^{}]+)\}")
 _CUT = re.compile(r'"until": "\{(at|before) ([^{}]+)\}"')
 _ACCOUNT = re.compile(r'account": "([^"]*)"')
+_CONFIRMATION_SECONDS = 90  # The longest delay of a suspension in docs/operating/tenants.md.
 
 
 def execute(session: Session, step: Request) -> None:
@@ -93,7 +94,8 @@ def _send(session: Session, request: Request) -> Response:
         closed = session.wait(lambda: session.read("period", path), _is_closed)
         return dataclasses.replace(closed, status=201)
     if request.route == "PUT /*/status" and response.body.get("status") == "suspending":  # A write of another history is in flight.
-        return session.wait(lambda: session.read("status", request.path), lambda status: status.body["status"] != "suspending")
+        return session.wait(lambda: session.read("status", request.path), lambda status: status.body["status"] != "suspending",
+                            _CONFIRMATION_SECONDS)
     return response
 
 

@@ -20,7 +20,7 @@ def ledger_document(ledger: Ledger) -> Json:
     chosen = Matcher("a shard", lambda found: isinstance(found, int)) if ledger.shard is None else ledger.shard
     return {"id": ledger.id, "metadata": exactly(ledger.created_with["metadata"]), "placement": ledger.created_with["placement"],
             "shard": None if ledger.created_with["placement"] == "spread" else chosen,
-            "status": "suspended" if ledger.is_suspended else one_of("active", None),  # An old release has none.
+            "status": one_of("active", None) if ledger.status == "active" else ledger.status,  # An old release has none.
             "sandbox": ledger.is_sandbox or None, "generation": ledger.generation if ledger.is_sandbox else None,
             "time_zone": setting(ledger.calendar.time_zone, "UTC"), "day_ends": setting(ledger.calendar.day_ends, "00:00"),
             "search": one_of(NO_SEARCH, None) if ledger.search == NO_SEARCH else search,

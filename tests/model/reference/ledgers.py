@@ -23,6 +23,9 @@ def create_ledger(world: World, request: Request) -> Expected:
     if shard is not None and fields["placement"] == "spread":
         return problem(400, "invalid_field")
     if existing := world.ledgers.get(body["id"]):
+        if existing.status == "deleted":
+            return problem(410, "ledger_deleted")
+        fields["placement"] = body.get("placement", existing.created_with["placement"])
         if existing.created_with != fields or shard not in (None, existing.shard):
             return problem(409, "idempotency_conflict")
         return Expected(200, ledger_document(existing) | marks, replayed=True)

@@ -8,6 +8,7 @@ from reference.state import Ledger, World
 
 ROUTES: dict[str, Callable[[World, Ledger, Request, Observed], Expected]] = {
     "PATCH /*": ledgers.change_ledger,
+    "DELETE /*": statuses.delete,
     "PUT /*/status": statuses.set_status,
     "PUT /*/chart": charts.set_chart,
     "POST /*/periods": ledgers.close_period,
@@ -46,7 +47,7 @@ def is_specified(world: World, request: Request) -> bool:
     ledger = world.ledgers.get(request.parts[0]) if request.parts else None
     if ledger is None:
         return True
-    if request.route.endswith("/batch") and not ledger.is_suspended and statuses.reaches_suspended_ledger(world, ledger, request):
+    if request.route.endswith("/batch") and ledger.status == "active" and statuses.stopped_ledger_of_leg(world, ledger, request):
         return False  # Only some items are rejected. tests/integration/ledger_status_test.py checks that.
     if request.route == "PATCH /*":
         # Tries are numbered by the hours since `due_at`. If that moves, a declined payment may be tried again at any time.

@@ -311,6 +311,7 @@ class Period:
 class Webhook:
     fields: Json
     step: int
+    has_ended: bool = False
 
 
 @dataclasses.dataclass(eq=False)
@@ -321,7 +322,8 @@ class Ledger:
     search: Json
     shard: int | None = None  # If the request named it.
     generation: int = 1
-    is_suspended: bool = False
+    status: str = "active"  # Or `suspended`, or `deleted`.
+    erase_at: str | None = None  # Of its last deletion.
     accounts: dict[str, Account] = dataclasses.field(default_factory=dict)
     transactions: dict[str, Transaction] = dataclasses.field(default_factory=dict)
     periods: list[Period] = dataclasses.field(default_factory=list)

@@ -3,8 +3,8 @@ from collections.abc import Callable
 
 from harness.session import Session
 from reference.state import Ledger
-from views import (accounts, annotations, charts, cursors, events, exports, lists, periods, reconciliation, replays, statements, transfers,
-                   warehouse, webhooks)
+from views import (accounts, annotations, charts, cursors, events, exports, lists, periods, reconciliation, replays, statements, statuses,
+                   transfers, warehouse, webhooks)
 
 READS: dict[str, Callable[[Session, Ledger], None]] = {
     "accounts": accounts.check_accounts,
@@ -30,4 +30,5 @@ READS: dict[str, Callable[[Session, Ledger], None]] = {
 }
 
 # The last two send writes.
-VIEWS = READS | {"warehouse": warehouse.check_warehouse, "replays": replays.check_replays, "cursors": cursors.check_cursors}
+VIEWS = READS | {"status": statuses.check_status, "warehouse": warehouse.check_warehouse,
+                 "replays": replays.check_replays, "cursors": cursors.check_cursors}

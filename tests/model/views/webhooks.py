@@ -15,6 +15,9 @@ from views.events import await_events
 def check_webhooks(session: Session, ledger: Ledger) -> None:
     for name, webhook in ledger.webhooks.items():
         fields, context = webhook.fields, f"webhook {name} of {ledger.id}"
+        if webhook.has_ended:  # What it had not delivered yet is lost.
+            session.check("webhook after a deletion", f"/{ledger.id}/webhooks/{name}", {"status": "ended"})
+            continue
         for source in fields.get("ledgers", [ledger.id]):
             selection = Selection(source, tuple(fields.get("types", TYPES)), fields.get("account"), fields.get("cross_ledger", True), webhook.step)
             found = await_events(session, "delivery", context, selection, functools.partial(_first_arrivals, session, ledger, name, source))
