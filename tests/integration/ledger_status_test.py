@@ -7,14 +7,18 @@ import hashlib
 import http.client
 import itertools
 import json
+import os
+import pathlib
 import threading
 import time
 import unittest
 from typing import Any
 
 from cluster import KEY, Cluster, until
+from combined_requests_test import part, responses
 from key_files import subject_keys
 from linked_cluster import LinkedCluster, LinkFaults, both_ways
+from releases import needs_release, unpack
 
 SHOP, BANK = "/v1/ledgers/shop", "/v1/ledgers/bank"
 MOVE = {"debit_account": "a", "credit_account": "b", "amount": "5"}
@@ -107,6 +111,40 @@ class Suspension(StatusCase):
         notes = self.expect(200, "GET", "/v1/access/journal")["data"]
         self.assertGreaterEqual(sum("/status" in json.dumps(note) and note.get("ledger") == "shop" for note in notes), 2, notes)
 
+    def test_an_import_is_rejected_without_using_up_its_ids(self) -> None:
+        rows = pathlib.Path(self.cluster.folder, "rows.csv")
+        rows.write_text("id,amount\nr1,1.00\nr2,2.00\n")
+        command = ("import", str(rows), "--ledger", "shop", "--id", "{id}", "--debit", "a", "--credit", "b", "--amount", "{amount}",
+                   "--asset", "USD/2")
+        self.suspend()
+        for flags in ((), ("--batch", "1"), ("--dry-run",)):
+            done = self.cluster.ledgerctl(*command, *flags, check=False)
+            self.assertEqual(done.returncode, 1, done)
+            self.assertIn("suspended", done.stderr)
+        for row in ("r1", "r2"):
+            self.expect("transfer_not_found", "GET", f"{SHOP}/transfers/{row}")
+        self.resume()
+        self.cluster.ledgerctl(*command)
+        self.assertEqual([self.expect(200, "GET", f"{SHOP}/transfers/{row}")["amount"] for row in ("r1", "r2")], ["100", "200"])
+
+    def test_the_parts_of_a_combined_request_are_rejected_without_using_up_their_ids(self) -> None:
+        def send(ledger: str, *bodies: dict[str, str]) -> list[object]:
+            path = ledger + "/transfers"
+            connection = self.cluster.connect(next(self.nodes))
+            self.addCleanup(connection.close)
+            connection.request("POST", path, b"".join(part(f"p{n}", path, **body) for n, body in enumerate(bodies)),
+                               {"Authorization": f"Bearer {KEY}", "Content-Type": "application/http"})
+            response = connection.getresponse()
+            self.assertEqual(response.status, 200)
+            return [body.get("code") or status for _, (status, body, _) in sorted(responses(response))]
+        self.suspend()
+        self.assertEqual(send(SHOP, MOVE, MOVE), ["ledger_suspended", "ledger_suspended"])
+        self.assertEqual(send(BANK, INTO_SHOP, MOVE), ["ledger_suspended", 201])
+        self.resume()
+        self.assertEqual(send(SHOP, MOVE, MOVE), [201, 201])
+        self.assertEqual(send(BANK, INTO_SHOP, MOVE), [201, 200])
+        self.assertEqual(self.expect(200, "GET", SHOP + "/accounts/b")["balances"]["balance"], "15")
+
     def test_scheduled_transfers_wait_and_holds_expire(self) -> None:
         # These days begin when the ledgers move to a zone that is 25 hours ahead.
         for ledger in (SHOP, BANK):
@@ -177,6 +215,29 @@ class Suspension(StatusCase):
         self.resume()
         until(lambda: self.status_of(across["url"]) == "done", 30, "the approved refund runs")
         self.assertEqual(approve(200, own)["status"], "done")
+
+
+@needs_release("77e3273")
+class Upgrade(StatusCase):
+    def test_statuses_wait_for_the_format_level_and_payments_do_not(self) -> None:
+        self.begin(Cluster(ledgerd=os.path.join(unpack(self, "77e3273"), "ledgerd")))
+        for name in self.cluster.names:
+            self.cluster.stop(name)
+            self.cluster.releases[name] = "ledgerd"
+            self.cluster.start(name)
+            self.cluster.wait_ready()
+        self.assertEqual(self.expect(200, "GET", "/v1/cluster")["level"], 13)
+        for method, path, body in (("GET", SHOP + "/status", None), ("PUT", SHOP + "/status", {"status": "suspended"}),
+                                   ("DELETE", SHOP + "?force=true", None)):
+            self.assertIn("upgrade finish", self.expect("upgrade_unfinished", method, path, body)["detail"])
+        for _ in self.cluster.names:
+            self.expect(201, "POST", SHOP + "/transfers", MOVE)
+        self.expect(201, "POST", BANK + "/transfers", INTO_SHOP)
+        self.cluster.ledgerctl("cluster", "upgrade", "finish")
+        until(lambda: all(self.cluster.call(name, "GET", "/v1/cluster")[1]["level"] >= 14 for name in self.cluster.names), 30, "all have the level")
+        self.assertEqual(self.expect(200, "GET", SHOP + "/status")["status"], "active")
+        self.suspend(seconds=60)
+        self.expect("ledger_suspended", "POST", SHOP + "/transfers", MOVE)
 
 
 class Restart(StatusCase):
