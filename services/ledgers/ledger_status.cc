@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include "base/json/json_fields.h"
 #include "base/json/json_member.h"
@@ -124,10 +125,23 @@ absl::StatusOr<LedgerStatus> NextStatus(const LedgerStatus& current, const Statu
   return next;
 }
 
-bool IsRunningTwin(const LedgerStatus& resumed, const LedgerStatus& other) {
-  const bool is_twin = resumed.copy_of == other.ledger || other.copy_of == resumed.ledger;
-  return is_twin && other.ledger != resumed.ledger &&
-         (other.state == LedgerState::kActive || other.is_suspending());
+std::set<std::string> RelativesOf(const LedgerStatus& own, const std::vector<LedgerStatus>& all) {
+  std::multimap<std::string, std::string> links;
+  const auto link = [&links](const LedgerStatus& one) {
+    if (!one.copy_of.empty()) links.insert({{one.ledger, one.copy_of}, {one.copy_of, one.ledger}});
+  };
+  link(own);
+  std::ranges::for_each(all, link);
+  std::set<std::string> found{own.ledger};
+  for (std::vector<std::string> open{own.ledger}; !open.empty();) {
+    const auto [begin, end] = links.equal_range(open.back());
+    open.pop_back();
+    for (auto at = begin; at != end; ++at) {
+      if (found.insert(at->second).second) open.push_back(at->second);
+    }
+  }
+  found.erase(own.ledger);
+  return found;
 }
 
 }  // namespace paxledger

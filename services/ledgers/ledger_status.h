@@ -2,8 +2,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "absl/status/statusor.h"
 #include "txn/write/write_gate.h"
@@ -65,8 +67,8 @@ struct StatusRequest {
 ///         kFailedPrecondition  a deletion needs a confirmed suspension without a writer
 absl::StatusOr<LedgerStatus> NextStatus(const LedgerStatus& current, const StatusRequest& request);
 
-/// Whether one ledger is a copy of the other, and `other` can still pay. If `resumed` became active, both would pay the same scheduled
-/// transfers. The caller makes the exception for a copy that is a sandbox.
-bool IsRunningTwin(const LedgerStatus& resumed, const LedgerStatus& other);
+/// The other ledgers that have a history in common with `own`: its source, its copies, and theirs. If two of them were active, both would
+/// pay the same scheduled transfers.
+std::set<std::string> RelativesOf(const LedgerStatus& own, const std::vector<LedgerStatus>& all);
 
 }  // namespace paxledger

@@ -173,6 +173,7 @@ class Suspension(StatusCase):
             self.expect(201, "POST", copy + "/transfers", {"id": f"t{n}", **MOVE})
             self.expect("ledger_suspended", "POST", copy + "/transfers", {"id": "other", **MOVE}, key="second")
         self.expect("ledger_status_conflict", "DELETE", copy)
+        self.assertIn("unfinished copy", self.resume(copy, "ledger_status_conflict")["detail"])
         status = self.suspend(copy)
         self.assertEqual((status.get("allowed_caller"), status["copy_of"]), (None, "shop"))
         self.expect("ledger_suspended", "POST", copy + "/transfers", {"id": "late", **MOVE})
@@ -180,6 +181,9 @@ class Suspension(StatusCase):
         self.suspend(SHOP)
         self.resume(copy)
         self.resume(SHOP, "ledger_status_conflict")
+        self.create("second-copy")
+        self.suspend("/v1/ledgers/second-copy", copy_of="shop")
+        self.resume("/v1/ledgers/second-copy", "ledger_status_conflict")
         for _ in range(5):
             self.suspend(copy)
             self.suspend(SHOP)

@@ -61,38 +61,46 @@ Task<HttpResponse> AnnounceStatus(ApiContext& context, const Call& call, StoredS
   co_return RenderStatus(stored.status, waiting_for);
 }
 
-/// The ledger's source and its copies, without a copy that is a sandbox, or a source that is not in this cluster.
-Task<absl::StatusOr<std::vector<StoredStatus>>> ReadTwins(ApiContext& context, const LedgerStatus& own,
-                                                          Deadline deadline) {
+/// Those of `RelativesOf` that are in this cluster, without the copies that are sandboxes.
+Task<absl::StatusOr<std::vector<StoredStatus>>> ReadRelatives(ApiContext& context, const LedgerStatus& own,
+                                                              Deadline deadline) {
+  std::vector<StoredStatus> relatives;
+  if (!own.copy_of.empty() && context.ledgers.IsSandbox(own.ledger)) co_return relatives;
   absl::StatusOr<std::vector<StoredStatus>> all = co_await context.statuses.ReadAll(deadline);
   if (!all.ok()) co_return all;
-  if (std::ranges::none_of(*all, [&](const StoredStatus& one) { return one.status.ledger == own.copy_of; }))
-    all->push_back({{own.copy_of}});
-  std::vector<StoredStatus> twins;
-  for (StoredStatus& other : *all) {
-    const std::string& ledger = other.status.ledger;
-    const bool is_source = ledger == own.copy_of;
-    if (ledger.empty() || ledger == own.ledger || (!is_source && other.status.copy_of != own.ledger))
-      continue;
+  std::vector<LedgerStatus> statuses;
+  for (const StoredStatus& one : *all) statuses.push_back(one.status);
+  for (const std::string& ledger : RelativesOf(own, statuses)) {
     const absl::StatusOr<bool> exists = co_await context.ledgers.Exists(ledger, deadline);
     if (!exists.ok()) co_return exists.status();
-    if (*exists && !context.ledgers.IsSandbox(is_source ? own.ledger : ledger))
-      twins.push_back(std::move(other));
+    const auto found =
+        std::ranges::find(*all, ledger, [](const StoredStatus& one) { return one.status.ledger; });
+    StoredStatus other = found == all->end() ? StoredStatus{{ledger}} : *found;
+    if (*exists && (other.status.copy_of.empty() || !context.ledgers.IsSandbox(ledger)))
+      relatives.push_back(std::move(other));
   }
-  co_return twins;
+  co_return relatives;
 }
 
 /// False: a status has changed meanwhile.
-/// Errors: kFailedPrecondition  a copy or the source is running
+/// Errors: kFailedPrecondition  it is an unfinished copy, or a copy or the source is running
 Task<absl::StatusOr<bool>> CheckResume(ApiContext& context, const Call& call, const LedgerStatus& own) {
-  absl::StatusOr<std::vector<StoredStatus>> twins = co_await ReadTwins(context, own, call.deadline);
+  if (!own.copy_of.empty() && !own.writer.empty()) {
+    co_return absl::FailedPreconditionError(
+        absl::StrCat("the ledger is an unfinished copy of ", own.copy_of,
+                     ", so it may lack transfers, limits, freezes and approval rules. Finish `ledgerctl "
+                     "backup copy`, or use force"));
+  }
+  absl::StatusOr<std::vector<StoredStatus>> twins = co_await ReadRelatives(context, own, call.deadline);
   if (!twins.ok()) co_return twins.status();
   for (const StoredStatus& twin : *twins) {
-    if (!IsRunningTwin(own, twin.status)) continue;
-    co_return absl::FailedPreconditionError(absl::StrCat(
-        twin.status.ledger == own.copy_of ? "the ledger is a copy of " : "the ledger has the copy ",
-        twin.status.ledger, ", which is active, so both would pay the same scheduled transfers. Suspend ",
-        twin.status.ledger, " first, or use force"));
+    const std::string& other = twin.status.ledger;
+    if (twin.status.state != LedgerState::kActive && !twin.status.is_suspending()) continue;
+    co_return absl::FailedPreconditionError(
+        absl::StrCat(other == own.copy_of ? "the ledger is a copy of "
+                                          : "the ledger shares its history with the copy or source ",
+                     other, ", which is active, so both would pay the same scheduled transfers. Suspend ",
+                     other, " first, or use force"));
   }
   if (call.dry_run) co_return true;
   // Each gets a new version, so that a resume of it that has already passed this check starts again.
@@ -103,9 +111,10 @@ Task<absl::StatusOr<bool>> CheckResume(ApiContext& context, const Call& call, co
   co_return true;
 }
 
-Task<absl::StatusOr<bool>> CheckChange(ApiContext& context, const Call& call, const LedgerStatus& next) {
+Task<absl::StatusOr<bool>> CheckChange(ApiContext& context, const Call& call, const LedgerStatus& current,
+                                       const LedgerStatus& next) {
   absl::StatusOr<bool> checked = true;
-  if (next.state == LedgerState::kActive) checked = co_await CheckResume(context, call, next);
+  if (next.state == LedgerState::kActive) checked = co_await CheckResume(context, call, current);
   if (next.state == LedgerState::kDeleted) {
     const absl::Status settled = co_await CheckNothingIsOpen(context.node, next.ledger, call.deadline);
     if (!settled.ok()) co_return settled;
@@ -131,7 +140,8 @@ Task<HttpResponse> ApplyStatusRequest(ApiContext& context, const Call& call, Sta
     if (!next.ok()) co_return StatusProblem(next.status(), call);
     const bool changes = *next != stored->status;
     absl::StatusOr<bool> checked = true;
-    if (changes && checks == Checks::kApply) checked = co_await CheckChange(context, call, *next);
+    if (changes && checks == Checks::kApply)
+      checked = co_await CheckChange(context, call, stored->status, *next);
     if (!checked.ok()) co_return StatusProblem(checked.status(), call);
     if (!*checked) continue;
     if (call.dry_run) {

@@ -143,16 +143,17 @@ TEST(StatusChanges, ADeletionNeedsAConfirmedSuspensionAndCanBeUndoneInTime) {
   EXPECT_TRUE(is_gone(undo)) << "also if this node's clock is behind";
 }
 
-TEST(StatusChanges, ACopyAndItsSourceAreTwinsWhileEitherCanPay) {
-  const LedgerStatus copy{.ledger = "copy", .copy_of = "shop"};
-  EXPECT_TRUE(IsRunningTwin(copy, {"shop"}));
-  EXPECT_TRUE(IsRunningTwin({"shop"}, copy));
-  EXPECT_TRUE(IsRunningTwin(copy, {"shop", kSuspended})) << "it is only suspending";
-  EXPECT_FALSE(IsRunningTwin(copy, Confirmed()));
-  EXPECT_FALSE(IsRunningTwin(copy, {"shop", kDeleted}));
-  EXPECT_FALSE(IsRunningTwin(copy, {"other"}));
-  const LedgerStatus moved{.ledger = "shop", .copy_of = "shop"};
-  EXPECT_FALSE(IsRunningTwin(moved, moved));
+TEST(StatusChanges, AllCopiesOfOneHistoryAreRelatives) {
+  const auto copy = [](const char* name, const char* of) {
+    return LedgerStatus{.ledger = name, .copy_of = of};
+  };
+  const std::vector<LedgerStatus> all = {copy("two", "shop"),    copy("three", "shop"), copy("four", "two"),
+                                         copy("moved", "moved"), copy("b", "a"),        {"alone"}};
+  using Names = std::set<std::string>;
+  EXPECT_EQ(RelativesOf({"shop"}, all), (Names{"two", "three", "four"}));
+  EXPECT_EQ(RelativesOf(all[2], all), (Names{"shop", "two", "three"}));
+  EXPECT_EQ(RelativesOf(all[3], all), Names{});
+  EXPECT_EQ(RelativesOf(all[5], all), Names{});
 }
 
 TEST(StatusRows, AreReadBackAndKeepTheirFormat) {
