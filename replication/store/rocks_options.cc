@@ -34,7 +34,8 @@ constexpr double kFilterBitsPerKey = 10;
 /// RocksDB warns when it creates a database, and version 9 also for each file that it ingests.
 bool IsRoutine(std::string_view warning) {
   return warning.find(" dir NotFound") != std::string_view::npos ||
-         warning.find("Tail prefetch size") != std::string_view::npos;
+         warning.find("Tail prefetch size") != std::string_view::npos ||
+         warning.find("opened without unique ID") != std::string_view::npos;
 }
 
 /// RocksDB's warnings go to our log; it keeps no file of its own, whose writing fails, by an assertion, on a full disk.
