@@ -20,6 +20,7 @@ std::string EncodeCopyPosition(const CopyPosition& position) {
   out.Bytes(position.copy_id);
   out.I64(position.sent_until_us);
   out.U8(position.is_compared ? 1 : 0);
+  out.U8(position.was_partial ? 1 : 0);
   out.Bytes(position.end_as_given);
   out.I64(end.at_us);
   out.Varint(end.shards.size());
@@ -40,6 +41,7 @@ absl::StatusOr<CopyPosition> DecodeCopyPosition(std::string_view bytes) {
   if (in.U8() != kPositionVersion) return damaged;
   CopyPosition position{std::string(in.Bytes()), in.I64()};
   position.is_compared = in.U8() != 0;
+  position.was_partial = in.U8() != 0;
   position.end_as_given = in.Bytes();
   Cut end{{}, in.I64()};
   const auto read_digest = [&in] {

@@ -18,6 +18,7 @@ struct CopyPosition {
   std::optional<Cut> end{};    // set once the last part has begun, which no later transaction may follow
   std::string end_as_given{};  // --at
   bool is_compared = false;    // the balances were equal; holds may have expired since
+  bool was_partial = false;    // a run had --partial, so the operator moves a live ledger
 };
 
 std::string EncodeCopyPosition(const CopyPosition& position);

@@ -66,7 +66,8 @@ class CopyRun {
     result_.was_source_active =
         std::ranges::count(source_.changes(), CopiedKind::kSuspension, &RecordedChange::kind) == 0;
     // The last part cannot be undone, and the name cannot be used again.
-    if (result_.was_source_active && options_.copy == options_.ledger && options_.at.empty()) {
+    if (result_.was_source_active && (options_.copy == options_.ledger || position_.was_partial) &&
+        options_.at.empty()) {
       return absl::FailedPreconditionError(
           "the source is still active at the end of the backup, so a move could lose writes. Suspend it, run "
           "`ledgerctl backup run --once`, and run this command again. To end the copy anyway, give --at");
@@ -97,7 +98,7 @@ class CopyRun {
     for (const RecordedChange& change : source_.changes()) {
       if (change.kind == CopiedKind::kLedger) body = ParseJsonObject(change.after).value_or(body);
     }
-    if (options_.is_sandbox) body.clear();
+    if (options_.is_sandbox) body.erase("placement");
     body.erase("shard");
     body["id"] = options_.copy;
     body["sandbox"] = options_.is_sandbox;
@@ -112,6 +113,7 @@ class CopyRun {
     const absl::StatusOr<boost::json::object> ledger = ReadObject(found);
     if (!ledger.ok()) return WithContext("creating ledger " + options_.copy, ledger.status());
     result_.has_begun = true;
+    position_.was_partial = position_.was_partial || options_.is_partial;
     position_.copy_id = CopyIdOf(options_, *ledger);
     ClientRequest suspend{HttpMethod::kPut, Path() + "/status"};
     JsonFields(&suspend.body)
@@ -279,8 +281,9 @@ class CopyRun {
     }
     ClientRequest request{HttpMethod::kPut, Path() + "/status"};
     JsonFields(&request.body)
-        .Text("status", options_.is_sandbox ? "active" : "suspended")
+        .Text("status", "suspended")
         .Text("reason", absl::StrCat("copy of ", options_.ledger, " at ", audit::TimeText(end_us_)));
+    if (options_.is_sandbox) request.body = R"({"status":"active","force":true})";
     absl::Status set = SetStatus(std::move(request));
     result_.is_complete = set.ok();
     return set;

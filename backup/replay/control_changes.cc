@@ -194,9 +194,17 @@ Controls CompareStatus(const RowStates& states) {
   using enum LedgerState;
   const std::optional<LedgerStatus> last = DecodeLedgerStatus(states.after);
   if (!last.has_value()) return UnknownRow(states);
-  const LedgerState earlier = DecodeLedgerStatus(states.before).value_or(LedgerStatus{}).state;
-  if (earlier == last->state) return {};
+  const LedgerStatus before = DecodeLedgerStatus(states.before).value_or(LedgerStatus{});
+  const LedgerState earlier = before.state;
   Controls found;
+  if (last->copy_of != before.copy_of && last->copy_of != last->ledger &&
+      (earlier != kActive || last->state == kActive)) {
+    found.push_back(
+        ByHand("link_copy", last->ledger, "",
+               absl::StrCat("the ledger is a copy of ", last->copy_of,
+                            ", and nothing stops both from running: set `copy_of` in its status")));
+  }
+  if (earlier == last->state) return found;
   if (earlier == kActive) {
     std::string body;
     JsonFields(&body)

@@ -150,7 +150,7 @@ class ChangeCollector {
       if (const auto shard = ShardOfLedger(command.id, command.spec, replayed_.shards());
           shard && !is_sandbox)
         to.Number("shard", shard->value);
-      if (!is_sandbox && !command.spec.metadata.empty()) to.Json("metadata", command.spec.metadata);
+      if (!command.spec.metadata.empty()) to.Json("metadata", command.spec.metadata);
     }
     change.effect = "the ledger is missing: resend it";
     Emit(command.id, std::move(change));

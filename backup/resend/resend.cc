@@ -254,7 +254,22 @@ class ResendRun {
   absl::Status SendTransaction(TransactionSender& sender, const RecordedTransaction& recorded) {
     const size_t declined = tally_.refused.size();
     absl::Status sent = sender.Send(recorded);
-    if (tally_.refused.size() == declined) return sent;
+    const bool is_declined = tally_.refused.size() != declined;
+    if (sender.IsLeftToCluster(recorded)) {
+      awaited_ = absl::StrCat("held back, because scheduled transfer ",
+                              recorded.transaction.transfers.front().extras->plan, " of ledger ",
+                              recorded.transaction.ledger,
+                              " is not paid yet. End the pause, and run this command again");
+    }
+    // What is declined now may only lack that payment.
+    if (sender.IsLeftToCluster(recorded) || (is_declined && !awaited_.empty())) {
+      for (const LedgerKey& account : AccountsUsedBy(recorded.transaction)) {
+        for (const std::string& ledger : {account.ledger, recorded.transaction.ledger})
+          held_back_[{ledger, ""}] = awaited_;
+        held_back_[account] = awaited_;
+      }
+    }
+    if (!is_declined) return sent;
     declined_.try_emplace(recorded.transaction.ledger, recorded.transaction.id);
     for (const LedgerKey& account : AccountsUsedBy(recorded.transaction))
       declined_.try_emplace(account.ledger,
@@ -267,6 +282,9 @@ class ResendRun {
       return changes_.Send(
           change, absl::StrCat("the period stays open, because ", declined_[change.ledger], " was declined"));
     }
+    const auto held = held_back_.find({change.ledger, change.subject});
+    if (held != held_back_.end() && (change.kind == ListedKind::kSuspension || RestrictsPayments(change)))
+      return changes_.Send(change, held->second);
     const absl::StatusOr<std::string> waits_for = missing_.WaitsFor(change);
     return waits_for.ok() ? changes_.Send(change, *waits_for) : waits_for.status();
   }
@@ -279,6 +297,8 @@ class ResendRun {
   MissingPayments missing_;
   std::map<std::string, TransactionSender> senders_;  // by ledger
   std::map<std::string, std::string> declined_;  // by ledger: the first transaction on its accounts that was
+  std::string awaited_;                          // why changes wait for a scheduled transfer; empty: none do
+  std::map<LedgerKey, std::string> held_back_;   // the same by account; without an id, by ledger
   /// By the time of the original. Those of one time keep the order in which they were added.
   std::multimap<std::pair<Phase, int64_t>, Step> steps_;
 };

@@ -86,6 +86,7 @@ absl::Status TransactionSender::SendScheduledPayment(RecordedTransaction payment
   if (*status == "executed") {
     ++tally_.there;
   } else if (*status == "planned") {
+    left_to_cluster_.insert(scheduled);
     tally_.notes.push_back(head +
                            " was not resent; the scheduled transfer is still open, so the cluster will "
                            "attempt it. Run this command again after that");

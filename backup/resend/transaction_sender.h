@@ -23,6 +23,10 @@ class TransactionSender {
   /// A transaction that would be declined is added to the tally, and not sent.
   /// Errors: those of `AnswerStatus`
   [[nodiscard]] absl::Status Send(const RecordedTransaction& recorded);
+  /// After `Send`: it pays a scheduled transfer that is still open, so the cluster has yet to book it.
+  bool IsLeftToCluster(const RecordedTransaction& recorded) const {
+    return left_to_cluster_.contains(recorded.transaction.transfers.front().extras->plan);
+  }
 
  private:
   absl::StatusOr<boost::json::object> ReadTransfer(const std::string& id);
@@ -42,6 +46,7 @@ class TransactionSender {
   // By the id of the scheduled transfer.
   std::map<std::string, const RecordedTransaction*> unsent_voids_;
   std::set<std::string> paid_;
+  std::set<std::string> left_to_cluster_;
 };
 
 }  // namespace paxledger::backup

@@ -104,6 +104,21 @@ class Copies(unittest.TestCase):
         expires = datetime.datetime.fromisoformat(self.api.must("GET", COPY + "/transfers/held")["expires_at"])
         self.assertTrue(0 < expires.timestamp() - time.time() <= 600, expires)
 
+    def test_the_rest_of_a_partial_copy_needs_a_backup_with_the_suspension(self):
+        self.begin()
+        self.pay("early")
+        self.api.must("PATCH", SHOP + "/accounts/ada", {"frozen": "both"})
+        self.back_up()
+        self.copy("--partial")
+        self.api.must("PATCH", SHOP + "/accounts/ada", {"frozen": "none"})
+        self.pay("late")
+        self.cluster.ledgerctl("ledger", "suspend", "shop")
+        self.assertEqual(self.api.call("PUT", COPY + "/status", {"status": "active"})[0], 409)
+        self.assertFalse(self.copy(code=3)["complete"])
+        self.back_up()
+        self.assertTrue(self.copy()["complete"])
+        self.assertEqual(self.balances(COPY)["ada"], "200")
+
     def test_a_sandbox_is_active_at_once_and_has_no_personal_data(self):
         self.begin()
         self.pay("paid", subject="ada", personal={"name": "Ada"})

@@ -166,7 +166,7 @@ done"""),
 
     def test_copying_and_moving_a_ledger(self):
         page = (ROOT / "docs/operating/copy-a-ledger.md").read_text(encoding="utf-8")
-        copy, move = page.split("## Move a ledger to another cluster")
+        copy, move = page.replace("west.example:7101", "127.0.0.1:7100").split("## Move a ledger to another cluster")
         first_pass, rest = move.split("2. Suspend the source, and bring")
         pay = "ledgerctl transfer create --debit bank --credit ada"
         back_up = "ledgerctl backup run --to file:/mnt/backup --recipient backup.pub --once"

@@ -155,6 +155,22 @@ class Controls(Restores):
         self.assertEqual([restored.must("GET", f"/ledgers/{name}").get("closed_through") for name in ("east", "west", "north")],
                          [None, None, "2020-01-31"])
 
+    def test_a_freeze_and_a_suspension_wait_for_an_earlier_scheduled_payment(self):
+        self.begin()
+        self.tenants("shop")
+        point, today = self.now(), datetime.datetime.now(datetime.UTC).date()
+        self.pay("shop", "rent", execute_on=str(today), retry_until=str(today + datetime.timedelta(days=1)))
+        until(lambda: self.api.must("GET", "/ledgers/shop/transfers/rent")["status"] == "executed", 30, "the rent is paid")
+        self.api.must("PATCH", "/ledgers/shop/accounts/bank", {"frozen": "both"})
+        self.api.must("PUT", "/ledgers/shop/status", {"status": "suspended"})
+        restored, path = self.restore(point), self.listed(point, "--all-ledgers")
+        self.assertEqual(["scheduled transfer rent" in line for line in self.resend(path, "--all-ledgers")["refused"]], [True, True])
+        self.new.ledgerctl("cluster", "set", "timers.paused=", "--at-once")
+        until(lambda: restored.must("GET", "/ledgers/shop/transfers/rent")["status"] == "executed", 30, "the rent is paid again")
+        self.assertEqual(self.resend(path, "--all-ledgers")["changes"], 2)
+        for field in ("balances", "frozen"):
+            self.assertEqual(*(api.must("GET", "/ledgers/shop/accounts/bank")[field] for api in (restored, self.api)))
+
     def test_what_forbids_is_repeated_once_unless_its_row_is_deleted(self):
         self.begin()
         self.tenants("shop")

@@ -35,7 +35,7 @@ class Histories(unittest.TestCase):
         self.assertEqual(summary.audit_findings, [])
 
     def test_each_ledger_can_be_copied_from_a_backup(self):
-        summary = runner.run_seeds(Options(copies=True), range(1, 25), JOBS, keep_going=False)
+        summary = runner.run_seeds(Options(copies=True), [*range(1, 25), 37, 45], JOBS, keep_going=False)
         self.assertEqual([f"seed {failure.seed}: {failure.difference}" for failure in summary.failures.values()], [])
         self.assertEqual(summary.audit_findings, [])
 

@@ -82,6 +82,9 @@ TEST(ControlChanges, WhatForbidsIsRepeatedAndWhatGrantsIsListed) {
       Lost({"!access", "status:1"}, {"", status(LedgerState::kSuspended), status(LedgerState::kDeleted)}),
       ElementsAre("shop!/suspend_ledger/1", "shop!/delete_ledger/1"));
 
+  EXPECT_THAT(Lost({"!access", "status:1"}, {"", EncodeLedgerStatus({.ledger = "two", .copy_of = "shop"})}),
+              ElementsAre("two!/link_copy/1"));
+
   const auto hook = [](Subscription::Status state) {
     return EncodeRow(Subscription{.ledger = "shop",
                                   .id = "h",
