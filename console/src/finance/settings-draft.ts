@@ -76,6 +76,8 @@ function ruleOf(fields: Fields, asset: string, pointer: string, errors: Fields):
     if (name && all.findIndex((other) => other?.[0] === name) < row) errors[`${pointer}transfer/metadata/${row}/0`] = "This field already has a condition.";
   });
   const metadata = compact(transfer?.metadata)?.map(([name = "", value = ""]) => [name, value] as const);
+  // The server does not store the default, and a saved draft must equal what it stored.
+  if (rule.result === "propose") delete rule.result;
   return { ...rule, same: compact(rule.same), transfer: transfer && { ...transfer, metadata: metadata && Object.fromEntries(metadata) } };
 }
 
