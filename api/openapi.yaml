@@ -5241,10 +5241,9 @@ components:
         allow_caller:
           description: "With `suspended`, the credential of this request may still write, until a later request omits this. Scheduled transfers stay unpaid"
           type: boolean
-          default: false
         copy_of: {description: "With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value", $ref: "#/components/schemas/Id"}
-        undelete: {description: "With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return", type: boolean, default: false}
-        force: {description: "With `active`, resume the ledger although its source or its copy is active", type: boolean, default: false}
+        undelete: {description: "With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return", type: boolean}
+        force: {description: "With `active`, resume the ledger although it is an unfinished copy, or its source or a copy is active", type: boolean}
     LedgerStatus:
       type: object
       required: [ledger, status, reason, waiting_for, changed_at, changed_by]

@@ -44,7 +44,7 @@ _AFTER_RELEASE_77E3273 = {
     "ApprovalRequest": "partly_hidden",
     "ApprovalRules": "platform_keys reconciliation",
     "ImportPreview": "checks",
-    "Ledger": "status",
+    "LedgerInfo": "status",
     "NodeStatus": "busiest_ledgers",
     "ProposedTransfer": "min_amount fee recorded_fee",
     "ReconciledGroup": "settings_version ambiguous transfer",

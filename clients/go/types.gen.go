@@ -2331,7 +2331,7 @@ type LedgerStatusChange struct {
 	// With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return.
 	Undelete *bool `json:"undelete,omitempty"`
 
-	// With `active`, resume the ledger although its source or its copy is active.
+	// With `active`, resume the ledger although it is an unfinished copy, or its source or a copy is active.
 	Force *bool `json:"force,omitempty"`
 }
 

@@ -1949,7 +1949,7 @@ class LedgerOperations(SyncCaller):
             Scheduled transfers stay unpaid.
             copy_of: With `suspended`, the ledger that this one is a copy of. If omitted, it keeps its value.
             undelete: With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return.
-            force: With `active`, resume the ledger although its source or its copy is active.
+            force: With `active`, resume the ledger although it is an unfinished copy, or its source or a copy is active.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.LedgerStatus = self._call(

@@ -280,7 +280,7 @@ class LedgerStatusChange(TypedDict, total=False):
     undelete: bool
     """With `suspended`, undo a deletion. Revoked keys and ended webhooks do not return."""
     force: bool
-    """With `active`, resume the ledger although its source or its copy is active."""
+    """With `active`, resume the ledger although it is an unfinished copy, or its source or a copy is active."""
 
 
 class MappingRecord(TypedDict, total=False):

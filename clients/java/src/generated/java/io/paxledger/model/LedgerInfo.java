@@ -40,4 +40,22 @@ public record LedgerInfo(
     @JsonProperty("search") SearchRules search,
     @JsonProperty("closed_through") LocalDate closedThrough,
     @JsonProperty("dry_run") Boolean dryRun) {
+  /** Leaves the newer fields null. */
+  public LedgerInfo(
+      String id,
+      Map<String, Object> metadata,
+      String placement,
+      Long shard,
+      Long shards,
+      Boolean sandbox,
+      Long generation,
+      Instant createdAt,
+      String timeZone,
+      String dayEnds,
+      SearchRules search,
+      LocalDate closedThrough,
+      Boolean dryRun) {
+    this(id, metadata, null, placement, shard, shards, sandbox, generation, createdAt, timeZone, dayEnds, search, closedThrough,
+    dryRun);
+  }
 }

@@ -36,7 +36,7 @@ public final class LedgerStatusChange extends RequestObject {
     return this;
   }
 
-  /** With <code>active</code>, resume the ledger although its source or its copy is active. */
+  /** With <code>active</code>, resume the ledger although it is an unfinished copy, or its source or a copy is active. */
   public LedgerStatusChange force(boolean value) {
     set("force", value);
     return this;
