@@ -471,7 +471,7 @@ std::optional<Failure> NodeProcess::Parts::Recover() {
   std::promise<void> started;
   absl::Status recovered = node_->Recover([this, &started] {
     // Other nodes can still have commands that the previous process forwarded. A suspension waits for them.
-    if (node_->replica().incarnation().value > 1)
+    if (!node_->replica().lineage().before.empty())
       WriteGate::Pass(*write_gate_).NoteUnknownOutcome(clock_.MonotonicMicros());
     transport_->Start(node_->replica().lineage(), node_->replica());
     node_->Start();
