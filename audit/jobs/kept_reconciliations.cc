@@ -198,7 +198,7 @@ absl::StatusOr<KeptJob> KeptReconciliations::Find(std::string_view id) {
 
 absl::StatusOr<std::vector<Upload>> KeptReconciliations::ListUploads(std::string_view ledger) {
   std::vector<Card> unexpired;
-  const absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
+  absl::Status walked = archive_.Walk(kAll, [&](const Card& card) {
     const JobView job = NoteOf(card).kept.job;
     if (job.expires_at_us != 0 && !cipher_.HasExpired({job.id, job.expires_at_us})) unexpired.push_back(card);
     return true;

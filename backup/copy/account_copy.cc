@@ -76,7 +76,7 @@ absl::StatusOr<AccountComparison> CompareAccounts(Client& client, const std::str
   const auto differs = [&](std::string text) {
     if (++progress.problems <= kDifferencesShown) result.differences.push_back(std::move(text));
   };
-  const absl::Status listed = ForEachListedAccount(client, copy, [&](const boost::json::object& account) {
+  absl::Status listed = ForEachListedAccount(client, copy, [&](const boost::json::object& account) {
     const std::string id = JsonText(account, "id");
     const std::string asset = JsonText(account, "asset");
     const Totals totals = TotalsIn(account);
@@ -111,7 +111,7 @@ absl::Status ApplyAccountSettings(Client& client, const std::string& copy, Sourc
                                   CopyWriter& writer, const ShowProgress& show_progress, ResendTally* tally) {
   RunProgress progress{"settings", 0, source.accounts()};
   uint64_t with_windows = 0;
-  const absl::Status listed = ForEachListedAccount(client, copy, [&](const boost::json::object& account) {
+  absl::Status listed = ForEachListedAccount(client, copy, [&](const boost::json::object& account) {
     const std::string id = JsonText(account, "id");
     const Account* original = source.FindAccount(id);
     if (original == nullptr) return absl::OkStatus();

@@ -35,7 +35,7 @@ std::string EncodeCopyPosition(const CopyPosition& position) {
 }
 
 absl::StatusOr<CopyPosition> DecodeCopyPosition(std::string_view bytes) {
-  const absl::Status damaged = absl::DataLossError("it is damaged, or was written by a newer release");
+  absl::Status damaged = absl::DataLossError("it is damaged, or was written by a newer release");
   const size_t size = bytes.size() - std::min(bytes.size(), sizeof(Digest));
   ByteReader in(bytes.substr(0, size));
   if (in.U8() != kPositionVersion) return damaged;

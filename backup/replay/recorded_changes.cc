@@ -271,7 +271,7 @@ absl::StatusOr<std::vector<RecordedChange>> ChangesOf(
     absl::FunctionRef<bool(const RecordedChange&)> is_wanted) {
   std::vector<RecordedChange> changes;
   std::set<LedgerKey> ended_ids;  // several nodes can finish one transaction, in different entries
-  const absl::Status read = ForEachChange(replayed, after_us, [&](RecordedChange change) {
+  absl::Status read = ForEachChange(replayed, after_us, [&](RecordedChange change) {
     const bool ends_id =
         change.kind == RecordedChange::Kind::kDeclinedId || change.kind == RecordedChange::Kind::kCancelledId;
     if (is_wanted(change) && (!ends_id || ended_ids.insert({change.ledger, change.subject}).second))

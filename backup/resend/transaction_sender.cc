@@ -8,6 +8,7 @@
 #include "absl/time/clock.h"
 #include "backup/resend/personal_data.h"
 #include "backup/resend/recorded_request.h"
+#include "base/digest.h"
 #include "base/status/cause.h"
 #include "base/text/url_encode.h"
 #include "clients/cpp/src/answer_status.h"

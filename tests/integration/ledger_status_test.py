@@ -82,7 +82,7 @@ class Suspension(StatusCase):
         writes = [(SHOP + "/transfers", {"id": "new", **MOVE}), (SHOP + "/transfers/paid/refund", {}),
                   (SHOP + "/accounts", {"id": "c", "asset": "USD/2"}),
                   (SHOP + "/transfers", {"id": "payout", "debit_account": "b", "credit_account": "a", "amount": "100", "amount_mode": "settle",
-                                        "until": now}),
+                                         "until": now}),
                   (BANK + "/transfers", {"id": "new", **INTO_SHOP}), (BANK + "/transfers/paid/refund", {}),
                   (BANK + "/transactions", {"id": "order", "transfers": [MOVE, MOVE | {"debit_ledger": "shop"}]}),
                   (BANK + "/transfers", {"id": "later", "execute_on": day(3), **INTO_SHOP}), (BANK + "/transfers/held/capture", {})]

@@ -69,7 +69,8 @@ class Manual(unittest.TestCase):
         self.check_all(ROOT.glob("docs/concepts/*.md"))
 
     def test_task_guides(self):
-        self.check_all(set(ROOT.glob("docs/guides/*.md")) - set(TUTORIALS) | {ROOT / "docs/reference/proof-formats.md", ROOT / "docs/reference/usage.md"})
+        self.check_all(set(ROOT.glob("docs/guides/*.md")) - set(TUTORIALS)
+                       | {ROOT / "docs/reference/proof-formats.md", ROOT / "docs/reference/usage.md"})
 
     def test_archive_page(self):
         self.check(ROOT / "docs/operating/archive.md")

@@ -218,7 +218,8 @@ class EveryKindOfRow(RouteSamples):
         root = pathlib.Path(ROOT)
         known = set(re.findall(r'"([!a-z:]+)"', (root / "backup/replay/control_changes.cc").read_text().split("kAccessRows =")[1]))
         names = {name for folder in ("services", "api", "txn", "audit/jobs") for path in (root / folder).rglob("*") if path.suffix in (".h", ".cc")
-                 for pattern in (r'(?:HashedRowId\(|constexpr [^=;]+= )"([a-z]+:(?:[a-z]+:?)?)"', r'constexpr [^=;]+ k\w*(?:Book|Ledgers)\w*(?:\[\])? = "(![a-z]+)')
+                 for pattern in (r'(?:HashedRowId\(|constexpr [^=;]+= )"([a-z]+:(?:[a-z]+:?)?)"',
+                                 r'constexpr [^=;]+ k\w*(?:Book|Ledgers)\w*(?:\[\])? = "(![a-z]+)')
                  for name in re.findall(pattern, path.read_text())}
         self.assertGreater(len(names), 20)
         self.assertEqual(names - known, {"by:"})  # accounts of the access journal, whose whole ledger is known

@@ -73,8 +73,7 @@ absl::Status ShardFollower::Start() {
 }
 
 absl::StatusOr<size_t> ShardFollower::ReadPage() {
-  const absl::Status applied =
-      cursor_.ReadPage([this](const JournalCursor::Entry& entry) { return Apply(entry); });
+  absl::Status applied = cursor_.ReadPage([this](const JournalCursor::Entry& entry) { return Apply(entry); });
   if (!applied.ok()) return applied;
   is_at_end_ = read() >= cursor_.end();
   return (std::exchange(added_, 0) + kTransferBytes - 1) / kTransferBytes;

@@ -109,8 +109,9 @@ ExitCode ListAccessChanges(const Arguments& arguments) {
         backup::ChangesOf(replayed, *after_us, [](const RecordedChange& change) {
           return change.is_control() || change.kind == RecordedChange::Kind::kLedger;
         });
-    if (lost.ok()) PrintLostChanges(arguments, *std::move(lost), *cut);
-    return lost.status();
+    if (!lost.ok()) return lost.status();
+    PrintLostChanges(arguments, *std::move(lost), *cut);
+    return absl::OkStatus();
   };
   const absl::Status listed = backup::ReadReplayed(source, opened->listing, *cut, opened->workspace, list);
   if (!listed.ok()) return ReportBackupError(kName, listed);
