@@ -26,6 +26,7 @@ void AppendTransferJson(std::string* out, const TransferFields& transfer) {
   to.TextIfAny("subject", transfer.subject);
   if (!transfer.personal.empty()) to.Json("personal", transfer.personal);
   if (transfer.force) to.Flag("force", true);
+  if (transfer.advice) to.Flag("advice", true);
   if (transfer.min_balance.has_value()) to.Amount("min_balance", *transfer.min_balance);
   if (transfer.sources.empty()) return;
   to.List("sources", transfer.sources, [](const SourceFields& source, std::string* text) {

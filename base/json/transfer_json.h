@@ -39,6 +39,7 @@ struct TransferFields {
   bool force = false;                          // skips balance and spending limits
   std::optional<Amount> min_balance = {};      // with `up_to`: what stays available
   std::span<const SourceFields> sources = {};  // in a transaction, in place of `debit_account`
+  bool advice = false;                         // like `force`, but passes freezes and is never spending
 };
 /// Appends a JSON object.
 void AppendTransferJson(std::string* out, const TransferFields& transfer);

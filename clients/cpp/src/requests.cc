@@ -110,6 +110,7 @@ void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up) {
   if (follow_up.rest) to.Flag("rest", true);
   to.TextIfAny("effective_date", follow_up.effective_date).TextIfAny("concerns", follow_up.concerns);
   if (follow_up.force) to.Flag("force", true);
+  if (follow_up.advice) to.Flag("advice", true);
   if (follow_up.over_capture) to.Flag("over_capture", true);
   if (follow_up.pending) to.Flag("pending", true);
   if (follow_up.timeout_seconds.has_value()) to.Number("timeout_seconds", *follow_up.timeout_seconds);

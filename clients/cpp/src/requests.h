@@ -58,7 +58,8 @@ struct FollowUpFields {
   std::map<std::string, std::string> paid_by = {};  // by leg: the account that pays its refund
   bool over_refund = false;                         // with `force`: it may exceed what is refundable
   std::vector<std::string> only =
-      {};  // of a capture or refund of a declared order: the items that it acts on
+      {};               // of a capture or refund of a declared order: the items that it acts on
+  bool advice = false;  // of a capture or refund; a capture then also works on a hold that has ended
 };
 void AppendFollowUpJson(std::string* out, const FollowUpFields& follow_up);
 

@@ -502,6 +502,15 @@ TEST(Requests, WriteHoldsTransactionsAndWhatFollowsUp) {
   EXPECT_EQ(out, R"({"final":false,"id":"p","amount":"2"})");
 }
 
+TEST(Requests, WriteAdvices) {
+  std::string out;
+  AppendTransferJson(&out, {.debit_account = "a", .credit_account = "b", .amount = 5, .advice = true});
+  EXPECT_EQ(out, R"({"debit_account":"a","credit_account":"b","amount":"5","advice":true})");
+  out.clear();
+  AppendFollowUpJson(&out, {.id = "late", .amount = 2, .advice = true});
+  EXPECT_EQ(out, R"({"id":"late","amount":"2","advice":true})");
+}
+
 TEST(ChangeWords, BecomeTheBodyOfAPatch) {
   const auto body = [](AccountVerb verb) {
     const absl::StatusOr<std::string> json = AccountChangeJson(verb);
