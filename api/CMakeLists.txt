@@ -65,7 +65,7 @@ paxledger_library(api_handlers
     middleware/overload/gate.cc middleware/pipeline.cc v1/common/stopped_ledgers.cc
   GROUP COLD
     v1/responses/render_fleet.cc v1/responses/render_jobs.cc v1/access/access.cc v1/access/access_journal.cc
-    middleware/approvals/stored_calls.cc v1/accounts/account_changes.cc v1/accounts/accounts.cc v1/approvals/approvals.cc
+    middleware/approvals/forced_batches.cc middleware/approvals/stored_calls.cc v1/accounts/account_changes.cc v1/accounts/accounts.cc v1/approvals/approvals.cc
     middleware/approvals/approved_requests.cc v1/audit/audit_journal.cc v1/audit/audit_reports.cc v1/accounts/balance.cc
     v1/common/books_reader.cc v1/cluster/cluster.cc v1/site/console.cc v1/accounts/days.cc v1/site/docs.cc v1/common/errands.cc
     v1/exports/export_statement.cc v1/exports/export_stream.cc v1/exports/exports.cc v1/events/feeds.cc

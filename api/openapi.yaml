@@ -4264,10 +4264,12 @@ components:
         See `docs/guides/tokens.md`.
 
         The scopes are `ledgers:read`, `ledgers:write`, `accounts:read`, `accounts:open`, `accounts:correct`, `transfers:read`, `transfers:post`,
-        `transfers:correct`, `transfers:annotate`, `transfers:force`, `events:read`, `audit:read`, `audit:run`, `cluster:read`, `cluster:write`,
+        `transfers:correct`, `transfers:annotate`, `transfers:force`, `transfers:advice`, `transfers:propose`, `events:read`, `audit:read`,
+        `audit:run`, `cluster:read`, `cluster:write`,
         `metrics:read`, `periods:close`, `personal:read`, `personal:forget`, `approvals:write`, `access:write` and `webhooks:write`.
         `accounts:write` includes `accounts:open` and `accounts:correct`. `transfers:write` includes `transfers:post`, `transfers:correct` and
-        `transfers:annotate`. Every caller has `doors:read`.
+        `transfers:annotate`. Every caller has `doors:read`. With `transfers:propose` in place of `transfers:post`, a caller can create transfers and
+        transactions, and each of them needs approval.
 
         A role is a set of scopes. The roles are `reader`, `payer`, `opener`, `corrector`, `auditor`, `operator` and `admin`. See `docs/guides/access.md`.
 
@@ -5405,6 +5407,7 @@ components:
           description: Personal data is encrypted for its subject. To change the subject of an account that has some, send `personal` too. A null subject removes both
           type: [string, "null"]
         personal: {$ref: "#/components/schemas/Personal"}
+        force: {description: Sets `limit` and `overdraft` even if the account is already beyond them. It is not stored, type: boolean}
     Account:
       type: object
       required: [id, asset, normal_side, limit, overdraft, metadata, frozen, status, balances, version, created_at]
@@ -6024,6 +6027,9 @@ components:
             normal_side: {type: string, enum: [debit, credit]}
             limit: {type: string, enum: [none, debits_must_not_exceed_credits, credits_must_not_exceed_debits]}
         pays_refunds: {description: Whether a refund may name these accounts in `paid_by`. The default is false, type: boolean}
+        overdrawn_as:
+          description: Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other side
+          type: string
     NewChart:
       description: You can send back a chart that you have read. Its `version` and `created_at` are ignored
       type: object
@@ -6134,6 +6140,7 @@ components:
           match: {$ref: "#/components/schemas/AccountPattern"}
           name: {type: string}
           amount: {description: On the normal side of the type, $ref: "#/components/schemas/SignedSum"}
+          overdrawn: {description: True for the overdrawn accounts of a class that has `overdrawn_as`, type: boolean}
     AccountTotals:
       type: object
       required: [account, asset, normal_side, from_date, until_date, at, final, debits, credits, net, data, has_more, next_cursor]
@@ -6452,6 +6459,7 @@ components:
         credit_account: {$ref: "#/components/schemas/LongId"}
         amount: {$ref: "#/components/schemas/AmountOrZero"}
         force: {$ref: "#/components/schemas/Force"}
+        advice: {$ref: "#/components/schemas/Advice"}
         asset:
           description: Must match the asset of both accounts. Defaults to their asset
           oneOf:
@@ -6482,7 +6490,12 @@ components:
     Force:
       description: |
         Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`, and may need approval.
-        Not supported in a batch
+        In a batch, an item that needs approval is `invalid` with `approval_needed`
+      type: boolean
+    Advice:
+      description: |
+        Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does changing a hold that has it.
+        A capture then needs an id and an amount, and also works on a hold that has ended
       type: boolean
     Source:
       type: object
@@ -6644,6 +6657,7 @@ components:
         pending: {description: Makes the refund a hold. Requires an id, type: boolean}
         timeout_seconds: {description: Seconds until a pending refund expires, type: integer, format: int64, minimum: 0, maximum: 316224000}
         force: {$ref: "#/components/schemas/Force"}
+        advice: {$ref: "#/components/schemas/Advice"}
     CaptureFields:
       type: object
       properties:
@@ -6653,6 +6667,7 @@ components:
           type: boolean
         over_capture: {description: Lets the amount exceed the hold. The excess is checked like a new payment, type: boolean}
         force: {$ref: "#/components/schemas/Force"}
+        advice: {$ref: "#/components/schemas/Advice"}
     LegAmounts:
       type: object
       properties:
@@ -6789,7 +6804,9 @@ components:
         author: {description: Who made the last change. Absent at version 0, $ref: "#/components/schemas/Author"}
         dry_run: {$ref: "#/components/schemas/DryRun"}
     Author:
-      description: Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not see it
+      description: |
+        Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author` is the maker and
+        `approved_by` the checker. Other ledgers see neither
       type: object
       required: [caller]
       properties:
@@ -6855,7 +6872,9 @@ components:
         refunded: {description: "How much of `captured` was refunded, including pending refunds and what other accounts paid. With `over_refund` it can be more", $ref: "#/components/schemas/Total"}
         name: {description: "The name of the order's leg. Its captures, voids, adjustments and refunds have it too", $ref: "#/components/schemas/LegName"}
         held_as_one: {description: "True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg", type: boolean}
-        force: {type: boolean}
+        force: {description: Also true for an advice, type: boolean}
+        advice: {type: boolean}
+        approved_by: {$ref: "#/components/schemas/Author"}
         over_capture: {type: boolean}
         over_refund: {type: boolean}
         paid_for: {description: "The account that would have paid this refund without `paid_by`. Also present on what captures, voids or undoes that refund", type: string}
@@ -6908,6 +6927,7 @@ components:
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
         type: {$ref: "#/components/schemas/TransferType"}
         author: {$ref: "#/components/schemas/Author"}
+        approved_by: {$ref: "#/components/schemas/Author"}
         reference: {description: Present if all legs have the same, type: string}
         code: {description: Present if all legs have the same, type: string}
         metadata: {description: Present if all legs have the same, $ref: "#/components/schemas/Metadata"}

@@ -68,6 +68,9 @@ enum class Feature : uint8_t {
   kReconciliationSettings = 14,
   /// A ledger can be suspended and deleted, and a restored cluster can be closed (ADR 0078).
   kLedgerStatus = 14,
+  /// A transfer can be an advice, a limit can be forced below the debt, transfers name their approver, and a class can show its overdrafts
+  /// separately (ADR 0081).
+  kAdvices = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

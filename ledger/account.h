@@ -149,6 +149,9 @@ struct AccountSettings {
   friend bool operator==(const AccountSettings&, const AccountSettings&) = default;
 };
 
+/// Whether a change may give an account a balance limit that it is already beyond.
+enum class NewLimit : uint8_t { kMustHold = 0, kForced = 1 };
+
 inline AccountSettings SettingsOf(const Account& account) {
   return {account.spec.limit, account.spec.overdraft, account.spec.metadata,
           account.frozen,     account.closed,         account.spec.extras};

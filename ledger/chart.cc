@@ -22,6 +22,7 @@ constexpr unsigned kClassPaysRefunds = 4;
 constexpr unsigned kClassRequiresAsset = 8;
 constexpr unsigned kClassRequiresLimit = 16;
 constexpr unsigned kClassRequiresSide = 32;
+constexpr unsigned kClassShowsOverdrawn = 64;
 constexpr unsigned kChartIsStrict = 1;
 constexpr unsigned kChartHasYearStart = 2;
 constexpr unsigned kChartHasClosingCode = 4;
@@ -221,12 +222,14 @@ void WriteClass(ByteWriter& out, const AccountClass& one) {
                               (one.pays_refunds ? kClassPaysRefunds : 0) |
                               (require.asset.has_value() ? kClassRequiresAsset : 0) |
                               (require.limit.has_value() ? kClassRequiresLimit : 0) |
-                              (require.normal_side.has_value() ? kClassRequiresSide : 0)));
+                              (require.normal_side.has_value() ? kClassRequiresSide : 0) |
+                              (one.overdrawn_as.empty() ? 0 : kClassShowsOverdrawn)));
   if (one.open_on_first_credit.has_value()) WriteAccountSpec(out, *one.open_on_first_credit);
   if (one.clears_within_hours.has_value()) out.Varint(*one.clears_within_hours);
   if (require.asset.has_value()) out.Bytes(*require.asset);
   if (require.limit.has_value()) out.U8(static_cast<uint8_t>(*require.limit));
   if (require.normal_side.has_value()) out.U8(static_cast<uint8_t>(*require.normal_side));
+  if (!one.overdrawn_as.empty()) out.Bytes(one.overdrawn_as);
 }
 
 AccountClass ReadClass(ByteReader& in) {
@@ -235,7 +238,7 @@ AccountClass ReadClass(ByteReader& in) {
   read.name = in.Bytes();
   const unsigned flags = in.U8();
   if (!IsAccountPattern(read.match) || type == 0 || type > kTypeNames.size() ||
-      read.name.size() > 4 * limits::kClassNameCharactersMax || flags >= 2 * kClassRequiresSide)
+      read.name.size() > 4 * limits::kClassNameCharactersMax || flags >= 2 * kClassShowsOverdrawn)
     in.Fail();
   if (in.ok()) read.type = static_cast<AccountType>(type);
   if ((flags & kClassOpens) != 0) {
@@ -250,6 +253,11 @@ AccountClass ReadClass(ByteReader& in) {
   read.pays_refunds = (flags & kClassPaysRefunds) != 0;
   read.require = ReadRequirements(in, flags);
   if (read.open_on_first_credit.has_value() && read.require.UnmetBy(*read.open_on_first_credit).any())
+    in.Fail();
+  if ((flags & kClassShowsOverdrawn) == 0) return read;
+  read.overdrawn_as = in.Bytes();
+  if (read.overdrawn_as.empty() || read.overdrawn_as.size() > 4 * limits::kClassNameCharactersMax ||
+      !OverdrawnTypeOf(read.type).has_value())
     in.Fail();
   return read;
 }
@@ -281,6 +289,11 @@ std::optional<AccountType> AccountTypeNamed(std::string_view name) {
 
 Side NormalSideOf(AccountType type) {
   return type == AccountType::kAsset || type == AccountType::kExpense ? Side::kDebit : Side::kCredit;
+}
+
+std::optional<AccountType> OverdrawnTypeOf(AccountType type) {
+  if (type == AccountType::kAsset) return AccountType::kLiability;
+  return type == AccountType::kLiability ? std::optional(AccountType::kAsset) : std::nullopt;
 }
 
 ClassRequirements ClassRequirements::UnmetBy(const AccountSpec& spec) const {
@@ -337,9 +350,12 @@ const FiscalYear& Chart::fiscal_year() const {
   return parts_ == nullptr ? kNone : parts_->fiscal_year;
 }
 
-bool Chart::HasChartRules() const {
+Feature Chart::NewestFeature() const {
+  if (!std::ranges::all_of(classes(), &std::string::empty, &AccountClass::overdrawn_as))
+    return Feature::kAdvices;
   const auto has_rules = [](const AccountClass& one) { return one.pays_refunds || one.require.any(); };
-  return fiscal_year() != FiscalYear{} || std::ranges::any_of(classes(), has_rules);
+  return fiscal_year() != FiscalYear{} || std::ranges::any_of(classes(), has_rules) ? Feature::kChartRules
+                                                                                    : Feature::kCharts;
 }
 
 uint64_t Chart::fingerprint() const { return parts_ == nullptr ? 0 : parts_->fingerprint; }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "base/level.h"
 #include "ledger/account.h"
 #include "ledger/fiscal_year.h"
 
@@ -23,6 +24,9 @@ std::string_view AccountTypeName(AccountType type);
 std::optional<AccountType> AccountTypeNamed(std::string_view name);
 /// The side on which accounts of the type grow.
 Side NormalSideOf(AccountType type);
+
+/// The type as which an overdrawn account of `type` is shown; nullopt: the type has none.
+std::optional<AccountType> OverdrawnTypeOf(AccountType type);
 
 /// The settings that every new account of a class must have. An absent one is free.
 struct ClassRequirements {
@@ -45,6 +49,8 @@ struct AccountClass {
   std::optional<uint32_t> clears_within_hours{};
   bool pays_refunds = false;    // a refund may name its accounts in `paid_by`
   ClassRequirements require{};  // `open_on_first_credit` meets them
+  /// Of an asset or a liability: the name under which the balance sheet shows its overdrawn accounts, on the other side. Empty: it nets them.
+  std::string overdrawn_as{};
   friend bool operator==(const AccountClass&, const AccountClass&) = default;
 };
 
@@ -67,8 +73,8 @@ class Chart {
   /// An account without a class cannot be opened.
   bool strict() const;
   const FiscalYear& fiscal_year() const;
-  /// Whether it has a field that needs `Feature::kChartRules`.
-  bool HasChartRules() const;
+  /// The newest feature that one of its fields needs.
+  Feature NewestFeature() const;
   /// nullptr: the account has no class. The pointer is good while any copy of the chart lives.
   const AccountClass* ClassOf(std::string_view id) const;
   /// nullptr: no class has exactly this pattern.

@@ -216,11 +216,12 @@ bool LowBalanceDependsOnOrder(const Account& account, const OwnLegs& own) {
   return reaches({own.debits + debits, {}, {}, {}}) != reaches({{}, own.credits + credits, {}, {}});
 }
 
-Outcome JudgeSettings(const Account& account, const AccountSettings& settings) {
+Outcome JudgeSettings(const Account& account, const AccountSettings& settings, NewLimit new_limit) {
   const Totals& totals = account.totals;
   const bool empty = totals.debits_posted == totals.credits_posted && totals.debits_pending == 0 &&
                      totals.credits_pending == 0;
   if (settings.closed && !empty) return Outcome::kAccountNotEmpty;
+  if (new_limit == NewLimit::kForced) return Outcome::kCommitted;
   // An account that a forced transfer took beyond its limit can still be changed, unless the limit gets stricter.
   if (settings.limit == account.spec.limit && settings.overdraft >= account.spec.overdraft)
     return Outcome::kCommitted;
@@ -245,10 +246,9 @@ TransferJudgement JudgeTransfer(const LocalTransfer& t) {
   if ((debit != nullptr && debit->closed) || (credit != nullptr && credit->closed)) {
     return Fails(Outcome::kAccountClosed);
   }
-  if ((debit != nullptr && IsFrozen(*debit, Side::kDebit)) ||
-      (credit != nullptr && IsFrozen(*credit, Side::kCredit))) {
-    return Fails(Outcome::kAccountFrozen);
-  }
+  const bool is_frozen = (debit != nullptr && IsFrozen(*debit, Side::kDebit)) ||
+                         (credit != nullptr && IsFrozen(*credit, Side::kCredit));
+  if (is_frozen && !t.passes_freezes) return Fails(Outcome::kAccountFrozen);
   if (t.conditions == Judgement::kFails) return Fails(Outcome::kConditionFailed);
   TransferJudgement result;
   result.judgement = t.conditions;

@@ -59,7 +59,8 @@ bool IsLow(const Account& account);
 bool LowBalanceDependsOnOrder(const Account& account, const OwnLegs& own);
 
 /// Whether `account` may get `settings`: kCommitted, or the rule that would be broken. Exact, as above.
-Outcome JudgeSettings(const Account& account, const AccountSettings& settings);
+Outcome JudgeSettings(const Account& account, const AccountSettings& settings,
+                      NewLimit new_limit = NewLimit::kMustHold);
 
 /// One side of a transfer as one shard sees it.
 struct LocalSide {
@@ -77,7 +78,8 @@ struct LocalTransfer {
   LocalSide credit;
   std::string_view asset;                    // empty: not known to this shard
   Judgement conditions = Judgement::kHolds;  // of those on accounts that are here
-  bool skips_limits = false;  // it is forced, or the limits are checked on its transaction's nets
+  bool skips_limits = false;    // it is forced, or the limits are checked on its transaction's nets
+  bool passes_freezes = false;  // it is an advice
 };
 
 struct TransferJudgement {

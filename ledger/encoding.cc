@@ -181,6 +181,7 @@ bool AreOrderExtrasSound(const TransferView& t) {
   const TransferExtras& extras = *t.extras;
   const bool up_to = t.amount_mode == AmountMode::kUpTo;
   if (extras.force && (up_to || IsAboutPlan(t.kind))) return false;
+  if ((extras.advice && !extras.force) || (extras.of_advice && !ChangesHold(t.kind))) return false;
   if (extras.over_capture && t.kind != kPost) return false;
   if (extras.as_one && (up_to || (t.kind != kHold && !ChangesHold(t.kind)))) return false;
   if (extras.min_balance.has_value() && !up_to) return false;
@@ -335,6 +336,17 @@ Derivation ReadDerivation(ByteReader& in) {
     guard.used = ReadAmount(in);
   }
   return derived;
+}
+
+void WriteAuthor(ByteWriter& out, const Author& author) {
+  out.Bytes(author.caller);
+  out.Bytes(author.person);
+}
+
+Author ReadAuthor(ByteReader& in) {
+  Author author{std::string(in.Bytes()), std::string(in.Bytes())};
+  if (std::max(author.caller.size(), author.person.size()) > limits::kAuthorBytesMax) in.Fail();
+  return author;
 }
 
 uint8_t SpecFlags(const AccountSpec& spec) {
@@ -559,22 +571,20 @@ void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
 }
 
 void WriteSubmission(ByteWriter& out, const Submission& submission) {
+  const bool is_approved = submission.approved_by != Author{};
   out.U8(kSubmissionVersion);
-  out.Bytes(submission.author.caller);
-  out.Bytes(submission.author.person);
+  WriteAuthor(out, submission.author);
   out.U8((submission.max_amount.has_value() ? 1 : 0) | (submission.ignores_expiry ? 2 : 0) |
-         (submission.overdue_until_us != 0 ? 4 : 0));
+         (submission.overdue_until_us != 0 ? 4 : 0) | (is_approved ? 8 : 0));
   if (submission.max_amount.has_value()) WriteAmount(out, *submission.max_amount);
   if (submission.overdue_until_us != 0) out.I64(submission.overdue_until_us);
+  if (is_approved) WriteAuthor(out, submission.approved_by);
 }
 
 Submission ReadSubmission(ByteReader& in) {
   Submission submission;
   if (in.U8() != kSubmissionVersion) in.Fail();
-  for (std::string* name : {&submission.author.caller, &submission.author.person}) {
-    *name = in.Bytes();
-    if (name->size() > limits::kAuthorBytesMax) in.Fail();
-  }
+  submission.author = ReadAuthor(in);
   const uint8_t flags = in.U8();
   submission.ignores_expiry = (flags & 2) != 0;
   if ((flags & 1) != 0) submission.max_amount = ReadAmount(in);
@@ -582,7 +592,11 @@ Submission ReadSubmission(ByteReader& in) {
     submission.overdue_until_us = in.I64();
     if (submission.overdue_until_us <= 0) in.Fail();
   }
-  if (flags > 7 || submission == Submission{}) in.Fail();
+  if ((flags & 8) != 0) {
+    submission.approved_by = ReadAuthor(in);
+    if (submission.approved_by == Author{}) in.Fail();
+  }
+  if (flags > 15 || submission == Submission{}) in.Fail();
   return submission;
 }
 

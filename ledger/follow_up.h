@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -74,6 +75,12 @@ struct FollowUp {
   std::string payment{};
   Amount payment_amount = 0;
   Boxed<PaidFor> paid_for{};
+  bool advice = false;
+
+  /// What captures of a hold may still take. Once it has ended, only an advice can take that (orders.md rule 20).
+  Amount uncaptured() const {
+    return status == FollowUpStatus::kHeld ? remaining : held - std::min(held, posted);
+  }
   friend bool operator==(const FollowUp&, const FollowUp&) = default;
 };
 

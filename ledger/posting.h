@@ -21,6 +21,8 @@ struct Leg {
   Amount covered = 0;
   /// The part of `amount` that earlier legs of its transaction pay for, so that it takes no room under the limit (transactions.md rule 6).
   Amount funded = 0;
+  Amount exempt =
+      0;  // the part of `amount` that is no spending because of an advice; 0 on the account's other side
   friend bool operator==(const Leg&, const Leg&) = default;
 };
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -123,6 +124,8 @@ struct TransferExtras {
   Boxed<SettlementLink> of_settlement;
   // From level 14 on.
   CustomerRole customer = CustomerRole::kUndeclared;  // of a leg of an order, and of all that follows it
+  bool advice = false;     // with `force`: it also passes freezes, and is not spending (orders.md rule 19)
+  bool of_advice = false;  // it captures, adjusts or ends a hold that is an advice
   friend bool operator==(const TransferExtras&, const TransferExtras&) = default;
 };
 
@@ -135,6 +138,7 @@ void ForEachRequestField(const auto& visit) {
   visit("retry_until", &TransferExtras::retry_until);
   visit("notice_seconds", &TransferExtras::notice_us);
   visit("force", &TransferExtras::force);
+  visit("advice", &TransferExtras::advice);
   visit("min_balance", &TransferExtras::min_balance);
 }
 
@@ -211,6 +215,7 @@ struct Submission {
   bool ignores_expiry = false;  // it may change an open hold after its timeout, because expiries are paused
   /// It waits only for the expiry of holds that timed out by this time (transactions.md rule 23). 0: by the time of the vote.
   int64_t overdue_until_us = 0;
+  Author approved_by{};  // from level 14 on
   friend bool operator==(const Submission&, const Submission&) = default;
 };
 
@@ -233,6 +238,17 @@ inline bool IsPendingRefund(const auto& transfer) {
   return transfer.kind == TransferKind::kHold && !transfer.extras->payment.empty();
 }
 
+/// It may capture a hold that has timed out or ended. The end of a pending refund or settlement has made its amount payable again.
+inline bool MayCaptureLate(const auto& transfer) {
+  return transfer.extras->advice && transfer.kind == TransferKind::kPost && transfer.amount != 0 &&
+         transfer.extras->payment.empty() && !transfer.extras->of_settlement.any();
+}
+
+/// No spending limit counts it, now or in a later count.
+inline bool IsExemptFromSpending(const auto& transfer) {
+  return transfer.extras->advice || transfer.extras->of_advice;
+}
+
 /// The id of the transfer that it captures, voids, adjusts or refunds; empty: there is none.
 inline std::string_view FollowedId(const auto& transfer) {
   if (IsPendingRefund(transfer)) return transfer.extras->payment;
@@ -242,6 +258,11 @@ inline std::string_view FollowedId(const auto& transfer) {
 /// Of a `Transaction` or a view of one. A second transfer is the settlement's fee.
 inline bool IsSettlement(const auto& transaction) {
   return !transaction.transfers.empty() && transaction.transfers.front().amount_mode == AmountMode::kSettle;
+}
+
+/// It has a forced transfer or an advice.
+inline bool IsForced(const Transaction& transaction) {
+  return std::ranges::any_of(transaction.transfers, [](const Transfer& leg) { return leg.extras->force; });
 }
 
 /// It is a declared order, or follows one.

@@ -21,7 +21,7 @@ FIXED_TEXTS = {
 }
 
 UPGRADE_PAGES = [ROOT / "docs/releases.md", ROOT / "docs/operating/upgrades.md"]
-GUIDE_WORDS_MAX, INTRODUCTION_WORDS_MAX = 42_000, 200
+GUIDE_WORDS_MAX, INTRODUCTION_WORDS_MAX = 44_000, 200
 SENTENCE_WORDS_MIN = 12  # shorter sentences, such as "The examples run on the development cluster", may repeat
 
 

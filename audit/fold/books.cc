@@ -98,8 +98,9 @@ void ShardBooks::ForgetDays(std::string_view ledger) {
   });
 }
 
-FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint64_t version,
-                                  const Settings& settings) {
+FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, const Command& command) {
+  const uint64_t version = command.version;
+  const Settings& settings = command.settings;
   FoldedAccount* account = Find(key);
   if (account == nullptr || account->version != version) {
     findings_.Add(Check::kTotalsEqualFold, place, key,
@@ -117,7 +118,7 @@ FoldedAccount* ShardBooks::Change(const Place& place, std::string_view key, uint
   if (settings.closed && !empty)
     findings_.Add(Check::kLimitsHold, place, key, "an account was closed although it was not empty", "",
                   TotalsText(totals));
-  if (stricter) CheckLimit(place, key, {}, *account);
+  if (stricter && !command.forces_limit) CheckLimit(place, key, {}, *account);
   return account;
 }
 
@@ -163,7 +164,7 @@ FoldedAccount* ShardBooks::Post(const Place& place, const Posting& posting) {
   Posted(account->totals, posting.side) += moved.posted;
   Count(account->asset, posting.side, moved);
   const bool moves = moved.posted != 0 || moved.held != 0;
-  if (moves && (IsFrozen(account->settings, posting.side) || account->settings.closed)) {
+  if (moves && ((IsFrozen(account->settings, posting.side) && !posting.advice) || account->settings.closed)) {
     findings_.Add(
         Check::kLimitsHold, place, posting.transaction,
         absl::StrCat("money moved on account ", NameOfKey(posting.account), ", which is frozen or closed"));

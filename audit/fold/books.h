@@ -77,7 +77,7 @@ class ShardBooks {
   /// The ledger's lines may be of other days now.
   void ForgetDays(std::string_view ledger);
   /// The replica says that the settings came into force. nullptr: they cannot have.
-  FoldedAccount* Change(const Place& place, std::string_view key, uint64_t version, const Settings& settings);
+  FoldedAccount* Change(const Place& place, std::string_view key, const Command& command);
 
   struct Posting {
     std::string_view account;
@@ -86,6 +86,7 @@ class ShardBooks {
     Moved moved;
     bool forced = false;
     bool netted = false;  // `PostNet` changes the pending total and checks the limit
+    bool advice = false;
   };
   /// The account, or nullptr where there is none.
   FoldedAccount* Post(const Place& place, const Posting& posting);

@@ -30,6 +30,10 @@ void FlowBook::AddForced(const Movement& m) {
   if (forced_.size() > kForcedKept) forced_.pop_front();
 }
 
+void FlowBook::AddAdvice(const Movement& m) {
+  if (!IsOfSandbox(m.ledger)) ++advice_total_;
+}
+
 void FlowBook::Add(const Movement& m) {
   if (IsOfSandbox(m.ledger)) return;
   Flow& flow = flows_[{m.asset, m.committed_at_us / kHourUs * kHourUs}];
@@ -54,6 +58,7 @@ void FlowBook::Report(const AssetNames& assets, AuditReport* report) const {
     }
   }
   report->forced_total = forced_total_;
+  report->advice_total = advice_total_;
   for (auto at = forced_.rbegin(); at != forced_.rend(); ++at)
     report->forced.emplace_back(at->second).asset = assets.Name(at->first);
 }

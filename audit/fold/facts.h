@@ -31,6 +31,7 @@ class FlowBook {
   };
   void Add(const Movement& movement);
   void AddForced(const Movement& movement);
+  void AddAdvice(const Movement& movement);
   void Report(const AssetNames& assets, AuditReport* report) const;
   void Write(ByteWriter& out) const;
   void Read(ByteReader& in);
@@ -52,6 +53,7 @@ class FlowBook {
   std::vector<std::vector<LargeTransfer>> largest_;        // by asset, largest first
   std::deque<std::pair<uint32_t, LargeTransfer>> forced_;  // the newest, each with its asset
   uint64_t forced_total_ = 0;
+  uint64_t advice_total_ = 0;
 };
 
 /// The figures that the report of one ledger needs from all of its history.

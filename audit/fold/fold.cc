@@ -208,7 +208,7 @@ void Fold::ChangeAccount(Shard& shard, const Command& command) {
   if (std::find(row_.changes.begin(), row_.changes.end(), command.number) == row_.changes.end()) return;
   const std::string key = KeyOf(command.ledger, command.id);
   shard.sums.AddAccount(command, command.version + 1);
-  if (const FoldedAccount* changed = shard.books.Change(place_, key, command.version, command.settings))
+  if (const FoldedAccount* changed = shard.books.Change(place_, key, command))
     shard.spending.Settle(place_, key, *changed, shard.rules.DaysOf(command.ledger), command.posted_before);
   if (HoldsAnnotations(command.ledger)) Annotate(shard, command);
 }

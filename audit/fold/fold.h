@@ -97,7 +97,7 @@ class Fold {
     Shard(ShardId id, uint32_t shards, AssetNames& assets, Findings& findings, TableCache& cache)
         : shard(id),
           books(id, assets, findings, cache),
-          holds(findings),
+          holds(id, findings, cache),
           orders(findings),
           rules(shards),
           spending(id, findings, cache),

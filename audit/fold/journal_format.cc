@@ -15,6 +15,7 @@ constexpr uint8_t kValueVersion = 1;
 constexpr uint8_t kCommandVersion = 1;
 constexpr uint8_t kCommandWithSender = 2;
 constexpr uint8_t kCommandWithDecline = 3;
+constexpr uint8_t kCommandWithForcedLimit = 4;
 constexpr uint8_t kBodyVersion = 1;
 constexpr uint8_t kDerivedBodyVersion = 2;
 constexpr uint8_t kAccountVersion = 1;
@@ -150,7 +151,7 @@ void ReadReplacedAccounts(ByteReader& in, BodyTransfer* t) {
 
 void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 1 << 26) in.Fail();
+  if (has == 0 || has >= 1 << 28) in.Fail();
   if (has & 1) t->paid = ReadAmount(in);
   if (has & 2) t->effective_on = ReadDay(in);
   if (has & 4) ReadDay(in);  // that it concerns
@@ -193,6 +194,8 @@ void ReadTransferExtras(ByteReader& in, BodyTransfer* t) {
     t->customer_sign = role == 1 ? 1 : (role == 2 ? -1 : 0);
   }
   if (has & 1 << 25) ReadPayoutRules(in, &t->settlement.Edit());
+  t->advice = (has & 1 << 26) != 0;
+  t->of_advice = (has & 1 << 27) != 0;
 }
 
 /// What the digest of a derived transaction covers, after its ledger and id.
@@ -210,7 +213,7 @@ void ReadGuards(ByteReader& in, Body* body) {
     const uint64_t shard = in.Varint();
     RowGuard guard{in.Bytes()};
     guard.shard = shard;
-    in.U8();
+    guard.has_expired = in.U8() == 4;
     guard.held = ReadAmount(in);
     guard.captured = ReadAmount(in);
     if (kind == 0) body->guards.push_back(guard);
@@ -417,6 +420,8 @@ bool ReadCommand(std::string_view bytes, Command* to) {
     in.Varint();  // the sender
     in.U8();      // the reason
     in.Varint();  // the transfer
+  } else if (version == kCommandWithForcedLimit && to->kind == CommandKind::kChangeAccount) {
+    to->forces_limit = true;
   } else if (version != kCommandVersion) {
     return false;
   }
@@ -637,11 +642,12 @@ ChartOfAccounts ReadChartOfAccounts(ByteReader& in, std::string_view whole) {
     read.type = in.U8();
     read.name = in.Bytes();
     const unsigned flags = in.U8();
-    if (read.match.empty() || read.type < 1 || read.type > 5 || flags > 63) in.Fail();
+    if (read.match.empty() || read.type < 1 || read.type > 5 || flags > 127) in.Fail();
     if ((flags & 1) != 0) read.opens = ReadFirstCredit(in);
     if ((flags & 2) != 0) read.clears_within_hours = in.Varint();
     read.pays_refunds = (flags & 4) != 0;
     ReadRequirements(in, flags, &read);
+    if ((flags & 64) != 0 && (in.Bytes().empty() || read.type > 2)) in.Fail();  // overdrawn_as
   }
   return chart;
 }
@@ -738,8 +744,9 @@ bool ReadEntryRow(LogIndex index, std::string_view bytes, EntryRow* row) {
   in.Varint();  // the size of the tree of transfers, which has proofs of its own
   while (in.ok() && in.remaining() > 0) {
     const uint64_t number = in.Varint();
-    if (number >= row->transactions.size()) return false;
-    row->transactions[number].held = ReadAmount(in);
+    const size_t count = row->transactions.size();
+    if (number >= count + row->postings.size()) return false;
+    (number < count ? row->transactions[number].held : row->postings[number - count].exempt) = ReadAmount(in);
   }
   return in.AtEnd();
 }

@@ -219,6 +219,8 @@ struct BodyTransfer {
   std::string_view subject{};
   std::string_view name{};  // of a leg of an order, and of what follows it
   bool force = false;
+  bool advice = false;
+  bool of_advice = false;  // it changes a hold that is an advice
   bool over_capture = false;
   bool as_one = false;  // it is held as one with other legs, or changes such a hold
   TransferKind kind = TransferKind::kMove;
@@ -254,6 +256,7 @@ struct RowGuard {
   Amount held = 0;
   Amount captured = 0;
   uint64_t shard = 0;
+  bool has_expired = false;
 };
 
 struct Body {
@@ -368,6 +371,7 @@ struct Command {
   std::string_view metadata;                  // OpenAccount, ChangeAccount
   std::string_view subject;                   // likewise
   std::optional<PostedBefore> posted_before;  // ChangeAccount
+  bool forces_limit = false;                  // ChangeAccount
   Rules rules;                                // SetRules
 };
 
@@ -395,6 +399,7 @@ struct RowPosting {
   Amount amount = 0;
   Amount debits_posted = 0;  // the account's totals with it
   Amount credits_posted = 0;
+  Amount exempt = 0;  // of `amount`, what no spending limit counts because of an advice
 };
 
 struct RowTransaction {

@@ -30,6 +30,12 @@ Moved MovedElsewhere(const BodyTransfer& transfer) {
   return {transfer.kind == TransferKind::kPost ? captured : 0, 0, transfer.paid_for_held};
 }
 
+/// What a transfer posts that no spending limit counts because of an advice. The part that an ordinary hold covered stays counted.
+Amount ExemptPart(const BodyTransfer& transfer, const Moved& moved) {
+  if (transfer.of_advice || (transfer.advice && !transfer.payment.empty())) return moved.posted;
+  return transfer.advice ? moved.posted - std::min(moved.posted, moved.released) : 0;
+}
+
 }  // namespace
 
 IndexSums::Committed Fold::Effect::ForIndexes() const {
@@ -159,8 +165,8 @@ void Fold::PostTransfer(Shard& shard, const Effect& effect, uint32_t number, siz
   const Moved moved = Carry(shard, effect, number, here);
   auto post = [&](Side side, const std::string& key, ShardId other) {
     FoldedAccount* account = shard.books.Post(
-        place_,
-        {key, effect.key, side, moved, transfer.force || checked_on_net_.contains(key), transfer.as_one});
+        place_, {key, effect.key, side, moved, transfer.force || checked_on_net_.contains(key),
+                 transfer.as_one, transfer.advice});
     if (account == nullptr) return;
     if (!transfer.asset.empty() && assets_.Name(account->asset) != transfer.asset) {
       findings_.Add(
@@ -196,7 +202,7 @@ void Fold::CountFlow(Shard& shard, const BodyTransfer& transfer, const FlowBook:
                      Amount posted) {
   const auto count = [&](FlowBook& flows, uint64_t& transfers) {
     ++transfers;
-    if (transfer.force && flow.amount != 0) flows.AddForced(flow);
+    if (transfer.force && flow.amount != 0) transfer.advice ? flows.AddAdvice(flow) : flows.AddForced(flow);
     if (posted != 0) flows.Add(flow);
   };
   ++transfers_;
@@ -264,13 +270,18 @@ void Fold::CountSpending(Shard& shard, const Effect& effect, const Leg& leg) {
   const Thresholds& limits = *leg.account.settings.thresholds;
   if (leg.account.normal_side != Other(leg.side)) return;
   const Moved& moved = leg.moved;
-  if (!leg.transfer.payment.empty()) return shard.spending.ChangePendingRefunds(leg.key, moved);
+  const bool is_advice_hold =
+      leg.transfer.of_advice || (leg.transfer.advice && leg.transfer.kind == TransferKind::kHold);
+  if (const Amount exempt = ExemptPart(leg.transfer, moved); exempt != 0)
+    shard.spending.AddAdvice(leg.key, exempt, effect.committed_at_us);
+  if (!leg.transfer.payment.empty() || is_advice_hold)
+    return shard.spending.ChangeUncountedHolds(leg.key, moved);
   if (!limits.LimitSpending()) return;
   if (moved.released > moved.posted)
     shard.spending.Free(leg.key, leg.held_at_us, moved.released - moved.posted);
   // A capture was counted as its hold, but for what it takes beyond that. Refunds neither count nor give room.
   const Amount taken = moved.posted + moved.held;
-  if (taken <= moved.released || leg.transfer.kind == TransferKind::kReverse) return;
+  if (taken <= moved.released || leg.transfer.kind == TransferKind::kReverse || leg.transfer.advice) return;
   const Spending::Payment payment{
       leg.key, effect.key, effect.digest, taken - moved.released, effect.voted_at_us, leg.transfer.force};
   if (shard.spending.Spend(place_, payment, limits, shard.rules.DaysOf(leg.Ledger())))
@@ -341,6 +352,13 @@ void Fold::CheckClaim(const Effect& effect, uint32_t number, Side side, const Mo
     findings_.Add(Check::kTransactionsBalance, place_, effect.key,
                   absl::StrCat("the replica posted a wrong line for transaction ", NameOfKey(effect.key)),
                   LineText(number, side, moved.posted), LineText(line.transfer, line.side, line.amount));
+  }
+  const Amount exempt = account.normal_side == side ? 0 : ExemptPart(effect.body.transfers[number], moved);
+  if (account.normal_side.has_value() && line.exempt != exempt) {
+    findings_.Add(Check::kLimitsHold, place_, effect.key,
+                  absl::StrCat("the replica exempts a wrong part of transaction ", NameOfKey(effect.key),
+                               " from spending limits"),
+                  AmountText(exempt), AmountText(line.exempt));
   }
   const Totals& totals = account.totals;
   if (account.reported ||

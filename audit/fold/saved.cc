@@ -12,12 +12,13 @@ namespace paxledger::audit {
 namespace {
 
 constexpr uint8_t kVersion = 8;
-constexpr uint8_t kVersionBeforeTables = 7;      // is still read
-constexpr uint8_t kVersionBeforeShares = 6;      // is still read
-constexpr uint8_t kVersionBeforeCharts = 5;      // is still read
-constexpr uint8_t kVersionBeforeOrders = 4;      // is still read
-constexpr uint8_t kVersionBeforeReferences = 3;  // is still read
-constexpr uint8_t kVersionBeforeRules = 2;       // is still read
+constexpr uint8_t kVersionBeforeTables = 7;             // is still read
+constexpr uint8_t kVersionBeforeShares = 6;             // is still read
+constexpr uint8_t kVersionBeforeCharts = 5;             // is still read
+constexpr uint8_t kVersionBeforeOrders = 4;             // is still read
+constexpr uint8_t kVersionBeforeReferences = 3;         // is still read
+constexpr uint8_t kVersionBeforeRules = 2;              // is still read
+constexpr uint64_t kAdvicesFollow = uint64_t{1} << 63;  // of the number of forced transfers
 
 auto AmountsOf(auto& thresholds) {
   return std::array{&thresholds.payment, &thresholds.day, &thresholds.month, &thresholds.low_balance};
@@ -298,6 +299,7 @@ void OpenHolds::Write(ByteWriter& out) const {
 }
 
 void OpenHolds::Read(ByteReader& in, uint8_t version) {
+  knows_all_ended_ = false;
   for (uint64_t n = ReadCount(in); n > 0 && in.ok(); --n) {
     Hold& hold = open_[std::string(in.Bytes())];
     hold.asset = static_cast<uint32_t>(in.Varint());
@@ -416,7 +418,8 @@ void FlowBook::Read(ByteReader& in) {
 }
 
 void FlowBook::WriteForced(ByteWriter& out) const {
-  out.Varint(forced_total_);
+  out.Varint(forced_total_ | (advice_total_ != 0 ? kAdvicesFollow : 0));
+  if (advice_total_ != 0) out.Varint(advice_total_);
   for (const auto& [asset, transfer] : forced_) {
     out.Varint(asset);
     for (const std::string* text : {&transfer.ledger, &transfer.id, &transfer.debit_account,
@@ -428,7 +431,9 @@ void FlowBook::WriteForced(ByteWriter& out) const {
 }
 
 void FlowBook::ReadForced(ByteReader& in, size_t assets) {
-  forced_total_ = in.Varint();
+  const uint64_t head = in.Varint();
+  forced_total_ = head & ~kAdvicesFollow;
+  if ((head & kAdvicesFollow) != 0) advice_total_ = in.Varint();
   while (forced_.size() < std::min<uint64_t>(forced_total_, kForcedKept) && in.ok()) {
     auto& [asset, transfer] = forced_.emplace_back();
     asset = static_cast<uint32_t>(in.Varint());

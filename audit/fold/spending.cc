@@ -32,16 +32,25 @@ void Spending::Settle(const Place& place, std::string_view key, const FoldedAcco
   if (accounts_.Find(key) != nullptr) return;  // other limits keep the sums
   Spender& spender = accounts_[key];
   if (!before.has_value() || !account.normal_side.has_value()) return;
-  // The first windows count from their beginning, and all open holds except pending refunds.
+  // The first windows count from their beginning, and all open holds except pending refunds and advices.
   const bool debits = *account.normal_side == Side::kCredit;
   const Amount posted = debits ? account.totals.debits_posted : account.totals.credits_posted;
   Amount pending = debits ? account.totals.debits_pending : account.totals.credits_pending;
   pending -= refunds_.Find(kRefundsUnknown) != nullptr ? pending : std::min(pending, refunds_.Get(key).held);
+  const Advices advices = advices_.Get(key);
   for (size_t series : {kDays, kMonths}) {
-    const Amount earlier = std::min(posted, series == kDays ? before->day : before->month);
-    const Span with_older_holds{0, Around(days, series, place.at_us).until_us};
-    spender.series[series].windows.push_back({with_older_holds, posted - earlier + pending});
+    const Span span = Around(days, series, place.at_us);
+    Amount in_window = posted - std::min(posted, series == kDays ? before->day : before->month);
+    // If one advice is in the window, all may be.
+    if (advices.latest_us >= span.since_us) in_window -= std::min(in_window, advices.posted);
+    const Span with_older_holds{0, span.until_us};
+    spender.series[series].windows.push_back({with_older_holds, in_window + pending});
   }
+}
+
+void Spending::AddAdvice(std::string_view account, Amount amount, int64_t committed_at_us) {
+  Advices& advices = advices_[account];
+  advices = {advices.posted + amount, std::max(advices.latest_us, committed_at_us)};
 }
 
 void Spending::ChangeCalendar(const Place& place, std::string_view ledger, const BusinessDays& before,
@@ -108,7 +117,7 @@ void Spending::Free(std::string_view account, int64_t voted_at_us, Amount amount
   }
 }
 
-void Spending::ChangePendingRefunds(std::string_view account, const Moved& moved) {
+void Spending::ChangeUncountedHolds(std::string_view account, const Moved& moved) {
   if (moved.held == moved.released) return;
   Amount& held = refunds_[account].held;
   held += moved.held - moved.released;

@@ -25,7 +25,8 @@ class Spending {
   Spending(ShardId shard, Findings& findings, TableCache& cache)
       : findings_(findings),
         accounts_(cache, TablePrefix(StateTable::kSpending, shard.value)),
-        refunds_(cache, TablePrefix(StateTable::kPendingRefunds, shard.value)) {}
+        refunds_(cache, TablePrefix(StateTable::kPendingRefunds, shard.value)),
+        advices_(cache, TablePrefix(StateTable::kAdvices, shard.value)) {}
 
   /// The account was opened or changed, and has its settings now. `key`: its ledger key.
   void Settle(const Place& place, std::string_view key, const FoldedAccount& account,
@@ -47,8 +48,10 @@ class Spending {
                            const BusinessDays& days);
   /// So much of a hold that was voted on then is given up.
   void Free(std::string_view account, int64_t voted_at_us, Amount amount);
-  /// A pending refund that the account pays was opened or resolved. The account need not have limits yet.
-  void ChangePendingRefunds(std::string_view account, const Moved& moved);
+  /// A pending refund or an advice hold that the account pays has changed. The account need not have limits yet.
+  void ChangeUncountedHolds(std::string_view account, const Moved& moved);
+  /// Likewise, an advice posted `amount`.
+  void AddAdvice(std::string_view account, Amount amount, int64_t committed_at_us);
   /// No vote from before `oldest_vote_us` is in doubt.
   void Forget(std::string_view account, int64_t oldest_vote_us);
   /// From a checkpoint that has the accounts in it.
@@ -79,6 +82,16 @@ class Spending {
     void Write(ByteWriter& out) const { out.U128(held); }
     void Read(ByteReader& in) { held = in.U128(); }
   };
+  struct Advices {
+    Amount posted = 0;
+    int64_t latest_us = 0;
+
+    void Write(ByteWriter& out) const {
+      out.U128(posted);
+      out.I64(latest_us);
+    }
+    void Read(ByteReader& in) { *this = {in.U128(), in.I64()}; }
+  };
   /// A row with this key says that the audit began from a checkpoint without pending refunds, so any hold may be one.
   static constexpr std::string_view kRefundsUnknown = "?";
 
@@ -87,7 +100,8 @@ class Spending {
 
   Findings& findings_;
   StoredTable<Spender> accounts_;
-  StoredTable<PendingRefunds> refunds_;
+  StoredTable<PendingRefunds> refunds_;  // and advice holds
+  StoredTable<Advices> advices_;
 };
 
 }  // namespace paxledger::audit

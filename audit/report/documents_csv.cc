@@ -194,6 +194,8 @@ void AppendTransfers(const AuditReport& report, std::string* out) {
   }
   AppendTransfers("largest", report.largest, out);
   AppendTransfers("forced", report.forced, out);
+  if (report.advice_total != 0)
+    Row("advices").Set(kText, absl::StrCat(report.advice_total, " transfers")).AppendTo(out);
 }
 
 }  // namespace

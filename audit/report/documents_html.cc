@@ -321,6 +321,15 @@ void AppendHolds(const AuditReport& report, std::string* out) {
 }
 
 /// `total`: how many there are, including those that the report does not keep.
+void AppendAdvices(const AuditReport& report, std::string* out) {
+  if (report.advice_total == 0) return;
+  Section("Advices",
+          absl::StrCat(
+              "Transfers that skipped the limits and freezes of their accounts: ", report.advice_total, "."),
+          out);
+  out->append("</section>\n");
+}
+
 void AppendTransfers(const char* title, const char* text, const std::vector<LargeTransfer>& transfers,
                      size_t total, std::string* out) {
   if (transfers.empty()) return;
@@ -462,6 +471,7 @@ std::string ReportHtml(const AuditReport& report, std::string_view id, const Sig
   AppendTransfers("Forced transfers",
                   "These skipped the balance and spending limits of their accounts. The newest comes first.",
                   report.forced, report.forced_total, &out);
+  AppendAdvices(report, &out);
   AppendShards(report, &out);
   if (signer == nullptr) {
     AppendLackOfSignature(report, &out);

@@ -160,6 +160,7 @@ std::string ReportJson(const AuditReport& report) {
     fields.List("largest", report.largest, write);
     if (report.forced_total != 0)
       fields.Number("forced_total", report.forced_total).List("forced", report.forced, write);
+    if (report.advice_total != 0) fields.Number("advice_total", report.advice_total);
     if (!report.classes.empty()) fields.List("classes", report.classes, write);
     if (report.uncleared_total != 0)
       fields.Number("uncleared_total", report.uncleared_total).List("uncleared", report.uncleared, write);

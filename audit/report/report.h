@@ -169,6 +169,7 @@ struct AuditReport {
   std::vector<LargeTransfer> largest;  // by asset, largest first
   uint64_t forced_total = 0;           // transfers that skipped the limits
   std::vector<LargeTransfer> forced;   // the newest of them, newest first
+  uint64_t advice_total = 0;           // advices, which are not among the forced transfers
   uint64_t access_notes = 0;           // of the access journal; no other figure counts them
   std::string ordered_by{};            // the name of a key, or of a token's bearer; empty: no node was asked
   std::string ledger{};                // that the figures are of; empty: all

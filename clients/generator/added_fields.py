@@ -41,12 +41,13 @@ _WITH_MARKETPLACES = {
     "TypedEvent": "annotations annotations_version author",
 }
 _AFTER_RELEASE_77E3273 = {
+    "AccountClass": "overdrawn_as",
     "ApprovalRequest": "partly_hidden",
     "ApprovalRules": "platform_keys reconciliation",
     "ImportPreview": "checks",
     "LedgerInfo": "status",
     "NodeStatus": "busiest_ledgers",
-    "ProposedTransfer": "min_amount fee recorded_fee",
+    "ProposedTransfer": "min_amount fee recorded_fee advice",
     "ReconciledGroup": "settings_version ambiguous transfer",
     "ReconciledPair": "settings_version",
     "ReconciliationResult": "checks covered_through strict suggested dropped released superseded_by reconciliation_id",
@@ -54,7 +55,7 @@ _AFTER_RELEASE_77E3273 = {
     "RelatedTransaction": "warning",
     "Reserve": "of",
     "Settlement": "fee",
-    "Transaction": "item_names",
-    "Transfer": "min_amount fee recorded_fee received_for received_for_ledger customer",
+    "Transaction": "item_names approved_by",
+    "Transfer": "min_amount fee recorded_fee received_for received_for_ledger customer advice approved_by",
 }
 ADDED_FIELDS = (_AFTER_RELEASE_77E3273, _WITH_MARKETPLACES, _AFTER_RELEASE_2DB4A0E)  # the newest first

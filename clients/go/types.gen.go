@@ -200,6 +200,9 @@ type AccountChange struct {
 	// without a key store returns 409 `no_key_store`.
 	Personal map[string]any `json:"personal"`
 
+	// Sets `limit` and `overdraft` even if the account is already beyond them. It is not stored.
+	Force *bool `json:"force,omitempty"`
+
 	// NullFields names the JSON fields to send as null, which removes their values.
 	NullFields []string `json:"-"`
 }
@@ -235,6 +238,9 @@ type AccountClass struct {
 
 	// Whether a refund may name these accounts in `paid_by`. The default is false.
 	PaysRefunds *bool `json:"pays_refunds,omitempty"`
+
+	// Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other side.
+	OverdrawnAs string `json:"overdrawn_as,omitempty"`
 }
 
 // AccountClassOpenOnFirstCredit is part of a request.
@@ -807,8 +813,8 @@ type AuditStatusBooksRestoresItem struct {
 }
 
 // Author is part of a response.
-// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-// see it.
+// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+// is the maker and `approved_by` the checker. Other ledgers see neither.
 type Author struct {
 	// The name of the API key, token or certificate.
 	Caller string `json:"caller"`
@@ -1710,8 +1716,12 @@ type HoldCapture struct {
 	OverCapture *bool `json:"over_capture,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 }
 
 // HoldItem is part of a request.
@@ -1743,8 +1753,12 @@ type HoldItem struct {
 	OverCapture *bool `json:"over_capture,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 
 	// The id of the hold or held transaction to capture.
 	Capture string `json:"capture,omitempty"`
@@ -2204,8 +2218,8 @@ type LedgerEvent struct {
 	// The number of changes of the annotations so far. It is also their `ETag`.
 	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
 
-	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-	// see it.
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
 	Author *Author `json:"author,omitempty"`
 
 	// The ledger of the event. Only a webhook with `ledgers` includes it.
@@ -2583,8 +2597,12 @@ type NewLeg struct {
 	Amount *Amount `json:"amount,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 
 	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
@@ -2739,8 +2757,12 @@ type NewTransfer struct {
 	Amount *Amount `json:"amount"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 
 	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
@@ -3324,8 +3346,12 @@ type ProposedTransfer struct {
 	Amount *Amount `json:"amount"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice bool `json:"advice,omitempty"`
 
 	// Must match the asset of both accounts. Defaults to their asset.
 	Asset string `json:"asset,omitempty"`
@@ -3837,8 +3863,12 @@ type Refund struct {
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 }
 
 // RelatedTransaction is part of a response.
@@ -3918,6 +3948,9 @@ type ReportClassesItem struct {
 
 	// On the normal side of the type.
 	Amount *Amount `json:"amount"`
+
+	// True for the overdrawn accounts of a class that has `overdrawn_as`.
+	Overdrawn bool `json:"overdrawn,omitempty"`
 }
 
 // ReportRate is part of a response.
@@ -4696,9 +4729,13 @@ type Transaction struct {
 	// scheduled_void.
 	Type string `json:"type,omitempty"`
 
-	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-	// see it.
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
 	Author *Author `json:"author,omitempty"`
+
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
+	ApprovedBy *Author `json:"approved_by,omitempty"`
 
 	// Present if all legs have the same.
 	Reference string `json:"reference,omitempty"`
@@ -4787,8 +4824,12 @@ type TransactionCapture struct {
 	OverCapture *bool `json:"over_capture,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 
 	// The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
 	// Cannot be combined with `amount`.
@@ -4847,8 +4888,12 @@ type TransactionRefund struct {
 	TimeoutSeconds *int64 `json:"timeout_seconds,omitempty"`
 
 	// Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-	// and may need approval. Not supported in a batch.
+	// and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
 	Force *bool `json:"force,omitempty"`
+
+	// Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+	// changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
+	Advice *bool `json:"advice,omitempty"`
 
 	// The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
 	// Cannot be combined with `amount`.
@@ -5001,8 +5046,8 @@ type Transfer struct {
 	// scheduled_void.
 	Type string `json:"type,omitempty"`
 
-	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-	// see it.
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
 	Author *Author `json:"author,omitempty"`
 
 	// What this leg has moved. Present if its transaction is shown with `totals`.
@@ -5018,7 +5063,14 @@ type Transfer struct {
 	// True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg.
 	HeldAsOne bool `json:"held_as_one,omitempty"`
 
+	// Also true for an advice.
 	Force bool `json:"force,omitempty"`
+
+	Advice bool `json:"advice,omitempty"`
+
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
+	ApprovedBy *Author `json:"approved_by,omitempty"`
 
 	OverCapture bool `json:"over_capture,omitempty"`
 
@@ -5419,8 +5471,8 @@ type TypedEvent struct {
 	// The number of changes of the annotations so far. It is also their `ETag`.
 	AnnotationsVersion int64 `json:"annotations_version,omitempty"`
 
-	// Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-	// see it.
+	// Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+	// is the maker and `approved_by` the checker. Other ledgers see neither.
 	Author *Author `json:"author,omitempty"`
 
 	// The ledger of the event. Only a webhook with `ledgers` includes it.

@@ -38,6 +38,8 @@ constexpr uint64_t kFollowsSettlement = 1 << 23;
 // From level 14 on.
 constexpr uint64_t kHasCustomerRole = 1 << 24;
 constexpr uint64_t kHasPayoutRules = 1 << 25;
+constexpr uint64_t kIsAdvice = 1 << 26;
+constexpr uint64_t kChangesAdvice = 1 << 27;
 constexpr std::array kDates = {&TransferExtras::effective_on, &TransferExtras::concerns,
                                &TransferExtras::execute_on, &TransferExtras::retry_until};
 // Of an account four amounts come first.
@@ -140,7 +142,8 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
                  (extras.settlement.any() ? kSettles : 0) |
                  (extras.of_settlement.any() ? kFollowsSettlement : 0) |
                  (extras.customer == CustomerRole::kUndeclared ? 0 : kHasCustomerRole) |
-                 (extras.settlement->has_payout_rules() ? kHasPayoutRules : 0);
+                 (extras.settlement->has_payout_rules() ? kHasPayoutRules : 0) |
+                 (extras.advice ? kIsAdvice : 0) | (extras.of_advice ? kChangesAdvice : 0);
   for (size_t i = 0; i < kDates.size(); ++i) has |= (extras.*kDates[i]).has_value() ? kHasFirstDate << i : 0;
   out.Varint(has);
   if (has & kHasPaid) WriteAmount(out, extras.paid);
@@ -171,7 +174,7 @@ void WriteTransferExtras(ByteWriter& out, const TransferExtras& extras) {
 TransferExtras ReadTransferExtras(ByteReader& in) {
   TransferExtras extras;
   const uint64_t has = in.Varint();
-  if (has == 0 || has >= 2 * kHasPayoutRules) in.Fail();
+  if (has == 0 || has >= 2 * kChangesAdvice) in.Fail();
   if (has & kHasPaid) {
     extras.paid = ReadBoundedAmount(in);
     if (extras.paid == 0) in.Fail();
@@ -202,6 +205,8 @@ TransferExtras ReadTransferExtras(ByteReader& in) {
   if (has & kHasCustomerRole) extras.customer = ReadCustomerRole(in);
   if ((has & kHasPayoutRules) != 0 && (has & kSettles) == 0) in.Fail();
   if (has & kHasPayoutRules) ReadPayoutRules(in, &extras.settlement.Edit());
+  extras.advice = (has & kIsAdvice) != 0;
+  extras.of_advice = (has & kChangesAdvice) != 0;
   return extras;
 }
 

@@ -103,6 +103,7 @@ void AppendAccountClass(const AccountClass& one, std::string* out) {
     if (require.limit.has_value()) required.Text("limit", NameOfLimitRule(*require.limit));
   }
   if (one.pays_refunds) to.Flag("pays_refunds", true);
+  to.TextIfAny("overdrawn_as", one.overdrawn_as);
 }
 
 void AddChartFields(JsonFields& to, const Chart& chart) {

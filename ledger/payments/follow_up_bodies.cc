@@ -17,6 +17,7 @@ namespace paxledger {
 namespace {
 
 constexpr absl::string_view kFieldPayload = "field";
+constexpr std::string_view kAdviceScopeField = "!advice";  // no body has it
 
 /// What a capture, void or adjustment takes from its hold.
 void FollowHold(const FollowUpRequest& request, const Transfer& hold, Transfer* next) {
@@ -27,6 +28,7 @@ void FollowHold(const FollowUpRequest& request, const Transfer& hold, Transfer* 
     extras.payment = hold.extras->payment;
     extras.payment_amount = hold.extras->payment_amount;
     extras.paid_for = hold.extras->paid_for;
+    extras.of_advice = hold.extras->advice;
   }
   if (next->kind == TransferKind::kAdjust) {
     extras.expected = request.expected;
@@ -89,6 +91,7 @@ Transfer Follow(const FollowUpRequest& request, const TransferRead& original, si
   if (request.effective_on.has_value()) next.extras.Edit().effective_on = request.effective_on;
   if (request.concerns.has_value()) next.extras.Edit().concerns = request.concerns;
   if (request.force) next.extras.Edit().force = true;
+  if (request.advice) next.extras.Edit().advice = true;
   if (Boxed<SettlementLink> link = LinkAfter(of, request.kind); link.any())
     next.extras.Edit().of_settlement = std::move(link);
   NameAfter(of, &next);
@@ -257,7 +260,7 @@ absl::StatusOr<Expansion> ComposeFollowUp(const FollowUpRequest& request, const 
         DerivedTransferId(transaction.id, transaction.transfers.size() - 1, numbers->size());
   }
   if (!IsActive(Feature::kOrderTerms, request.level)) return body;
-  Submission submission{.author = request.author, .ignores_expiry = request.timers_paused};
+  Submission submission = request.submission();
   if (request.ceiling.has_value()) {
     // From this level, such a body has one transfer, which moves the same in each of its ledgers.
     submission.max_amount = request.ceiling->empty() ? 0 : request.ceiling->begin()->second.max;
@@ -285,6 +288,7 @@ Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, ShardOf s
   expiry.credit_account = credit.id;
   if (debit.ledger != hold.ledger) expiry.debit_ledger = debit.ledger;
   if (credit.ledger != hold.ledger) expiry.credit_ledger = credit.ledger;
+  if (follow_up.advice) expiry.extras.Edit().of_advice = true;
   if (!follow_up.payment.empty()) {
     expiry.extras.Edit().payment = follow_up.payment;
     expiry.extras.Edit().payment_amount = follow_up.payment_amount;
@@ -295,6 +299,9 @@ Transaction ExpiryOf(const LedgerKey& hold, const FollowUp& follow_up, ShardOf s
 
 absl::Status CheckFields(const FollowUpRequest& request, const TransferRead& read, size_t number) {
   const Transfer& original = read.transaction.transfers[number];
+  if (original.extras->advice && original.kind == TransferKind::kHold && ChangesHold(request.kind) &&
+      !request.may_change_advices)
+    return InvalidField(kAdviceScopeField, "the hold is an advice");
   // A declined settlement holds nothing, which is the better reason to give.
   if (original.amount_mode == AmountMode::kSettle && original.kind == TransferKind::kHold &&
       request.kind != TransferKind::kReverse && read.result.state == TransactionState::kCommitted)
@@ -363,6 +370,8 @@ absl::Status BreaksGuard(std::string_view field, std::string_view reason) {
 std::string FieldOf(const absl::Status& invalid) {
   return std::string(invalid.GetPayload(kFieldPayload).value_or(absl::Cord()));
 }
+
+bool LacksAdviceScope(const absl::Status& status) { return FieldOf(status) == kAdviceScopeField; }
 
 bool AdoptDates(const Transaction& recorded, Expansion* body) {
   std::vector<Transfer>& refunds = body->transaction.transfers;

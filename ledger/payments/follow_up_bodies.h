@@ -63,6 +63,8 @@ absl::Status InvalidField(std::string_view field, std::string_view reason);
 /// The same for a request that breaks a guard of an order without a declaration (orders.md rule 15).
 absl::Status BreaksGuard(std::string_view field, std::string_view reason);
 std::string FieldOf(const absl::Status& invalid);
+/// Whether CheckFields failed because of `FollowUpRequest::may_change_advices`.
+bool LacksAdviceScope(const absl::Status& status);
 
 /// Gives the body the dates of `recorded` if the same request could have got those at another time. False: nothing changed.
 bool AdoptDates(const Transaction& recorded, Expansion* body);

@@ -19,6 +19,31 @@ std::set<std::string_view> LedgersCounting(const FlowLeg& leg, std::string_view 
   return {ClientsName(owner), ClientsName(leg.debit.ledger), ClientsName(leg.credit.ledger)};
 }
 
+/// Or the first transfer, if it has no capture.
+const Transfer& FirstCapture(const Transaction& body) {
+  const auto capture = std::ranges::find(body.transfers, TransferKind::kPost, &Transfer::kind);
+  return capture == body.transfers.end() ? body.transfers.front() : *capture;
+}
+
+/// For each transfer of `target`, what captures or refunds can still take of it.
+std::map<std::string, Amount, std::less<>> AmountsLeft(const TransferRead& target, const Transaction& body) {
+  const bool includes_ended = MayCaptureLate(FirstCapture(body));
+  std::map<std::string, Amount, std::less<>> left;
+  for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
+    const FollowUp* row = RowOfTransfer(target, i);
+    left[LegId(target.transaction, i)] =
+        row == nullptr ? AmountOf(target, i) : (includes_ended ? row->uncaptured() : row->remaining);
+  }
+  return left;
+}
+
+/// An advice forces only what its hold did not authorise.
+void LeaveOutAuthorised(const TransferRead& order, Transaction* capture) {
+  auto left = AmountsLeft(order, *capture);
+  for (Transfer& transfer : capture->transfers)
+    transfer.amount -= std::min(transfer.amount, left[transfer.of]);
+}
+
 }  // namespace
 
 MovedAmounts AmountsMovedBy(const std::vector<FlowLeg>& legs, std::string_view owner, Netting netting) {
@@ -53,6 +78,7 @@ MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& or
   std::vector<FlowLeg> legs;      // as they are booked
   std::vector<FlowLeg> restored;  // as they would be without `paid_by`
   std::map<std::string, WideAmount> paid_for_others;
+  if (MayCaptureLate(FirstCapture(follow_up))) LeaveOutAuthorised(order, &read.transaction);
   for (Transfer& transfer : read.transaction.transfers) {
     FlowLeg& leg = legs.emplace_back(
         FlowLeg{DebitKey(follow_up, transfer), CreditKey(follow_up, transfer), {}, transfer.amount});
@@ -82,16 +108,14 @@ MovedAmounts AmountsMovedBy(const Transaction& follow_up, const TransferRead& or
 bool SetOpenAmounts(const TransferRead& target, Transaction* body) {
   const auto is_as_one = [](const Transfer& transfer) { return transfer.extras->as_one; };
   const bool is_held_as_one = std::ranges::any_of(target.transaction.transfers, is_as_one);
-  std::map<std::string, Amount, std::less<>> left;
-  for (size_t i = 0; i < target.transaction.transfers.size(); ++i) {
-    const FollowUp* row = RowOfTransfer(target, i);
-    left[LegId(target.transaction, i)] = row == nullptr ? AmountOf(target, i) : row->remaining;
-  }
+  auto left = AmountsLeft(target, *body);
   for (Transfer& transfer : body->transfers) {
     if (is_held_as_one && transfer.kind == TransferKind::kPost && !is_as_one(transfer)) return false;
     const Amount rest = left[std::string(FollowedId(transfer))];
     if (transfer.amount == 0) transfer.amount = rest;
-    if (rest == 0 || (transfer.amount > rest && !transfer.extras->over_capture)) return false;
+    if ((rest == 0 && !MayCaptureLate(transfer)) ||
+        (transfer.amount > rest && !transfer.extras->over_capture))
+      return false;
   }
   return true;
 }

@@ -45,8 +45,7 @@ OrderExpander::OrderExpander(const FollowUpRequest& request, const OrderState& s
   of_leg_.expected.reset();
   body_.transaction = {request.ledger, request.id, {}};
   if (IsActive(Feature::kOrderTerms, request.level))
-    body_.transaction.submission =
-        Boxed(Submission{.author = request.author, .ignores_expiry = request.timers_paused});
+    body_.transaction.submission = Boxed(request.submission());
   derived_.action = request.kind;
   derived_.order = order_.transaction.id;
   derived_.request = RequestText(request);

@@ -66,8 +66,11 @@ struct FollowUpRequest {  // NOLINT(clang-analyzer-optin.performance.Padding): g
   std::set<std::string> only{};  // the items of a declared order that it acts on; empty: all
   bool takes_others =
       false;  // it says so; without that, `amounts` leaves the other items of a declared order alone
-  bool recorded = false;  // a refund books `amounts` as they are, without share rules and guards
-  int64_t began_us = 0;   // when the client's request arrived, by the node's monotonic clock; 0: not known
+  bool recorded = false;           // a refund books `amounts` as they are, without share rules and guards
+  bool advice = false;             // with `force` (orders.md rules 19 and 20)
+  bool may_change_advices = true;  // the caller may capture, adjust or void a hold that is an advice
+  Author approved_by{};
+  int64_t began_us = 0;  // when the client's request arrived, by the node's monotonic clock; 0: not known
 
   bool has_refund_options() const { return !keep.empty() || !paid_by.empty() || over_refund; }
 
@@ -76,7 +79,16 @@ struct FollowUpRequest {  // NOLINT(clang-analyzer-optin.performance.Padding): g
     return kind == TransferKind::kReverse && (amount != 0 || rest || of_transaction || pending);
   }
   /// It needs an id for the same reason, or because it can follow an equal request.
-  bool needs_id() const { return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust; }
+  bool needs_id() const {
+    return refunds_in_part() || keeps_rest || kind == TransferKind::kAdjust || is_capture_advice();
+  }
+  bool is_capture_advice() const { return advice && kind == TransferKind::kPost; }
+  /// Whether it can force money past a limit that no hold has authorised.
+  bool may_force_amount() const { return force && (!is_capture_advice() || over_capture); }
+  /// What is stored with its transaction from level 13 on, apart from a ceiling.
+  Submission submission() const {
+    return {.author = author, .ignores_expiry = timers_paused, .approved_by = approved_by};
+  }
   /// Only a derived transaction can carry it out.
   bool needs_derivation() const {
     if (has_refund_options() || !only.empty() || (recorded && of_transaction)) return true;

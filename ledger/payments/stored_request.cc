@@ -239,6 +239,7 @@ std::string RequestText(const FollowUpRequest& request) {
   notes.extras.Edit().effective_on = request.effective_on;
   notes.extras.Edit().concerns = request.concerns;
   notes.extras.Edit().force = request.force;
+  notes.extras.Edit().advice = request.advice;
   std::string text;
   {
     JsonFields to(&text);
@@ -333,6 +334,7 @@ std::optional<FollowUpRequest> ReadFollowUpRequest(const Derivation& derived) {
   request.effective_on = notes.extras->effective_on;
   request.concerns = notes.extras->concerns;
   request.force = notes.extras->force;
+  request.advice = notes.extras->advice;
   return request;
 }
 

@@ -21,7 +21,8 @@ namespace paxledger {
 struct WaitingRequest {
   /// Scopes that were added after the format was fixed. They are not stored: a role that gains one would change the digests of its
   /// pending approvals, and an earlier release would find the stored request damaged. See `Approval::later_scopes`.
-  static constexpr Scopes kLaterScopes{Scope::kTransfersAnnotate};
+  static constexpr Scopes kLaterScopes{Scope::kTransfersAnnotate, Scope::kTransfersAdvice,
+                                       Scope::kTransfersPropose};
 
   std::string method;
   std::string pattern;  // of the route

@@ -42,7 +42,7 @@ std::vector<std::string> GoverningLedgers(const std::vector<std::string>& ledger
 ApprovalJudgement JudgeKey(const KeyRecord& key, const std::vector<FourEyes>& all, const Permit& permit) {
   constexpr Scopes kOfFourEyes{Scope::kApprovalsWrite, Scope::kTransfersCorrect, Scope::kAccountsCorrect,
                                Scope::kPeriodsClose,   Scope::kLedgersWrite,     Scope::kAccessWrite,
-                               Scope::kTransfersForce};
+                               Scope::kTransfersForce, Scope::kTransfersAdvice,  Scope::kTransfersPropose};
   if (!KnownRights(key.scopes).HasAny(kOfFourEyes)) return {};
   // The body of a rotation does not say what the key grants. The reason names no ledger, because every checker reads it.
   const char* reach = LedgersCover(key.ledgers, "*") ? "all ledgers"

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,11 @@ class ApprovalPolicy {
   Result OfFollowUp(FollowUpRequest request, Requester by);
   /// Of a new transaction with forced transfers.
   Result OfForce(Transaction transaction, Requester by);
+  /// Of a new transaction from a caller that may only propose. It always needs approval, unless its id already has an outcome.
+  Result OfProposal(Transaction transaction, Requester by);
+  /// The lowest threshold that these ledgers have for any asset; nullopt: they have none.
+  Task<absl::StatusOr<std::optional<Amount>>> LowestThreshold(std::set<std::string> ledgers,
+                                                              Deadline deadline);
   Result OfLimits(LedgerKey account, NewSettings change, LogTime after, Deadline deadline);
   Result OfRules(FourEyes rules, Requester by);
   Result OfPeriodClose(std::string ledger, Deadline deadline);

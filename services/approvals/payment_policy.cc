@@ -152,6 +152,15 @@ Task<absl::StatusOr<std::vector<FlowLeg>>> ReadForcedLegs(NodeClient& node, cons
   co_return forced;
 }
 
+Netting NettingOf(const Transaction& transaction, const std::vector<FlowLeg>& forced) {
+  const std::vector<Transfer>& legs = transaction.transfers;
+  if (legs.front().extras->as_one) return Netting::kByLeg;
+  if (std::ssize(forced) + std::ranges::count(legs, 0U, &Transfer::amount) != std::ssize(legs))
+    return Netting::kNone;
+  return std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) != 0 ? Netting::kByLeg
+                                                                             : Netting::kTogether;
+}
+
 }  // namespace
 
 ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Requester by) {
@@ -203,6 +212,33 @@ ApprovalPolicy::Result ApprovalPolicy::OfFollowUp(FollowUpRequest request, Reque
   co_return judged;
 }
 
+Task<absl::StatusOr<std::optional<Amount>>> ApprovalPolicy::LowestThreshold(std::set<std::string> ledgers,
+                                                                            Deadline deadline) {
+  std::optional<Amount> lowest;
+  for (const std::string& ledger : ledgers) {
+    const absl::StatusOr<KeptFourEyes> kept = co_await store_.ReadRules(ledger, deadline);
+    if (!kept.ok()) co_return kept.status();
+    for (const auto& [asset, from] : kept->rules.amounts) lowest = std::min(from, lowest.value_or(from));
+  }
+  co_return lowest;
+}
+
+ApprovalPolicy::Result ApprovalPolicy::OfProposal(Transaction transaction, Requester by) {
+  const absl::StatusOr<IdUse> use =
+      co_await ReadIdUse(node_, transaction.ledger, transaction.id, by.deadline);
+  if (!use.ok()) co_return use.status();
+  if (*use == IdUse::kDecided) co_return ApprovalJudgement{};
+  // The thresholds of other ledgers still apply to its forced legs.
+  absl::StatusOr<ApprovalJudgement> waiting = co_await OfForce(transaction, by);
+  if (!waiting.ok()) co_return waiting;
+  Require(transaction.ledger, transaction.ledger, "it is a manual entry", &*waiting);
+  for (Transfer& leg : transaction.transfers) leg.extras.Edit().force = true;
+  const absl::StatusOr<std::vector<FlowLeg>> legs = co_await ReadForcedLegs(node_, transaction, by.deadline);
+  if (!legs.ok() && !absl::IsNotFound(legs.status())) co_return legs.status();
+  if (legs.ok()) waiting->moves = AmountsMovedBy(*legs, transaction.ledger, NettingOf(transaction, *legs));
+  co_return waiting;
+}
+
 ApprovalPolicy::Result ApprovalPolicy::OfForce(Transaction transaction, Requester by) {
   if (!CoversAccountsOf(by.permit, transaction)) co_return ApprovalJudgement{};
   const absl::StatusOr<RulesByLedger> rules = co_await ReadThresholds(store_, transaction, by.deadline);
@@ -215,13 +251,8 @@ ApprovalPolicy::Result ApprovalPolicy::OfForce(Transaction transaction, Requeste
   const absl::StatusOr<std::vector<FlowLeg>> forced =
       co_await ReadForcedLegs(node_, transaction, by.deadline);
   if (!forced.ok()) co_return forced.status();
-  const std::vector<Transfer>& legs = transaction.transfers;
-  Netting netting = Netting::kNone;
-  const bool holds = std::ranges::count(legs, TransferKind::kHold, &Transfer::kind) != 0;
-  if (std::ssize(*forced) + std::ranges::count(legs, 0U, &Transfer::amount) == std::ssize(legs))
-    netting = holds ? Netting::kByLeg : Netting::kTogether;
-  if (legs.front().extras->as_one) netting = Netting::kByLeg;
-  co_return JudgeForced(*rules, transaction.ledger, AmountsMovedBy(*forced, transaction.ledger, netting));
+  co_return JudgeForced(*rules, transaction.ledger,
+                        AmountsMovedBy(*forced, transaction.ledger, NettingOf(transaction, *forced)));
 }
 
 }  // namespace paxledger

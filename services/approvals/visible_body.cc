@@ -13,10 +13,10 @@ namespace {
 
 // Fields that say nothing about other legs. A field that is not listed, such as a new one, is hidden.
 constexpr std::string_view kSharedFields[] = {
-    "id",           "code",          "reference",       "metadata",       "effective_at", "effective_date",
-    "concerns",     "pending",       "timeout_seconds", "notice_seconds", "force",        "rest",
-    "final",        "over_capture",  "over_refund",     "recorded",       "asset",        "amount_mode",
-    "debit_ledger", "debit_account", "credit_ledger",   "credit_account", "platform_keys"};
+    "id",           "code",          "reference",       "metadata",       "effective_at",  "effective_date",
+    "concerns",     "pending",       "timeout_seconds", "notice_seconds", "force",         "rest",
+    "final",        "over_capture",  "over_refund",     "recorded",       "asset",         "amount_mode",
+    "debit_ledger", "debit_account", "credit_ledger",   "credit_account", "platform_keys", "advice"};
 
 /// Copies the parts of one body that its reader may see.
 class BodyFilter {

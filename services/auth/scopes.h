@@ -39,6 +39,8 @@ enum class Scope : uint8_t {
   kWebhooksWrite = 23,
   kTransfersForce = 24,
   kTransfersAnnotate = 25,
+  kTransfersAdvice = 26,
+  kTransfersPropose = 27,
   kAllLedgers = 31,  // has no name and is not given: see Permit::scopes
 };
 

@@ -185,6 +185,23 @@ class InAFolder(Archived):
         self.settle()
         self.cluster.ledgerctl("audit", "run")
 
+    def test_a_first_limit_and_a_recount_leave_archived_advices_out(self):
+        self.begin(spread=False)
+        zones = ("Europe/London", "Europe/Berlin") if 6 <= NOW.hour < 18 else ("Asia/Tokyo", "Asia/Shanghai")
+        self.ask(201, "POST", "/v1/ledgers", {"id": "bank", "time_zone": zones[0]})
+        for account in ("card", "shop"):
+            self.ask(201, "POST", BANK + "/accounts", {"id": account, "asset": "USD/2"})
+        payment = {"debit_account": "card", "credit_account": "shop", "amount": "40"}
+        self.ask(200, "POST", BANK + "/transfers/batch", {"transfers": [payment, *[payment | {"advice": True}] * 70]})
+        self.archive_all()
+        self.ask(200, "PATCH", BANK + "/accounts/card", {"spending": {"day": "100"}})
+        self.ask(201, "POST", BANK + "/transfers", payment)
+        self.ask(200, "PATCH", BANK, {"time_zone": zones[1]})
+        self.ask(422, "POST", BANK + "/transfers", payment | {"amount": "21"})
+        self.ask(201, "POST", BANK + "/transfers", payment | {"amount": "20"})
+        self.settle()
+        self.cluster.ledgerctl("audit", "run")
+
     def test_a_payment_that_waits_for_the_expiry_of_an_archived_order_names_the_archive(self):
         self.begin(spread=False)
         self.cluster.ledgerctl("cluster", "set", "timers.paused=on", "--at-once")

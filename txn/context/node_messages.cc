@@ -143,6 +143,7 @@ constexpr Form<GroupTotals> kForm<GroupTotals> = {WriteGroupTotals, ReadGroupTot
 template <>
 constexpr Form<WideAmount> kForm<WideAmount> = {WriteWideAmount, ReadWideAmount};
 
+constexpr NewLimit Last(const NewLimit*) { return NewLimit::kForced; }
 constexpr Side Last(const Side*) { return Side::kCredit; }
 constexpr Collection Last(const Collection*) { return Collection::kAccounts; }
 constexpr VoteKind Last(const VoteKind*) { return VoteKind::kFinished; }

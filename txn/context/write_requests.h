@@ -39,6 +39,7 @@ struct ChangeAccountRequest {
   uint64_t version = 0;
   AccountSettings settings;
   std::optional<SpendingOrigin> base{};  // the node adds it
+  NewLimit new_limit = NewLimit::kMustHold;
 };
 
 struct ChangeAccountResult {

@@ -256,6 +256,9 @@ std::optional<SpendingWindows> Applier::WindowsAfter(const CachedAccount& cached
   Account account = cached.account;
   if (account.spec.extras->spending.any() || !command.settings.extras->spending.any())
     return *account.windows;
+  // The totals in `base` include advices.
+  if (cached.chain.exempt != 0 && !Bug("advice.in_first_count"))
+    return CountFirstWindows(state_, cached, at_);
   if (!command.base.has_value()) return std::nullopt;
   account.totals = TotalsForSpending(state_, cached);
   std::optional<SpendingWindows> first =
@@ -284,8 +287,8 @@ ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& comm
   // Holds that only pass through the account are in none of its totals.
   const bool passed_through =
       command.settings.closed && !state_.follow_ups.holds().On(cached.key, "", 1).empty();
-  const Outcome refusal =
-      passed_through ? Outcome::kAccountNotEmpty : JudgeSettings(account, command.settings);
+  const Outcome refusal = passed_through ? Outcome::kAccountNotEmpty
+                                         : JudgeSettings(account, command.settings, command.new_limit);
   return {refusal == Outcome::kCommitted ? ChangeStatus::kDone : ChangeStatus::kRefused, refusal, {}};
 }
 
@@ -675,8 +678,8 @@ std::optional<Vote> Applier::TryOutChange(const CommandView& change) {
   ChangeResult result = JudgeChange(*found, change);
   // Limits that hold in the worst case hold whatever comes of what is in doubt; only an empty account needs exact values. So
   // it can be said of a busy account, which no gate calms here.
-  const bool holds =
-      !change.settings.closed && JudgeSettings(found->account, change.settings) == Outcome::kCommitted;
+  const bool holds = !change.settings.closed &&
+                     JudgeSettings(found->account, change.settings, change.new_limit) == Outcome::kCommitted;
   if (result.status == ChangeStatus::kInDoubt && holds) result.status = ChangeStatus::kDone;
   Vote vote;
   switch (result.status) {

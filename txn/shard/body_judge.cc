@@ -15,6 +15,17 @@
 #include "txn/shard/tables/guard_claim.h"
 
 namespace paxledger {
+namespace {
+
+/// Leg::exempt. What an advice takes from an ordinary hold was counted with that hold, and stays counted.
+Amount ExemptPart(const TransferView& transfer, const Leg& leg, const CachedAccount* account) {
+  if (!IsExemptFromSpending(transfer) || account == nullptr || SpendingSide(account->account) != leg.side)
+    return 0;
+  const bool was_counted = !transfer.extras->of_advice && transfer.extras->payment.empty();
+  return leg.amount - (was_counted ? std::min(leg.amount, leg.released) : 0);
+}
+
+}  // namespace
 
 // --- where the accounts are -----------------------------------------------------------------------------------------
 
@@ -172,6 +183,7 @@ LocalTransfer BodyJudge::Localize(const CommandView& command, size_t i) const {
                        DebitLedger(transfer, command.ledger) == CreditLedger(transfer, command.ledger);
   local.asset = transfer.asset;
   local.skips_limits = transfer.extras->force || transfer.extras->as_one || SettlesNothing(transfer);
+  local.passes_freezes = transfer.extras->advice;
   // Where both accounts are here they are compared; else what the gateway read stands for the account
   // elsewhere.
   bool both_here = Here(at.debit) && Here(at.credit);
@@ -339,12 +351,14 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
       ReserveSettlement(command, i, leg, opened);
     const LogTime credit_counts_at = Count(transfer, located.credit, Side::kCredit, leg, at);
     const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, leg, at);
+    leg.exempt = ExemptPart(transfer, leg, located.debit.account);
     reserve(located.debit, located.credit.shard, i, leg, up_to);
     if (located.debit.account != nullptr)
       AppendLedgerKey(&opened->legs.back().credit_account, CreditLedger(transfer, command.ledger),
                       transfer.credit_account);
     leg.side = Side::kCredit;
     leg.counts_at = credit_counts_at;
+    leg.exempt = ExemptPart(transfer, leg, located.credit.account);
     reserve(located.credit, located.debit.shard, i, leg, up_to);
     if (transfer.kind == TransferKind::kHold &&
         (located.debit.account != nullptr || located.credit.account != nullptr))
@@ -399,6 +413,7 @@ Claim BodyJudge::ClaimOfHold(const CommandView& command, size_t i, LogTime at) c
   if (extras.as_one || !extras.payment.empty())
     claim.terms = Boxed(Claim::Terms{extras.as_one, extras.payment, extras.payment_amount, {}, 0, false});
   if (extras.paid_for.has_value()) claim.terms.Edit().paid_for = Boxed(*extras.paid_for);
+  if (extras.advice) claim.terms.Edit().advice = true;
   // Rule 23: the other shard counts from the commit, which is not before the arbiter's vote.
   if (!arbiter && transfer.timeout_us != 0 && state_.follow_ups.stores_indexes() && !Here(located_[i].debit))
     claim.terms.Edit().timeout_us = transfer.timeout_us;

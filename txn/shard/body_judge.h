@@ -116,6 +116,7 @@ class BodyJudge {
   // follow_up_judge.cc
   void JudgeHoldChanges(const CommandView& command, Verdict* verdict);
   void JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict);
+  Claim ClaimOfChange(const CommandView& command, size_t i, const FollowUp& hold, const Leg& change) const;
   /// The hold that transfer `i` may change; nullopt: `verdict` says why not, or no account of it is here.
   std::optional<FollowUp> FindOpenHold(const CommandView& command, size_t i, Verdict* verdict);
   /// Whether this shard has the row of the payment that transfer `i` refunds, or makes refundable again.

@@ -16,6 +16,7 @@ namespace {
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kVersionWithGateway = 2;
 constexpr uint8_t kVersionWithDecline = 3;
+constexpr uint8_t kVersionWithForcedLimit = 4;
 
 class CommandEncoder {
  public:
@@ -69,7 +70,8 @@ class CommandEncoder {
   }
 
   void operator()(const ChangeAccountCommand& c) {
-    Head(CommandKind::kChangeAccount);
+    out_.U8(c.new_limit == NewLimit::kForced ? kVersionWithForcedLimit : kVersion);
+    out_.U8(static_cast<uint8_t>(CommandKind::kChangeAccount));
     Key(c.key);
     out_.Varint(c.version);
     WriteSettings(out_, c.settings);
@@ -176,7 +178,7 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
       return TxnCommand(OpenAccountCommand{std::move(key), std::move(view.spec)});
     case CommandKind::kChangeAccount:
       return TxnCommand(ChangeAccountCommand{std::move(key), view.version, std::move(view.settings),
-                                             view.gate_until, view.base});
+                                             view.gate_until, view.base, view.new_limit});
     case CommandKind::kSetRules:
       return TxnCommand(SetRulesCommand{std::move(key.ledger), *view.rules});
     case CommandKind::kFence:

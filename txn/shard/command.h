@@ -100,6 +100,7 @@ struct ChangeAccountCommand {
   AccountSettings settings;
   LogTime gate_until;
   std::optional<SpendingOrigin> base{};  // where it gets its first limits on spending
+  NewLimit new_limit = NewLimit::kMustHold;
 };
 
 /// See RulesTable::Set.

@@ -15,9 +15,10 @@ namespace paxledger {
 namespace {
 
 constexpr uint8_t kVersion = 1;
-constexpr uint8_t kVersionWithGateway = 2;   // of Execute and Prepare
-constexpr uint8_t kVersionWithDecline = 3;   // likewise
-constexpr uint8_t kCommittedWithAmount = 5;  // in the place of a DecisionKind
+constexpr uint8_t kVersionWithGateway = 2;      // of Execute and Prepare
+constexpr uint8_t kVersionWithDecline = 3;      // likewise
+constexpr uint8_t kVersionWithForcedLimit = 4;  // of ChangeAccount
+constexpr uint8_t kCommittedWithAmount = 5;     // in the place of a DecisionKind
 constexpr uint8_t kRefusedWithFigures = 6;
 constexpr unsigned kSettingsHaveExtras = 32;
 
@@ -100,7 +101,9 @@ bool ReadHead(ByteReader& in, CommandView* view) {
   view->gateway = ReplicaId{};
   view->decline = Decline{};
   if (!in.ok() || view->kind < CommandKind::kExecute || view->kind > CommandKind::kFence) return false;
+  view->new_limit = version == kVersionWithForcedLimit ? NewLimit::kForced : NewLimit::kMustHold;
   if (version == kVersion) return true;
+  if (version == kVersionWithForcedLimit) return view->kind == CommandKind::kChangeAccount;
   if (view->kind > CommandKind::kPrepare) return false;
   view->gateway = ReplicaId{static_cast<uint16_t>(ReadSmall(in, UINT16_MAX + 1))};
   if (version == kVersionWithGateway)

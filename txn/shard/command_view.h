@@ -49,6 +49,7 @@ struct CommandView {
   LogTime gate_until;                             // kChangeAccount; kFence: its time
   FenceAction fence = FenceAction::kBlockWrites;  // kFence
   std::optional<SpendingOrigin> base;             // kChangeAccount
+  NewLimit new_limit = NewLimit::kMustHold;       // kChangeAccount
   Boxed<LedgerRules> rules;                       // kSetRules, of `ledger`
   /// The least timestamp of the command's entry (transactions.md rules 9 and 11); 0: none.
   int64_t not_before_us = 0;

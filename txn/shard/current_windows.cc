@@ -15,7 +15,7 @@ namespace {
 
 enum class Purpose : uint8_t { kVote, kRead };
 
-/// Adds the lines of `sum->range` in entries after `boundary`, newest first. Returns the rest of the range, if any of it may count.
+/// Adds the lines of `sum->range` in entries after `boundary`, newest first, without advices. Returns the rest of the range, if any of it may count.
 absl::StatusOr<std::optional<LineRange>> AddLinesAfter(ShardState& state, LogIndex boundary, LineSum* sum) {
   for (LineRange rest = sum->range; rest.entry != LogIndex{};) {
     if (rest.entry <= boundary) return std::optional(rest);
@@ -24,7 +24,7 @@ absl::StatusOr<std::optional<LineRange>> AddLinesAfter(ShardState& state, LogInd
     if (rest.slot >= (*row)->postings.size()) return absl::DataLossError("a chain of postings is broken");
     const Posting& posting = (*row)->postings[rest.slot];
     if ((*row)->transactions[posting.transaction].committed_at >= rest.since)
-      (posting.side == Side::kDebit ? sum->debits : sum->credits) += posting.amount;
+      (posting.side == Side::kDebit ? sum->debits : sum->credits) += posting.amount - posting.exempt;
     if (posting.older_until < rest.since) break;
     rest = {posting.previous.index, posting.previous.slot, rest.since};
   }
@@ -43,23 +43,24 @@ absl::StatusOr<LineSum> SumForVote(ShardState& state, const LineRange& range) {
   return LineSum{range, sum.debits + archived->debits, sum.credits + archived->credits};
 }
 
-/// The account's posted total on `side`, of the lines that were committed before `at`.
+/// The account's posted total on its spending side, of the lines that were committed before `at`, without advices.
 absl::StatusOr<Amount> PostedBefore(ShardState& state, const CachedAccount& account, Side side, LogTime at,
                                     Purpose purpose) {
   const bool debits = side == Side::kDebit;
   const Totals& totals = account.account.totals;
-  const Amount all = debits ? totals.debits_posted : totals.credits_posted;
+  const Amount all = (debits ? totals.debits_posted : totals.credits_posted) - account.chain.exempt;
   if (account.chain.lines == 0 || account.chain.latest < at) return all;
   const absl::StatusOr<std::optional<StatementTable::ChainPoint>> cell =
       state.statements.FirstClosedAt(account.key, LogTime{at.value - 1}, state.applied);
   if (!cell.ok()) StopOnDamage(cell.status());
-  const StatementTable::ChainPoint start = cell->value_or(
-      StatementTable::ChainPoint{{}, account.chain.newest, totals.debits_posted, totals.credits_posted});
+  const StatementTable::ChainPoint start = cell->value_or(StatementTable::ChainPoint{
+      {}, account.chain.newest, totals.debits_posted, totals.credits_posted, account.chain.exempt});
   const LineRange range{start.place.index, start.place.slot, at};
   const absl::StatusOr<LineSum> later =
       purpose == Purpose::kVote ? SumForVote(state, range) : SumLines(state, range);
   if (!later.ok()) return later.status();
-  return debits ? start.debits_posted - later->debits : start.credits_posted - later->credits;
+  return (debits ? start.debits_posted - later->debits : start.credits_posted - later->credits) -
+         start.exempt;
 }
 
 /// `window` has only its bounds.
@@ -72,7 +73,7 @@ absl::StatusOr<SpendingWindow> Recounted(ShardState& state, const CachedAccount&
   const Totals totals = TotalsForSpending(state, account);
   const Amount used = side == Side::kDebit ? totals.debits_posted + totals.debits_pending
                                            : totals.credits_posted + totals.credits_pending;
-  window.spent = used - *before;
+  window.spent = used - account.chain.exempt - *before;
   window.has_all_holds = IsActive(Feature::kTenants, state.level);
   Account reserved;
   reserved.windows = Boxed(SpendingWindows{window, window});
@@ -121,6 +122,14 @@ Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   const WideAmount room = ~Amount{0} - (debits ? totals.debits_posted : totals.credits_posted);
   (debits ? totals.debits_pending : totals.credits_pending) = std::min(held, room).low;
   return totals;
+}
+
+std::optional<SpendingWindows> CountFirstWindows(ShardState& state, const CachedAccount& account,
+                                                 LogTime at) {
+  const SpendingWindows bounds = WindowsAt({}, state.rules.Of(LedgerOfKey(account.key)).rules.calendar, at);
+  const absl::StatusOr<SpendingWindow> day = Recounted(state, account, bounds.day, Purpose::kVote);
+  const absl::StatusOr<SpendingWindow> month = Recounted(state, account, bounds.month, Purpose::kVote);
+  return day.ok() && month.ok() ? std::optional(SpendingWindows{*day, *month}) : std::nullopt;
 }
 
 SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+
 #include "ledger/account.h"
 #include "txn/shard/state/shard_state.h"
 
@@ -11,7 +13,9 @@ namespace paxledger {
 SpendingWindows CurrentWindows(ShardState& state, const CachedAccount& account, LogTime at);
 /// False if that needs a sum over archived lines which the log has not recorded. The sum is then wanted (see LineSums).
 bool CanCountWindows(ShardState& state, const CachedAccount& account, LogTime at);
-/// The same windows for a read, which may use the archive.
+/// The windows of an account that gets its first limits, counted from its statement. nullopt: as if `CanCountWindows` were false.
+std::optional<SpendingWindows> CountFirstWindows(ShardState& state, const CachedAccount& account, LogTime at);
+/// The same windows as `CurrentWindows` for a read, which may use the archive.
 /// Errors: as StatementTable::Row
 absl::StatusOr<SpendingWindows> ReadWindows(ShardState& state, const CachedAccount& account, LogTime at);
 /// Errors: as StatementTable::Row

@@ -18,7 +18,10 @@ constexpr unsigned kTermNumbered = 16;
 constexpr unsigned kTermReopens = 32;   // from level 13 on
 constexpr unsigned kTermUndone = 64;    // likewise
 constexpr unsigned kTermPaidFor = 128;  // likewise
-constexpr unsigned kDaysFollow = 128;   // of the outcome of the last try; from level 7 on
+// From level 14 on. A zero byte and these flags come before the others.
+constexpr unsigned kTermAdvice = 256;
+constexpr unsigned kTermCancels = 512;
+constexpr unsigned kDaysFollow = 128;  // of the outcome of the last try; from level 7 on
 
 bool HasTimes(const auto& of) {
   return of.counted_at != LogTime{} || of.notice_at != LogTime{} || of.plan != PlanTries{};
@@ -59,6 +62,11 @@ void ReadTimes(ByteReader& in, auto* of) {
 }
 
 void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
+  if (const unsigned later = (terms.advice ? kTermAdvice : 0) | (terms.cancels ? kTermCancels : 0);
+      later != 0) {
+    out.U8(0);
+    out.U8(static_cast<uint8_t>(later >> 8));
+  }
   out.U8(static_cast<uint8_t>((terms.as_one ? kTermAsOne : 0) | (terms.payment.empty() ? 0 : kTermPayment) |
                               (terms.timeout_us.has_value() ? kTermTimeout : 0) |
                               (terms.restores ? kTermRestores : 0) | (terms.numbered ? kTermNumbered : 0) |
@@ -81,8 +89,15 @@ void WriteTerms(ByteWriter& out, const Claim::Terms& terms) {
 /// `allowed`: the flags that may be set.
 Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
   Claim::Terms terms;
-  const unsigned flags = in.U8();
-  if (flags == 0 || (flags & ~allowed) != 0) in.Fail();
+  unsigned flags = in.U8();
+  if (flags == 0) {
+    flags = unsigned{in.U8()} << 8;
+    if (flags == 0) in.Fail();
+    flags |= in.U8();
+  }
+  if ((flags & ~allowed) != 0) in.Fail();
+  terms.advice = (flags & kTermAdvice) != 0;
+  terms.cancels = (flags & kTermCancels) != 0;
   terms.as_one = (flags & kTermAsOne) != 0;
   terms.restores = (flags & kTermRestores) != 0;
   terms.numbered = (flags & kTermNumbered) != 0;
@@ -108,7 +123,8 @@ Claim::Terms ReadTerms(ByteReader& in, unsigned allowed) {
 }  // namespace
 
 void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
-  const bool has_terms = follow_up.as_one || !follow_up.payment.empty() || follow_up.undone.any();
+  const bool has_terms =
+      follow_up.as_one || !follow_up.payment.empty() || follow_up.undone.any() || follow_up.advice;
   out.U8(static_cast<uint8_t>(static_cast<unsigned>(follow_up.status) | (has_terms ? kHasTerms : 0u)));
   WriteAmount(out, follow_up.held);
   WriteAmount(out, follow_up.remaining);
@@ -127,7 +143,8 @@ void WriteFollowUp(ByteWriter& out, const FollowUp& follow_up) {
                      false,
                      false,
                      *follow_up.undone,
-                     follow_up.paid_for});
+                     follow_up.paid_for,
+                     follow_up.advice});
   if (HasTimes(follow_up)) WriteTimes(out, follow_up);
 }
 
@@ -149,7 +166,8 @@ FollowUp ReadFollowUp(ByteReader& in) {
                &follow_up);
   follow_up.last = in.Bytes();
   if (head & kHasTerms) {
-    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone | kTermPaidFor);
+    Claim::Terms terms = ReadTerms(in, kTermAsOne | kTermPayment | kTermUndone | kTermPaidFor | kTermAdvice);
+    follow_up.advice = terms.advice;
     follow_up.paid_for = std::move(terms.paid_for);
     if (terms.undone != UndoneRefund{}) follow_up.undone = Boxed(terms.undone);
     follow_up.as_one = terms.as_one;
@@ -186,7 +204,7 @@ Claim ReadClaim(ByteReader& in) {
   claim.posted = ReadAmount(in);
   claim.expires_at = LogTime{ReadTime(in)};
   ReadAccounts(in, claim.kind == TransferKind::kHold || claim.kind == TransferKind::kPlan, &claim);
-  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermPaidFor - 1));
+  if (head & kHasTerms) claim.terms = Boxed(ReadTerms(in, 2 * kTermCancels - 1));
   if (head & kClaimHasTimes) ReadTimes(in, &claim);
   return claim;
 }

@@ -18,13 +18,16 @@ namespace {
 
 /// Why the arbiter of a hold refuses to resolve it; kCommitted: it does not.
 Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at) {
+  const bool may_be_late = MayCaptureLate(transfer) && hold.plan == PlanTries{};
   switch (hold.status) {
     case FollowUpStatus::kHeld:
       break;
     case FollowUpStatus::kPosted:
     case FollowUpStatus::kVoided:
+      if (may_be_late) break;
       return Outcome::kAlreadyResolved;
     case FollowUpStatus::kExpired:
+      if (may_be_late) break;
       return Outcome::kPendingExpired;
     case FollowUpStatus::kReversed:
     case FollowUpStatus::kRefunded:
@@ -34,15 +37,16 @@ Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at
       return Outcome::kNotPending;
   }
   const TransferExtras& extras = *transfer.extras;
-  if (extras.payment != hold.payment) return Outcome::kNotPending;
+  if (extras.payment != hold.payment || extras.of_advice != hold.advice) return Outcome::kNotPending;
   if (!hold.payment.empty() && extras.paid_for.value_or(PaidFor{}) != *hold.paid_for)
     return Outcome::kNotPending;
   const bool over = hold.expires_at != LogTime{} && at >= hold.expires_at;
-  if (over && transfer.kind != TransferKind::kExpire) return Outcome::kPendingExpired;
+  if (over && transfer.kind != TransferKind::kExpire && !may_be_late) return Outcome::kPendingExpired;
   if (extras.as_one != hold.as_one && !Bug("order.leg_captured_alone")) return Outcome::kHeldAsOne;
   if (extras.expected.value_or(hold.remaining) != hold.remaining) return Outcome::kUnexpectedAmount;
   const bool may_exceed = extras.over_capture || transfer.kind == TransferKind::kAdjust;
-  if (transfer.amount > hold.remaining && !may_exceed) return Outcome::kAmountExceedsPending;
+  const Amount room = may_be_late && Bug("advice.late_capture_unbounded") ? hold.held : hold.uncaptured();
+  if (transfer.amount > room && !may_exceed) return Outcome::kAmountExceedsPending;
   return Outcome::kCommitted;
 }
 
@@ -52,7 +56,8 @@ Leg ChangeOf(const TransferView& transfer, const FollowUp& hold, uint64_t level)
   const Amount covered = std::min(asked, hold.remaining);
   Leg change{Side::kDebit, 0, 0, hold.remaining, false, hold.counted_at};
   // A hold from before the account had limits is only in windows that have all holds.
-  if (IsActive(Feature::kTenants, level) && hold.payment.empty())
+  if (IsActive(Feature::kTenants, level) && hold.payment.empty() &&
+      (!hold.advice || Bug("advice.void_frees_allowance")))
     change.counts_at = std::max(hold.counted_at, LogTime{1});
   if (transfer.kind == TransferKind::kPost) change.amount = asked;
   if (transfer.keeps_rest) change.released = covered;
@@ -75,6 +80,7 @@ FollowUp ReopenedHold(const FollowUp* ended, const Claim& accounts, const Transf
                 accounts.credit_account,
                 {}};
   hold.as_one = extras.as_one;
+  hold.advice = extras.of_advice;
   if (ended == nullptr) return hold;
   // A leg that may have expired on its own stays ended, because the id of its expiry can be used only once.
   if (!ended->as_one && ended->posted < ended->held && ended->expires_at != LogTime{} &&
@@ -87,6 +93,7 @@ FollowUp ReopenedHold(const FollowUp* ended, const Claim& accounts, const Transf
 void ClaimReopened(const FollowUp& hold, const TransferExtras& extras, bool knows_expiry, Claim* claim) {
   claim->terms.Edit().reopens = true;
   claim->terms.Edit().as_one = hold.as_one;
+  claim->terms.Edit().advice = hold.advice;
   claim->debit_account = hold.debit_account;
   claim->credit_account = hold.credit_account;
   if (!knows_expiry || extras.new_timeout_us.has_value()) return;
@@ -178,6 +185,36 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
   return *hold;
 }
 
+Claim BodyJudge::ClaimOfChange(const CommandView& command, size_t i, const FollowUp& hold,
+                               const Leg& change) const {
+  const TransferView& transfer = command.body.transfers[i];
+  const TransferAt& at = located_[i];
+  const bool arbiter = at.debit.account != nullptr;
+  Claim claim{transfer.kind,
+              static_cast<uint32_t>(i),
+              KeyOf(command.ledger, transfer.of),
+              change.released,
+              change.amount,
+              {},
+              {},
+              {}};
+  if (Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest) claim.held = 0;
+  if (transfer.kind == TransferKind::kAdjust) claim.held = hold.remaining + change.held - change.released;
+  const bool knows_expiry = arbiter || state_.follow_ups.stores_indexes();
+  if (knows_expiry && transfer.extras->new_timeout_us.has_value())
+    claim.terms = Boxed(Claim::Terms{
+        false, {}, 0, transfer.extras->new_timeout_us, arbiter ? transfer.extras->notice_us : 0, false});
+  if (transfer.kind == TransferKind::kVoid && command.body.derived->action == TransferKind::kAdjust &&
+      IsActive(Feature::kAdvices, state_.level))
+    claim.terms.Edit().cancels = true;
+  if (!transfer.extras->reopens.has_value()) return claim;
+  ClaimReopened(hold, *transfer.extras, knows_expiry, &claim);
+  if (!arbiter) claim.notice_at = LogTime{};
+  if (Spends(transfer, at.debit.account, Side::kDebit) || Spends(transfer, at.credit.account, Side::kCredit))
+    claim.counted_at = at_;
+  return claim;
+}
+
 void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* verdict) {
   const TransferView& transfer = command.body.transfers[i];
   const TransferAt& at = located_[i];
@@ -204,37 +241,20 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
-    if (posts && IsFrozen(account->account, side))
+    if (posts && !transfer.extras->advice && IsFrozen(account->account, side))
       return Refuse(command, i, Outcome::kAccountFrozen, verdict);
     if (Kept(*account)) verdict->BlockOn(account);
   }
   const std::optional<FollowUp> hold = FindOpenHold(command, i, verdict);
   if (!hold.has_value()) return;
-  const bool arbiter = at.debit.account != nullptr;
   const Leg change = verdict->changes[i] = ChangeOf(transfer, *hold, state_.level);
   if (located_.size() == 1) verdict->amount = change.amount;
-  Claim claim{transfer.kind,
-              static_cast<uint32_t>(i),
-              KeyOf(command.ledger, transfer.of),
-              change.released,
-              change.amount,
-              {},
-              {},
-              {}};
-  if (Bug("txn.rest_not_reduced_at_credit") && !arbiter && transfer.keeps_rest) claim.held = 0;
-  if (transfer.kind == TransferKind::kAdjust) claim.held = hold->remaining + change.held - change.released;
-  const bool knows_expiry = arbiter || state_.follow_ups.stores_indexes();
-  if (knows_expiry && transfer.extras->new_timeout_us.has_value())
-    claim.terms = Boxed(Claim::Terms{
-        false, {}, 0, transfer.extras->new_timeout_us, arbiter ? transfer.extras->notice_us : 0, false});
-  if (transfer.extras->reopens.has_value()) {
-    ClaimReopened(*hold, *transfer.extras, knows_expiry, &claim);
-    if (!arbiter) claim.notice_at = LogTime{};
-    if (Spends(transfer, at.debit.account, Side::kDebit) ||
-        Spends(transfer, at.credit.account, Side::kCredit))
-      claim.counted_at = at_;
-  }
-  verdict->claims.push_back(std::move(claim));
+  verdict->claims.push_back(ClaimOfChange(command, i, *hold, change));
+  // The ceiling of an advice is for what its hold did not authorise (orders.md rule 12).
+  const std::optional<Amount>& max = command.body.submission->max_amount;
+  if (MayCaptureLate(transfer) && max.has_value() &&
+      change.amount - std::min(change.amount, hold->uncaptured()) > *max)
+    verdict->Block(nullptr);
   // An increase is checked like a new payment or hold.
   const Amount after = change.amount + change.held;
   if (after > change.released) {

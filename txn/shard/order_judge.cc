@@ -91,7 +91,8 @@ void BodyJudge::JudgeMaxAmount(const CommandView& command, Verdict* verdict) con
   const std::optional<Amount>& max = command.body.submission->max_amount;
   for (size_t i = 0; max.has_value() && i < located_.size(); ++i) {
     const Leg leg = LegOf(command, i, *verdict);
-    if (leg.amount + leg.held > *max) return verdict->Block(nullptr);
+    if (leg.amount + leg.held > *max && !MayCaptureLate(command.body.transfers[i]))
+      return verdict->Block(nullptr);
   }
 }
 

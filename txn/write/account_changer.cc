@@ -20,6 +20,7 @@ namespace paxledger {
 namespace {
 
 constexpr int64_t kSubmitAgainUs = 10'000;
+constexpr int64_t kAwaitSumsUs = 100'000;
 // Longer than what is in doubt normally lasts; each command that is sent again moves it on.
 constexpr int64_t kGateUs = 2'000'000;
 
@@ -40,12 +41,17 @@ bool WaitsForExpiry(NodeContext& node, ShardId shard, const ChangeAccountRequest
   ShardMachine& machine = node.machine(shard);
   const Account* account = machine.FindAccount(request.key);
   if (account == nullptr ||
-      (!request.settings.closed && JudgeSettings(*account, request.settings) == Outcome::kCommitted))
+      (!request.settings.closed &&
+       JudgeSettings(*account, request.settings, request.new_limit) == Outcome::kCommitted))
     return false;
   std::string key;
   AppendLedgerKey(&key, request.key.ledger, request.key.id);
   return machine.holds().RequestOverdue(key, Side::kDebit, began) ||
          machine.holds().RequestOverdue(key, Side::kCredit, began);
+}
+
+uint64_t MissingSums(NodeContext& node, ShardId shard) {
+  return node.Hosts(shard) ? node.machine(shard).line_sums().misses() : 0;
 }
 
 }  // namespace
@@ -121,8 +127,9 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::ChangeHere(ChangeAccou
   for (uint32_t round = 0; !deadline.Passed(node_.now_us()); ++round) {
     const LogTime gate_until =
         closing_until != LogTime{} ? closing_until : LogTime{node_.wall_us() + kGateUs};
-    const ChangeAccountCommand command{request.key, request.version, request.settings, gate_until,
-                                       request.base};
+    const ChangeAccountCommand command{request.key, request.version, request.settings,
+                                       gate_until,  request.base,    request.new_limit};
+    const uint64_t missing_sums = MissingSums(node_, shard);
     absl::Status submitted = node_.Submit(shard, EncodeTxnCommand(command), Urgency::kNow, round);
     if (submitted.ok()) {
       may_have_proposed = true;
@@ -152,6 +159,11 @@ Task<absl::StatusOr<ChangeAccountResult>> AccountChanger::ChangeHere(ChangeAccou
       // Its gate is over, so this command can calm the account no more, nor close it.
       if (closing_until != LogTime{} && node_.Hosts(shard) && node_.machine(shard).clock() >= closing_until)
         co_return ChangeAccountResult{ChangeStatus::kOtherVersion, {}, {}};
+      continue;
+    }
+    // The first spending windows need a sum over archived lines, which the archiver now puts into the log.
+    if (result->status == ChangeStatus::kOtherVersion && MissingSums(node_, shard) != missing_sums) {
+      co_await SleepFor(*node_.ports().executor, absl::Microseconds(kAwaitSumsUs));
       continue;
     }
     if (!request.key.ledger.starts_with('!')) changed_.Add();

@@ -114,8 +114,9 @@ Task<absl::StatusOr<ChangeAccountResult>> DryRun::RunChange(ChangeAccountRequest
     if (plan->has_value())
       co_return ChangeAccountResult{ChangeStatus::kRefused, Outcome::kAccountNotEmpty, {}, *plan};
   }
-  const std::string command = EncodeTxnCommand(
-      ChangeAccountCommand{std::move(request.key), request.version, std::move(request.settings), LogTime{}});
+  const std::string command = EncodeTxnCommand(ChangeAccountCommand{std::move(request.key), request.version,
+                                                                    std::move(request.settings), LogTime{},
+                                                                    std::nullopt, request.new_limit});
   for (uint32_t round = 0; round < kRoundsMax && !deadline.Passed(node_.now_us()); ++round) {
     absl::StatusOr<TryOutAnswer> answer =
         co_await AskShard(node_, shard, TryOutQuestion{shard, command}, deadline);

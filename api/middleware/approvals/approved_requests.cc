@@ -10,6 +10,8 @@
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/stopped_ledgers.h"
 #include "base/json/json_member.h"
+#include "base/text/clipped.h"
+#include "ledger/limits.h"
 #include "txn/shard/limits.h"
 
 namespace paxledger {
@@ -22,6 +24,9 @@ std::string MemberOfBody(ApiContext& context, const Call& call, std::string_view
 /// So that the call has one effect, however often it is done.
 void Fix(ApiContext& context, const Approval& approval, Call* call) {
   PinVersion(approval.at_version, call);
+  if (context.node.IsActive(Feature::kAdvices))
+    call->approved_by = {Clipped(approval.decided.caller, limits::kAuthorBytesMax),
+                         Clipped(approval.decided.person, limits::kAuthorBytesMax)};
   if (call->spec->Is(kPosts) && !HasRequestId(context, *call))
     call->idempotency_key = std::string(kApprovedIdPrefix) + approval.id;
 }

@@ -7,8 +7,10 @@
 #include "absl/strings/str_cat.h"
 #include "api/http/wire/limits.h"
 #include "api/middleware/approvals/approved_requests.h"
+#include "api/middleware/approvals/forced_batches.h"
 #include "api/middleware/approvals/stored_calls.h"
 #include "api/middleware/approvals/waiting.h"
+#include "api/middleware/authentication/disclosure.h"
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/handlers.h"
 #include "base/async/started.h"
@@ -28,7 +30,7 @@ bool BodyNames(ApiContext& context, const Call& call, std::initializer_list<std:
       names, [&](std::string_view name) { return JsonMember(context.json.root(), name).has_value(); });
 }
 
-/// Routes that are supervised only for a request with `force`.
+/// Routes that are supervised only for a proposal, or a request with `force` or `advice`.
 bool MayForce(RouteId route) {
   using enum RouteId;
   return route == kPostTransfer || route == kPostTransaction || route == kPostHold ||
@@ -66,8 +68,10 @@ std::string RequestedTransactionId(ApiContext& context, const Call& call) {
 
 /// Nothing is noted and nothing waits for a payment without `force`, or for a change of only the metadata of an account.
 bool IsHarmless(ApiContext& context, const Call& call) {
+  const auto is_true = [](JsonValue flag) { return flag.kind() == JsonKind::kTrue; };
   if (MayForce(call.route))
-    return !AnyLegHas(context, call, "force", [](JsonValue flag) { return flag.kind() == JsonKind::kTrue; });
+    return !IsProposal(call) && !AnyLegHas(context, call, "force", is_true) &&
+           !AnyLegHas(context, call, "advice", is_true);
   return call.route == RouteId::kChangeAccount &&
          !BodyNames(context, call, {"limit", "overdraft", "spending", "frozen", "status"});
 }
@@ -264,9 +268,8 @@ bool IsSupervised(const Call& call) {
   using enum RouteId;
   const RouteSpec& spec = *call.spec;
   if (call.dry_run && !spec.Is(kMayNeedApproval)) return false;
-  // Most payments are not parsed twice. The name can also be spelled with escapes.
   if (MayForce(call.route))
-    return call.body.find("force") != std::string::npos || call.body.find("\\u00") != std::string::npos;
+    return IsProposal(call) || MayBeForced(call.body);  // most payments are not parsed twice
   if (spec.method == "GET")
     return call.route == kExport || call.route == kAccountPersonal || call.route == kTransferPersonal;
   constexpr Scopes kAdministers{Scope::kClusterWrite,   Scope::kAccessWrite,   Scope::kLedgersWrite,
@@ -277,6 +280,11 @@ bool IsSupervised(const Call& call) {
 
 Task<HttpResponse> Supervise(ApiContext& context, Call call) {
   Handler handler = call.spec->handler;
+  if (IsProposal(call)) {
+    if (std::optional<HttpResponse> early = RequireFeature(Feature::kAdvices, context, call))
+      co_return *std::move(early);
+    if (!context.access_log.is_enabled()) co_return RefuseScope(Scope::kTransfersPost, call.path);
+  }
   const bool is_sensitive = context.access_log.is_enabled() && !IsHarmless(context, call);
   if (is_sensitive && call.dry_run) {
     handler = TryUnderRules;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "absl/status/status.h"
+#include "api/middleware/authentication/disclosure.h"
 #include "api/v1/common/missing_transfer.h"
 #include "api/v1/requests/access_requests.h"
 #include "api/v1/requests/account_change.h"
@@ -20,8 +21,6 @@ namespace {
 
 ApprovalPolicy::Result NeedsNoApproval() { co_return ApprovalJudgement{}; }
 
-bool MayNotForce(const Call& call) { return !call.permit.scopes().Has(Scope::kTransfersForce); }
-
 ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, FollowUpRoute route,
                                      JsonValue body, const ApprovalPolicy::Requester& by) {
   ParsedFollowUp parsed = ParseFollowUp(body, route.kind, route.of);
@@ -31,8 +30,9 @@ ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, Foll
   if (!parsed.errors.empty() || SettleId(call, &request.id).has_value() ||
       (request.needs_id() && request.id.empty()) || !names_payment)
     return NeedsNoApproval();
-  if (request.force ? MayNotForce(call) : route.kind != TransferKind::kReverse) return NeedsNoApproval();
-  if (request.recorded && MayNotForce(call)) return NeedsNoApproval();
+  if (RefuseBeyondRights(request, call).has_value() ||
+      (route.kind != TransferKind::kReverse && !request.may_force_amount()))
+    return NeedsNoApproval();
   CompleteFollowUp(context, call, &request);
   return context.approval_policy.OfFollowUp(std::move(request), by);
 }
@@ -41,8 +41,10 @@ ApprovalPolicy::Result JudgePayment(ApprovalPolicy& policy, const Call& call, Js
                                     const ApprovalPolicy::Requester& by) {
   ParsedTransaction parsed = call.route == RouteId::kPostTransfer ? ParseTransfer(body, call.ledger)
                                                                   : ParseTransaction(body, call.ledger);
-  if (!parsed.errors.empty() || SettleId(call, &parsed.transaction.id).has_value() || MayNotForce(call))
+  if (!parsed.errors.empty() || SettleId(call, &parsed.transaction.id).has_value() ||
+      RefuseBeyondRights(parsed.transaction, call).has_value())
     return NeedsNoApproval();
+  if (IsProposal(call)) return policy.OfProposal(std::move(parsed.transaction), by);
   return policy.OfForce(std::move(parsed.transaction), by);
 }
 

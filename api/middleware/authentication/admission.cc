@@ -49,7 +49,7 @@ std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::strin
     // Whoever works with a ledger needs to know how it is placed.
     for (const Scope scope :
          {kTransfersPost, kTransfersCorrect, kAccountsOpen, kAccountsCorrect, kLedgersWrite, kApprovalsWrite,
-          kWebhooksWrite, kAccessWrite, kTransfersAnnotate}) {
+          kWebhooksWrite, kAccessWrite, kTransfersAnnotate, kTransfersPropose}) {
       if (has.Has(scope)) return scope;
     }
   } else if (route.id == RouteId::kReadTransfer || route.id == RouteId::kReadTransaction) {
@@ -59,11 +59,13 @@ std::optional<Scope> OpeningScope(const RouteSpec& route, Scopes has, std::strin
     DropDefaults(route, &parameters);
     if (parameters.size() != 1 || parameters.front().name != "recovery" || parameters.front().value.empty())
       return std::nullopt;
-    for (const Scope scope : {kTransfersPost, kTransfersCorrect}) {
+    for (const Scope scope : {kTransfersPost, kTransfersCorrect, kTransfersPropose}) {
       if (has.Has(scope)) return scope;
     }
   } else if (route.id == RouteId::kCancelTransfer || route.id == RouteId::kCancelTransaction) {
     if (has.Has(kTransfersCorrect)) return kTransfersCorrect;  // the id may be that of a refund
+  } else if (route.id == RouteId::kPostTransfer || route.id == RouteId::kPostTransaction) {
+    if (has.Has(kTransfersPropose)) return kTransfersPropose;  // see IsProposal
   }
   return std::nullopt;
 }

@@ -52,6 +52,7 @@ struct Call {
   Trace* trace = nullptr;                 // lives until the call is answered; null: none is made
   std::optional<MovedAmounts> ceiling{};  // see FollowUpRequest; the approval rules set it
   std::string client_address{};           // see HttpRequest
+  Author approved_by{};                   // of an approved request that is carried out
 
   /// The value of a query parameter; nullptr: it was not given.
   const std::string* Parameter(std::string_view name) const;

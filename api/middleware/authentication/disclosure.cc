@@ -46,6 +46,11 @@ HttpResponse Forbidden(std::string detail, std::string_view challenge, std::stri
   return response;
 }
 
+std::optional<HttpResponse> RefuseForce(Scope needed, const Call& call) {
+  if (call.permit.scopes().Has(needed) || Bug("order.force_without_scope")) return std::nullopt;
+  return RefuseScope(needed, call.path);
+}
+
 }  // namespace
 
 HttpResponse RefuseScope(Scope scope, std::string_view path) {
@@ -93,17 +98,30 @@ std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call
   return RefuseWithout({Scope::kAccountsRead}, call.permit, "a dry run of this change", call.path);
 }
 
-std::optional<HttpResponse> RefuseForce(const Call& call) {
-  if (call.permit.scopes().Has(Scope::kTransfersForce) || Bug("order.force_without_scope"))
-    return std::nullopt;
-  return RefuseScope(Scope::kTransfersForce, call.path);
+std::optional<HttpResponse> RefuseBeyondRights(const Transaction& transaction, const Call& call) {
+  if (std::optional<HttpResponse> refused = RefuseForeignAccounts(transaction, call)) return refused;
+  bool has_conditions = false;
+  for (const Transfer& transfer : transaction.transfers) {
+    has_conditions = has_conditions || !transfer.conditions.empty();
+    if (!transfer.extras->force) continue;
+    const Scope needed = transfer.extras->advice ? Scope::kTransfersAdvice : Scope::kTransfersForce;
+    if (std::optional<HttpResponse> refused = RefuseForce(needed, call)) return refused;
+  }
+  if (!has_conditions) return std::nullopt;
+  return RefuseWithout({Scope::kAccountsRead}, call.permit, "a condition on a balance", call.path);
 }
 
-std::optional<HttpResponse> RefuseConditions(const Transaction& transaction, const Call& call) {
-  const bool asks = std::any_of(transaction.transfers.begin(), transaction.transfers.end(),
-                                [](const Transfer& transfer) { return !transfer.conditions.empty(); });
-  if (!asks) return std::nullopt;
-  return RefuseWithout({Scope::kAccountsRead}, call.permit, "a condition on a balance", call.path);
+std::optional<HttpResponse> RefuseBeyondRights(const FollowUpRequest& request, const Call& call) {
+  std::optional<HttpResponse> refused;
+  if (request.force)
+    refused = RefuseForce(request.advice ? Scope::kTransfersAdvice : Scope::kTransfersForce, call);
+  if (!refused.has_value() && request.recorded) refused = RefuseForce(Scope::kTransfersForce, call);
+  return refused;
+}
+
+bool IsProposal(const Call& call) {
+  return (call.route == RouteId::kPostTransfer || call.route == RouteId::kPostTransaction) &&
+         !call.permit.scopes().Has(Scope::kTransfersPost);
 }
 
 }  // namespace paxledger

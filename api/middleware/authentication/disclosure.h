@@ -6,6 +6,7 @@
 #include "api/http/wire/message.h"
 #include "api/middleware/authentication/admission.h"
 #include "api/v1/requests/account_change.h"
+#include "ledger/payments/requests.h"
 #include "ledger/transfer.h"
 #include "services/auth/auth.h"
 
@@ -30,10 +31,12 @@ std::optional<HttpResponse> RefuseDryRun(const Call& call);
 /// Of one that closes an account, which must be empty, or bounds its balance.
 std::optional<HttpResponse> RefuseDryRun(const AccountChange& change, const Call& call);
 
-/// Of a request that skips limits.
-std::optional<HttpResponse> RefuseForce(const Call& call);
+/// Of new transfers: their ledgers, `force`, `advice` and conditions.
+std::optional<HttpResponse> RefuseBeyondRights(const Transaction& transaction, const Call& call);
+/// Of a capture or refund: `force`, `advice` and `recorded`.
+std::optional<HttpResponse> RefuseBeyondRights(const FollowUpRequest& request, const Call& call);
 
-/// Of a transaction whose conditions ask for balances.
-std::optional<HttpResponse> RefuseConditions(const Transaction& transaction, const Call& call);
+/// Whether the call creates transfers for a caller that may only propose them. It must not run without an approval.
+bool IsProposal(const Call& call);
 
 }  // namespace paxledger

@@ -55,11 +55,13 @@ HttpResponse Refused(const ChangeAccountResult& result, const Call& call) {
   }
   const bool is_past_limit =
       refusal == Outcome::kInsufficientFunds || refusal == Outcome::kCreditLimitExceeded;
-  return RenderProblem(
-      Problem{KindOf(refusal),
-              is_past_limit ? "the balance is already beyond this limit; nothing was changed" : "",
-              call.path,
-              {}});
+  return RenderProblem(Problem{
+      KindOf(refusal),
+      is_past_limit
+          ? "the balance is already beyond this limit; nothing was changed. To set it anyway, use force"
+          : "",
+      call.path,
+      {}});
 }
 
 /// What the account as it is makes of the change.
@@ -91,7 +93,11 @@ Plan PlanChange(const Call& call, const AccountRead& read, const AccountChange& 
                   absl::StrCat("the account has changed and now has the ETag \"", account.version,
                                "\"; this request changed nothing. Read the account again before you retry"));
   }
-  plan.request = {{call.ledger, call.id}, account.version, std::move(changed.settings)};
+  plan.request = {{call.ledger, call.id},
+                  account.version,
+                  std::move(changed.settings),
+                  std::nullopt,
+                  change.force ? NewLimit::kForced : NewLimit::kMustHold};
   return plan;
 }
 
@@ -177,6 +183,9 @@ Task<HttpResponse> PatchAccount(ApiContext& context, Call call) {
   ParsedAccountChange parsed = ParseAccountChange(context.json.root());
   if (!parsed.errors.empty()) co_return RenderFieldErrors(std::move(parsed.errors), call.path);
   if (std::optional<HttpResponse> refused = RefuseDryRun(parsed.change, call)) co_return *std::move(refused);
+  if (std::optional<HttpResponse> refused =
+          parsed.change.force ? RequireFeature(Feature::kAdvices, context, call) : std::nullopt)
+    co_return *std::move(refused);
   call.body.clear();
   if (ExtrasChange& extras = parsed.change.extras; extras.any()) {
     std::optional<HttpResponse> refused = RequireFeature(Feature::kCorrections, context, call);

@@ -66,8 +66,7 @@ std::optional<HttpResponse> RefuseAsker(const Call& call, const WaitingRequest& 
 
 /// Makes the approval ready to be written as approved, and due; an answer says why it cannot be.
 Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call, Approval* approval) {
-  const absl::StatusOr<WaitingRequest> request =
-      co_await context.approvals.LoadRequest(*approval, call.deadline);
+  absl::StatusOr<WaitingRequest> request = co_await context.approvals.LoadRequest(*approval, call.deadline);
   if (!request.ok()) co_return ReadProblem(request.status(), ApiCode::kApprovalNotFound, call.path);
   const auto keys =
       co_await context.access.Read(call.deadline);  // so that a key that was just revoked is known to be
@@ -76,6 +75,7 @@ Task<std::optional<HttpResponse>> Prepare(ApiContext& context, const Call& call,
   const Permit maker = context.authenticator.Recall(request->reference).value_or(Permit());
   if (std::optional<HttpResponse> refused = RefuseAsker(call, *request, maker)) co_return refused;
   approval->later_scopes = maker.scopes().Within(WaitingRequest::kLaterScopes);
+  request->asker.scopes.Add(approval->later_scopes);
   std::optional<Call> asked = CallOf(*request);
   if (!asked.has_value())
     co_return ProblemAt(ApiCode::kUnavailable, call.path,

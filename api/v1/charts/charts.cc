@@ -80,10 +80,8 @@ Task<HttpResponse> PutChart(ApiContext& context, Call call) {
   std::vector<FieldError> errors;
   const Chart chart = ParseChart(context.json.root(), call.ledger, &errors);
   if (!errors.empty()) co_return RenderFieldErrors(std::move(errors), call.path);
-  if (chart.HasChartRules()) {
-    if (std::optional<HttpResponse> problem = RequireFeature(Feature::kChartRules, context, call))
-      co_return *std::move(problem);
-  }
+  if (std::optional<HttpResponse> problem = RequireFeature(chart.NewestFeature(), context, call))
+    co_return *std::move(problem);
   if (call.dry_run) {
     HttpResponse tried = co_await TryChart(context, call, chart);
     co_return tried;

@@ -122,6 +122,8 @@ uint32_t LevelOf(const Transaction& transaction) {
     return LevelOf(transaction.transfers.front().extras->settlement->has_payout_rules()
                        ? Feature::kPayouts
                        : Feature::kSettlements);
+  if (std::ranges::any_of(transaction.transfers, [](const Transfer& leg) { return leg.extras->advice; }))
+    return LevelOf(Feature::kAdvices);
   for (const Transfer& transfer : transaction.transfers) {
     if (std::max(transfer.debit_account.size(), transfer.credit_account.size()) > limits::kIdBytesMax ||
         (transfer.kind == TransferKind::kHold && transfer.amount_mode == AmountMode::kUpTo) ||
@@ -135,6 +137,7 @@ uint32_t LevelOf(const Transaction& transaction) {
 }
 
 uint32_t LevelOf(const FollowUpRequest& request) {
+  if (request.advice) return LevelOf(Feature::kAdvices);
   if (!request.only.empty() || request.recorded) return LevelOf(Feature::kDeclaredOrders);
   if (request.kind == TransferKind::kAdjust && !request.amounts.empty()) return LevelOf(Feature::kShares);
   if (request.has_refund_options()) return LevelOf(Feature::kRefundOptions);
@@ -158,6 +161,8 @@ void CompleteFollowUp(ApiContext& context, const Call& call, FollowUpRequest* re
   request->same_metadata = &SameMetadata;
   if (request->id.empty()) request->stem = context.ids.Uuid7(context.clock.WallMicros());
   request->author = AuthorOf(call);
+  request->approved_by = call.approved_by;
+  request->may_change_advices = call.permit.scopes().Has(Scope::kTransfersAdvice);
   request->ceiling = call.ceiling;
   request->began_us = call.began_us;
 }

@@ -69,7 +69,9 @@ constexpr auto kCsvColumns = std::to_array<std::string_view>({"id",
                                                               "received_for_ledger",
                                                               "min_amount",
                                                               "fee",
-                                                              "recorded_fee"});
+                                                              "recorded_fee",
+                                                              "advice",
+                                                              "approved_by"});
 
 constexpr int64_t kSilenceMaxUs = 2'000'000;
 

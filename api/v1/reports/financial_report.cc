@@ -17,19 +17,27 @@ using NetsByClass = std::map<std::string_view, WideAmount>;
 struct ReportNets {
   NetsByClass classes;
   NetsByClass earlier_years;  // the part of `classes` that belongs to earlier fiscal years
+  NetsByClass overdrawn;      // of classes with `overdrawn_as`; no part of `classes`
   WideAmount other_ledgers;
   std::optional<WideAmount> translation_difference;
 };
 
+void AddLine(const AccountClass& of, AccountType type, std::string_view label, const WideAmount& net,
+             ReportSection* section) {
+  const WideAmount amount = NormalSideOf(type) == Side::kDebit ? net : WideAmount{} - net;
+  section->lines.push_back({&of, {}, label, amount, false, type != of.type, type});
+  section->total.Add(amount);
+}
+
 ReportSection SectionOf(std::string_view key, std::string_view label, AccountType type, const Chart& chart,
-                        const NetsByClass& nets) {
+                        const NetsByClass& nets, const NetsByClass& overdrawn = {}) {
   ReportSection section{key, label};
   for (const AccountClass& one : chart.classes()) {
-    const auto net = nets.find(one.match);
-    if (one.type != type || net == nets.end()) continue;
-    const WideAmount amount = NormalSideOf(type) == Side::kDebit ? net->second : WideAmount{} - net->second;
-    section.lines.push_back({&one, {}, one.name.empty() ? std::string_view(one.match) : one.name, amount});
-    section.total.Add(amount);
+    if (const auto net = nets.find(one.match); one.type == type && net != nets.end())
+      AddLine(one, type, one.name.empty() ? one.match : one.name, net->second, &section);
+    if (const auto net = overdrawn.find(one.match);
+        OverdrawnTypeOf(one.type) == type && net != overdrawn.end())
+      AddLine(one, type, one.overdrawn_as, net->second, &section);
   }
   return section;
 }
@@ -64,7 +72,7 @@ ReportSection EquitySection(const ReportSums& sums, const ReportNets& nets) {
 
 std::vector<ReportSection> SectionsOf(const ReportSums& sums, const ReportNets& nets) {
   const auto section = [&](std::string_view key, std::string_view label, AccountType type) {
-    return SectionOf(key, label, type, sums.chart, nets.classes);
+    return SectionOf(key, label, type, sums.chart, nets.classes, nets.overdrawn);
   };
   const ReportSection unclassified{
       "unclassified", "Accounts without a class", WideAmount{} - NetOf(nets.classes, ""), {}, true};
@@ -85,6 +93,11 @@ std::vector<ReportSection> SectionsOf(const ReportSums& sums, const ReportNets& 
 }
 
 std::map<std::string_view, ReportNets> NetsByAsset(const ReportSums& sums) {
+  std::map<std::string_view, AccountType> split;
+  for (const AccountClass& one : sums.chart.classes()) {
+    if (!one.overdrawn_as.empty() && sums.kind == ReportKind::kBalanceSheet)
+      split.emplace(one.match, one.type);
+  }
   std::map<std::string_view, ReportNets> by_asset;
   for (const auto& [key, totals] : sums.classes) {
     // A class without a line on those days is left out, so that later accounts do not change a final report.
@@ -95,6 +108,14 @@ std::map<std::string_view, ReportNets> NetsByAsset(const ReportSums& sums) {
     nets.other_ledgers.Add(nets.classes[key.name]);
     if (const auto earlier = sums.earlier_years.find(key); earlier != sums.earlier_years.end())
       nets.earlier_years[key.name] = earlier->second.debits_posted - earlier->second.credits_posted;
+    const auto type = split.find(key.name);
+    if (type == split.end()) continue;
+    const WideAmount overdrawn = type->second == AccountType::kLiability
+                                     ? totals.debit_balances
+                                     : WideAmount{} - totals.credit_balances();
+    if (overdrawn == WideAmount{}) continue;
+    nets.overdrawn[key.name] = overdrawn;
+    nets.classes[key.name] = nets.classes[key.name] - overdrawn;
   }
   return by_asset;
 }
@@ -117,6 +138,11 @@ class NetsTranslator {
       } else {
         AddIncome(match, net, rates);
       }
+    }
+    for (const auto& [match, net] : nets.overdrawn) {
+      const WideAmount converted = Convert(net, rates.closing);
+      total_.overdrawn[match].Add(converted);
+      difference_.Add(converted);
     }
     if (sums_.kind == ReportKind::kBalanceSheet) {
       const WideAmount owed = Convert(nets.other_ledgers, rates.closing);

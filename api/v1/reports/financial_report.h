@@ -20,7 +20,9 @@ struct ReportLine {
   std::string_view key{};            // of such a line, in JSON
   std::string_view label{};
   WideAmount amount{};
-  bool is_split = false;  // the next lines are its parts, so only JSON shows it too
+  bool is_split = false;                   // the next lines are its parts, so only JSON shows it too
+  bool is_overdrawn = false;               // it has the overdrawn accounts of `of`
+  AccountType type = AccountType::kAsset;  // as which a line of a class is shown
 };
 
 /// A total, with the lines that make it up.

@@ -37,11 +37,11 @@ void AppendReportOfAsset(const ReportOfAsset& of, std::string* out) {
     }
   }
   to.List("classes", classes, [](const ReportLine* line, std::string* item) {
-    JsonFields(item)
-        .Text("type", AccountTypeName(line->of->type))
-        .Text("match", line->of->match)
-        .TextIfAny("name", line->of->name)
-        .Text("amount", SignedText(line->amount));
+    JsonFields fields(item);
+    fields.Text("type", AccountTypeName(line->type)).Text("match", line->of->match);
+    fields.TextIfAny("name", line->is_overdrawn ? line->of->overdrawn_as : line->of->name);
+    if (line->is_overdrawn) fields.Flag("overdrawn", true);
+    fields.Text("amount", SignedText(line->amount));
   });
 }
 
@@ -117,7 +117,8 @@ void AppendCsvOfAsset(const FinancialReport& report, const ReportOfAsset& of, st
   };
   for (const ReportSection& section : of.sections) {
     for (const ReportLine& line : section.lines) {
-      if (!line.is_split) add(section, line.of == nullptr ? line.key : "class", line);
+      const std::string_view of_class = line.is_overdrawn ? "overdrawn" : "class";
+      if (!line.is_split) add(section, line.of == nullptr ? line.key : of_class, line);
     }
     add(section, "total", {nullptr, {}, section.label, section.total});
   }

@@ -42,6 +42,7 @@ void CheckPersonalChange(BodyFields& fields, const Personal& kept, const ExtrasC
 void ReadField(BodyFields& fields, std::string_view name, JsonValue value, AccountChange* out) {
   if (name == "limit") return ReadLimitRule(fields, value, &out->limit.emplace());
   if (name == "overdraft") return fields.AmountOrZero(name, value, &out->overdraft.emplace());
+  if (name == "force") return fields.Flag(name, value, &out->force);
   if (name == "frozen") return ReadFrozen(fields, value, &out->frozen.emplace());
   if (name == "status") return ReadStatus(fields, value, &out->closed);
   if (name == "metadata") return ReadMetadataPatch(fields, value, &out->metadata);

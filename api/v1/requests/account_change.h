@@ -19,6 +19,7 @@ struct AccountChange {
   std::optional<bool> closed;
   std::string metadata;  // a merge patch (RFC 7396): an object, or null for all of it; empty: none
   ExtrasChange extras{};
+  bool force = false;  // the account may already be beyond the new limit
 };
 
 /// Of no use where `errors` is not empty.

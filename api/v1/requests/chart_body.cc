@@ -104,6 +104,8 @@ AccountClass ReadAccountClass(const BodyPath& path, JsonValue value, std::vector
       fields.Choice(name, member, {"asset", "liability", "equity", "revenue", "expense"}, &type);
     } else if (name == "name") {
       fields.Text(name, member, limits::kClassNameCharactersMax, &read.name);
+    } else if (name == "overdrawn_as") {
+      fields.Text(name, member, limits::kClassNameCharactersMax, &read.overdrawn_as);
     } else if (name == "open_on_first_credit") {
       if (!is_null) opening = member;
     } else if (name == "require") {
@@ -121,6 +123,8 @@ AccountClass ReadAccountClass(const BodyPath& path, JsonValue value, std::vector
   if (read.match.empty()) fields.Missing("match");
   if (type.empty()) fields.Missing("type");
   read.type = AccountTypeNamed(type).value_or(read.type);
+  if (!read.overdrawn_as.empty() && !OverdrawnTypeOf(read.type).has_value())
+    fields.Wrong("overdrawn_as", "is only for classes of the type asset or liability");
   if (opening.has_value()) read.open_on_first_credit = ReadOpening(fields, *opening, read);
   return read;
 }

@@ -94,6 +94,7 @@ void ReadMoneyField(BodyFields& fields, std::string_view name, JsonValue value, 
   if (name == "effective_date") return ReadDateField(fields, name, value, &out->effective_on);
   if (name == "concerns") return ReadDateField(fields, name, value, &out->concerns);
   if (name == "force") return fields.Flag(name, value, &out->force);
+  if (name == "advice") return fields.Flag(name, value, &out->advice);
   if (name == "transfers" && out->of_transaction) return ReadLegAmounts(fields, value, out);
   if (name == "others" && out->of_transaction) return ReadOthers(fields, value, out);
   if (name == "only" && out->of_transaction) return ReadLegList(fields, name, value, &out->only);
@@ -148,6 +149,7 @@ void CheckRefund(BodyFields& fields, FollowUpRequest* refund) {
 }
 
 void CheckFollowUp(BodyFields& fields, JsonValue body, FollowUpRequest* request) {
+  request->force = request->force || request->advice;
   if (request->kind == TransferKind::kReverse) CheckRefund(fields, request);
   if (request->effective_on.has_value() && request->effective_at_us != 0)
     fields.Wrong("effective_date", "cannot be given together with effective_at");
@@ -162,8 +164,10 @@ void CheckFollowUp(BodyFields& fields, JsonValue body, FollowUpRequest* request)
     fields.Wrong("amount",
                  "is missing: a capture that keeps the rest on hold (final: false) must specify its amount, "
                  "or that of each leg");
-  if (request->over_capture)
-    fields.Wrong("amount", "is missing: a capture with over_capture must specify its amount");
+  if (request->over_capture || request->is_capture_advice())
+    fields.Wrong("amount", request->over_capture
+                               ? "is missing: a capture with over_capture must specify its amount"
+                               : "is missing: a capture with advice must specify its amount");
   if (request->kind == TransferKind::kAdjust && !request->timeout_us.has_value())
     fields.Missing("amount", "is missing: an adjustment needs amount, timeout_seconds or both");
 }
@@ -221,7 +225,6 @@ void ReadHoldItem(JsonValue value, const BodyPath& path, FollowUpRequest* out,
     }
   }
   CheckFollowUp(fields, value, out);
-  if (out->force) fields.Wrong("force", "is not supported in a batch: send the capture on its own");
   if (out->of.empty()) fields.Missing("capture", "is missing: name the hold in capture or void");
   if (out->id.empty()) fields.Missing("id", "is missing: each item needs an id, so that a retry is safe");
 }

@@ -152,9 +152,6 @@ ParsedBatch<Transaction> ParseTransfers(JsonValue root, std::string_view ledger)
         out->ledger = ledger;
         Transfer& transfer = out->transfers.emplace_back();
         ReadTransfer(value, path, ledger, &transfer, errors);
-        if (transfer.extras->force)
-          BodyFields(&path, errors)
-              .Wrong("force", "is not supported in a batch: send the transfer on its own");
         out->id = transfer.id;
         // A transaction must fit in one entry.
         if (value.raw().size() > limits::kTransactionBytesMax) {

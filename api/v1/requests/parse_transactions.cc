@@ -47,11 +47,15 @@ void CheckLegs(BodyFields& fields, const Transfer& shared, ParsedTransaction* ou
   if (has_sources && std::ranges::any_of(legs, has_text))
     fields.Wrong("transfers", "cannot have personal data together with sources: keep it on the account");
   if (shared.kind != TransferKind::kHold || (legs.size() == 1 && out->sources.empty())) return;
-  const auto is_forced = [](const Transfer& leg) { return leg.extras->force; };
-  if (std::ranges::any_of(legs, is_forced) && !std::ranges::all_of(legs, is_forced))
-    fields.Wrong("transfers",
-                 "must have force on all legs or on none, because limits are checked on the net of a "
-                 "transaction that is held as one");
+  for (const auto& [name, flag] :
+       {std::pair("advice", &TransferExtras::advice), std::pair("force", &TransferExtras::force)}) {
+    const auto has_flag = [member = flag](const Transfer& leg) { return *leg.extras.*member; };
+    if (std::ranges::none_of(legs, has_flag) || std::ranges::all_of(legs, has_flag)) continue;
+    return fields.Wrong("transfers",
+                        absl::StrCat("must have ", name,
+                                     " on all legs or on none, because limits are checked on the net of a "
+                                     "transaction that is held as one"));
+  }
   for (Transfer& leg : legs) leg.extras.Edit().as_one = true;
 }
 

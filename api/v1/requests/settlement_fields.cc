@@ -146,7 +146,8 @@ void CheckSettlementFields(BodyFields& fields, const Transfer& transfer) {
   if (!transfer.debit_ledger.empty())
     fields.Wrong("debit_ledger",
                  "cannot be used for a settlement: send the request to the account's own ledger");
-  if (transfer.extras->force) fields.Wrong("force", "cannot be combined with amount_mode: settle");
+  if (transfer.extras->force)
+    fields.Wrong(transfer.extras->advice ? "advice" : "force", "cannot be combined with amount_mode: settle");
   if (transfer.extras->execute_on.has_value())
     fields.Wrong("execute_on", "cannot be combined with amount_mode: settle");
 }

@@ -237,7 +237,8 @@ void CheckExtras(BodyFields& fields, Transfer* transfer, TransferPlace place) {
   const bool up_to = transfer->amount_mode == AmountMode::kUpTo;
   if (extras.min_balance.has_value() && !up_to) fields.Wrong("min_balance", "needs amount_mode: up_to");
   if (extras.force && (up_to || extras.execute_on.has_value()))
-    fields.Wrong("force", "cannot be combined with amount_mode: up_to or with execute_on");
+    fields.Wrong(extras.advice ? "advice" : "force",
+                 "cannot be combined with amount_mode: up_to or with execute_on");
   if (extras.execute_on.has_value()) {
     CheckPlan(fields, *transfer, place);
     transfer->kind = TransferKind::kPlan;
@@ -294,6 +295,7 @@ Seen ReadFields(BodyFields& fields, JsonValue value, std::string_view ledger, Tr
   if (seen.amount && seen.share.has_value()) fields.Wrong("share", "replaces amount: leave one of them out");
   if (!seen.amount && !seen.share.has_value()) fields.Wrong("amount", "is missing");
   if (seen.pending.value_or(false)) out->kind = TransferKind::kHold;
+  if (out->extras->advice) out->extras.Edit().force = true;
   return seen;
 }
 
@@ -361,7 +363,7 @@ void ReadLeg(JsonValue value, const BodyPath& path, std::string_view ledger, con
   *out.share = seen.share;
   Inherit(fields, shared, seen, &leg);
   if (seen.sources && (seen.debit_account || !leg.debit_ledger.empty() || leg.extras->force))
-    fields.Wrong("sources", "cannot be combined with debit_account, debit_ledger or force");
+    fields.Wrong("sources", "cannot be combined with debit_account, debit_ledger, force or advice");
   CheckTogether(fields, leg, TransferPlace::kInTransaction);
   if (leg.extras.any()) CheckExtras(fields, &leg, TransferPlace::kInTransaction);
 }

@@ -55,9 +55,12 @@ void AddOutcome(JsonFields& to, std::string_view status, std::string_view transa
 }
 
 void AddAuthor(JsonFields& to, const Transaction& transaction, Scopes may) {
-  const Author& author = transaction.submission->author;
-  if (!author.caller.empty() && may.Has(Scope::kTransfersRead))
-    JsonFields(to.Value("author")).Text("caller", author.caller).TextIfAny("person", author.person);
+  if (!transaction.submission.any() || !may.Has(Scope::kTransfersRead)) return;
+  for (const auto& [name, who] : {std::pair("author", &transaction.submission->author),
+                                  std::pair("approved_by", &transaction.submission->approved_by)}) {
+    if (!who->caller.empty())
+      JsonFields(to.Value(name)).Text("caller", who->caller).TextIfAny("person", who->person);
+  }
 }
 
 /// Whether the ledger computed the accounts or the amount of the transfer from something that the caller may not read.

@@ -28,6 +28,10 @@ HttpResponse MissingId(const FollowUpRequest& request, const Call& call) {
     reason =
         "is missing: a capture that keeps the rest on hold (final: false) needs an id, in the body or as "
         "Idempotency-Key";
+  if (request.is_capture_advice())
+    reason =
+        "is missing: a capture with advice needs an id, in the body or as Idempotency-Key, so that a retry "
+        "does not capture twice";
   if (request.kind == TransferKind::kAdjust)
     reason =
         "is missing: an adjustment needs an id, in the body or as Idempotency-Key, so that a retry does not "
@@ -50,8 +54,7 @@ std::optional<HttpResponse> ReadFollowUpBody(ApiContext& context, Call& call, Fo
   *out = std::move(parsed.request);
   if (std::optional<HttpResponse> differs = SettleId(call, &out->id)) return differs;
   if (out->needs_id() && out->id.empty()) return MissingId(*out, call);
-  if (std::optional<HttpResponse> refused = out->force || out->recorded ? RefuseForce(call) : std::nullopt)
-    return refused;
+  if (std::optional<HttpResponse> refused = RefuseBeyondRights(*out, call)) return refused;
   CompleteFollowUp(context, call, out);
   const uint32_t level = LevelOf(*out);
   return level > 1 ? RefuseBelowLevel(level, context, call) : std::nullopt;

@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "api/middleware/approvals/forced_batches.h"
+#include "api/middleware/authentication/disclosure.h"
 #include "api/v1/transfers/outcomes.h"
 #include "base/json/canonical_json.h"
 #include "base/json/json_member.h"
@@ -78,6 +80,11 @@ InvalidItem RejectedItem(size_t place, const FollowUpRequest& item, const absl::
     const ApiCode code = absl::IsOutOfRange(status) ? ApiCode::kLedgerDeleted : ApiCode::kLedgerSuspended;
     return {place, item.id, {{code, FieldPlace::kBody, pointer, std::string(status.message())}}};
   }
+  if (LacksAdviceScope(status))
+    return {place,
+            item.id,
+            {{ApiCode::kForbidden, FieldPlace::kBody, pointer,
+              "the hold is an advice, and the API key does not have the scope transfers:advice"}}};
   if (absl::IsNotFound(status))
     return {place,
             item.id,
@@ -101,6 +108,7 @@ FollowUpResult NotSent(const absl::Status& status) {
 }  // namespace
 
 Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
+  const Digest body = DigestIfForced(call);
   std::optional<ReadBatch<FollowUpRequest>> read =
       co_await ReadHoldItems(context, std::move(call.body), call.ledger);
   if (!read.has_value()) co_return AbandonedProblem(call.path);
@@ -108,12 +116,18 @@ Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kMalformedRequest, call.path, std::string(read->malformed.message()));
   ParsedBatch<FollowUpRequest>& batch = read->batch;
   if (!batch.errors.empty()) co_return RenderFieldErrors(std::move(batch.errors), call.path);
-  if (batch.items.empty()) co_return RenderPostedBatch({}, {}, batch.invalid, call.path);
   const Author author = AuthorOf(call);
   for (FollowUpRequest& item : batch.items) {
+    if (std::optional<HttpResponse> refused = RefuseBeyondRights(item, call)) co_return *std::move(refused);
     item.same_metadata = &SameMetadata;
     item.author = author;
+    item.may_change_advices = call.permit.scopes().Has(Scope::kTransfersAdvice);
   }
+  if (std::ranges::any_of(batch.items, &FollowUpRequest::force)) {
+    std::optional<HttpResponse> problem = co_await SuperviseBatch(context, call, body, &batch);
+    if (problem.has_value()) co_return *std::move(problem);
+  }
+  if (batch.items.empty()) co_return RenderPostedBatch({}, {}, batch.invalid, call.path);
   NoteHandover(call.trace);
   HoldOutcomes outcomes = co_await ResolvePermitted(context, call, batch.items);
   const std::vector<size_t> places = PlacesOf(batch.items.size(), batch.invalid);

@@ -12,19 +12,6 @@
 
 namespace paxledger {
 
-std::vector<size_t> PlacesOf(size_t count, const std::vector<InvalidItem>& invalid) {
-  std::vector<size_t> places;
-  auto bad = invalid.begin();
-  for (size_t place = 0; places.size() < count; ++place) {
-    if (bad != invalid.end() && bad->index == place) {
-      ++bad;
-    } else {
-      places.push_back(place);
-    }
-  }
-  return places;
-}
-
 HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
                                  const std::vector<InvalidItem>& invalid, Executed executed) {
   const std::vector<size_t> places = PlacesOf(items.size(), invalid);
@@ -50,6 +37,7 @@ HttpResponse ExpansionProblem(const absl::Status& status, const Call& call) {
   if (absl::IsAlreadyExists(status))
     return ProblemAt(ApiCode::kOrderDeclared, call.path, std::string(status.message()));
   if (!absl::IsInvalidArgument(status)) return TransferReadProblem(status, call);
+  if (LacksAdviceScope(status)) return RefuseScope(Scope::kTransfersAdvice, call.path);
   const std::string field = FieldOf(status);
   return RenderFieldErrors(
       {FieldError{ApiCode::kInvalidField, FieldPlace::kBody, field.empty() ? "/transfers" : "/" + field,

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "api/v1/common/recorded_requests.h"
+#include "api/v1/requests/batch_items.h"
 #include "api/v1/responses/render.h"
 
 /// What the handlers that write transfers share.
@@ -14,8 +15,6 @@ namespace paxledger {
 /// The response to a batch. `items` and `executed` are of the items that are not `invalid`. `array` is the name of the request's array.
 HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
                                  const std::vector<InvalidItem>& invalid, Executed executed);
-/// The position in the request of each of the `count` items that are not `invalid`.
-std::vector<size_t> PlacesOf(size_t count, const std::vector<InvalidItem>& invalid);
 
 /// For a request whose transfers could not be computed from the ledger's state. Nothing was sent.
 HttpResponse ExpansionProblem(const absl::Status& status, const Call& call);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "absl/strings/str_cat.h"
+#include "api/middleware/approvals/forced_batches.h"
 #include "api/middleware/authentication/disclosure.h"
 #include "api/middleware/sandbox/sandbox.h"
 #include "api/v1/common/handlers.h"
@@ -43,12 +44,11 @@ void GiveId(std::string id, Transaction* transaction) {
     transfers[i].id = DerivedTransferId(transaction->id, i, transfers.size());
 }
 
-std::optional<HttpResponse> RefuseBeyondRights(const Transaction& transaction, const Call& call) {
-  if (std::optional<HttpResponse> refused = RefuseForeignAccounts(transaction, call)) return refused;
-  const bool forces = std::ranges::any_of(transaction.transfers,
-                                          [](const Transfer& transfer) { return transfer.extras->force; });
-  if (std::optional<HttpResponse> refused = forces ? RefuseForce(call) : std::nullopt) return refused;
-  return RefuseConditions(transaction, call);
+/// A forced or approved transaction records who sent it.
+void AddAuthor(const ApiContext& context, const Call& call, Transaction* transaction) {
+  if ((!IsForced(*transaction) && call.approved_by == Author{}) || !context.node.IsActive(Feature::kAdvices))
+    return;
+  transaction->submission = Boxed(Submission{.author = AuthorOf(call), .approved_by = call.approved_by});
 }
 
 /// What a call posts as a whole.
@@ -74,6 +74,7 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
   if (std::optional<HttpResponse> differs = SettleId(call, &id)) return differs;
   GiveId(id.empty() ? MakeId(context, transaction) : std::move(id), &transaction);
   if (std::optional<HttpResponse> refused = RefuseBeyondRights(transaction, call)) return refused;
+  AddAuthor(context, call, &transaction);
   const std::optional<LedgerStop> stop = FindStop(*context.write_gate, transaction, call.permit);
   return stop.has_value() ? std::optional(stop->At(call.path)) : std::nullopt;
 }
@@ -81,20 +82,12 @@ std::optional<HttpResponse> ReadWhole(ApiContext& context, const Call& call, con
 /// Takes the items out of the batch that have a leg in a suspended or deleted ledger.
 void RejectStoppedItems(const ApiContext& context, const Call& call, ParsedBatch<Transaction>* batch) {
   if (!context.write_gate->has_stopped_ledgers()) return;
-  const std::vector<size_t> places = PlacesOf(batch->items.size(), batch->invalid);
-  std::vector<Transaction> items = std::exchange(batch->items, {});
-  for (size_t i = 0; i < items.size(); ++i) {
-    std::optional<LedgerStop> stop = FindStop(*context.write_gate, items[i], call.permit);
-    if (!stop.has_value()) {
-      batch->items.push_back(std::move(items[i]));
-      continue;
-    }
-    batch->invalid.push_back(
-        {places[i],
-         items[i].id.empty() ? std::nullopt : std::optional(items[i].id),
-         {{stop->code, FieldPlace::kBody, absl::StrCat("/transfers/", places[i]), std::move(stop->detail)}}});
+  std::vector<std::optional<FieldError>> errors(batch->items.size());
+  for (size_t i = 0; i < errors.size(); ++i) {
+    if (std::optional<LedgerStop> stop = FindStop(*context.write_gate, batch->items[i], call.permit))
+      errors[i] = FieldError{stop->code, FieldPlace::kBody, "", std::move(stop->detail)};
   }
-  std::ranges::sort(batch->invalid, {}, &InvalidItem::index);
+  RejectItems("transfers", std::move(errors), batch);
 }
 
 /// Checks the format level, and encrypts personal data. Returns the problem if there is one.
@@ -140,6 +133,7 @@ HttpResponse RenderWhole(const Call& call, const PostedWhole& whole, const Trans
 }
 
 Feature FeatureOf(const ParsedTransaction& parsed) {
+  if (LevelOf(parsed.transaction) == LevelOf(Feature::kAdvices)) return Feature::kAdvices;
   if (IsDeclared(parsed.transaction)) return Feature::kDeclaredOrders;
   for (const std::vector<FundingSource>& sources : parsed.sources) {
     if (std::ranges::count(sources, SourceReach::kBalance, &FundingSource::reach) != std::ssize(sources))
@@ -243,6 +237,7 @@ Task<HttpResponse> PostTransaction(ApiContext& context, Call call) {
 Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   call.dry_run = call.route == RouteId::kTryTransfers;
   if (std::optional<HttpResponse> refused = RefuseDryRun(call)) co_return *std::move(refused);
+  const Digest body = DigestIfForced(call);
   std::optional<ReadBatch<Transaction>> read =
       co_await ReadTransfers(context, std::move(call.body), call.ledger);
   if (!read.has_value()) co_return AbandonedProblem(call.path);
@@ -256,6 +251,11 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
       co_return *std::move(refused);
   }
   RejectStoppedItems(context, call, &batch);
+  if (std::ranges::any_of(batch.items, IsForced)) {
+    std::optional<HttpResponse> problem = co_await SuperviseBatch(context, call, body, &batch);
+    if (problem.has_value()) co_return *std::move(problem);
+    for (Transaction& transaction : batch.items) AddAuthor(context, call, &transaction);
+  }
   std::vector<PostedItem> items;
   items.reserve(batch.items.size());
   uint32_t level = 1;

@@ -18,6 +18,11 @@ constexpr std::array<Age, 4> kAges = {Age{kHourUs, "under an hour"}, Age{24 * kH
                                       Age{7 * 24 * kHourUs, "under a week"},
                                       Age{INT64_MAX, "a week or more"}};
 
+bool MayBeLate(const BodyTransfer& transfer) {
+  return transfer.advice && transfer.kind == TransferKind::kPost && transfer.payment.empty() &&
+         transfer.of_settlement.empty();
+}
+
 }  // namespace
 
 Moved OpenHolds::Open(const Place& place, const Here& here, std::string_view key,
@@ -38,7 +43,7 @@ void OpenHolds::CheckChange(const Place& place, const Here& here, std::string_vi
                             const BodyTransfer& transfer, const Hold& hold) {
   const bool in_time = hold.expires_at_us == 0 || here.voted_at_us < hold.expires_at_us;
   const bool expires = transfer.kind == TransferKind::kExpire;
-  if (hold.debit && in_time == expires && (expires || !here.ignores_expiry)) {
+  if (hold.debit && in_time == expires && (expires || !(here.ignores_expiry || MayBeLate(transfer)))) {
     findings_.Add(
         Check::kHoldsResolvedOnce, place, here.transaction,
         absl::StrCat("hold ", NameOfKey(key), expires ? " expired too early" : " was resolved too late"),
@@ -66,6 +71,10 @@ Moved OpenHolds::Change(const Place& place, const Here& here, std::string_view k
     open_.find(key)->second.expires_at_us = here.debit ? *transfer.reopens_until_us : 0;
   }
   auto found = open_.find(key);
+  if (found == open_.end() && MayBeLate(transfer)) {
+    if (here.debit) CheckLateCapture(place, here, key, transfer);
+    return Moved{transfer.amount, 0, 0};
+  }
   if (found == open_.end()) {
     findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
                   absl::StrCat("transaction ", NameOfKey(here.transaction), " resolves hold ", NameOfKey(key),
@@ -88,8 +97,24 @@ Moved OpenHolds::Change(const Place& place, const Here& here, std::string_view k
   if (hold.debit && transfer.new_timeout_us.has_value())
     hold.expires_at_us = *transfer.new_timeout_us == 0 ? 0 : here.committed_at_us + *transfer.new_timeout_us;
   hold.remaining += moved.held - moved.released;
-  if (hold.remaining == 0) open_.erase(found);
+  if (hold.remaining != 0) return moved;
+  if (hold.debit) ended_[key] = {moved.released - std::min(moved.released, moved.posted)};
+  open_.erase(found);
   return moved;
+}
+
+void OpenHolds::CheckLateCapture(const Place& place, const Here& here, std::string_view key,
+                                 const BodyTransfer& transfer) {
+  EndedHold* hold = ended_.Find(key);
+  if (hold == nullptr && !knows_all_ended_)
+    return findings_.LeaveOut(
+        "late captures of holds that had ended before a checkpoint of an earlier release");
+  if (hold == nullptr || (transfer.amount > hold->uncaptured && !transfer.over_capture)) {
+    findings_.Add(Check::kHoldsResolvedOnce, place, here.transaction,
+                  absl::StrCat("the captures of hold ", NameOfKey(key), " add up to more than it held"),
+                  AmountText(hold == nullptr ? 0 : hold->uncaptured), AmountText(transfer.amount));
+  }
+  if (hold != nullptr) hold->uncaptured -= std::min(hold->uncaptured, transfer.amount);
 }
 
 Amount OpenHolds::Flow::Net(Side side) const {

@@ -8,14 +8,17 @@
 #include "audit/fold/books.h"
 #include "audit/fold/findings.h"
 #include "audit/fold/journal_format.h"
+#include "audit/fold/state/stored_table.h"
 #include "audit/report/report.h"
 
 namespace paxledger::audit {
 
-/// The open holds of one shard: each is captured, adjusted, voided or expires while something is held, and in time.
+/// The open holds of one shard: each is captured, adjusted, voided or expires while something is held, and in time. Only an
+/// advice can capture a hold later, and only what it released.
 class OpenHolds {
  public:
-  explicit OpenHolds(Findings& findings) : findings_(findings) {}
+  OpenHolds(ShardId shard, Findings& findings, TableCache& cache)
+      : findings_(findings), ended_(cache, TablePrefix(StateTable::kEndedHolds, shard.value)) {}
 
   /// How the transfer that is carried out stands to this shard.
   struct Here {
@@ -61,11 +64,22 @@ class OpenHolds {
     std::string debit_account{};  // keys; empty unless it is held as one with others
     std::string credit_account{};
   };
+  struct EndedHold {
+    Amount uncaptured = 0;
+
+    void Write(ByteWriter& out) const { out.U128(uncaptured); }
+    void Read(ByteReader& in) { uncaptured = in.U128(); }
+  };
+  void CheckLateCapture(const Place& place, const Here& here, std::string_view key,
+                        const BodyTransfer& transfer);
   void CheckChange(const Place& place, const Here& here, std::string_view key, const BodyTransfer& transfer,
                    const Hold& hold);
 
   Findings& findings_;
   std::map<std::string, Hold, std::less<>> open_;
+  StoredTable<EndedHold> ended_;  // those whose debit account is here
+  bool knows_all_ended_ =
+      true;  // false: it continues a checkpoint, which an earlier release may have written
 };
 
 }  // namespace paxledger::audit

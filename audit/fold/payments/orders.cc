@@ -44,6 +44,13 @@ bool Adjusts(const Body& body) {
   return std::ranges::count(body.transfers, TransferKind::kAdjust, &BodyTransfer::kind) != 0;
 }
 
+/// The shares of such an advice depend on what its legs had released, which no guard states.
+bool CapturesEndedLegs(const Body& body) {
+  return body.transfers.front().advice &&
+         (std::ranges::any_of(body.guards, &RowGuard::has_expired) ||
+          std::ranges::count(body.guards, 0U, &RowGuard::held) == std::ssize(body.guards));
+}
+
 /// Whether the coordinator saw the set shares that the auditor knows.
 bool HasSameSetShares(const Body& body, const RequestedLegs& requested) {
   std::map<uint64_t, Amount> known;
@@ -193,11 +200,12 @@ void OpenOrders::Follow(const Place& place, std::string_view key, const Body& bo
   static const RequestedLegs kNoRules;
   const auto rules = rules_.find(order->first);
   const RequestedLegs& requested = rules == rules_.end() ? kNoRules : rules->second;
-  if (body.has_author) CheckShares(place, key, body, order->second, requested);
+  const bool has_basis = !CapturesEndedLegs(body);
+  if (body.has_author && has_basis) CheckShares(place, key, body, order->second, requested);
   if (!requested.empty()) CheckBasis(place, key, body, touched);
   // A shard can finish a capture and an adjustment in either order, unless both change one of its holds.
   const bool is_in_order = std::exchange(released_here_, false) || Adjusts(body);
-  if (!requested.empty() && (is_in_order || HasSameSetShares(body, requested)))
+  if (!requested.empty() && has_basis && (is_in_order || HasSameSetShares(body, requested)))
     CheckRules(place, key, body, order->second, &rules->second);
   if (holds.HasLegOf(order->first)) return;
   if (rules != rules_.end()) rules_.erase(rules);

@@ -24,6 +24,8 @@ enum class StateTable : char {
   kLedgers = 'l',
   kPendingRefunds = 'r',
   kDeclaredOrders = 'u',
+  kAdvices = 'v',
+  kEndedHolds = 'w',
   kSpending = 's'
 };
 

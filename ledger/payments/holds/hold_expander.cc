@@ -22,7 +22,7 @@ class HoldExpander final : public OrderExpander {
 
  private:
   absl::Status Expand(const OrderFlow& flow) override {
-    const std::vector<Amount> held = OfHolds(&FollowUp::remaining);
+    const std::vector<Amount> held = Capturable();
     std::optional<size_t> any_hold;
     for (size_t i = 0; i < legs_.size(); ++i) {
       if (legs_[i].kind != TransferKind::kHold) continue;
@@ -36,7 +36,7 @@ class HoldExpander final : public OrderExpander {
     SetSums(flow.Reported(OfHolds(&FollowUp::held), flow.hold_payers()), left);
     if (const std::optional<size_t> expired = ExpiredLeg(); expired.has_value())
       return Declined(Outcome::kPendingExpired, order_, *expired);
-    if (held[*any_hold] == 0) {
+    if (held[*any_hold] == 0 && !MayBeLate()) {
       const bool expired = RowOfTransfer(order_, *any_hold)->status == FollowUpStatus::kExpired;
       return Declined(expired ? Outcome::kPendingExpired : Outcome::kAlreadyResolved, order_, *any_hold);
     }
@@ -48,10 +48,35 @@ class HoldExpander final : public OrderExpander {
     absl::StatusOr<std::vector<bool>> selected = SelectedLegs(flow.terms());
     if (!selected.ok()) return selected.status();
     selected_ = *std::move(selected);
-    if (request_.only.empty() && IsDeclared(order_.transaction)) LeaveOutEndedItems(flow.terms(), held);
+    if (request_.only.empty() && IsDeclared(order_.transaction) && held[*any_hold] != 0)
+      LeaveOutEndedItems(flow.terms(), held);
     const absl::StatusOr<HoldAmounts> asked = AskedOfHolds(flow, held);
     if (!asked.ok()) return asked.status();
     return ChangeHolds(*asked, held, *any_hold, flow.terms());
+  }
+
+  /// See MayCaptureLate.
+  bool MayBeLate() const {
+    const Transfer& first = legs_.front();
+    return request_.is_capture_advice() && !IsPendingRefund(first) &&
+           first.amount_mode != AmountMode::kSettle;
+  }
+
+  bool HasEnded(size_t leg) const {
+    const FollowUp* row = RowOfTransfer(order_, leg);
+    return row != nullptr && row->status != FollowUpStatus::kHeld;
+  }
+
+  /// What each leg holds. For an advice, a leg that expired or whose order has ended counts with what it released (orders.md rule 20).
+  std::vector<Amount> Capturable() const {
+    std::vector<Amount> held = OfHolds(&FollowUp::remaining);
+    const bool has_ended = std::ranges::count(held, 0U) == std::ssize(held);
+    for (size_t i = 0; i < legs_.size() && MayBeLate(); ++i) {
+      const FollowUp* row = legs_[i].kind == TransferKind::kHold ? RowOfTransfer(order_, i) : nullptr;
+      if (row != nullptr && (has_ended || row->status == FollowUpStatus::kExpired))
+        held[i] = row->uncaptured();
+    }
+    return held;
   }
 
   /// An amount is split among the items that are held, so an increase brings back none that was cancelled or has shipped.
@@ -86,7 +111,8 @@ class HoldExpander final : public OrderExpander {
       const bool replaces_hold = captures && i < asked.replaces_hold.size() && asked.replaces_hold[i];
       replaces_hold ? CaptureShare(i, held[i], amounts[i]) : ChangeHold(i, held[i], amounts[i]);
       const bool may_raise = !captures || request_.over_capture || replaces_hold;
-      if (held[i] == 0 && amounts[i] != 0 && may_raise && CanReopen(order_, i, request_.level))
+      const bool is_late = MayBeLate() && HasEnded(i);
+      if (held[i] == 0 && amounts[i] != 0 && may_raise && !is_late && CanReopen(order_, i, request_.level))
         Reopen(i, open_leg, terms);
     }
     return absl::OkStatus();
@@ -109,7 +135,7 @@ class HoldExpander final : public OrderExpander {
       asked = ShareSplit(request_, flow, shares, draws, held, set).ByLeg(AskedByLeg(held), ListedLegs());
       if (request_.kind == TransferKind::kAdjust) SetListedShares(terms, shares, asked->drawn.legs, &set);
     }
-    if (terms.has_rules() && (request_.kind == TransferKind::kPost || request_.kind == TransferKind::kAdjust))
+    if (terms.has_rules() && RepeatsSetShares(request_))
       AddSetShareGuards(state_, terms, set, &derived_.guards);
     if (asked.ok()) draws.AddGuards(asked->drawn, derived_.shards.front(), &derived_.guards);
     return asked;
@@ -218,7 +244,8 @@ class HoldExpander final : public OrderExpander {
 
   /// A leg that was held on its own and has expired. Capturing the others would pay the seller and lose the fee.
   std::optional<size_t> ExpiredLeg() const {
-    if (request_.kind != TransferKind::kPost && request_.kind != TransferKind::kAdjust) return std::nullopt;
+    if ((request_.kind != TransferKind::kPost && request_.kind != TransferKind::kAdjust) || MayBeLate())
+      return std::nullopt;
     for (size_t i = 0; i < legs_.size(); ++i) {
       const FollowUp* row = RowOfTransfer(order_, i);
       const auto named = request_.amounts.find(legs_[i].id);
@@ -232,7 +259,7 @@ class HoldExpander final : public OrderExpander {
 
   void ChangeHold(size_t i, Amount held, Amount asked) {
     const TransferKind kind = request_.kind;
-    if (held == 0 && asked == 0) return;
+    if ((held == 0 || HasEnded(i)) && asked == 0) return;
     if (kind == TransferKind::kVoid || kind == TransferKind::kExpire) return Append(kind, order_, i, 0);
     const bool keeps_amount =
         kind == TransferKind::kAdjust && request_.amount == 0 && request_.amounts.empty();
@@ -242,7 +269,7 @@ class HoldExpander final : public OrderExpander {
 
   /// A share gets what its rule says, whatever it holds: rounding or a waived fee can move money between the shares of one leg.
   void CaptureShare(size_t i, Amount held, Amount asked) {
-    if (held == 0 && asked == 0) return;
+    if ((held == 0 || HasEnded(i)) && asked == 0) return;
     Append(asked == 0 ? TransferKind::kVoid : TransferKind::kPost, order_, i, asked);
     Transfer& capture = body_.transaction.transfers.back();
     capture.keeps_rest = false;

@@ -8,21 +8,32 @@
 namespace paxledger {
 namespace {
 
-std::optional<size_t> FirstOpenLeg(const TransferRead& order) {
-  for (size_t i = 0; i < order.transaction.transfers.size(); ++i) {
-    const FollowUp* row = RowOfTransfer(order, i);
-    if (row != nullptr && row->status == FollowUpStatus::kHeld) return i;
-  }
-  return std::nullopt;
+/// A leg that was open at the order's last adjustment. If none is open now, that is one which expired, or else one with something left.
+std::optional<size_t> LegWithSetShares(const TransferRead& order) {
+  const auto rank = [&order](size_t leg) {
+    const FollowUp* row = RowOfTransfer(order, leg);
+    if (row == nullptr || row->uncaptured() == 0) return 0;
+    return row->status == FollowUpStatus::kHeld ? 3 : (row->status == FollowUpStatus::kExpired ? 2 : 1);
+  };
+  size_t best = 0;
+  for (size_t i = 1; i < order.transaction.transfers.size(); ++i) best = rank(i) > rank(best) ? i : best;
+  return rank(best) == 0 ? std::nullopt : std::optional(best);
 }
 
 }  // namespace
 
+bool RepeatsSetShares(const FollowUpRequest& request) {
+  return request.kind == TransferKind::kPost || request.kind == TransferKind::kAdjust ||
+         (ChangesHold(request.kind) && IsActive(Feature::kAdvices, request.level));
+}
+
 std::string ChangeWithSetShares(const FollowUpRequest& request, const TransferRead& order) {
-  if (request.kind != TransferKind::kPost && request.kind != TransferKind::kAdjust) return "";
-  const std::optional<size_t> open = FirstOpenLeg(order);
+  if (!RepeatsSetShares(request)) return "";
+  const std::optional<size_t> open = LegWithSetShares(order);
   if (!open.has_value() || !HasSources(order.transaction)) return "";
-  const std::string_view last = TransactionPart(RowOfTransfer(order, *open)->last);
+  const FollowUp& row = *RowOfTransfer(order, *open);
+  if (row.status != FollowUpStatus::kHeld && !request.advice) return "";
+  const std::string_view last = TransactionPart(row.last);
   const bool was_changed = !last.empty() && last != order.transaction.id;
   return std::string(was_changed && TermsOfOrder(order.transaction).has_rules() ? last : "");
 }
@@ -43,7 +54,7 @@ SetShares SetSharesOf(const OrderState& state, const OrderTerms& terms) {
 void AddSetShareGuards(const OrderState& state, const OrderTerms& terms, const SetShares& set,
                        std::vector<Guard>* guards) {
   const std::vector<Transfer>& legs = state.order.transaction.transfers;
-  const std::optional<size_t> open = FirstOpenLeg(state.order);
+  const std::optional<size_t> open = LegWithSetShares(state.order);
   if (!open.has_value()) return;
   // An adjustment can set a share without changing any amount, which the other guards would not notice.
   Guard unchanged = *std::ranges::find(*guards, legs[*open].id, &Guard::id);

@@ -10,6 +10,9 @@
 /// these amounts among its guards. An adjustment touches every open leg, so the last change of any open leg has the current ones.
 namespace paxledger {
 
+/// From level 14 a void and an expiry do so too, because an advice can capture the order after them.
+bool RepeatsSetShares(const FollowUpRequest& request);
+
 /// The transaction that has the order's set shares. It is empty if the request does not need them, or the order cannot have any.
 std::string ChangeWithSetShares(const FollowUpRequest& request, const TransferRead& order);
 

@@ -55,7 +55,7 @@ TEST(FiscalYear, ContainsEveryDayOnce) {
 
 TEST(ChartRules, AChartWithoutThemKeepsItsBytes) {
   const Chart chart({{"a", AccountType::kRevenue}}, Chart::Strict::kYes);
-  EXPECT_FALSE(chart.HasChartRules());
+  EXPECT_EQ(chart.NewestFeature(), Feature::kCharts);
   EXPECT_EQ(StoredChart(chart), std::string("\1\1\1a\4\0\0", 7));
 }
 
@@ -72,7 +72,7 @@ TEST(ChartRules, EachFieldIsStoredAndLeavesTheSumsAlone) {
   for (const Chart& chart : charts) {
     const std::string bytes = StoredChart(chart);
     ByteReader in(bytes);
-    EXPECT_TRUE(ReadChart(in) == chart && chart != plain && chart.HasChartRules());
+    EXPECT_TRUE(ReadChart(in) == chart && chart != plain && chart.NewestFeature() == Feature::kChartRules);
     EXPECT_EQ(chart.fingerprint(), plain.fingerprint());
     EXPECT_EQ(DecodersThatAccept(bytes), 2);
     ByteReader audited(bytes);

@@ -10,7 +10,7 @@
 
 namespace paxledger {
 
-/// What the open holds on each side of an account add up to. The account's pending totals have only the net of legs that are held as one.
+/// What the open holds on each side of an account add up to, without advices. The account's pending totals have only the net of legs that are held as one.
 /// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine. A damaged row stops the process.
 /// Threads: the event loop.
 class HeldTotals {

@@ -41,9 +41,10 @@ void HoldIndex::Apply(StoredKeySet::Change change, std::string_view key, const F
           (Tagged(kByForeignLedger, ledger).append(key.substr(owner.size() + 1)) + '\0').append(owner));
     if (ShardOfAccount(ledger, account.substr(ledger.size() + 1), shards_) != shard_) continue;
     keys_.Apply(change, Tagged(kByAccount, account).append(key));
-    totals_.Apply(change, account, side,
-                  hold.payment.empty() ? HeldTotals::Kind::kPayments : HeldTotals::Kind::kRefunds,
-                  hold.remaining);
+    if (!hold.advice)
+      totals_.Apply(change, account, side,
+                    hold.payment.empty() ? HeldTotals::Kind::kPayments : HeldTotals::Kind::kRefunds,
+                    hold.remaining);
     if (hold.expires_at == LogTime{}) continue;
     keys_.Apply(change, WithTime(ExpiryPrefix(account, side), hold.expires_at).append(key));
     if (side == Side::kDebit) expiries_.Apply(change, key, hold);

@@ -16,7 +16,8 @@ namespace {
 constexpr uint8_t kVersion = 2;
 // Of the byte that begins a posting; the number of the transfer stands above them.
 constexpr uint64_t kCreditFlag = 1;
-constexpr uint64_t kLateFlag = 2;  // an older line was committed at its time or later
+constexpr uint64_t kLateFlag = 2;                        // an older line was committed at its time or later
+constexpr uint64_t kChainHasExempt = uint64_t{1} << 32;  // above PostingChain::unindexed
 
 // From level 13 on, this is added to the lateness of a deferred line, which is -1 if it is not late. Older tools ignore that field.
 constexpr int64_t kDeferredMark = (int64_t{1} << 57) + 1;  // over 4,000 years
@@ -196,6 +197,11 @@ std::string EncodeEntryRow(LogIndex index, const EntryRow& row) {
     out.Varint(n);
     WriteAmount(out, row.transactions[n].held);
   }
+  for (size_t slot = 0; slot < row.postings.size(); ++slot) {
+    if (row.postings[slot].exempt == 0) continue;
+    out.Varint(row.transactions.size() + slot);
+    WriteAmount(out, row.postings[slot].exempt);
+  }
   return std::string(bytes.view());
 }
 
@@ -226,9 +232,10 @@ absl::StatusOr<EntryRow> DecodeEntryRow(LogIndex index, std::string_view bytes) 
   row.transfers = in.Varint();
   for (uint64_t least = 0; in.ok() && in.remaining() > 0;) {
     const uint64_t n = in.Varint();
-    const Amount held = ReadAmount(in);
-    if (n < least || n >= row.transactions.size() || held == 0) in.Fail();
-    if (in.ok()) row.transactions[n].held = held;
+    const Amount amount = ReadAmount(in);
+    const size_t count = row.transactions.size();  // the postings are numbered after the transactions
+    if (n < least || n >= count + row.postings.size() || amount == 0) in.Fail();
+    if (in.ok()) (n < count ? row.transactions[n].held : row.postings[n - count].exempt) = amount;
     least = n + 1;
   }
   if (!in.AtEnd()) return absl::DataLossError("the row of what an entry did is damaged");
@@ -242,7 +249,8 @@ void WritePostingChain(ByteWriter& out, const PostingChain& chain) {
   out.Varint(chain.newest.slot);
   out.Varint(static_cast<uint64_t>(chain.latest.value));
   out.Varint(static_cast<uint64_t>(chain.indexed_until.value));
-  out.Varint(chain.unindexed);
+  out.Varint(chain.unindexed | (chain.exempt != 0 ? kChainHasExempt : 0));
+  if (chain.exempt != 0) WriteAmount(out, chain.exempt);
 }
 
 PostingChain ReadPostingChain(ByteReader& in) {
@@ -253,7 +261,9 @@ PostingChain ReadPostingChain(ByteReader& in) {
   chain.newest.slot = static_cast<uint32_t>(in.Varint());
   chain.latest = LogTime{ReadTime(in)};
   chain.indexed_until = LogTime{ReadTime(in)};
-  chain.unindexed = static_cast<uint32_t>(in.Varint());
+  const uint64_t unindexed = in.Varint();
+  chain.unindexed = static_cast<uint32_t>(unindexed);
+  if ((unindexed & kChainHasExempt) != 0) chain.exempt = ReadAmount(in);
   return chain;
 }
 

@@ -37,6 +37,7 @@ struct Posting {
   Amount credits_posted = 0;
   bool deferred =
       false;  // the statement lists it after the account's other lines of the transaction (transactions.md rule 20)
+  Amount exempt = 0;  // see Leg. Only DecodeEntryRow sets it
   friend bool operator==(const Posting&, const Posting&) = default;
 };
 

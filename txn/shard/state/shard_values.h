@@ -62,6 +62,7 @@ struct PostingChain {
   LogTime latest;          // the latest commit time of a line; 0: there is none
   LogTime indexed_until;   // the column of the newest cell of the index; 0: there is none
   uint32_t unindexed = 0;  // lines since that cell
+  Amount exempt = 0;       // the sum of Leg::exempt over all lines
   friend bool operator==(const PostingChain&, const PostingChain&) = default;
 };
 

@@ -56,6 +56,7 @@ FollowUp Opened(const Claim& claim, LogTime at) {
   opened.payment = claim.terms->payment;
   opened.payment_amount = claim.terms->payment_amount;
   opened.paid_for = claim.terms->paid_for;
+  opened.advice = claim.terms->advice;
   return opened;
 }
 
@@ -85,6 +86,12 @@ FollowUp StoredFollowUp(std::string_view bytes) {
 
 StateRow RowKindOf(const FollowUp& row) {
   return row.status == FollowUpStatus::kHeld ? StateRow::kHold : StateRow::kFollowUp;
+}
+
+/// The hold keeps its status, and goes on naming what ended it (orders.md rule 20).
+bool IsLateCapture(const Claim& claim, const FollowUp* hold) {
+  return claim.kind == TransferKind::kPost && claim.held == 0 && !claim.terms->reopens && hold != nullptr &&
+         hold->status != FollowUpStatus::kHeld;
 }
 
 /// Of a hold of which nothing is held any more.
@@ -150,6 +157,10 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
   const FollowUp* found = Find(claim.key);
   FollowUp now;
   if (found != nullptr) now = *found;
+  if (IsLateCapture(claim, found)) {
+    now.posted += claim.posted;
+    return Put(claim.key, std::move(now));
+  }
   const FollowUp before = now;
   if (claim.terms->reopens) {
     Check(before.remaining == 0, "a leg is reopened only while it holds nothing");
@@ -189,6 +200,7 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
       Check(is_open && now.remaining >= claim.held, "a hold is resolved while it is open, at most in full");
       now.remaining -= claim.held;
       now.posted += claim.posted;
+      if (claim.terms->cancels) now.held = now.posted;
       if (now.remaining == 0) now.status = EndedBy(claim, now.posted);
       break;
     case TransferKind::kAdjust:

@@ -54,6 +54,9 @@ struct Claim {
     /// kReverse. With `restores`, `at` is the date of the undoing. Otherwise `room` is what the refund takes of FollowUp::undone.
     UndoneRefund undone{};
     Boxed<PaidFor> paid_for{};  // kHold
+    // From level 14 on.
+    bool advice = false;   // kHold, and with `reopens`
+    bool cancels = false;  // kVoid: an adjustment lowers the leg to 0, so no advice can capture it later
     friend bool operator==(const Terms&, const Terms&) = default;
   };
   Boxed<Terms> terms{};

@@ -16,13 +16,14 @@
 namespace paxledger {
 namespace {
 
-std::string EncodePoint(PostingPlace place, const Totals& totals) {
+std::string EncodePoint(const PostingChain& chain, const Totals& totals) {
   std::string value;
   ByteWriter out(&value);
-  out.Varint(place.index.value);
-  out.Varint(place.slot);
+  out.Varint(chain.newest.index.value);
+  out.Varint(chain.newest.slot);
   WriteAmount(out, totals.debits_posted);
   WriteAmount(out, totals.credits_posted);
+  if (chain.exempt != 0) WriteAmount(out, chain.exempt);
   return value;
 }
 
@@ -58,6 +59,8 @@ void StatementTable::Add(CachedAccount& account, uint32_t transfer, const Leg& l
   posting.debits_posted = account.account.totals.debits_posted;
   posting.credits_posted = account.account.totals.credits_posted;
   chain.newest = {index, static_cast<uint32_t>(entry_.postings.size() - 1)};
+  posting.exempt = leg.exempt;
+  chain.exempt += leg.exempt;
   ++chain.lines;
   ++chain.unindexed;
   chain.latest = std::max(chain.latest, entry_.transactions.back().committed_at);
@@ -65,7 +68,7 @@ void StatementTable::Add(CachedAccount& account, uint32_t transfer, const Leg& l
   LogTime closed = ClosedUntil(account, at);
   if (closed <= chain.indexed_until) return;  // the cell that is there serves as well, and for more
   cells_.Put(account.key, static_cast<uint64_t>(closed.value), index,
-             EncodePoint(chain.newest, account.account.totals));
+             EncodePoint(chain, account.account.totals));
   chain.indexed_until = closed;
   chain.unindexed = 0;
 }
@@ -91,6 +94,7 @@ absl::StatusOr<std::optional<StatementTable::ChainPoint>> StatementTable::FirstC
   point.place.slot = static_cast<uint32_t>(in.Varint());
   point.debits_posted = ReadAmount(in);
   point.credits_posted = ReadAmount(in);
+  if (in.remaining() > 0) point.exempt = ReadAmount(in);
   if (!in.AtEnd()) return absl::DataLossError("a cell of the statements is damaged");
   return std::optional<ChainPoint>(point);
 }

@@ -54,6 +54,7 @@ class StatementTable {
     PostingPlace place;
     Amount debits_posted = 0;  // with the line at `place`, in the order of the log
     Amount credits_posted = 0;
+    Amount exempt = 0;
   };
   absl::StatusOr<std::optional<ChainPoint>> FirstClosedAt(std::string_view account_key, LogTime at,
                                                           LogIndex as_of) const;

@@ -27,6 +27,8 @@ constexpr uint8_t kLegIsAtMost = 16;
 constexpr uint8_t kLegCounts = 32;
 constexpr uint8_t kLegIsNetted = 64;
 constexpr uint8_t kLegIsFunded = 128;
+constexpr uint64_t kLegIsExempt = 1 << 16;  // of the number of its transfer
+static_assert(kLegIsExempt >= limits::kDerivedTransfersMax);
 constexpr unsigned kExpansionFollows = 128;  // of the kind of the vote
 constexpr size_t kKeyBytesMax = limits::kLedgerBytesMax + 1 + limits::kTransactionIdBytesMax;
 
@@ -122,7 +124,8 @@ std::string EncodeTry(const OpenTry& t) {
   for (const ReservedLeg& leg : t.legs) {
     out.Bytes(leg.account->key);
     out.Varint(leg.counterpart.value);
-    out.Varint(leg.transfer);
+    out.Varint(leg.transfer | (leg.leg.exempt != 0 ? kLegIsExempt : 0));
+    if (leg.leg.exempt != 0) WriteAmount(out, leg.leg.exempt);
     out.U8(static_cast<uint8_t>(static_cast<unsigned>(leg.leg.side) | (leg.leg.held != 0 ? kLegHolds : 0u) |
                                 (leg.leg.released != 0 ? kLegReleases : 0u) | (leg.exact ? kLegIsExact : 0u) |
                                 (leg.leg.at_most ? kLegIsAtMost : 0u) | (leg.leg.netted ? kLegIsNetted : 0u) |
@@ -149,7 +152,8 @@ std::string EncodeTry(const OpenTry& t) {
 /// False: no transfer does this to an account.
 bool IsSound(const Leg& leg) {
   const bool bounded = std::max({leg.amount, leg.held, leg.released}) <= kTransferAmountMax;
-  return bounded && (leg.released == 0 || leg.held == 0) && std::max(leg.covered, leg.funded) <= leg.amount;
+  return bounded && (leg.released == 0 || leg.held == 0) &&
+         std::max({leg.covered, leg.funded, leg.exempt}) <= leg.amount;
 }
 
 /// No `accounts`: the leg names none.
@@ -158,6 +162,8 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   std::string_view account = in.Bytes();
   uint64_t counterpart = in.Varint();
   uint64_t transfer = in.Varint();
+  if ((transfer & kLegIsExempt) != 0) leg.leg.exempt = ReadAmount(in);
+  if (leg.leg.exempt != 0) transfer -= kLegIsExempt;
   uint8_t flags = in.U8();
   leg.leg.amount = ReadAmount(in);
   if (flags & kLegHolds) leg.leg.held = ReadAmount(in);

@@ -2163,6 +2163,7 @@ class AsyncLedgerOperations(AsyncCaller):
         low_balance: Amount | None | NotGiven = NOT_GIVEN,
         subject: Text | None | NotGiven = NOT_GIVEN,
         personal: Mapping[str, Any] | NotGiven = NOT_GIVEN,
+        force: bool | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.AccountResult:
@@ -2187,6 +2188,7 @@ class AsyncLedgerOperations(AsyncCaller):
             `personal` too. A null subject removes both.
             personal: Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is
             stored. A node without a key store returns 409 `no_key_store`.
+            force: Sets `limit` and `overdraft` even if the account is already beyond them. It is not stored.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.AccountResult = await self._call(
@@ -2208,6 +2210,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "low_balance": low_balance,
                 "subject": subject,
                 "personal": personal,
+                "force": force,
             },
         )
         return result
@@ -3261,6 +3264,7 @@ class AsyncLedgerOperations(AsyncCaller):
         credit_account: Text,
         amount: Amount,
         force: bool | None = None,
+        advice: bool | None = None,
         asset: Text | None | NotGiven = NOT_GIVEN,
         effective_at: dt.datetime | None | NotGiven = NOT_GIVEN,
         effective_date: dt.date | None | NotGiven = NOT_GIVEN,
@@ -3298,7 +3302,10 @@ class AsyncLedgerOperations(AsyncCaller):
         Args:
             amount: A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-            `transfers:force`, and may need approval. Not supported in a batch.
+            `transfers:force`, and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+            advice: Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and
+            so does changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has
+            ended.
             asset: Must match the asset of both accounts. Defaults to their asset.
             effective_at: The time for accounting purposes. The money still moves immediately.
             effective_date: The business day for accounting purposes. Cannot be combined with `effective_at`.
@@ -3347,6 +3354,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "credit_account": credit_account,
                 "amount": amount,
                 "force": given(force),
+                "advice": given(advice),
                 "asset": asset,
                 "effective_at": effective_at,
                 "effective_date": effective_date,
@@ -3478,6 +3486,7 @@ class AsyncLedgerOperations(AsyncCaller):
         final: bool | None = None,
         over_capture: bool | None = None,
         force: bool | None = None,
+        advice: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
@@ -3497,7 +3506,10 @@ class AsyncLedgerOperations(AsyncCaller):
             final: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
             over_capture: Lets the amount exceed the hold. The excess is checked like a new payment.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-            `transfers:force`, and may need approval. Not supported in a batch.
+            `transfers:force`, and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+            advice: Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and
+            so does changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has
+            ended.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transfer = await self._call(
@@ -3521,6 +3533,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "final": given(final),
                 "over_capture": given(over_capture),
                 "force": given(force),
+                "advice": given(advice),
             },
         )
         return result
@@ -3651,6 +3664,7 @@ class AsyncLedgerOperations(AsyncCaller):
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         force: bool | None = None,
+        advice: bool | None = None,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transfer:
@@ -3672,7 +3686,10 @@ class AsyncLedgerOperations(AsyncCaller):
             pending: Makes the refund a hold. Requires an id.
             timeout_seconds: Seconds until a pending refund expires.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-            `transfers:force`, and may need approval. Not supported in a batch.
+            `transfers:force`, and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+            advice: Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and
+            so does changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has
+            ended.
             dry_run: Shows what would happen, and changes nothing.
         """
         result: models.Transfer = await self._call(
@@ -3697,6 +3714,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "pending": given(pending),
                 "timeout_seconds": given(timeout_seconds),
                 "force": given(force),
+                "advice": given(advice),
             },
         )
         return result
@@ -4029,6 +4047,7 @@ class AsyncLedgerOperations(AsyncCaller):
         final: bool | None = None,
         over_capture: bool | None = None,
         force: bool | None = None,
+        advice: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
         only: Sequence[Text] | None = None,
@@ -4051,7 +4070,10 @@ class AsyncLedgerOperations(AsyncCaller):
             final: True (the default) releases the rest of the hold. False keeps it on hold, and requires `amount` and an id.
             over_capture: Lets the amount exceed the hold. The excess is checked like a new payment.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-            `transfers:force`, and may need approval. Not supported in a batch.
+            `transfers:force`, and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+            advice: Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and
+            so does changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has
+            ended.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
             others: What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it
@@ -4081,6 +4103,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "final": given(final),
                 "over_capture": given(over_capture),
                 "force": given(force),
+                "advice": given(advice),
                 "transfers": transfers,
                 "others": given(others),
                 "only": given(only),
@@ -4198,6 +4221,7 @@ class AsyncLedgerOperations(AsyncCaller):
         pending: bool | None = None,
         timeout_seconds: int | None = None,
         force: bool | None = None,
+        advice: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
         only: Sequence[Text] | None = None,
@@ -4225,7 +4249,10 @@ class AsyncLedgerOperations(AsyncCaller):
             pending: Makes the refund a hold. Requires an id.
             timeout_seconds: Seconds until a pending refund expires.
             force: Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-            `transfers:force`, and may need approval. Not supported in a batch.
+            `transfers:force`, and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+            advice: Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and
+            so does changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has
+            ended.
             transfers: The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed
             follows its rule. Cannot be combined with `amount`.
             others: What the legs that `transfers` does not list get. Defaults to `all`. In an order with `customer`, omitting it
@@ -4265,6 +4292,7 @@ class AsyncLedgerOperations(AsyncCaller):
                 "pending": given(pending),
                 "timeout_seconds": given(timeout_seconds),
                 "force": given(force),
+                "advice": given(advice),
                 "transfers": transfers,
                 "others": given(others),
                 "only": given(only),

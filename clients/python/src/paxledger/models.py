@@ -634,6 +634,8 @@ class ReportClassesItem(Model):
     name: str | None = None
     amount: Amount
     """On the normal side of the type."""
+    overdrawn: bool | None = None
+    """True for the overdrawn accounts of a class that has `overdrawn_as`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -764,6 +766,8 @@ class AccountClass(Model):
     """
     pays_refunds: bool | None = None
     """Whether a refund may name these accounts in `paid_by`. The default is false."""
+    overdrawn_as: str | None = None
+    """Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other side."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -1121,8 +1125,8 @@ class Original(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class Author(Model):
-    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-    see it.
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
     """
     caller: str
     """The name of the API key, token or certificate."""
@@ -1239,8 +1243,8 @@ class Transfer(Model):
     scheduled_void.
     """
     author: Author | None = None
-    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-    see it.
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
     """
     captured: Amount | None = None
     """What this leg has moved. Present if its transaction is shown with `totals`."""
@@ -1253,6 +1257,12 @@ class Transfer(Model):
     held_as_one: bool | None = None
     """True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg."""
     force: bool | None = None
+    """Also true for an advice."""
+    advice: bool | None = None
+    approved_by: Author | None = None
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
+    """
     over_capture: bool | None = None
     over_refund: bool | None = None
     paid_for: str | None = None
@@ -1390,8 +1400,12 @@ class Transaction(Model):
     scheduled_void.
     """
     author: Author | None = None
-    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-    see it.
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
+    """
+    approved_by: Author | None = None
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
     """
     reference: str | None = None
     """Present if all legs have the same."""
@@ -1535,8 +1549,8 @@ class LedgerEvent(Model):
     annotations_version: int | None = None
     """The number of changes of the annotations so far. It is also their `ETag`."""
     author: Author | None = None
-    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-    see it.
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
     """
     ledger: str | None = None
     """The ledger of the event. Only a webhook with `ledgers` includes it."""
@@ -1663,7 +1677,11 @@ class ProposedTransfer(Model):
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool | None = None
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool | None = None
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     asset: str | None = None
     """Must match the asset of both accounts. Defaults to their asset."""
@@ -3175,8 +3193,8 @@ class TypedEvent(Model):
     annotations_version: int | None = None
     """The number of changes of the annotations so far. It is also their `ETag`."""
     author: Author | None = None
-    """Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other ledgers do not
-    see it.
+    """Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved request, `author`
+    is the maker and `approved_by` the checker. Other ledgers see neither.
     """
     ledger: str | None = None
     """The ledger of the event. Only a webhook with `ledgers` includes it."""

@@ -46,6 +46,8 @@ class AccountChange(TypedDict, total=False):
     """Personal data of up to 2,048 bytes. Requires `subject`. It is encrypted with the subject's key before it is stored. A node
     without a key store returns 409 `no_key_store`.
     """
+    force: bool
+    """Sets `limit` and `overdraft` even if the account is already beyond them. It is not stored."""
 
 
 class AnnotationsChange(TypedDict, total=False):
@@ -225,7 +227,11 @@ class HoldCapture(TypedDict, total=False):
     """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
 
 
@@ -367,6 +373,8 @@ class AccountClassParams(TypedDict, total=False):
     """
     pays_refunds: bool
     """Whether a refund may name these accounts in `paid_by`. The default is false."""
+    overdrawn_as: Text
+    """Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other side."""
 
 
 class NewChart(TypedDict, total=False):
@@ -577,7 +585,11 @@ class NewLeg(TypedDict, total=False):
     """
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     asset: Text | None
     """Must match the asset of both accounts. Defaults to their asset."""
@@ -689,7 +701,11 @@ class NewTransfer(TypedDict, total=False):
     """A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     asset: Text | None
     """Must match the asset of both accounts. Defaults to their asset."""
@@ -889,7 +905,11 @@ class Refund(TypedDict, total=False):
     """Seconds until a pending refund expires."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
 
 
@@ -918,7 +938,11 @@ class HoldItem(TypedDict, total=False):
     """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     capture: Text
     """The id of the hold or held transaction to capture."""
@@ -1013,7 +1037,11 @@ class TransactionCapture(TypedDict, total=False):
     """Lets the amount exceed the hold. The excess is checked like a new payment."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     transfers: Mapping[str, Amount]
     """The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.
@@ -1047,7 +1075,11 @@ class TransactionRefund(TypedDict, total=False):
     """Seconds until a pending refund expires."""
     force: bool
     """Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope `transfers:force`,
-    and may need approval. Not supported in a batch.
+    and may need approval. In a batch, an item that needs approval is `invalid` with `approval_needed`.
+    """
+    advice: bool
+    """Like `force`, but also passes freezes and never counts as spending. Requires the scope `transfers:advice`, and so does
+    changing a hold that has it. A capture then needs an id and an amount, and also works on a hold that has ended.
     """
     transfers: Mapping[str, Amount]
     """The amount for each leg, by transfer id or name. 0 skips that leg. In a capture, a share that is not listed follows its rule.

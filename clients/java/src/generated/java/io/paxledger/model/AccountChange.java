@@ -85,4 +85,10 @@ public final class AccountChange extends RequestObject {
     setJson("personal", value);
     return this;
   }
+
+  /** Sets <code>limit</code> and <code>overdraft</code> even if the account is already beyond them. It is not stored. */
+  public AccountChange force(boolean value) {
+    set("force", value);
+    return this;
+  }
 }

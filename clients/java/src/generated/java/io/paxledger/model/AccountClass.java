@@ -17,6 +17,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * changes are not checked. <code>open_on_first_credit</code> must agree, and takes its default limit and normal side from here.
  * May be null.
  * @param paysRefunds Whether a refund may name these accounts in <code>paid_by</code>. The default is false. May be null.
+ * @param overdrawnAs Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other
+ * side. May be null.
  */
 public record AccountClass(
     @JsonProperty("match") String match,
@@ -25,7 +27,20 @@ public record AccountClass(
     @JsonProperty("open_on_first_credit") AccountClassOpenOnFirstCredit openOnFirstCredit,
     @JsonProperty("clears_within_hours") Long clearsWithinHours,
     @JsonProperty("require") AccountClassRequire require,
-    @JsonProperty("pays_refunds") Boolean paysRefunds) {
+    @JsonProperty("pays_refunds") Boolean paysRefunds,
+    @JsonProperty("overdrawn_as") String overdrawnAs) {
+  /** Leaves the newer fields null. */
+  public AccountClass(
+      String match,
+      String type,
+      String name,
+      AccountClassOpenOnFirstCredit openOnFirstCredit,
+      Long clearsWithinHours,
+      AccountClassRequire require,
+      Boolean paysRefunds) {
+    this(match, type, name, openOnFirstCredit, clearsWithinHours, require, paysRefunds, null);
+  }
+
   /** Leaves the newer fields null. */
   public AccountClass(
       String match,
@@ -33,6 +48,6 @@ public record AccountClass(
       String name,
       AccountClassOpenOnFirstCredit openOnFirstCredit,
       Long clearsWithinHours) {
-    this(match, type, name, openOnFirstCredit, clearsWithinHours, null, null);
+    this(match, type, name, openOnFirstCredit, clearsWithinHours, null, null, null);
   }
 }

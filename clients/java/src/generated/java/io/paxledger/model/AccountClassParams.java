@@ -50,4 +50,10 @@ public final class AccountClassParams extends RequestObject {
     set("pays_refunds", value);
     return this;
   }
+
+  /** Of an asset or liability class. The balance sheet shows its overdrawn accounts under this name, on the other side. */
+  public AccountClassParams overdrawnAs(String value) {
+    set("overdrawn_as", value);
+    return this;
+  }
 }

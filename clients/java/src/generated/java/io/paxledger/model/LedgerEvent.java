@@ -32,8 +32,8 @@ import java.util.Map;
  * @param approval An approval as it was when its event was emitted. May be null.
  * @param annotations Your own JSON object of up to 3,000 bytes, which can change after the booking. May be null.
  * @param annotationsVersion The number of changes of the annotations so far. It is also their <code>ETag</code>. May be null.
- * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
- * ledgers do not see it. May be null.
+ * @param author Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved
+ * request, <code>author</code> is the maker and <code>approved_by</code> the checker. Other ledgers see neither. May be null.
  * @param ledger The ledger of the event. Only a webhook with <code>ledgers</code> includes it. May be null.
  */
 public record LedgerEvent(

@@ -12,7 +12,11 @@ import java.util.Map;
  * Part of a response.
  * @param amount A whole number of minor units from 1 to 2^127-1, without a sign, fraction, exponent or leading zero.
  * @param force Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
- * <code>transfers:force</code>, and may need approval. Not supported in a batch. May be null.
+ * <code>transfers:force</code>, and may need approval. In a batch, an item that needs approval is <code>invalid</code> with
+ * <code>approval_needed</code>. May be null.
+ * @param advice Like <code>force</code>, but also passes freezes and never counts as spending. Requires the scope
+ * <code>transfers:advice</code>, and so does changing a hold that has it. A capture then needs an id and an amount, and also
+ * works on a hold that has ended. May be null.
  * @param asset Must match the asset of both accounts. Defaults to their asset. May be null.
  * @param effectiveAt The time for accounting purposes. The money still moves immediately. May be null.
  * @param effectiveDate The business day for accounting purposes. Cannot be combined with <code>effective_at</code>. May be null.
@@ -58,6 +62,7 @@ public record ProposedTransfer(
     @JsonProperty("credit_account") String creditAccount,
     @JsonProperty("amount") BigInteger amount,
     @JsonProperty("force") Boolean force,
+    @JsonProperty("advice") Boolean advice,
     @JsonProperty("asset") String asset,
     @JsonProperty("effective_at") Instant effectiveAt,
     @JsonProperty("effective_date") LocalDate effectiveDate,
@@ -114,9 +119,9 @@ public record ProposedTransfer(
       BigInteger minBalance,
       LocalDate executeOn,
       LocalDate retryUntil) {
-    this(creditAccount, amount, force, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject, personal,
-    pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, until, reserve,
-    null, null, null, recordedAmount, minBalance, executeOn, retryUntil);
+    this(creditAccount, amount, force, null, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject,
+    personal, pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, until,
+    reserve, null, null, null, recordedAmount, minBalance, executeOn, retryUntil);
   }
 
   /** Leaves the newer fields null. */
@@ -145,8 +150,8 @@ public record ProposedTransfer(
       BigInteger minBalance,
       LocalDate executeOn,
       LocalDate retryUntil) {
-    this(creditAccount, amount, force, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject, personal,
-    pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, null, null, null,
-    null, null, null, minBalance, executeOn, retryUntil);
+    this(creditAccount, amount, force, null, asset, effectiveAt, effectiveDate, concerns, code, reference, metadata, subject,
+    personal, pending, timeoutSeconds, noticeSeconds, conditions, debitLedger, creditLedger, id, debitAccount, amountMode, null,
+    null, null, null, null, null, minBalance, executeOn, retryUntil);
   }
 }

@@ -11,10 +11,12 @@ import java.math.BigInteger;
  * any number of them, also none. <code>user:1</code> never matches <code>user:10</code>.
  * @param name May be null.
  * @param amount On the normal side of the type.
+ * @param overdrawn True for the overdrawn accounts of a class that has <code>overdrawn_as</code>. May be null.
  */
 public record ReportClassesItem(
     @JsonProperty("type") String type,
     @JsonProperty("match") String match,
     @JsonProperty("name") String name,
-    @JsonProperty("amount") BigInteger amount) {
+    @JsonProperty("amount") BigInteger amount,
+    @JsonProperty("overdrawn") Boolean overdrawn) {
 }

@@ -18,8 +18,10 @@ import java.util.Map;
  * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
  * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
  * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
- * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
- * ledgers do not see it. May be null.
+ * @param author Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved
+ * request, <code>author</code> is the maker and <code>approved_by</code> the checker. Other ledgers see neither. May be null.
+ * @param approvedBy Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved
+ * request, <code>author</code> is the maker and <code>approved_by</code> the checker. Other ledgers see neither. May be null.
  * @param reference Present if all legs have the same. May be null.
  * @param code Present if all legs have the same. May be null.
  * @param metadata Present if all legs have the same. May be null.
@@ -50,6 +52,7 @@ public record Transaction(
     @JsonProperty("transfers") List<Transfer> transfers,
     @JsonProperty("type") String type,
     @JsonProperty("author") Author author,
+    @JsonProperty("approved_by") Author approvedBy,
     @JsonProperty("reference") String reference,
     @JsonProperty("code") String code,
     @JsonProperty("metadata") Map<String, Object> metadata,
@@ -86,8 +89,9 @@ public record Transaction(
       DeclineDetails refusalFigures,
       Boolean dryRun,
       ApprovalNeeded approvalNeeded) {
-    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, reference,
-    code, metadata, annotations, annotationsVersion, follows, null, totals, related, refusalFigures, dryRun, approvalNeeded);
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, null,
+    reference, code, metadata, annotations, annotationsVersion, follows, null, totals, related, refusalFigures, dryRun,
+    approvalNeeded);
   }
 
   /** Leaves the newer fields null. */
@@ -112,8 +116,8 @@ public record Transaction(
       DeclineDetails refusalFigures,
       Boolean dryRun,
       ApprovalNeeded approvalNeeded) {
-    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, reference,
-    code, metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, approvalNeeded);
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, type, author, null,
+    reference, code, metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, approvalNeeded);
   }
 
   /** Leaves the newer fields null. */
@@ -135,7 +139,7 @@ public record Transaction(
       List<RelatedTransaction> related,
       DeclineDetails refusalFigures,
       Boolean dryRun) {
-    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, null, null, reference, code,
-    metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, null);
+    this(id, status, refusal, transactionId, ledger, committedAt, shards, refusedTransfer, transfers, null, null, null, reference,
+    code, metadata, null, null, follows, null, totals, related, refusalFigures, dryRun, null);
   }
 }

@@ -74,10 +74,21 @@ public final class TransactionCapture extends RequestObject {
 
   /**
    * Skips balance and spending limits, but not frozen or closed accounts or a closed period. Requires the scope
-   * <code>transfers:force</code>, and may need approval. Not supported in a batch.
+   * <code>transfers:force</code>, and may need approval. In a batch, an item that needs approval is <code>invalid</code> with
+   * <code>approval_needed</code>.
    */
   public TransactionCapture force(boolean value) {
     set("force", value);
+    return this;
+  }
+
+  /**
+   * Like <code>force</code>, but also passes freezes and never counts as spending. Requires the scope
+   * <code>transfers:advice</code>, and so does changing a hold that has it. A capture then needs an id and an amount, and also
+   * works on a hold that has ended.
+   */
+  public TransactionCapture advice(boolean value) {
+    set("advice", value);
     return this;
   }
 

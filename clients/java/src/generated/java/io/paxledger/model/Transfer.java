@@ -54,15 +54,18 @@ import java.util.Map;
  * <code>refund_reversal</code> move money. A pending refund is a <code>hold</code>, and its capture is a <code>refund</code>. A
  * <code>refund_reversal</code> undoes a refund. A transaction has the first type in this list that any of its legs has. One of:
  * refund_reversal, refund, capture, payment, hold, adjustment, expiry, void, scheduled, scheduled_void. May be null.
- * @param author Who sent a capture, void, adjustment, refund or annotation. For an approved request, this is the maker. Other
- * ledgers do not see it. May be null.
+ * @param author Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved
+ * request, <code>author</code> is the maker and <code>approved_by</code> the checker. Other ledgers see neither. May be null.
  * @param captured What this leg has moved. Present if its transaction is shown with <code>totals</code>. May be null.
  * @param refunded How much of <code>captured</code> was refunded, including pending refunds and what other accounts paid. With
  * <code>over_refund</code> it can be more. May be null.
  * @param name The name of the order's leg. Its captures, voids, adjustments and refunds have it too. May be null.
  * @param heldAsOne True for a leg of a transaction that is held as one, and for what captures, voids or adjusts such a leg. May
  * be null.
- * @param force May be null.
+ * @param force Also true for an advice. May be null.
+ * @param advice May be null.
+ * @param approvedBy Who sent a capture, void, adjustment, refund, annotation, or a forced or approved transfer. For an approved
+ * request, <code>author</code> is the maker and <code>approved_by</code> the checker. Other ledgers see neither. May be null.
  * @param overCapture May be null.
  * @param overRefund May be null.
  * @param paidFor The account that would have paid this refund without <code>paid_by</code>. Also present on what captures, voids
@@ -146,6 +149,8 @@ public record Transfer(
     @JsonProperty("name") String name,
     @JsonProperty("held_as_one") Boolean heldAsOne,
     @JsonProperty("force") Boolean force,
+    @JsonProperty("advice") Boolean advice,
+    @JsonProperty("approved_by") Author approvedBy,
     @JsonProperty("over_capture") Boolean overCapture,
     @JsonProperty("over_refund") Boolean overRefund,
     @JsonProperty("paid_for") String paidFor,
@@ -248,8 +253,8 @@ public record Transfer(
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
     amountMode, until, reserve, recordedAmount, null, null, null, settlement, ofSettlement, conditions, debitLedger, creditLedger,
     status, refusal, transactionId, ledger, committedAt, shards, kind, follows, original, type, author, captured, refunded, name,
-    heldAsOne, force, overCapture, overRefund, paidFor, paidForLedger, null, null, null, minBalance, expectedAmount, expiresAt,
-    postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns,
+    heldAsOne, force, null, null, overCapture, overRefund, paidFor, paidForLedger, null, null, null, minBalance, expectedAmount,
+    expiresAt, postedAmount, remainingAmount, resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns,
     noticeSeconds, executeOn, retryUntil, dueAt, tries, lastRefusal, plan, subject, personalSealed, annotations,
     annotationsVersion, refusalFigures, dryRun, approvalNeeded);
   }
@@ -313,9 +318,9 @@ public record Transfer(
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
     amountMode, null, null, null, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal,
     transactionId, ledger, committedAt, shards, kind, follows, original, type, author, captured, refunded, null, heldAsOne, force,
-    overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount,
-    resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil,
-    dueAt, tries, lastRefusal, plan, subject, personalSealed, null, null, refusalFigures, dryRun, approvalNeeded);
+    null, null, overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount,
+    remainingAmount, resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn,
+    retryUntil, dueAt, tries, lastRefusal, plan, subject, personalSealed, null, null, refusalFigures, dryRun, approvalNeeded);
   }
 
   /** Leaves the newer fields null. */
@@ -371,8 +376,8 @@ public record Transfer(
       Boolean dryRun) {
     this(id, debitAccount, creditAccount, amount, asset, pending, timeoutSeconds, effectiveAt, code, reference, metadata,
     amountMode, null, null, null, null, null, null, null, null, conditions, debitLedger, creditLedger, status, refusal,
-    transactionId, ledger, committedAt, shards, kind, follows, original, null, null, null, null, null, heldAsOne, force,
-    overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount,
+    transactionId, ledger, committedAt, shards, kind, follows, original, null, null, null, null, null, heldAsOne, force, null,
+    null, overCapture, null, null, null, null, null, null, minBalance, expectedAmount, expiresAt, postedAmount, remainingAmount,
     resolvedBy, reversedBy, refundedAmount, refundableAmount, effectiveDate, concerns, noticeSeconds, executeOn, retryUntil,
     dueAt, tries, lastRefusal, plan, subject, personalSealed, null, null, refusalFigures, dryRun, null);
   }
