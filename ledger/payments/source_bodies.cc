@@ -129,7 +129,7 @@ Expansion ExpandSources(const SourcedRequest& request, const SourceBalances& bal
                      RequestText(request),
                      {shard},
                      GuardsOf(request, shares.amounts, balances, shard)};
-  Expansion expansion{{asked.ledger, asked.id, {}, Boxed(std::move(derived))}, {}, {}};
+  Expansion expansion{{asked.ledger, asked.id, {}, Boxed(std::move(derived)), asked.submission}, {}, {}};
   FundsBySource funds;
   for (const auto& [account, balance] : balances) {
     const SourceBalance before = balance.value_or(SourceBalance{});

@@ -3,7 +3,6 @@
 import datetime
 import hashlib
 import itertools
-import json
 import unittest
 
 from cluster import KEY, Cluster, until
@@ -206,8 +205,9 @@ class Advices(Bank):
     def test_the_audit_report_counts_advices_apart_from_forced_transfers(self):
         self.post(201, pay(5, id="chargeback", force=True))
         self.batch("transfers", [pay(1, advice=True)] * 3)
-        report = json.loads(self.cluster.ledgerctl("audit", "run", "--ledger", self.name, "--only-ledger", "--json"))
-        self.has(report, advice_total=3, forced_total=1)
+        job = self.ask(202, "POST", "/audit/reports", {})["id"]
+        report = until(lambda: self.ask(200, "GET", "/audit/reports/" + job).get("result"), 60, "the audit ends")["report"]
+        self.has(self.ask(200, "GET", "/audit/reports/" + report), verdict="pass", advice_total=3, forced_total=1)
 
 
 class Overdrafts(Bank):
@@ -251,7 +251,9 @@ class ManualEntries(Bank):
     def test_every_proposal_waits_for_a_second_person(self):
         both = {"author": {"caller": "clerk", "person": "alice"}, "approved_by": {"caller": "boss", "person": "bob"}}
         share = {"name": "fee", "debit_account": "shop", "credit_account": "fees", "share": {"of": "sale", "rate": "1/2"}}
+        cut_off = self.post(201, pay(3, "fees"))["committed_at"]
         for route, body in (("/transfers", pay(1, "nostro", id="one")),
+                            ("/transfers", pay(100, "shop", "fees", id="payout", amount_mode="settle", until=cut_off)),
                             ("/transactions", {"id": "two", "transfers": [pay(2, "nostro")] * 2}),
                             ("/transactions", {"id": "shares", "transfers": [pay(8, "nostro", name="sale"), share]})):
             self.assertIn("approval_needed", self.ask(200, "POST", route + "?dry_run=true", body, "clerk"))
