@@ -23,9 +23,11 @@ TransferFields TransferOf(const files::Payment& payment, files::Part part, std::
 }
 
 void AppendImportedTransfer(std::string* out, const files::Payment& payment, files::Part part,
-                            std::string_view asset, LedgerDays days) {
-  TransferFields transfer = TransferOf(payment, part, asset);
-  const std::string day = days == LedgerDays::kOwn && payment.whole_day ? files::DayText(payment.day) : "";
+                            const ImportTerms& terms) {
+  TransferFields transfer = TransferOf(payment, part, terms.asset);
+  transfer.advice = terms.advice;
+  const std::string day =
+      terms.days == LedgerDays::kOwn && payment.whole_day ? files::DayText(payment.day) : "";
   if (!day.empty()) transfer.effective_at_us = 0;
   transfer.effective_date = day;
   AppendTransferJson(out, transfer);

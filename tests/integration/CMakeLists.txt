@@ -173,6 +173,7 @@ paxledger_process_test(share_totals_test.py AREA payments FULL EXCEPT "generated
 paxledger_process_test(shares_test.py AREA payments FULL EXCEPT "restore|generated")
 
 paxledger_process_test(files_test.py AREA reconciliation FULL)
+paxledger_process_test(import_balances_test.py AREA reconciliation)
 paxledger_process_test(import_test.py AREA reconciliation FULL)
 paxledger_process_test(import_preview_test.py AREA reconciliation FULL)
 paxledger_process_test(reconciliation_settings_test.py AREA reconciliation)

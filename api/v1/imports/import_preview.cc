@@ -150,7 +150,7 @@ void AppendRow(std::string* out, const PreviewRequest& request, const files::Fil
     const TransferFields transfer = TransferOf(payment, part, asset);
     if (transfer.amount == 0) continue;
     JsonFields one(to.Value(part == Part::kFee ? "fee" : "payment"));
-    AppendImportedTransfer(one.Value("transfer"), payment, part, asset, request.days);
+    AppendImportedTransfer(one.Value("transfer"), payment, part, {.asset = asset, .days = request.days});
     one.Text("again_id", files::AgainId(transfer.id));
   }
 }

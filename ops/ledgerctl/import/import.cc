@@ -110,7 +110,8 @@ absl::Status Import::Fund() {
                              .debit_account = options_.funding_account,
                              .credit_account = plan_.accounts[funding.account],
                              .amount = funding.amount,
-                             .asset = options_.asset});
+                             .asset = options_.asset,
+                             .advice = options_.advice});
   };
   work.on_final = [&](uint32_t item, const ItemResult& transfer) {
     if (transfer.status == ItemStatus::kPosted) {

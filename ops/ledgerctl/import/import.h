@@ -40,8 +40,6 @@ class Import {
   /// Else as BatchSender::Run. The rows' own refusals are no error.
   [[nodiscard]] absl::Status OpenAccounts();
   [[nodiscard]] absl::Status Fund();
-  /// `ordered`: rows on one account one after another.
-  enum class Order : uint8_t { kFree, kPerAccount };
 
   const ImportResult& result() const { return result_; }
 

@@ -19,6 +19,7 @@
 #include "files/cells/text.h"
 #include "files/payments/posting.h"
 #include "files/rows/reader.h"
+#include "ledger/account_pattern.h"
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/pages.h"
 #include "ops/ledgerctl/cli/terminal.h"
@@ -44,7 +45,8 @@ into a valid id. {row} is the number of the data row, and {{ is a literal brace.
 If you give no templates, the command proposes a mapping.
 
 Rows are booked in any order. With --ordered or --clients 1, rows that share an account are booked one after another,
-so each row has the same outcome as in a line-by-line import.
+so each row has the same outcome as in a line-by-line import. That is slow if one account, such as the bank's, is in every row.
+--ordered-accounts 'c:*' keeps the order of only the matching accounts.
 
 In CSV files, PaxLedger writes a ' before text that a spreadsheet would treat as a formula. The import removes it again.
 See docs/guides/files.md and docs/reference/file-formats.md.
@@ -84,6 +86,10 @@ std::vector<Flag> ImportFlags() {
            "write rows that were not booked here; fix them and import them with the same flags"},
           {"report", "FILE", "", "write the outcome of each row to this file as CSV"},
           {"ordered", "", "", "book each account's rows in order: by --date if given, else as in the file"},
+          {"ordered-accounts", "PATTERN", "",
+           "like --ordered, but only for the accounts that match, such as 'c:*'"},
+          {"advice", "", "",
+           "book rows and funding as advices, which pass limits and freezes, and are not spending"},
           {"clients", "N", "4", "the number of concurrent requests"},
           {"batch", "N", "1000", "the number of rows in one request; 1 sends single transfers"},
           {"give-up", "DURATION", "120s", "how long to retry a row before its outcome counts as unknown"},
@@ -94,6 +100,7 @@ ImportOptions ReadSetup(const Arguments& arguments, const files::Mapping& mappin
   ImportOptions options;
   options.asset = mapping.Get("asset");
   options.scale = AssetScale(options.asset).value_or(0);
+  options.advice = arguments.Given("advice");
   options.open_limit = arguments.Get("open-accounts");
   options.fund = arguments.Get("fund");
   options.fund_id = arguments.Get("fund-id");
@@ -113,6 +120,11 @@ absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& opti
   if (!options.fund.empty() && options.fund != "exact") {
     const absl::StatusOr<Amount> fixed = ParseDecimal(options.fund, options.scale);
     if (!fixed.ok()) return absl::InvalidArgumentError(absl::StrCat("--fund: ", fixed.status().message()));
+  }
+  if (const std::string& pattern = arguments.Get("ordered-accounts");
+      arguments.Given("ordered-accounts") && (pattern.empty() || !IsAccountPattern(pattern))) {
+    return absl::InvalidArgumentError(
+        absl::StrCat("--ordered-accounts: '", pattern, "' is not a pattern such as 'c:*' or 'user:**'"));
   }
   if (options.fund_id.find("{account}") == std::string::npos) {
     return absl::InvalidArgumentError("--fund-id must contain {account}");
@@ -324,11 +336,11 @@ ExitCode Run(const Arguments& arguments) {
                 .names_funder = arguments.Given("funding-account"),
                 .file = *file,
                 .list = list};
-  if (arguments.Given("ordered") || limits->clients == 1) {
-    run.order = Import::Order::kPerAccount;
-    if (file->Has(files::kDate) || list.balances().newest_first)
-      run.sequence = files::PaymentList::Order::kOldestFirst;
-  }
+  run.ordered_accounts = arguments.Get("ordered-accounts");
+  if (run.ordered_accounts.empty() && (arguments.Given("ordered") || limits->clients == 1))
+    run.ordered_accounts = kAnySegments;
+  if (!run.ordered_accounts.empty() && (file->Has(files::kDate) || list.balances().newest_first))
+    run.sequence = files::PaymentList::Order::kOldestFirst;
   return Execute(arguments, run, accounts.ok() ? &*accounts : nullptr);
 }
 
@@ -344,7 +356,8 @@ CliCommand ImportCommand() {
         kEveryFlag,
         Run,
         {Needs("fund-id", "fund account-fund"), Needs("funding-account", "fund account-fund open-accounts"),
-         Needs("accounts-delimiter", "accounts"), Needs("accounts", "open-accounts account-fund")}}}};
+         Needs("accounts-delimiter", "accounts"), Needs("accounts", "open-accounts account-fund"),
+         Excludes("ordered", "ordered-accounts")}}}};
 }
 
 }  // namespace paxledger

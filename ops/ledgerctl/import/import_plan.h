@@ -15,6 +15,7 @@ namespace paxledger {
 struct ImportOptions {
   std::string asset;
   uint32_t scale = 0;
+  bool advice = false;  // of the rows, their fees and the funding
 
   std::string open_limit;  // the limit rule of opened accounts; empty: open none
   /// What each source gets first. "": nothing, "exact": the sum of its rows, else a decimal amount.

@@ -8,6 +8,7 @@
 #include "api/http/wire/limits.h"
 #include "files/cells/text.h"
 #include "files/payments/imported_transfers.h"
+#include "ledger/account_pattern.h"
 #include "ops/ledgerctl/cli/progress.h"
 
 namespace paxledger {
@@ -23,6 +24,9 @@ class Window {
   Window(const ImportRun& run, ImportRun::Effect effect, ImportResult* result, ImportRun::OnRow each)
       : run_(run),
         tries_(effect == ImportRun::Effect::kTrial),
+        terms_{.asset = run.setup.asset,
+               .days = run.has_own_days ? LedgerDays::kOwn : LedgerDays::kOfUtc,
+               .advice = run.setup.advice},
         result_(*result),
         each_(each),
         progress_(tries_ ? "trying" : "transfers", run.list.size()) {}
@@ -35,7 +39,7 @@ class Window {
                                                                  : kInDoubt,
                  payment.cause, payment.why};
     // In order, what follows must find the fee taken.
-    const bool ends = payment.fee != 0 && run_.order == Import::Order::kPerAccount && !tries_;
+    const bool ends = payment.fee != 0 && (IsOrdered(payment.credit) || IsOrdered(payment.fee_account));
     rows_.emplace_back(std::move(payment), std::move(outcome));
     return (!ends && rows_.size() <
                          std::clamp<size_t>(4 * run_.limits.clients * run_.limits.batch, 16'000, 128'000)) ||
@@ -90,13 +94,19 @@ class Window {
                              item.first_open.empty() ? "" : "; the first open day is " + item.first_open);
   }
 
+  bool IsOrdered(std::string_view account) const {
+    return !tries_ && !run_.ordered_accounts.empty() && MatchesPattern(run_.ordered_accounts, account);
+  }
+
   RowOrder OrderOf(const std::vector<size_t>& items) const {
-    if (tries_ || run_.order == Import::Order::kFree) return RowOrder::Free(items.size());
+    if (tries_ || run_.ordered_accounts.empty()) return RowOrder::Free(items.size());
     ImportPlan numbers;
+    const auto number = [&](const std::string& account) {
+      return IsOrdered(account) ? numbers.AccountNumber(account) : RowOrder::kUnordered;
+    };
     std::vector<RowOrder::Pair> pairs;
     for (size_t row : items)
-      pairs.push_back(
-          {numbers.AccountNumber(rows_[row].first.debit), numbers.AccountNumber(rows_[row].first.credit)});
+      pairs.push_back({number(rows_[row].first.debit), number(rows_[row].first.credit)});
     return RowOrder::PerAccount(pairs, numbers.accounts.size());
   }
 
@@ -126,8 +136,7 @@ class Window {
     work.items = items.size();
     work.order = OrderOf(items);
     work.encode = [&](uint32_t item, std::string* out) {
-      AppendImportedTransfer(out, rows_[items[item]].first, part, run_.setup.asset,
-                             run_.has_own_days ? LedgerDays::kOwn : LedgerDays::kOfUtc);
+      AppendImportedTransfer(out, rows_[items[item]].first, part, terms_);
     };
     work.on_final = [&](uint32_t item, const ItemResult& result) {
       ++done;
@@ -152,6 +161,7 @@ class Window {
 
   const ImportRun& run_;
   bool tries_;
+  ImportTerms terms_;
   ImportResult& result_;
   ImportRun::OnRow each_;
   Progress progress_;

@@ -17,7 +17,8 @@ struct ImportRun {
   BatchLimits limits;
   ImportOptions setup;        // what it says of opening and funding
   bool names_funder = false;  // else `world` is opened only to fund, and for a second asset as `world:CODE`
-  Import::Order order = Import::Order::kFree;
+  std::string
+      ordered_accounts{};  // the pattern of the accounts whose rows are booked one after another; empty: none
   files::PaymentList::Order sequence = files::PaymentList::Order::kOfFile;
   const files::File& file;
   files::PaymentList& list;

@@ -19,16 +19,17 @@ RowOrder RowOrder::PerAccount(const std::vector<Pair>& rows, size_t accounts) {
   for (size_t i = rows.size(); i-- > 0;) {
     const Pair pair = rows[i];
     Link& link = out.links_[i];
-    link.next_on_debit = following[pair.debit];
-    link.next_on_credit = following[pair.credit];
+    if (pair.debit != kUnordered) link.next_on_debit = following[pair.debit];
+    if (pair.credit != kUnordered) link.next_on_credit = following[pair.credit];
     if (link.next_on_credit == link.next_on_debit) link.next_on_credit = kNone;  // one row, waited for once
     for (const uint32_t next : {link.next_on_debit, link.next_on_credit}) {
       if (next == kNone) continue;
       ++out.links_[next].waits;
       link.height = std::max(link.height, out.links_[next].height + 1);
     }
-    following[pair.debit] = static_cast<uint32_t>(i);
-    following[pair.credit] = static_cast<uint32_t>(i);
+    for (const uint32_t account : {pair.debit, pair.credit}) {
+      if (account != kUnordered) following[account] = static_cast<uint32_t>(i);
+    }
   }
   for (size_t i = 0; i < rows.size(); ++i) {
     if (out.links_[i].waits == 0) out.ready_.push({out.links_[i].height, static_cast<uint32_t>(i)});

@@ -13,8 +13,10 @@ namespace paxledger {
 /// had run one by one. Of the ready rows those come first that the longest chain of others waits for.
 class RowOrder {
  public:
+  /// Stands for an account whose rows need not wait for each other.
+  static constexpr uint32_t kUnordered = UINT32_MAX;
   struct Pair {
-    uint32_t debit = 0;  // numbers of accounts, dense from 0
+    uint32_t debit = 0;  // numbers of accounts, dense from 0, or kUnordered
     uint32_t credit = 0;
   };
 

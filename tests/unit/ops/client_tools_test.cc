@@ -237,6 +237,18 @@ TEST(RowOrder, RowsThatShareAnAccountWait) {
   EXPECT_THAT(rows, ElementsAre(3));
 }
 
+TEST(RowOrder, RowsDoNotWaitOnAnUnorderedAccount) {
+  constexpr uint32_t kBank = RowOrder::kUnordered;
+  RowOrder order = RowOrder::PerAccount({{kBank, 0}, {kBank, 1}, {0, kBank}, {kBank, kBank}}, 2);
+  std::vector<uint32_t> rows;
+  order.Take(10, &rows);
+  EXPECT_THAT(rows, ElementsAre(0, 1, 3));
+  rows.clear();
+  order.Done(0);
+  order.Take(10, &rows);
+  EXPECT_THAT(rows, ElementsAre(2));
+}
+
 TEST(RowOrder, TransfersToOneselfAndRepeatedPairsAreWaitedForOnce) {
   RowOrder order = RowOrder::PerAccount({{0, 0}, {0, 1}, {1, 0}, {0, 1}}, 2);
   for (uint32_t expected = 0; expected < 4; ++expected) {
