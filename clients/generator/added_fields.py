@@ -53,6 +53,7 @@ _AFTER_RELEASE_77E3273 = {
     "ReconciliationResult": "checks covered_through strict suggested dropped released superseded_by reconciliation_id",
     "ReconciliationResultCounts": "suggested",
     "RelatedTransaction": "warning",
+    "ReportClassesItem": "overdrawn",
     "Reserve": "of",
     "Settlement": "fee",
     "Transaction": "item_names approved_by",

@@ -19,4 +19,12 @@ public record ReportClassesItem(
     @JsonProperty("name") String name,
     @JsonProperty("amount") BigInteger amount,
     @JsonProperty("overdrawn") Boolean overdrawn) {
+  /** Leaves the newer fields null. */
+  public ReportClassesItem(
+      String type,
+      String match,
+      String name,
+      BigInteger amount) {
+    this(type, match, name, amount, null);
+  }
 }
