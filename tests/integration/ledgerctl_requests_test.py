@@ -12,22 +12,24 @@ OF_LIST = ["--max 7"]
 OF_RECONCILING = ["--strict", f"--through {DAY}", "--days 3", "--tolerance 0.05", "--group-by payout", "--transit-days 0", "--dry-run"]
 # A command line, and flags of which each must change its requests.
 EFFECTS = {
-    "transfer post --debit a --credit b --amount 1 --id t": [*OF_PAYMENT, "--up-to", f"--execute-on {DAY}"],
-    "transfer hold --debit a --credit b --amount 1 --id t": [*OF_PAYMENT, "--timeout 1h"],
-    "transfer transaction a,b,1 b,c,1 --id t": [*OF_PAYMENT, "--timeout 1h"],
+    "transfer post --debit a --credit b --amount 1 --id t": [*OF_PAYMENT, "--up-to", f"--execute-on {DAY}", "--advice"],
+    "transfer hold --debit a --credit b --amount 1 --id t": [*OF_PAYMENT, "--timeout 1h", "--advice"],
+    "transfer transaction a,b,1 b,c,1 --id t": [*OF_PAYMENT, "--timeout 1h", "--advice"],
     "transfer transaction a,b,1 --id t --timeout 1h --subject s": ["--notice 1m", "--personal {}"],
     "transfer post h --id t": [*OF_WRITE, "--amount 1"],
-    "transfer post h --id t --amount 1": ["--keep-rest"],
+    "transfer post h --id t --amount 1": ["--keep-rest", "--advice"],
+    "transaction capture x --id t --amount 1": ["--advice"],
     "transfer void h": ["--id t", "--code c", "--reference r", "--dry-run"],
-    "transfer reverse p --id t": [*OF_WRITE, "--amount 1", "--rest"],
+    "transfer reverse p --id t": [*OF_WRITE, "--amount 1", "--rest", "--advice"],
     "transfer list --account a": [*OF_LIST, "--status posted", "--code c", "--reference r", "--reference-prefix r", "--metadata k=v", "--amount 1",
                                   "--amount-min 1", "--amount-max 1", f"--on {DAY}", f"--from-date {DAY}", f"--until-date {DAY}", "--follows p",
                                   "--subject s"],
-    "transaction reverse x --id t": [*OF_WRITE, "--keep fee", "--paid-by sale=goodwill", "--only sale"],
+    "transaction reverse x --id t": [*OF_WRITE, "--keep fee", "--paid-by sale=goodwill", "--only sale", "--advice"],
     "transaction create a,b,1,name=sale --id t": ["--customer-pays sale"],
     "transaction create a,b,1,name=sale --id t --customer-pays sale": ["--customer-receives coupon"],
     "transaction check": ["--account a"],
     "transaction refund x --id t --force": ["--over-refund"],
+    "transaction refund x --id t --advice": ["--over-refund"],
     "transaction annotate x k=v": ["--dry-run"],
     "transaction get x": ["--with-annotations"],
     "transaction list --account a": ["--annotations k=v", "--with-annotations"],
@@ -43,7 +45,7 @@ EFFECTS = {
     "account list": [*OF_LIST, "--prefix p", "--subject s", "--metadata k=v", "--local", "--snapshot"],
     "account statement a": [*OF_LIST, f"--from {TIME}", f"--until {TIME}", f"--on {DAY}", "--newest-first", "--local", "--snapshot"],
     "account balance a": [f"--on {DAY}", f"--at {TIME}", "--local", "--snapshot"],
-    "account limit a --overdraft 5": ["--limit debits_must_not_exceed_credits", "--dry-run"],
+    "account limit a --overdraft 5": ["--limit debits_must_not_exceed_credits", "--dry-run", "--force"],
     "account spending a": ["--payment 1", "--day 1", "--month 1", "--low-balance 1", "--local", "--snapshot"],
     "account freeze a": ["--side debits", "--dry-run"],
     "ledger create shop": ["--placement spread", "--sandbox", "--time-zone UTC", "--day-ends 18:00", "--search amount"],
@@ -101,6 +103,8 @@ class Requests(unittest.TestCase):
                              ("audit reconcile --account a", "--again"), ("audit reconcile f --again --account a", "--again"),
                              ("audit reconcile f --account a --settings s", "--dry-run"), ("audit reconcile f --account a --through 5", "--through"),
                              ("audit reconcile f --account a --replaces=", "--replaces"), ("audit decide r book", "--all"),
+                             ("transfer capture h --advice", "--amount"), ("account close a --force", "--force"),
+                             ("transfer create --debit a --credit b --amount 1 --advice --up-to", "--advice"),
                              (["transfer", "void", "h", "--reference", b"Stra\xdfe"], "--reference is not valid UTF-8")):
             with self.subTest(words=words):
                 done = self.api.run(words)

@@ -163,6 +163,19 @@ class Orders(unittest.TestCase):
         self.shows("transaction get ride", " tip .* 1.00 1.50\n")
         self.shows("account statement shop", " 10.00 10.00 ride driver\n")
 
+    def test_an_advice_is_shown_with_its_author(self):
+        self.start()
+        self.ctl("transaction hold ann,shop,10.00 shop,fees,1.00 --id order")
+        self.ctl("transaction void order")
+        self.shows("transaction capture order --amount 5.00 --advice --id late", "author: ", " advice\n", " shop fees 0.50 USD/2 posted .*yes\n")
+        self.shows("transfer create --debit ann --credit fees --amount 1.00 --advice", "forced yes\n", "advice yes\n", "author ")
+
+    def test_a_chart_keeps_its_overdrawn_label_in_a_file(self):
+        self.start()
+        self.set_chart("classes:\n  - match: ann\n    type: liability\n    Overdrawn as: Overdrafts\n")
+        self.set_chart(self.cluster.ledgerctl("chart", "get").stdout)
+        self.assertEqual(json.loads(self.ctl("chart get --json"))["classes"][0]["overdrawn_as"], "Overdrafts")
+
     def test_a_settlement_its_lines_and_totals(self):
         self.start()
 

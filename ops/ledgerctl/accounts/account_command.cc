@@ -46,6 +46,7 @@ std::vector<Flag> AccountFlags() {
        "the account's asset, such as USD/2; needed only if your key cannot read the account"},
       {"limit", "RULE", "none", "none, debits_must_not_exceed_credits or credits_must_not_exceed_debits"},
       {"overdraft", "DECIMAL", "", "how far the balance may go beyond the limit, such as 50.00"},
+      {"force", "", "", "set the limit even if the account is already beyond it"},
       {"side", "SIDE", "both", "what to block: debits, credits or both"},
       {"if-version", "N", "", "change the account only if it still has this version (see `account get`)"},
       {"normal-side", "SIDE", "credit", "the side that increases the balance: credit or debit"},
@@ -225,7 +226,8 @@ absl::StatusOr<std::string> AssetOf(const Arguments& arguments, Client& client) 
 /// `given`: verb, id and what follows them.
 /// Errors: kInvalidArgument  the command line is wrong; others: the account cannot be read
 absl::StatusOr<std::string> PatchOf(const Arguments& arguments, Client& client, const Words& given) {
-  AccountVerb verb{given[0], {given.begin() + 2, given.end()}, arguments.Get("side"), ""};
+  AccountVerb verb{
+      given[0], {given.begin() + 2, given.end()}, arguments.Get("side"), "", arguments.Given("force")};
   if (arguments.Given("limit")) {
     if (verb.words.empty()) verb.words = {arguments.Get("limit")};
     if (verb.words.front() != arguments.Get("limit"))
@@ -322,7 +324,7 @@ CliCommand AccountCommand() {
            {kOneConsistency, Excludes("on", "at local")}},
           {"holds ID", "max all", PrintHolds, {kAllOrMax}},
           {"limit ID [RULE]",
-           "limit overdraft asset if-version dry-run",
+           "limit overdraft force asset if-version dry-run",
            Change,
            {Needs("asset", "overdraft")}},
           {"spending ID",

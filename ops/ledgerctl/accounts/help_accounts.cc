@@ -84,6 +84,7 @@ Examples:
 Usage: ledgerctl account limit ID [RULE] [flags]
 
 RULE is none, debits_must_not_exceed_credits or credits_must_not_exceed_debits. Give RULE, --overdraft or both.
+A limit below the account's debt is declined, unless you add --force. See docs/guides/current-accounts.md.
 
 Examples:
   ledgerctl account limit alice debits_must_not_exceed_credits --overdraft 50.00

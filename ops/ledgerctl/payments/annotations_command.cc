@@ -28,7 +28,7 @@ ExitCode PrintAnnotations(const Arguments& arguments, const ClientAnswer& answer
   if (JsonTrue(*result, "dry_run")) Say("dry run: nothing was changed\n");
   TextTable table({"transaction", JsonText(*result, "transaction_id")});
   table.Add({"version", absl::StrCat(JsonInteger(*result, "version"))});
-  if (result->contains("author")) table.Add({"author", AuthorInWords(*result)});
+  if (result->contains("author")) table.Add({"author", AuthorInWords(*result, "author")});
   if (result->contains("annotations")) table.Add({"annotations", ExactJsonText(result->at("annotations"))});
   WriteTable(table);
   return ExitCode::kOk;

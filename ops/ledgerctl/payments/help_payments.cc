@@ -65,6 +65,7 @@ Usage: ledgerctl transfer capture ID [flags]
 
 ID is the id of the hold. A partial capture releases the rest, unless you add --keep-rest.
 With --amount, give --id as well, so that a retry cannot capture a second part. See docs/guides/card-payments.md.
+With --advice and --amount, you can also capture a hold that has ended. See docs/guides/current-accounts.md.
 
 Examples:
   ledgerctl transfer capture auth-1

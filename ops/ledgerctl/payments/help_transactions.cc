@@ -45,6 +45,7 @@ With --amount, every leg keeps its share, and sources pay in their order. TRANSF
 A leg that you do not name is captured in full, unless you add --only-named. The rest is released, unless you add --keep-rest.
 A share that you do not name follows its rule. In a declared order, an item that you do not name is not captured.
 With amounts, give --id as well, so that a retry cannot capture a second part. See docs/guides/orders.md.
+With --advice and amounts, you can also capture holds that have ended. See docs/guides/current-accounts.md.
 
 Examples:
   ledgerctl transaction capture order-1
@@ -112,7 +113,7 @@ Examples:
 Usage: ledgerctl transaction get ID [flags]
 
 A leg's `amount` is what it was created with. `held`, `captured` and `refunded` show where its money is now.
-A capture, void, adjustment or refund also shows its author.
+A capture, void, adjustment, refund, or forced or approved transaction also shows its author.
 
 Examples:
   ledgerctl transaction get sale-1

@@ -99,6 +99,8 @@ std::vector<Flag> WithPaymentFlags(std::vector<Flag> own) {
        {"personal", "JSON", "", "personal data as a JSON object, stored encrypted; needs --subject"},
        {"dry-run", "", "", "show what would happen, and change nothing"},
        {"force", "", "", "skip balance and spending limits; needs the scope transfers:force"},
+       {"advice", "", "",
+        "like --force, but pass freezes and never count as spending; needs transfers:advice"},
        {"rest", "", "", "refund what earlier refunds have left"},
        {"pending", "", "", "hold the refund until you capture or void it"},
        {"keep-rest", "", "", "keep the rest of the hold for later captures; needs an amount"},

@@ -49,7 +49,7 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
     return JsonText(leg, "kind") == JsonText(legs.front(), "kind");
   });
   TextTable table({"transfer", "name", "debit", "credit", "amount", "asset", "status", "held", "captured",
-                   "refunded", "customer", "paid for", "received for", "kind"});
+                   "refunded", "customer", "paid for", "received for", "kind", "advice"});
   for (const boost::json::object& leg : legs) {
     const QualifiedIds ids = of_transaction.Of(leg);
     const std::string asset = JsonText(leg, "asset");
@@ -61,7 +61,7 @@ void PrintLegs(const boost::json::object& transaction, const QualifiedIds& of_tr
                money(leg.contains("captured") ? "captured" : "posted_amount"), money("refunded"),
                JsonText(leg, "customer") == "none" ? "" : JsonText(leg, "customer"),
                ids.Account("paid_for", "paid_for_ledger"), ids.Account("received_for", "received_for_ledger"),
-               are_alike ? "" : ids.Kind()});
+               are_alike ? "" : ids.Kind(), JsonTrue(leg, "advice") ? "yes" : ""});
   }
   table.DropEmptyColumns();
   WriteTable(table);
@@ -88,9 +88,9 @@ void PrintOrder(const boost::json::object& transaction) {
 
 }  // namespace
 
-std::string AuthorInWords(const boost::json::object& item) {
-  const std::string caller = JsonText(JsonObject(item, "author"), "caller");
-  const std::string person = JsonText(JsonObject(item, "author"), "person");
+std::string AuthorInWords(const boost::json::object& item, std::string_view field) {
+  const std::string caller = JsonText(JsonObject(item, field), "caller");
+  const std::string person = JsonText(JsonObject(item, field), "person");
   return person.empty() || person == caller ? caller : absl::StrCat(person, " with ", caller);
 }
 
@@ -111,13 +111,16 @@ void PrintTransfer(const boost::json::object& transfer) {
   for (const char* name : {"posted_amount", "remaining_amount", "refunded_amount", "refundable_amount"}) {
     if (transfer.if_contains(name) != nullptr) table.Add({name, DecimalAmount(transfer, name)});
   }
-  for (const auto& [name, label] : {std::pair("force", "forced"), std::pair("held_as_one", "held_as_one"),
-                                    std::pair("over_refund", "over_refund")}) {
+  for (const auto& [name, label] :
+       {std::pair("force", "forced"), std::pair("advice", "advice"), std::pair("held_as_one", "held_as_one"),
+        std::pair("over_refund", "over_refund")}) {
     if (JsonTrue(transfer, name)) table.Add({label, "yes"});
   }
   AddSettlementRows(transfer, &table);
   if (transfer.contains("annotations")) table.Add({"annotations", AnnotationsText(transfer)});
-  if (transfer.contains("author")) table.Add({"author", AuthorInWords(transfer)});
+  for (const char* name : {"author", "approved_by"}) {
+    if (transfer.contains(name)) table.Add({name, AuthorInWords(transfer, name)});
+  }
   const boost::json::object& original = JsonObject(transfer, "original");
   for (const std::string name : {"id", "code", "reference"}) {
     if (const std::string text = JsonText(original, name); !text.empty())
@@ -139,7 +142,8 @@ void PrintTransaction(const boost::json::object& transaction, const std::string&
   for (const auto& [name, text] :
        {std::pair("refusal", JsonText(transaction, "refusal")),
         std::pair("committed_at", JsonText(transaction, "committed_at")), std::pair("kind", ids.Kind()),
-        std::pair("author", AuthorInWords(transaction)),
+        std::pair("author", AuthorInWords(transaction, "author")),
+        std::pair("approved_by", AuthorInWords(transaction, "approved_by")),
         std::pair("annotations", AnnotationsText(transaction))}) {
     if (!text.empty()) Say("%s: %s\n", name, text);
   }

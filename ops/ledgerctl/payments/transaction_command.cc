@@ -43,7 +43,7 @@ ExitCode ChangeTransaction(const Arguments& arguments, Client& client) {
 
 Subcommand CreateTransactionAs(std::string_view usage) {
   return {usage,
-          absl::StrCat("timeout notice force asset subject personal customer-pays customer-receives",
+          absl::StrCat("timeout notice force advice asset subject personal customer-pays customer-receives",
                        kWriteFlags),
           CreateTransaction,
           {Needs("notice", "timeout"), Needs("customer-receives", "customer-pays")}};
@@ -63,7 +63,8 @@ CliCommand TransactionCommand() {
            {"keep", "TRANSFER,...", "", "do not refund these legs, such as a booking fee"},
            {"paid-by", "TRANSFER=ACCOUNT,...", "",
             "take the refund of these legs from another account; its class needs pays_refunds"},
-           {"over-refund", "", "", "let a chargeback exceed what is left to refund; needs --force"},
+           {"over-refund", "", "",
+            "let a chargeback exceed what is left to refund; needs --force or --advice"},
            {"if-version", "N", "",
             "change the annotations only if this is their version; 0: only if there never were any"}}),
       kPaymentExitCodes,
@@ -71,16 +72,16 @@ CliCommand TransactionCommand() {
           CreateTransactionAs("create DEBIT,CREDIT,AMOUNT..."),
           CreateTransactionAs("hold DEBIT,CREDIT,AMOUNT..."),
           {"capture ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount only only-named keep-rest over-capture force asset", kWriteFlags),
+           absl::StrCat("amount only only-named keep-rest over-capture force advice asset", kWriteFlags),
            ChangeTransaction},
           {"void ID", "id code reference metadata dry-run", ChangeTransaction},
           {"adjust ID [TRANSFER=AMOUNT...]",
            "amount timeout expected-amount asset id code reference metadata dry-run", ChangeTransaction},
           {"refund|reverse ID [TRANSFER=AMOUNT...]",
-           absl::StrCat("amount rest only only-named pending timeout force keep paid-by over-refund",
+           absl::StrCat("amount rest only only-named pending timeout force advice keep paid-by over-refund",
                         kWriteFlags),
            ChangeTransaction,
-           {Excludes("amount", "rest"), Needs("timeout", "pending"), Needs("over-refund", "force"),
+           {Excludes("amount", "rest"), Needs("timeout", "pending"), Needs("over-refund", "force advice"),
             Excludes("over-refund", "rest pending")}},
           {"cancel ID", "",
            +[](const Arguments& arguments, Client& client) {

@@ -67,20 +67,21 @@ ExitCode GetPersonal(const Arguments& arguments, Client& client) {
 }
 
 Subcommand CreateTransferAs(std::string_view usage) {
-  return {usage,
-          absl::StrCat(
-              "debit credit amount up-to min-balance force execute-on retry-until asset subject personal",
-              kWriteFlags),
-          Pay,
-          {Needs("retry-until", "execute-on"), Needs("min-balance", "up-to"),
-           Excludes("execute-on", "up-to date"), Excludes("force", "up-to execute-on")}};
+  return {
+      usage,
+      absl::StrCat(
+          "debit credit amount up-to min-balance force advice execute-on retry-until asset subject personal",
+          kWriteFlags),
+      Pay,
+      {Needs("retry-until", "execute-on"), Needs("min-balance", "up-to"),
+       Excludes("execute-on", "up-to date"), Excludes("force advice", "up-to execute-on")}};
 }
 
 Subcommand CaptureAs(std::string_view usage) {
   return {usage,
-          absl::StrCat("amount keep-rest over-capture force asset", kWriteFlags),
+          absl::StrCat("amount keep-rest over-capture force advice asset", kWriteFlags),
           Resolve,
-          {Needs("keep-rest over-capture asset", "amount")}};
+          {Needs("keep-rest over-capture advice asset", "amount")}};
 }
 
 }  // namespace
@@ -94,10 +95,11 @@ CliCommand TransferCommand() {
       {
           CreateTransferAs("create"),
           {"hold",
-           absl::StrCat("debit credit amount up-to min-balance force timeout notice asset subject personal",
-                        kWriteFlags),
+           absl::StrCat(
+               "debit credit amount up-to min-balance force advice timeout notice asset subject personal",
+               kWriteFlags),
            Pay,
-           {Needs("notice", "timeout"), Needs("min-balance", "up-to"), Excludes("force", "up-to")}},
+           {Needs("notice", "timeout"), Needs("min-balance", "up-to"), Excludes("force advice", "up-to")}},
           {"settle",
            absl::StrCat("debit credit amount until reserve-rate reserve-days reserve-of-net min-amount "
                         "fee-account fee-rate fee-fixed pending asset subject personal",
@@ -113,7 +115,7 @@ CliCommand TransferCommand() {
           CaptureAs("capture ID"),
           {"void ID", "id code reference metadata dry-run", Resolve},
           {"refund|reverse ID",
-           absl::StrCat("amount rest pending timeout force asset", kWriteFlags),
+           absl::StrCat("amount rest pending timeout force advice asset", kWriteFlags),
            Resolve,
            {Excludes("amount pending", "rest"), Needs("asset", "amount rest"), Needs("timeout", "pending")}},
           {"cancel ID", "",

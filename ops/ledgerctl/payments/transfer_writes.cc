@@ -60,6 +60,7 @@ TransferFields WithNotes(const Arguments& arguments, TransferFields transfer) {
   transfer.subject = arguments.Get("subject");
   transfer.personal = arguments.Get("personal");
   transfer.force = arguments.Given("force");
+  transfer.advice = arguments.Given("advice");
   return transfer;
 }
 
@@ -138,7 +139,8 @@ absl::StatusOr<FollowUpFields> FollowUpOfFlags(const Arguments& arguments, const
                            .concerns = arguments.Get("concerns"),
                            .force = arguments.Given("force"),
                            .over_capture = arguments.Given("over-capture"),
-                           .pending = arguments.Given("pending")};
+                           .pending = arguments.Given("pending"),
+                           .advice = arguments.Given("advice")};
   std::optional<Amount> amount;
   TransferFields expiry{};
   absl::Status status = ReadAmountFlag(arguments, "amount", asset, &amount);

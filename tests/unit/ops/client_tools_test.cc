@@ -532,6 +532,7 @@ TEST(ChangeWords, BecomeTheBodyOfAPatch) {
   EXPECT_EQ(body({"limit", {}, "both", "5000"}), R"({"overdraft":"5000"})");
   EXPECT_EQ(body({"limit", {"debits_must_not_exceed_credits"}, "both", "50"}),
             R"({"limit":"debits_must_not_exceed_credits","overdraft":"50"})");
+  EXPECT_EQ(body({"limit", {}, "both", "0", true}), R"({"overdraft":"0","force":true})");
   EXPECT_EQ(body({"freeze", {}, "debits", ""}), R"({"frozen":"debits"})");
   EXPECT_EQ(body({"unfreeze", {}, "both", ""}), R"({"frozen":"none"})");
   EXPECT_EQ(body({"close", {}, "both", ""}), R"({"status":"closed"})");

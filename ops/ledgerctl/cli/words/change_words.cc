@@ -20,6 +20,7 @@ absl::StatusOr<std::string> LimitJson(const AccountVerb& verb) {
   if (!verb.words.empty()) AppendJsonString(&out.append("\"limit\":"), verb.words.front());
   if (!verb.overdraft.empty())
     absl::StrAppend(&out, out == "{" ? "" : ",", "\"overdraft\":\"", verb.overdraft, "\"");
+  if (verb.force) out += R"(,"force":true)";
   return out + "}";
 }
 

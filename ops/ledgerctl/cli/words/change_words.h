@@ -14,6 +14,7 @@ struct AccountVerb {
   std::vector<std::string> words;  // behind the id
   std::string side;                // --side
   std::string overdraft;           // --overdraft in minor units; empty: as it is
+  bool force = false;              // --force
 };
 
 /// The body of the PATCH that does it.
