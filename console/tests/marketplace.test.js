@@ -46,6 +46,10 @@ test("a report is translated only when every currency has a closing rate", () =>
   assert.equal(translationOf({ ...query, "rate.JPY/0": "0,007" }, assets, kinds, 0), undefined);
 });
 
+test("a currency with two scales is not guessed", () => {
+  assert.deepEqual(["eur", "EUR/8", "eur/2", "USD"].map((typed) => assetOf(typed, ["EUR/2", "EUR/8", "USD/2"])), [undefined, "EUR/8", "EUR/2", "USD/2"]);
+});
+
 test("the rows of a payout's calculation add up to its amount, also for an account in debt", () => {
   const sum = (rows) => rows.reduce((total, { amount }) => total + amount, 0n);
   assert.equal(sum(figuresOf({ brought_forward: "300", credits: "1000", debits: "200", reserved: "100", carried_forward: "50" }, { rate: "10/100", days: 30 })), 950n);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { source } from "./source.js";
 
-const { amountText, decimalMark, parseAmount, plainAmount } = await source("words/amounts.ts");
+const { amountText, decimalMark, labelOf, parseAmount, plainAmount } = await source("words/amounts.ts");
 const { businessDay, isDay, timeText } = await source("words/days.ts");
 const { csvFile } = await source("words/csv.ts");
 const { parseQuestion, readingsOf } = await source("support/question.ts");
@@ -10,6 +10,11 @@ const { EVENT_TYPES, eventTypesText } = await source("developers/words.ts");
 const { askedText, reasonText } = await source("support/asked.ts");
 
 const plain = (text) => text.replace(/\s/g, " ");
+
+test("an asset is named with its scale only if another one has its code", () => {
+  const assets = ["EUR/2", "EUR/8", "USD/2"];
+  assert.deepEqual(assets.map((asset) => labelOf(asset, assets)), ["EUR/2", "EUR/8", "USD"]);
+});
 
 test("an amount has all digits of its asset, one mark, and thin spaces", () => {
   assert.equal(amountText("150000", "EUR/2", { mark: "." }), "1\u202f500.00\u00a0EUR");
@@ -103,6 +108,7 @@ test("a request for a second person names amounts as people write them", () => {
   const amounts = [...refund.amounts, { ledger: "main", asset: "KRW/0", amount: "5", max_amount: "9" }, { ledger: "other", asset: "JPY/0", amount: "1" }];
   assert.equal(plain(askedText({ ...refund, amounts, path: "/v1/ledgers/main/transactions" })), "Post a transaction that skips limits (150 000 JPY and up to 9 KRW)");
   assert.equal(plain(askedText({ ...refund, has_more_amounts: true, path: "/v1/ledgers/main/transfers/7/post" })), "Capture 7 and skip limits (150 000 JPY and other assets)");
+  assert.equal(plain(askedText({ ...refund, reason: "it is a manual entry", path: "/v1/ledgers/main/transfers" })), "Post a manual entry (150 000 JPY)");
   assert.equal(askedText({ method: "PATCH", path: "/v1/ledgers/main/accounts/periods", reason: "" }), "Change the limits of periods");
   assert.equal(plain(askedText({ method: "POST", path: "/v1/ledgers/accounts/periods", reason: "", request: { body: { through: "2026-11-30" } } })), "Close the period ending 30 Nov 2026");
 });

@@ -1,11 +1,12 @@
 import { useState } from "preact/hooks";
 import { request } from "../api/calls";
 import { type Mutation, renewable, useMutation } from "../api/mutations";
-import { may } from "../api/session";
+import type { Problem } from "../api/problem";
+import { may, mayEnter } from "../api/session";
 import type { Schemas } from "../api/types";
 import { MutationStatus } from "../parts/mutation-status";
 import { AmountField, Choice, typedAmount } from "../parts/fields";
-import { Form, useOpenForm } from "../parts/form";
+import { Checkbox, Form, useOpenForm } from "../parts/form";
 import { PaymentLink } from "../support/links";
 import { declineText } from "../transactions/decline";
 import { amountText } from "../words/amounts";
@@ -35,13 +36,14 @@ function FreezeForm(props: Props) {
   return (
     <Form title="Freeze or unfreeze" button={what} mutation={mutation} onClose={onClose} onSubmit={frozen === account.frozen ? undefined : () => change(props, what, { frozen })}>
       <Choice label="Block" value={frozen} options={options} onChange={setFrozen} />
-      <p class="lesser">A freeze also blocks new holds and captures. Existing holds can still be voided or expire. No money moves.</p>
+      <p class="lesser">A freeze also blocks new holds and captures, but not advices. Existing holds can still be voided or expire. No money moves.</p>
     </Form>
   );
 }
 
 const AMOUNTS = { overdraft: "Overdraft", payment: "Limit per payment", day: "Daily spending limit", month: "Monthly spending limit" };
 type Name = keyof typeof AMOUNTS;
+const FORCE = "Apply even if the account is already beyond this limit";
 
 function LimitsForm(props: Props) {
   const { account, mutation, onClose } = props;
@@ -49,15 +51,18 @@ function LimitsForm(props: Props) {
   const before: Record<Name, string | null> = { overdraft: account.overdraft === "0" ? null : account.overdraft, payment: spending?.payment?.toString() ?? null, day: spending?.day?.toString() ?? null, month: spending?.month?.toString() ?? null };
   const [limit, setLimit] = useState(account.limit);
   const [texts, setTexts] = useState<Partial<Record<Name, string>>>({});
+  const [force, setForce] = useState(false);
   const textOf = (name: Name) => texts[name] ?? (before[name] === null ? "" : amountText(before[name], asset, { bare: true }));
   // Null: no limit. Undefined: the text is not an amount.
   const valueOf = (name: Name) => (texts[name] === undefined ? before[name] : textOf(name).trim() === "" ? null : typedAmount(textOf(name), asset)?.toString());
   const names = (Object.keys(AMOUNTS) as Name[]).filter((name) => name !== "overdraft" || limit !== "none");
   const changed = names.filter((name) => valueOf(name) !== before[name]);
+  const canForce = limit !== "none" && (limit !== account.limit || changed.includes("overdraft"));
   // Only what was edited is sent, so that a colleague's change of another field stays.
   const body: Change = {
     ...(limit !== account.limit && { limit }),
     ...(changed.includes("overdraft") && { overdraft: valueOf("overdraft") ?? "0" }),
+    ...(canForce && force && { force }),
     ...(changed.some((name) => name !== "overdraft") && { spending: { payment: valueOf("payment"), day: valueOf("day"), month: valueOf("month") } }),
   };
   const isReady = Object.keys(body).length > 0 && names.every((name) => valueOf(name) !== undefined);
@@ -67,6 +72,7 @@ function LimitsForm(props: Props) {
       {names.map((name) => (
         <AmountField key={name} label={AMOUNTS[name]} asset={asset} value={textOf(name)} onInput={(text) => setTexts({ ...texts, [name]: text })} placeholder="None" readOnly={mutation.busy} />
       ))}
+      {canForce && <Checkbox checked={force} onChange={setForce}>{FORCE}</Checkbox>}
     </Form>
   );
 }
@@ -78,10 +84,14 @@ export function AccountActions({ ledger, account, today }: { ledger: string; acc
   const button = (which: NonNullable<typeof form>, words: string) => (
     <button type="button" aria-expanded={form === which} aria-disabled={mutation.busy} onClick={() => show(which)}>{words} …</button>
   );
-  const [changes, posts] = [may("accounts:correct"), may("transfers:post", "transfers:read")];
+  const [changes, posts] = [may("accounts:correct"), mayEnter() && may("transfers:read")];
   if (account.status === "closed" || !(changes || posts)) return null;
-  const done = ({ id }: Schemas["Transfer"]) =>
-    mutation.input?.request.method === "patch" ? "The account was changed." : <>The <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink> was posted.</>;
+  const isChange = mutation.input?.request.method === "patch";
+  const done = ({ id }: Schemas["Transfer"]) => (isChange ? "The account was changed." : <>The <PaymentLink ledger={ledger} id={id}>adjustment</PaymentLink> was posted.</>);
+  const failed = (problem: Problem) =>
+    isChange && ["insufficient_funds", "credit_limit_exceeded"].includes(problem.code)
+      ? `The account is already beyond this limit, so nothing was changed. To set it anyway, tick “${FORCE}”.`
+      : declineText(problem);
   return (
     <>
       <div class="actions no-print">
@@ -92,7 +102,7 @@ export function AccountActions({ ledger, account, today }: { ledger: string; acc
       {form === "freeze" && <FreezeForm {...props} />}
       {form === "limits" && <LimitsForm {...props} />}
       {form === "adjustment" && <TransferForm {...props} today={today} />}
-      <MutationStatus mutation={mutation} done={done} failed={declineText} />
+      <MutationStatus mutation={mutation} done={done} failed={failed} />
     </>
   );
 }

@@ -30,7 +30,7 @@ function OpenForm({ ledger, mutation, onClose }: { ledger: string; mutation: Mut
   const code = typedCode.trim().toUpperCase();
   const sums = useRead(async (signal) => (may("accounts:read") ? readSums({ ledger }, signal) : []), [ledger]);
   const used = assetsOf(sums.data ?? []).filter((asset) => codeOf(asset) === code).map((asset) => String(scaleOf(asset)));
-  const typedScale = chosenScale ?? (requiredAsset && codeOf(requiredAsset) === code ? String(scaleOf(requiredAsset)) : used[0]) ?? usualScale(code);
+  const typedScale = chosenScale ?? (requiredAsset && codeOf(requiredAsset) === code ? String(scaleOf(requiredAsset)) : used.length > 1 ? "" : used[0]) ?? usualScale(code);
   const isOther = used.length > 0 && !used.includes(typedScale);
   const normal_side = chosenSide ?? requiredSide ?? sideOf(ofClass?.type);
   const hasFloor = chosenFloor ?? (requiredLimit === undefined || requiredLimit === floorOf(normal_side));
@@ -42,7 +42,7 @@ function OpenForm({ ledger, mutation, onClose }: { ledger: string; mutation: Mut
     <Form title="Open an account" button="Open account" mutation={mutation} onClose={onClose} onSubmit={isId(id) && isCode && isScale ? open : undefined}>
       <Field label="Account name" value={name} onInput={setName} maxLength={128} hint={hint} wrong={id !== "" && !isId(id) && "Use only letters, digits and . : @ _ -"} />
       <Field label="Currency" value={typedCode} onInput={setCode} maxLength={16} hint="Such as EUR." wrong={code !== "" && !isCode && "Use only letters and digits."} />
-      <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint={isOther ? `The other ${code} accounts have ${used[0]}. This account could not pay them.` : "2 for EUR and USD, 0 for JPY."} wrong={!isScale && "Enter a whole number."} />
+      <Field label="Decimal places" value={typedScale} onInput={setScale} inputMode="numeric" hint={isOther ? `The other ${code} accounts have ${used.join(" or ")}.${typedScale && " This account could not pay them."}` : "2 for EUR and USD, 0 for JPY."} wrong={!isScale && (used.length > 1 ? `Enter ${used.join(" or ")}.` : "Enter a whole number.")} />
       <Choice label="Normal side" value={normal_side} options={SIDES} onChange={setSide} />
       <Checkbox checked={hasFloor} onChange={setFloor}>The balance cannot go below zero</Checkbox>
       <p class="lesser">You cannot change the name, currency or normal side later.</p>

@@ -3,7 +3,7 @@ import { call, request } from "../api/calls";
 import type { Mutation } from "../api/mutations";
 import { useRead } from "../api/read";
 import { requestId } from "../api/request-id";
-import { may, userName } from "../api/session";
+import { may } from "../api/session";
 import type { Schemas } from "../api/types";
 import { AmountField, Choice, DayField, Field, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
@@ -12,6 +12,7 @@ import { Text } from "../parts/text";
 import { approvalNeededText } from "../support/asked";
 import { PaymentLink } from "../support/links";
 import { isId } from "../support/question";
+import { entryMetadata } from "../transactions/authors";
 import { BalancePreview, readPreview } from "../transactions/balance-preview";
 import { declineText } from "../transactions/decline";
 import { amountText } from "../words/amounts";
@@ -75,7 +76,7 @@ export function TransferForm({ ledger, account: { id, asset, normal_side }, toda
       const body = { id: (await findId()).id, ...sent, reference };
       // Other metadata starts a new approval. The id must stay, or a colleague could post the same transfer under the old one.
       const post = (declined?: string) =>
-        request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, { ...body, metadata: { console_user: userName(), ...(declined && { declined_approval: declined }) } });
+        request("post", "/v1/ledgers/{ledger}/transfers", { ledger }, { ...body, metadata: entryMetadata(force, declined) });
       return { what, whether: "money moved", request: post(), afterDecline: post };
     });
   const directions = normal_side === "credit" ? { credit: "Increase the balance (credit)", debit: "Decrease the balance (debit)" } : { debit: "Increase the balance (debit)", credit: "Decrease the balance (credit)" };

@@ -181,6 +181,11 @@ export function may(...scopes: Scope[]): boolean {
   return scopes.every((scope) => session.value?.caller.scopes.includes(scope));
 }
 
+/** Whether a manual entry can be sent. With only `transfers:propose`, it waits for approval. */
+export function mayEnter(): boolean {
+  return may("transfers:post") || may("transfers:propose");
+}
+
 /** Whether the rights reach this ledger; `*` asks for all, as routes without a ledger in their path do. */
 export function reaches(ledger: string): boolean {
   return (session.value?.caller.ledgers ?? []).some((own) => (own.endsWith("*") ? ledger.startsWith(own.slice(0, -1)) : own === ledger));

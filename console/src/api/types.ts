@@ -35,5 +35,5 @@ export type Scope =
   | `metrics:read`
   | `periods:close`
   | `personal:${"read" | "forget"}`
-  | `transfers:${"read" | "post" | "correct" | "annotate" | "force"}`
+  | `transfers:${"read" | "post" | "correct" | "annotate" | "force" | "advice" | "propose"}`
   | `webhooks:write`;

@@ -6,7 +6,7 @@ import { type Mutation, useMutation } from "../api/mutations";
 import { absent } from "../api/problem";
 import { useRead } from "../api/read";
 import { requestId } from "../api/request-id";
-import { may, userName } from "../api/session";
+import { may } from "../api/session";
 import type { Schemas } from "../api/types";
 import type { PageProps } from "../frame/page";
 import { Amount } from "../parts/amount";
@@ -18,6 +18,7 @@ import { Shown } from "../parts/shown";
 import { approvalNeededText } from "../support/asked";
 import { TransactionLink } from "../support/links";
 import { isId } from "../support/question";
+import { entryMetadata } from "../transactions/authors";
 import { BalancePreview, readPreview } from "../transactions/balance-preview";
 import { declineText } from "../transactions/decline";
 import { businessDay } from "../words/days";
@@ -128,7 +129,7 @@ function EntryForm({ ledger, today, mutation, onClose }: { ledger: string; today
     mutation.run(async () => {
       const { id } = await findId();
       // Other metadata starts a new approval. The id must stay, or a colleague could post the same entry under the old one.
-      const post = (declined?: string) => request("post", ROUTE, { ledger }, { id, ...sent, metadata: { console_user: userName(), ...(declined && { declined_approval: declined }) } });
+      const post = (declined?: string) => request("post", ROUTE, { ledger }, { id, ...sent, metadata: entryMetadata(force, declined) });
       return { what, whether: "money moved", request: post(), afterDecline: post };
     });
   return (

@@ -12,7 +12,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { amountText, codeOf, counted, plainAmount } from "../words/amounts";
+import { amountText, counted, labelsOfRows, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { businessDay, dayText, isDay, timeText, zoneText } from "../words/days";
 import { Closing } from "./closing";
@@ -31,10 +31,11 @@ async function trialBalanceFile(ledger: string, on: string): Promise<Blob> {
   const rows = await allRows((cursor) =>
     get("/v1/ledgers/{ledger}/trial-balance/accounts", cursor ? { ledger, cursor, limit: 1000 } : { ledger, on, limit: 1000 }, { timeoutMs: 25_000 }),
   );
+  const label = labelsOfRows(rows);
   const line = (row: AccountRow) => {
     const more = excess(row);
     const amounts = [row.debits_posted, row.credits_posted, more > 0n ? more : 0n, more < 0n ? -more : 0n];
-    return [ledger, on, row.account, codeOf(row.asset), ...amounts.map((minor) => ({ numeric: plainAmount(minor, row.asset) }))];
+    return [ledger, on, row.account, label(row.asset), ...amounts.map((minor) => ({ numeric: plainAmount(minor, row.asset) }))];
   };
   return csvFile([["ledger", "day", "account", "currency", "debits", "credits", "debit balance", "credit balance"], ...rows.map(line)]);
 }
@@ -149,7 +150,7 @@ export default function Month({ ledger, query, zone, rules }: PageProps) {
         caption="Totals"
         rows={sums.data?.data ?? []}
         columns={[
-          { head: "Accounts", cell: (sum) => `${counted(sum.accounts, "account")} in ${codeOf(sum.asset)}` },
+          { head: "Accounts", cell: (sum) => `${counted(sum.accounts, "account")} in ${labelsOfRows(sums.data?.data ?? [])(sum.asset)}` },
           { head: "Debits", numeric: true, cell: (sum) => <Amount of={sum.debits_posted} asset={sum.asset} /> },
           { head: "Credits", numeric: true, cell: (sum) => <Amount of={sum.credits_posted} asset={sum.asset} /> },
           { head: "Debit balances", numeric: true, cell: (sum) => <Amount of={sum.debit_balances} asset={sum.asset} /> },

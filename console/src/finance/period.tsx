@@ -11,7 +11,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Facts, Pager, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { codeOf, plainAmount } from "../words/amounts";
+import { labelsOfRows, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { isDay, timeText, zoneText } from "../words/days";
 import "./finance.css";
@@ -26,9 +26,10 @@ const LONG_TIMEOUT = { timeoutMs: 25_000 };
 
 function reportFile({ ledger, from, through, accounts }: Report): Blob {
   const amounts = (row: Row) => [row.opening, row.debits, row.credits, row.closing].map((minor) => ({ numeric: plainAmount(minor, row.asset) }));
+  const label = labelsOfRows(accounts);
   return csvFile([
     ["ledger", "from", "through", "account", "currency", "side", "opening", "debits", "credits", "closing"],
-    ...accounts.map((row) => [ledger, from, through, row.account, codeOf(row.asset), row.normal_side, ...amounts(row)]),
+    ...accounts.map((row) => [ledger, from, through, row.account, label(row.asset), row.normal_side, ...amounts(row)]),
   ]);
 }
 

@@ -19,6 +19,8 @@ export interface Page {
   title: string;
   /** Who lacks one of these is shown neither the page nor the way to it. */
   needs: Scope[];
+  /** For a permission that one of several scopes gives. */
+  needsAlso?: () => boolean;
   /** It calls routes that need rights on all ledgers. */
   allLedgers?: boolean;
   /** It is about no ledger, and is drawn even when none can be read. */

@@ -16,7 +16,7 @@ export const GROUPS = [
 export const PAGES: Page[] = GROUPS.flatMap((group) => group.pages);
 
 export function isAllowed(page: Page): boolean {
-  return may(...page.needs) && (!page.allLedgers || reaches("*"));
+  return may(...page.needs) && (page.needsAlso?.() ?? true) && (!page.allLedgers || reaches("*"));
 }
 
 const loaded = new Map<Page, ComponentType<PageProps>>();

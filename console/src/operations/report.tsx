@@ -11,7 +11,7 @@ import { Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { Facts, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { codeOf, counted, countText } from "../words/amounts";
+import { counted, countText, labelsOfRows } from "../words/amounts";
 import { timeText, zoneText } from "../words/days";
 import "./operations.css";
 import { VERDICTS } from "./words";
@@ -52,6 +52,7 @@ function Totals({ report }: { report: Report }) {
     numeric: true,
     cell: (sums: Sums) => <Amount of={sums[field]} asset={sums.asset} bare />,
   });
+  const label = labelsOfRows(report.totals ?? report.assets);
   return (
     <Table
       caption={report.totals ? "Totals for all ledgers" : "Totals by ledger"}
@@ -59,7 +60,7 @@ function Totals({ report }: { report: Report }) {
       empty="No accounts existed at the time of the audit."
       columns={[
         !report.totals && { head: "Ledger", cell: ({ ledger }) => ledger },
-        { head: "Currency", cell: ({ asset }) => codeOf(asset) },
+        { head: "Currency", cell: ({ asset }) => label(asset) },
         { head: "Accounts", numeric: true, cell: ({ accounts }) => countText(accounts) },
         amount("Debits", "debits_posted"),
         amount("Credits", "credits_posted"),

@@ -10,7 +10,7 @@ import { DayChart } from "../parts/day-chart";
 import { Choice } from "../parts/fields";
 import { Shown } from "../parts/shown";
 import { timeOf } from "../support/find";
-import { codeOf, counted } from "../words/amounts";
+import { counted, labelOf } from "../words/amounts";
 import { addDays, businessDay, lastDays } from "../words/days";
 import { type Measure, measuresOf } from "./measures";
 
@@ -22,7 +22,7 @@ function readSumsOn(ledger: string, on: string, byClass: boolean, signal: AbortS
   return allRows((cursor) => get("/v1/ledgers/{ledger}/balances", cursor ? { ledger, cursor } : { ledger, on, group_by, limit: 1000 }, { signal }) as Promise<PageOf<Sum>>);
 }
 
-function MeasureChart({ ledger, days, byClass, asset, measure: { label, note, of } }: { ledger: string; days: string[]; byClass: boolean; asset: string; measure: Measure }) {
+function MeasureChart({ ledger, days, byClass, asset, assets, measure: { label, note, of } }: { ledger: string; days: string[]; byClass: boolean; asset: string; assets: string[]; measure: Measure }) {
   const read = useRead(async (signal) => {
     if (of) return { sums: await Promise.all([addDays(days[0] ?? "", -1), ...days].map((day) => readSumsOn(ledger, day, byClass, signal))) };
     return { incomes: await Promise.all(days.map((day) => get("/v1/ledgers/{ledger}/reports/income-statement", { ledger, from_date: day, until_date: day }, { signal }))) };
@@ -35,7 +35,7 @@ function MeasureChart({ ledger, days, byClass, asset, measure: { label, note, of
         const values = days.map((day, index) => ({ day, value: valueOf(index) }));
         return (
           <>
-            <DayChart title={`${label} per day, in ${codeOf(asset)}`} days={values} asset={asset} shape="bars" />
+            <DayChart title={`${label} per day, in ${labelOf(asset, assets)}`} days={values} asset={asset} shape="bars" />
             <p class="lesser small"><Amount of={values.reduce((all, { value }) => all + value, 0n)} asset={asset} /> in total. {note}</p>
           </>
         );
@@ -60,10 +60,10 @@ function Amounts({ ledger, rules, query }: PageProps) {
         const measure = measures.find(({ key }) => key === query.volume) ?? measures[0];
         return (
           <>
-            <MeasureChart ledger={ledger} days={lastDays(today, DAYS)} byClass={classes.length > 0} asset={asset} measure={measure} />
+            <MeasureChart ledger={ledger} days={lastDays(today, DAYS)} byClass={classes.length > 0} asset={asset} assets={assets} measure={measure} />
             <div class="filters">
               {measures.length > 1 && <Choice label="Chart shows" value={measure.key} options={Object.fromEntries(measures.map(({ key, label }) => [key, label]))} onChange={(volume) => setQuery({ volume })} />}
-              {assets.length > 1 && <Choice label="Currency" value={asset} options={Object.fromEntries(assets.map((one) => [one, codeOf(one)]))} onChange={(one) => setQuery({ asset: one })} />}
+              {assets.length > 1 && <Choice label="Currency" value={asset} options={Object.fromEntries(assets.map((one) => [one, labelOf(one, assets)]))} onChange={(one) => setQuery({ asset: one })} />}
             </div>
           </>
         );

@@ -7,6 +7,8 @@ export interface Line {
   name: string;
   /** The pattern of the class that the line sums. */
   match?: string;
+  /** It sums only the overdrawn accounts of that class, which belong to the other side of the sheet. */
+  overdrawn?: boolean;
   amounts: bigint[];
 }
 
@@ -25,9 +27,11 @@ function unlessZero(...lines: Line[]): Line[] {
 
 /** A heading, a line for each class of the type that any period has, `more` lines and a total. */
 function section<Field extends string>(items: Items<Record<NoInfer<Field>, string> & { classes: Schemas["ReportClasses"] }>, type: AccountType, total: Field, more: Line[] = []): Line[] {
-  const amounts = items.map((item) => new Map(item?.classes.map(({ match, amount }) => [match, BigInt(amount)])));
-  const names = new Map(items.flatMap((item) => item?.classes ?? []).filter((one) => one.type === type).map(({ match, name }) => [match, name ?? match]));
-  const classes = [...names].map(([match, name]): Line => ({ kind: "class", name, match, amounts: amounts.map((one) => one.get(match) ?? 0n) }));
+  // A class with overdrawn accounts has two lines with one pattern, but they are of different types.
+  const periods = items.map((item) => new Map(item?.classes.filter((one) => one.type === type).map((one) => [one.match, one])));
+  const classes = [...new Map(periods.flatMap((period) => [...period])).values()].map(
+    ({ match, name = match, overdrawn }): Line => ({ kind: "class", name, match, overdrawn, amounts: periods.map((period) => BigInt(period.get(match)?.amount ?? 0)) }),
+  );
   return [{ kind: "heading", name: TYPES[type], amounts: [] }, ...classes, ...more, line<Field>("total", `Total ${TYPES[type].toLowerCase()}`, items, total)];
 }
 

@@ -2,8 +2,8 @@ import { useState } from "preact/hooks";
 import { type Query, setQuery } from "../frame/router";
 import { Field } from "../parts/fields";
 import { Form } from "../parts/form";
-import { codeOf } from "../words/amounts";
-import { assetOf, isRate, RATE_NAMES, type RateKind, rateKey } from "./translation";
+import { labelOf } from "../words/amounts";
+import { assetOf, assetsWithCode, isRate, RATE_NAMES, type RateKind, rateKey } from "./translation";
 
 interface Props {
   query: Query;
@@ -16,9 +16,12 @@ interface Props {
 }
 
 export function RatesForm({ query, assets, kinds, periods, onClose }: Props) {
-  const [currency, setCurrency] = useState(query.in ?? codeOf(assets[0] ?? ""));
+  const [currency, setCurrency] = useState(query.in ?? labelOf(assets[0] ?? "", assets));
   const [texts, setTexts] = useState(query);
   const target = assetOf(currency, assets);
+  const meant = assetsWithCode(currency, assets);
+  const fault = meant.length > 1 ? `Enter ${meant.join(" or ")}.` : "Use only letters and digits.";
+  const label = (asset: string) => labelOf(asset, [...assets, target ?? ""]);
   const groups = periods.flatMap((name, period) => assets.filter((asset) => target && asset !== target).map((asset) => ({ name, period, asset, keys: kinds.map((kind) => rateKey(kind, asset, period)) })));
   const textOf = (key = "") => texts[key]?.trim() ?? "";
   // The closing rate comes first. Only the second period can go without it, and only if it has no other rate.
@@ -35,10 +38,10 @@ export function RatesForm({ query, assets, kinds, periods, onClose }: Props) {
   return (
     <div class="wide">
       <Form title="Show in one currency" button="Apply rates" mutation={{ busy: false }} onClose={onClose} onSubmit={target && groups.every(isComplete) ? apply : undefined}>
-        <Field label="Report currency" value={currency} onInput={changeCurrency} maxLength={19} hint="Such as USD." wrong={currency.trim() !== "" && !target && "Use only letters and digits."} />
+        <Field label="Report currency" value={currency} onInput={changeCurrency} maxLength={19} hint="Such as USD." wrong={currency.trim() !== "" && !target && fault} />
         {groups.map(({ name, period, asset, keys }) => (
           <fieldset key={`${period} ${asset}`} class="field-row">
-            <legend>1 {codeOf(asset)} in {codeOf(target ?? "")}{periods.length > 1 && `, ${name}`}{period > 0 && " (leave empty to use the rates above)"}</legend>
+            <legend>1 {label(asset)} in {label(target ?? "")}{periods.length > 1 && `, ${name}`}{period > 0 && " (leave empty to use the rates above)"}</legend>
             {kinds.map((kind, index) => {
               const key = keys[index] ?? "";
               const wrong = textOf(key) !== "" && !isRate(textOf(key)) && "Enter a number such as 1.085, with a point and no other separator.";

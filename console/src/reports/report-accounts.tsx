@@ -24,13 +24,16 @@ export default function ReportAccounts({ ledger, id: match, query, rules }: Page
     const ofClass = chart?.classes.find((one) => one.match === match);
     if (!ofClass) return undefined;
     const range = { ledger, from, until, prefix: prefixOfPattern(match) || undefined, cursor: query.cursor };
-    const page = await readMovements(range, ({ account }) => matchesPattern(match, account), signal);
+    const isSplit = !from && ofClass.overdrawn_as !== undefined;
+    const isOverdrawn = isSplit && query.overdrawn === "true";
+    const page = await readMovements(range, (end) => matchesPattern(match, end.account) && (!isSplit || netOf(end, ofClass.type) < 0n === isOverdrawn), signal);
     const code = chart?.closing_code;
     const closed = from && code && rules && may("transfers:read") ? await readClosed(rules, code, page.data.map(({ account }) => account), from, until, signal) : undefined;
     const amountOf = (end: AccountMovement) => netOf(end, ofClass.type) - netOf(end.before, ofClass.type) - (closed ? netOf(closed(end.account), ofClass.type) : 0n);
     const note = from && code && (closed ? " Closing entries are left out." : " Unlike the income statement, these amounts include closing entries.");
-    return { ofClass, page, note, rows: page.data.map((end) => ({ ...end, amount: amountOf(end) })) };
-  }, [ledger, match, from, until, query.cursor]);
+    const name = (isOverdrawn ? ofClass.overdrawn_as : ofClass.name) ?? match;
+    return { name, page, note, rows: page.data.map((end) => ({ ...end, amount: isOverdrawn ? -amountOf(end) : amountOf(end) })) };
+  }, [ledger, match, from, until, query.cursor, query.overdrawn]);
   const back = from ? <a href={href(ledger, "income-statement", "", { from, until })}>Income statement</a> : <a href={href(ledger, "balance-sheet", "", { on: until })}>Balance sheet</a>;
   const days = { from: from ?? `${until.slice(0, 8)}01`, until, view: "book" };
   return (
@@ -38,7 +41,7 @@ export default function ReportAccounts({ ledger, id: match, query, rules }: Page
       {(found) =>
         found ? (
           <>
-            <Headline about={back} title={<><Text>{found.ofClass.name ?? match}</Text>{from ? `, ${dayText(from)} to` : " at the end of"} {dayText(until)}</>}>
+            <Headline about={back} title={<><Text>{found.name}</Text>{from ? `, ${dayText(from)} to` : " at the end of"} {dayText(until)}</>}>
               Open an account to see its statement lines.{found.note}
             </Headline>
             <div class="report">

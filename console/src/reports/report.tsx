@@ -13,7 +13,7 @@ import { Notice } from "../parts/notice";
 import { Shown } from "../parts/shown";
 import { type Column, Table } from "../parts/table";
 import { Text } from "../parts/text";
-import { codeOf, plainAmount } from "../words/amounts";
+import { codeOf, labelOf, plainAmount } from "../words/amounts";
 import { type CsvCell, csvFile } from "../words/csv";
 import { dayText } from "../words/days";
 import { comparedWith, type Period } from "./comparison";
@@ -47,6 +47,7 @@ interface Props<Item> {
 
 interface Sheet {
   asset: string;
+  label: string;
   lines: Line[];
 }
 
@@ -63,9 +64,10 @@ function changeOf({ amounts: [now, then] }: Line): bigint | undefined {
   return now === undefined || then === undefined ? undefined : now - then;
 }
 
-function SheetTable({ ledger, periods, sheet: { asset, lines } }: { ledger: string; periods: Period[]; sheet: Sheet }) {
+function SheetTable({ ledger, periods, sheet: { asset, label, lines } }: { ledger: string; periods: Period[]; sheet: Sheet }) {
   const days = { ...periods[0] };
-  const name = ({ name, match }: Line) => (match ? <a href={href(ledger, days.from ? "income-accounts" : "report-accounts", match, days)}><Text>{name}</Text></a> : name);
+  const name = ({ name, match, overdrawn }: Line) =>
+    match ? <a href={href(ledger, days.from ? "income-accounts" : "report-accounts", match, { ...days, overdrawn: overdrawn ? "true" : undefined })}><Text>{name}</Text></a> : name;
   const column = (head: string, of: (line: Line) => bigint | undefined, signed = false): Column<Line> => ({
     head,
     numeric: true,
@@ -74,7 +76,7 @@ function SheetTable({ ledger, periods, sheet: { asset, lines } }: { ledger: stri
   return (
     <div class={periods.length > 1 ? "report compared" : "report"}>
       <Table
-        caption={`In ${codeOf(asset)}`}
+        caption={`In ${label}`}
         rows={lines}
         columns={[
           { head: "Item", cell: (line) => <span class={line.kind === "class" ? "child" : line.kind}>{name(line)}</span> },
@@ -86,14 +88,14 @@ function SheetTable({ ledger, periods, sheet: { asset, lines } }: { ledger: stri
   );
 }
 
-type RateRow = Schemas["ReportRate"] & { period: string };
+type RateRow = Schemas["ReportRate"] & { label: string; period: string };
 
 function comparisonFile(periods: Period[], sheets: Sheet[], rates: RateRow[], kinds: RateKind[]): Blob {
-  const row = (asset: string, line: Line): CsvCell[] => [codeOf(asset), line.name, ...[...line.amounts, changeOf(line) ?? 0n].map((amount) => ({ numeric: plainAmount(amount, asset) }))];
-  const rateRows = rates.map((one): CsvCell[] => [codeOf(one.asset), one.period, ...kinds.map((kind) => ({ numeric: one[kind] ?? one.rate }))]);
+  const row = ({ asset, label }: Sheet, line: Line): CsvCell[] => [label, line.name, ...[...line.amounts, changeOf(line) ?? 0n].map((amount) => ({ numeric: plainAmount(amount, asset) }))];
+  const rateRows = rates.map((one): CsvCell[] => [one.label, one.period, ...kinds.map((kind) => ({ numeric: one[kind] ?? one.rate }))]);
   return csvFile([
     ["currency", "item", ...periods.map(({ from, until }) => (from ? `${from} to ${until}` : until)), "change"],
-    ...sheets.flatMap(({ asset, lines }) => lines.filter(({ kind }) => kind !== "heading").map((line) => row(asset, line))),
+    ...sheets.flatMap((sheet) => sheet.lines.filter(({ kind }) => kind !== "heading").map((line) => row(sheet, line))),
     ...(rates.length > 0 ? [[], ["currency", "period", ...kinds], ...rateRows] : []),
   ]);
 }
@@ -145,8 +147,9 @@ export function ReportPage<Item extends { asset: string }>(props: Props<Item>) {
     );
 
   const { assets = [], translation, reports = [] } = read.data ?? {};
-  const sheets = assetsOf(reports).map((asset) => ({ asset, lines: props.linesOf(reports.map(({ data }) => data.find((item) => item.asset === asset))) }));
-  const rates = periods.flatMap((one, index) => (reports[index]?.rates ?? []).map((rate) => ({ ...rate, period: periodText(one) })));
+  const label = (asset: string) => labelOf(asset, [...assets, translation?.in ?? ""]);
+  const sheets = assetsOf(reports).map((asset) => ({ asset, label: label(asset), lines: props.linesOf(reports.map(({ data }) => data.find((item) => item.asset === asset))) }));
+  const rates = periods.flatMap((one, index) => (reports[index]?.rates ?? []).map((rate) => ({ ...rate, label: label(rate.asset), period: periodText(one) })));
   const fileName = [name.replace(" ", "-"), ledger, ...periods.flatMap(({ from, until }) => [from, until]), translation && codeOf(translation.in)].filter(Boolean).join("-");
   return (
     <>
@@ -166,10 +169,10 @@ export function ReportPage<Item extends { asset: string }>(props: Props<Item>) {
       </Shown>
       <div class="report compared">
         <Table
-          caption={`Your rates, in ${codeOf(translation?.in ?? "")}`}
+          caption={`Your rates, in ${label(translation?.in ?? "")}`}
           rows={rates}
           columns={[
-            { head: "Currency", cell: ({ asset }) => `1 ${codeOf(asset)}` },
+            { head: "Currency", cell: (one) => `1 ${one.label}` },
             periods.length > 1 && { head: "Period", cell: (one) => one.period },
             ...rateKinds.map((kind): Column<RateRow> => ({ head: RATE_NAMES[kind], numeric: true, cell: (one) => one[kind] })),
           ]}

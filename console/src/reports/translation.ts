@@ -19,13 +19,19 @@ export function rateKey(kind: RateKind, asset: string, period: number): string {
   return `${period > 0 ? "compare_" : ""}${kind}.${asset}`;
 }
 
-/** The asset that `usd` or `USD/4` means. `assets` are those of the report. */
+/** Those of `assets` that have this code, in any case. */
+export function assetsWithCode(code: string, assets: string[]): string[] {
+  return assets.filter((asset) => codeOf(asset).toUpperCase() === code.trim().toUpperCase());
+}
+
+/** The asset that `usd` or `USD/4` means. `assets` are those of the report. If several have the code, the scale is needed. */
 export function assetOf(typed: string, assets: string[]): string | undefined {
   const [, code, scale] = /^([\w.]{1,16})(?:\/(\d\d?))?$/.exec(typed.trim()) ?? [];
   if (!code) return undefined;
-  const known = assets.find((asset) => codeOf(asset).toUpperCase() === code.toUpperCase());
+  const [known, another] = assetsWithCode(code, assets);
   const name = known ? codeOf(known) : code.toUpperCase();
-  return scale ? `${name}/${Number(scale)}` : (known ?? `${name}/${usualScale(name)}`);
+  if (scale) return `${name}/${Number(scale)}`;
+  return another ? undefined : (known ?? `${name}/${usualScale(name)}`);
 }
 
 /** The API's parameters for one period, or undefined while a closing rate is missing. The second period uses the first one's rates unless it has its own. */

@@ -11,7 +11,7 @@ import { Headline } from "../parts/headline";
 import { Shown } from "../parts/shown";
 import { Pager } from "../parts/table";
 import { Text } from "../parts/text";
-import { codeOf, plainAmount } from "../words/amounts";
+import { labelsOfRows, plainAmount } from "../words/amounts";
 import { csvFile } from "../words/csv";
 import { timeText, zoneText } from "../words/days";
 import { matchesPattern, prefixOfPattern } from "../words/patterns";
@@ -29,13 +29,14 @@ async function accountsFile(ledger: string, prefix: string | undefined, match: s
   const rows = await allRows(async (cursor) => {
     const page = await get("/v1/ledgers/{ledger}/accounts", { ledger, prefix, cursor, limit: 1000 }, { timeoutMs: 25_000 });
     const at = new Date().toISOString();
-    const data = matching(page.data, match).map((account) => {
-      const amounts = [account.balances.available, account.balances.balance].map((minor) => ({ numeric: plainAmount(minor, account.asset) }));
-      return [ledger, account.id, at, hindranceOf(account) ?? "Open", account.normal_side, codeOf(account.asset), ...amounts];
-    });
-    return { ...page, data };
+    return { ...page, data: matching(page.data, match).map((account) => ({ ...account, at })) };
   });
-  return csvFile([["ledger", "account", "read (UTC)", "state", "side", "currency", "available", "balance"], ...rows]);
+  const label = labelsOfRows(rows);
+  const line = (row: (typeof rows)[number]) => {
+    const amounts = [row.balances.available, row.balances.balance].map((minor) => ({ numeric: plainAmount(minor, row.asset) }));
+    return [ledger, row.id, row.at, hindranceOf(row) ?? "Open", row.normal_side, label(row.asset), ...amounts];
+  };
+  return csvFile([["ledger", "account", "read (UTC)", "state", "side", "currency", "available", "balance"], ...rows.map(line)]);
 }
 
 export default function Accounts({ ledger, query: { prefix, match, cursor }, zone }: PageProps) {

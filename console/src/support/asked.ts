@@ -30,13 +30,14 @@ export function movedText({ ledger, amounts = [], has_more_amounts }: Pick<Appro
 
 /** What a request would do, as on a button. */
 export function askedText(approval: Approval): string {
-  const { path, method, request } = approval;
+  const { path, method, request, reason } = approval;
   const refund = refundedBy(approval);
   const moved = movedText(approval);
   const inBrackets = moved && ` (${moved})`;
   if (refund) return refund.whole ? `Refund transaction ${refund.id}${inBrackets}` : `Refund ${moved && `${moved} of `}payment ${refund.id}`;
-  // A new transfer or a capture waits only if it is forced.
+  // A new transfer or a capture waits only if it is forced or proposed.
   const [, posted, captured] = /^\/v1\/ledgers\/[^/]+\/(transfer|transaction)s(?:\/([^/]+)\/(?:post|capture))?$/.exec(path) ?? [];
+  if (posted && reason.endsWith("a manual entry")) return `Post a manual entry${inBrackets}`;
   if (posted) return `${captured ? `Capture ${decodeURIComponent(captured)} and skip` : `Post a ${posted} that skips`} limits${inBrackets}`;
   const name = decodeURIComponent(/\/(?:accounts|keys)\/([^/]+)/.exec(path)?.[1] ?? "");
   const body: Record<string, unknown> = request?.body ?? {};

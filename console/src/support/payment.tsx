@@ -95,7 +95,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
   // A declared order is refunded only as a whole, on the page of its transaction.
   const refundable = payment.customer && (leg || payment.follows) ? 0n : refundableOf(payment);
   const isOpen = (payment.status === "pending" && !payment.held_as_one) || payment.status === "planned";
-  const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct");
+  const allowed = asset && may(isOpen ? "transfers:post" : "transfers:correct") && (!isOpen || !payment.advice || may("transfers:advice"));
   const [post] = posts;
   const next: [string, string] | undefined =
     payment.status === "refused" ? stepAfterDecline(story.culprit ?? story) : post && posts.length === 1 && !isOpen && !leg && !payment.follows ? [allowed ? "View payment to refund" : "View payment", href(ledger, "payment", post.id)] : undefined;
@@ -115,7 +115,7 @@ function Steps({ story, posts, summary }: { story: Story; posts: Transfer[]; sum
       </div>
       {!form && (
         <div class="actions no-print" ref={steps}>
-          {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You do not have permission to {isOpen ? "void" : "refund"} payments.</span>}
+          {(refundable > 0n || isOpen) && !allowed && <span class="lesser">You do not have permission to {isOpen ? "void" : "refund"} {isOpen && payment.advice ? "advices" : "payments"}.</span>}
           {leg && <a class={next ? "button" : "button primary next"} href={href(ledger, "transaction", originOf(payment))}>View the whole transaction</a>}
           {(refundable > 0n || isOpen) && allowed && !mutation.busy && leg && <button type="button" class="link" onClick={open}>{isOpen ? "Void" : "Refund"} only this leg</button>}
           {(refundable > 0n || isOpen) && allowed && !mutation.busy && !leg && (

@@ -50,6 +50,8 @@ export function standingOf(payment: Transfer): { words: string; tone?: Tone } {
   const partly = BigInt(payment.posted_amount ?? 0) > 0n;
   const status = statusOf(payment);
   if (isHeldRefund(payment) && payment.committed_at) return { words: heldRefundName(status), tone: status === "pending" ? "wait" : undefined };
+  const hasEnded = payment.kind === "hold" && (status === "voided" || status === "expired");
+  if (hasEnded && partly && BigInt(payment.posted_amount ?? 0) >= BigInt(payment.amount ?? 0)) return { words: `Captured, hold ${status}` };
   switch (status) {
     case "posted":
       return { words: postedWords(payment) };

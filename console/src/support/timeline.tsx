@@ -4,7 +4,7 @@ import { Amount } from "../parts/amount";
 import { type Column, Table } from "../parts/table";
 import { Text } from "../parts/text";
 import { recordedAuthor } from "../transactions/authors";
-import { changesHeldRefund, eventName, movesMoney, releases, returnsMoney } from "../transactions/events";
+import { adviceMark, changesHeldRefund, eventName, movesMoney, releases, returnsMoney } from "../transactions/events";
 import { timeText, zoneText } from "../words/days";
 import { timeOf } from "./find";
 import { Money, PaymentLink } from "./links";
@@ -35,13 +35,14 @@ function firstStep({ payment, asset, culprit }: Story): Step {
 function laterStep(story: Story, sequel: Transfer): Step {
   const words = releases(sequel) && !changesHeldRefund(sequel) ? "Voided" : eventName(sequel);
   const moved = movesMoney(sequel) ? BigInt(sequel.amount ?? 0) * (goesBack(story, sequel) ? -1n : 1n) : undefined;
-  const what = <PaymentLink ledger={story.ledger} id={sequel.id}>{words}{sequel.status === "expired" && ", and expired"}</PaymentLink>;
+  const what = <PaymentLink ledger={story.ledger} id={sequel.id}>{words}{adviceMark(sequel)}{sequel.status === "expired" && ", and expired"}</PaymentLink>;
   return { at: timeOf(sequel), what, moved, note: sequel.reference, by: recordedAuthor(sequel) };
 }
 
 export function Timeline({ story, sequels, zone }: { story: Story; sequels: Transfer[]; zone: string }) {
   const { payment, asset, debit, credit } = story;
-  const steps: Step[] = [{ ...firstStep(story), by: recordedAuthor(payment) }, ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(story, sequel))];
+  const first = firstStep(story);
+  const steps: Step[] = [{ ...first, what: <>{first.what}{adviceMark(payment)}</>, by: recordedAuthor(payment) }, ...sequels.filter(({ kind }) => kind !== "expire").map((sequel) => laterStep(story, sequel))];
   if (payment.kind === "hold" && (payment.status === "expired" || payment.resolved_by?.startsWith("!"))) steps.push({ at: payment.expires_at ?? "", what: "Hold expired" });
   steps.sort((one, other) => one.at.localeCompare(other.at));
   const moves = steps.some(({ moved }) => moved !== undefined);

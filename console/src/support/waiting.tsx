@@ -79,7 +79,7 @@ function List(props: PageProps) {
         return (
           <>
             <Headline title={others.length > 0 ? `${counted(others.length, "request needs", "requests need")} your review.` : `No requests in ${ledger} need your review.`}>
-              {all.length > 0 ? "Nothing is changed until a second person approves." : "Large refunds, limit changes, period closes and changes to reconciliation settings appear here if the ledger's approval policy requires a second person."}
+              {all.length > 0 ? "Nothing is changed until a second person approves." : "Large refunds, limit changes, period closes and changes to reconciliation settings appear here if the ledger's approval policy requires a second person. A proposed manual entry always does."}
             </Headline>
             <Requests caption="Needs your review" rows={others} zone={zone} />
             <Requests caption="Your pending requests" rows={all.filter(isMine)} zone={zone} />

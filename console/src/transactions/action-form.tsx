@@ -5,7 +5,7 @@ import type { Mutation } from "../api/mutations";
 import { Problem } from "../api/problem";
 import { useRead } from "../api/read";
 import { requestId } from "../api/request-id";
-import { may, userName } from "../api/session";
+import { may } from "../api/session";
 import type { Schemas } from "../api/types";
 import { AmountField, typedAmount } from "../parts/fields";
 import { Checkbox, dryRun, Form, ReasonField, useSettled } from "../parts/form";
@@ -13,6 +13,7 @@ import { Shown } from "../parts/shown";
 import { approvalNeededText } from "../support/asked";
 import { retireUnapprovedIds } from "../support/refund-approvals";
 import { amountText } from "../words/amounts";
+import { userMetadata } from "./authors";
 import { BalancePreview, readPreview } from "./balance-preview";
 import { chargebackText } from "./chargeback";
 import { declineText } from "./decline";
@@ -167,7 +168,7 @@ export function ActionForm(props: Props) {
   const what = isChargeback ? `${CHARGEBACK}${money && ` of ${money}`}` : buttonText(action, transaction, money);
   const send = () =>
     mutation.run(async () => {
-      const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: { console_user: userName() } };
+      const body = { id: await idFor(props), ...fields, reference: reason.trim() || undefined, metadata: userMetadata(true) };
       return { what, whether, request: request("post", route, { ledger, id }, body) };
     });
   const isFixed = action === "capture" && hasExpiredLeg(transaction);

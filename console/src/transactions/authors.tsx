@@ -1,7 +1,7 @@
-// Who made a capture, void, adjustment or refund. Those from before format level 13 have no `author`, so a less trustworthy source is named.
+// Who sent a request, and who approved it. If the ledger recorded no `author`, a less trustworthy source is named.
 import type { ComponentChildren } from "preact";
 import { allRows, get } from "../api/calls";
-import { may, reaches } from "../api/session";
+import { may, reaches, session, userName } from "../api/session";
 import type { Schemas } from "../api/types";
 import { href } from "../frame/router";
 import { Text } from "../parts/text";
@@ -26,10 +26,27 @@ async function readLogged(ledger: string, targets: string[], refund: Transaction
   return people.size === 1 && !isMaybeApproved ? [...people][0] : undefined;
 }
 
-export function recordedAuthor({ author }: { author?: Schemas["Author"] }): ComponentChildren {
-  if (!author) return undefined;
-  const { caller, person = caller } = author;
+function personText({ caller, person = caller }: Schemas["Author"]): ComponentChildren {
   return <><Text>{person}</Text>{person !== caller && <> <span class="lesser">with <Text>{caller}</Text></span></>}</>;
+}
+
+function approverText(approver?: Schemas["Author"]): ComponentChildren {
+  return approver && <>, approved by {personText(approver)}</>;
+}
+
+export function recordedAuthor({ author, approved_by }: Pick<Transaction, "author" | "approved_by">): ComponentChildren {
+  return author && <>{personText(author)}{approverText(approved_by)}</>;
+}
+
+/** The metadata that names the user. It is needed only if the ledger records no author, or knows only the subject of a person who signed on. */
+export function userMetadata(recordsAuthor: boolean): { console_user?: string } | undefined {
+  return recordsAuthor && session.value?.caller.source !== "issuer" ? undefined : { console_user: userName() };
+}
+
+/** The ledger records the author of a manual entry if it is forced or proposed. `declined` starts a new approval after that one was declined. */
+export function entryMetadata(isForced: boolean, declined?: string): Record<string, string> | undefined {
+  const metadata = { ...userMetadata(isForced || !may("transfers:post")), ...(declined && { declined_approval: declined }) };
+  return Object.keys(metadata).length > 0 ? metadata : undefined;
 }
 
 /** Falls back on the name that the console wrote into the metadata. Any other client could have written that too. */
@@ -37,7 +54,8 @@ export function authorOf(transaction: Transaction): ComponentChildren {
   const user: unknown = transaction.metadata?.console_user;
   const { caller, person } = transaction.author ?? {};
   // Of a person who signed on, the ledger knows only the issuer's URL and a subject, such as a UUID.
-  if (typeof user === "string" && person?.startsWith("https://")) return <><Text>{user}</Text> <span class="lesser">(console) as <Text>{caller}</Text></span></>;
+  if (typeof user === "string" && person?.startsWith("https://"))
+    return <><Text>{user}</Text> <span class="lesser">(console) as <Text>{caller}</Text></span>{approverText(transaction.approved_by)}</>;
   return recordedAuthor(transaction) ?? (typeof user === "string" && <><Text>{user}</Text> <span class="lesser">(console)</span></>);
 }
 

@@ -17,6 +17,11 @@ export function movesMoney(item: Typed): boolean {
   return ["payment", "capture", "refund", "refund_reversal"].includes(typeOf(item));
 }
 
+/** To put after the name of an event. */
+export function adviceMark(...legs: Transfer[]): string {
+  return legs.some(({ advice }) => advice) ? " (advice)" : "";
+}
+
 export function releases(item: Typed): boolean {
   return ["void", "expiry", "scheduled_void"].includes(typeOf(item));
 }

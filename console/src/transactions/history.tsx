@@ -9,7 +9,7 @@ import { AccountLink, Money, TransactionLink } from "../support/links";
 import { counted } from "../words/amounts";
 import { dayText, timeText, zoneText } from "../words/days";
 import { authorOf, readAuthors } from "./authors";
-import { eventName, eventNames, isPayout, mainLeg, movesMoney, releases, typeOf, uncapturedOf } from "./events";
+import { adviceMark, eventName, eventNames, isPayout, mainLeg, movesMoney, releases, typeOf, uncapturedOf } from "./events";
 import { has, timeOfTransaction } from "./status";
 import { Total } from "./table";
 
@@ -35,7 +35,7 @@ interface Props {
 /** Legs can have `pending` of their own, so a transaction can both pay and hold. */
 function firstSteps({ ledger, transaction }: Props): Step[] {
   const main = mainLeg(transaction);
-  const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: main?.effective_date, what, amount: <Total ledger={ledger} transaction={part} />, by: authorOf(transaction) });
+  const step = (what: string, part: Transaction) => ({ at: timeOfTransaction(transaction), day: main?.effective_date, what: what + adviceMark(...part.transfers), amount: <Total ledger={ledger} transaction={part} />, by: authorOf(transaction) });
   if (transaction.status === "refused") return [step("Declined", transaction)];
   if (main && (main.follows || isPayout(main))) return [step(eventName(main), transaction)];
   return ([["payment", "Paid"], ["hold", "Placed on hold"], ["scheduled", "Scheduled"]] as const).flatMap(([wanted, what]) => {
@@ -50,7 +50,7 @@ function releaseSteps(transaction: Transaction): Step[] {
   const events = related.filter(({ kind, follows }) => follows === id && kind !== "reverse");
   const last = events.at(-1);
   const isOneHold = transfers.every((leg) => leg.kind === "hold" && (transfers.length === 1 || leg.held_as_one));
-  if (!isOneHold || last?.kind !== "post" || has(transaction, "held") || events.some(({ asset = last.asset }) => asset !== last.asset)) return [];
+  if (!isOneHold || last?.kind !== "post" || has(transaction, "held") || events.some(({ kind, asset = last.asset }) => kind === "void" || asset !== last.asset)) return [];
   const rest = uncapturedOf(BigInt(totals.find(({ asset }) => asset === last.asset)?.total ?? 0), events);
   return rest > 0n ? [{ at: last.committed_at, what: "Remainder released" }] : [];
 }
@@ -83,7 +83,7 @@ export function History(props: Props) {
   const later = related.map((one): Step => {
     const whole = details.data?.wholes.get(one.id);
     const leg = whole?.transfers.length === 1 && /~(\d+)$/.exec(whole.transfers[0]?.original?.id ?? "")?.[1];
-    const event = `${names.get(one.id)}${leg ? `, only leg ${whole.transfers[0]?.name ?? Number(leg) + 1}` : ""}`;
+    const event = `${names.get(one.id)}${adviceMark(...(whole?.transfers ?? []))}${leg ? `, only leg ${whole.transfers[0]?.name ?? Number(leg) + 1}` : ""}`;
     return {
       at: one.committed_at,
       day: whole && mainLeg(whole)?.effective_date,

@@ -14,7 +14,7 @@ import { Pager } from "../parts/table";
 import { Text } from "../parts/text";
 import { isId } from "../support/question";
 import { SearchRules } from "../support/search-rules";
-import { codeOf } from "../words/amounts";
+import { labelOf } from "../words/amounts";
 import { isDay } from "../words/days";
 import { ANY_DAY, type Filters, readTransactions, readUncaptured } from "./read-list";
 import { has, statusOf } from "./status";
@@ -85,7 +85,7 @@ export default function Transactions(props: PageProps) {
         {search && <DayField label="Start date" value={query.from ?? ""} onChange={(from) => setQuery({ from })} />}
         {search && <DayField label="End date" value={query.until ?? ""} onChange={(until) => setQuery({ until })} />}
         <Field label="Account" type="search" value={query.account ?? ""} maxLength={128} onInput={(account) => setQuery({ account })} />
-        {asset && assets.length > 1 && <Choice label="Currency of amounts" value={asset} options={Object.fromEntries(assets.map((one) => [one, codeOf(one)]))} onChange={(one) => setQuery({ asset: one })} />}
+        {asset && assets.length > 1 && <Choice label="Currency of amounts" value={asset} options={Object.fromEntries(assets.map((one) => [one, labelOf(one, assets)]))} onChange={(one) => setQuery({ asset: one })} />}
         {asset && <AmountField label="Minimum" asset={asset} value={query.min ?? ""} onInput={(min) => setQuery({ min })} />}
         {asset && <AmountField label="Maximum" asset={asset} value={query.max ?? ""} onInput={(max) => setQuery({ max })} />}
         {isFiltered && <button type="button" onClick={() => go(href(ledger, "transactions"), "replace")}>Clear filters</button>}

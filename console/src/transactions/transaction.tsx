@@ -99,7 +99,8 @@ function Actions({ ledger, transaction }: Props) {
   const takesChargeback = isFullyRefunded(transaction) && may("transfers:force") && may("transfers:correct");
   const possible: Action[] = [...holds, ...(isRefundable || takesChargeback ? (["refund"] as const) : [])];
   const isReached = transaction.transfers.every((leg) => reaches(leg.debit_ledger ?? ledger) && reaches(leg.credit_ledger ?? ledger));
-  const allowed = possible.filter((action) => isReached && may(action === "refund" ? "transfers:correct" : "transfers:post"));
+  const mayChangeHolds = may("transfers:post") && (may("transfers:advice") || !transaction.transfers.some(({ advice, status }) => advice && status === "pending"));
+  const allowed = possible.filter((action) => isReached && (action === "refund" ? may("transfers:correct") : mayChangeHolds));
   const done = () => labelsOf(mutation.input?.request.target.split("/").at(-1) as Action, transaction).done;
   return (
     <>

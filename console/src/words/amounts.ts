@@ -18,6 +18,17 @@ export function codeOf(asset: string): string {
   return asset.split("/")[0] ?? "";
 }
 
+/** `EUR`, or `EUR/2` if `assets` has that code with another scale. */
+export function labelOf(asset: string, assets: string[]): string {
+  return assets.some((other) => other !== asset && codeOf(other) === codeOf(asset)) ? asset : codeOf(asset);
+}
+
+/** `labelOf` among the assets of these rows. */
+export function labelsOfRows(rows: { asset: string }[]): (asset: string) => string {
+  const assets = [...new Set(rows.map(({ asset }) => asset))];
+  return (asset) => labelOf(asset, assets);
+}
+
 export function scaleOf(asset: string): number {
   return Number(asset.split("/")[1] ?? 0);
 }
