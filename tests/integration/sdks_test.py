@@ -22,6 +22,7 @@ from marketplace_tutorial import create_accounts
 
 HUGE = 2**126 + 1
 SECRET = "whsec_" + base64.b64encode(bytes(range(32))).decode()
+SCOPES = {"cards": ["payer", "reader", "accounts:correct", "transfers:force", "transfers:advice"], "till": ["payer"]}
 GUIDES = pathlib.Path(ROOT, "docs/guides")
 
 
@@ -40,11 +41,12 @@ def started(test, **options):
 class Features(unittest.TestCase):
     def setUp(self):
         self.drivers = {language: driver for language, driver in drivers().items() if language != "C++"}
-        self.cluster = started(self, extra_config={"webhooks": {"loopback_for_tests": True}})
+        keys = [{"name": name, "sha256": hashlib.sha256(name.encode()).hexdigest(), "scopes": scopes} for name, scopes in SCOPES.items()]
+        self.cluster = started(self, extra_config={"webhooks": {"loopback_for_tests": True}, "api_keys": keys})
 
-    def drive(self, language, *words, given=""):
-        done = subprocess.run([*self.drivers[language], *words], input=given, env=os.environ | settings(self.cluster), capture_output=True,
-                              encoding="utf-8", timeout=120, check=False)
+    def drive(self, language, *words, given="", key=KEY):
+        done = subprocess.run([*self.drivers[language], *words], input=given, env=os.environ | settings(self.cluster) | {"PAXLEDGER_API_KEY": key},
+                              capture_output=True, encoding="utf-8", timeout=120, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.splitlines()
 
@@ -93,6 +95,23 @@ class Features(unittest.TestCase):
                 self.cluster.open_account(order, limit="debits_must_not_exceed_credits", overdraft="100")
                 self.assertEqual(self.drive(language, "order", order), ["precondition_failed", "sale 100 120", "sale 1400 1680", "fee 400 480",
                                                                         "2 case", order, "EUR/2 0.5", "receives 40", "pays 400"])
+
+    def test_late_captures_forced_limits_and_invalid_items(self):
+        sdks, self.drivers = self.drivers, drivers()
+        self.cluster.open_account("shop")
+        self.post("/approval-rules", {"amounts": {"USD/2": "5000"}}, "PUT")
+        for number, language in enumerate(self.drivers):
+            with self.subTest(language):
+                card = f"card-{number}"
+                self.cluster.open_account(card, limit="debits_must_not_exceed_credits", overdraft="2000")
+                self.pay(f"{card}-hold", debit_account=card, credit_account="shop", amount="1500", pending=True)
+                self.post(f"/transfers/{card}-hold/void", {})
+                self.assertEqual([line.lower() for line in self.drive(language, "advice", card, key="cards")],
+                                 ["posted true cards", "1500 0", "posted invalid approval_needed"])
+        self.pay("court", debit_account="card-0", credit_account="shop", pending=True, advice=True)
+        for language in sdks:
+            with self.subTest(language):
+                self.assertEqual(self.drive(language, "void", "court", key="till"), ["invalid forbidden"])
 
     def test_reconciliation_settings_and_the_state_of_an_account(self):
         self.cluster.open_account("fees")

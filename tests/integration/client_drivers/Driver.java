@@ -16,6 +16,7 @@ import io.paxledger.model.EventPage;
 import io.paxledger.model.ExportQuery;
 import io.paxledger.model.FeeLimitParams;
 import io.paxledger.model.HoldAdjustment;
+import io.paxledger.model.HoldItem;
 import io.paxledger.model.LineConditionParams;
 import io.paxledger.model.ListAccountsQuery;
 import io.paxledger.model.ListEventsQuery;
@@ -71,6 +72,9 @@ public final class Driver {
       case "values" -> values(ledger, words[1], new BigInteger(words[2]));
       case "reconcile" -> reconcile(client, ledger, words[1]);
       case "order" -> order(ledger, words[1]);
+      case "advice" -> advice(ledger, words[1]);
+      case "void" -> ledger.resolveHolds(List.of(new HoldItem().id("stop").voidHold(words[1])))
+          .forEach(item -> System.out.println(item.status() + " " + item.code()));
       case "metadata" -> {
         for (Transfer transfer : Arrays.stream(words).skip(1).map(ledger::readTransfer).toList()) {
           System.out.println(transfer.id() + " " + new ObjectMapper().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII)
@@ -106,6 +110,17 @@ public final class Driver {
     System.out.println(fee.amount() + " " + fee.creditAccount());
     var state = ledger.readAccountReconciliation(account, new ReadAccountReconciliationQuery().strict(true).through(LocalDate.of(2021, 3, 3)));
     System.out.println(job.equals(state.reconciliationId()) + " " + state.coveredThrough() + " " + state.findings().size());
+  }
+
+  private static void advice(Ledger ledger, String account) {
+    var late = ledger.resolveHolds(List.of(new HoldItem().id(account + "-late").capture(account + "-hold").amount(1500).advice(true))).get(0);
+    Transfer read = ledger.readTransfer(late.id());
+    System.out.println(late.status() + " " + read.advice() + " " + read.author().caller());
+    var balances = ledger.changeAccount(account, new AccountChange().overdraft(100).force(true)).balances();
+    System.out.println(balances.overdraftUsed() + " " + balances.overdraftLeft());
+    var items = ledger.postTransfers(List.of(new NewTransfer().debitAccount(account).creditAccount("shop").amount(5).force(true),
+        new NewTransfer().debitAccount(account).creditAccount("shop").amount(9000).advice(true)));
+    System.out.println(items.get(0).status() + " " + items.get(1).status() + " " + items.get(1).code());
   }
 
   private static void order(Ledger ledger, String id) {

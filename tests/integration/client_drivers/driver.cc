@@ -92,6 +92,35 @@ int Order(paxledger::Client& client, const std::string& id) {
   return 0;
 }
 
+int Advice(paxledger::Client& client, const std::string& account) {
+  const auto call = [&](paxledger::HttpMethod method, const std::string& path, const char* body) {
+    return boost::json::parse(client
+                                  .Call({.method = method,
+                                         .target = "/v1/ledgers/main" + path,
+                                         .body = absl::StrReplaceAll(body, {{"$ID", account}})})
+                                  .body);
+  };
+  const auto text = [](const boost::json::value& of, const char* pointer) {
+    return of.at_pointer(pointer).as_string().c_str();
+  };
+  const boost::json::value late =
+      call(paxledger::HttpMethod::kPost, "/holds/batch",
+           R"({"holds":[{"id":"$ID-late","capture":"$ID-hold","amount":"1500","advice":true}]})");
+  const boost::json::value read = call(paxledger::HttpMethod::kGet, "/transfers/" + account + "-late", "");
+  std::cout << text(late, "/data/0/status") << ' ' << read.at("advice") << ' ' << text(read, "/author/caller")
+            << '\n';
+  const boost::json::value changed =
+      call(paxledger::HttpMethod::kPatch, "/accounts/" + account, R"({"overdraft":"100","force":true})");
+  std::cout << text(changed, "/balances/overdraft_used") << ' ' << text(changed, "/balances/overdraft_left")
+            << '\n';
+  const boost::json::value items = call(paxledger::HttpMethod::kPost, "/transfers/batch", R"({"transfers":[
+      {"id":"$ID-small","debit_account":"$ID","credit_account":"shop","amount":"5","force":true},
+      {"id":"$ID-large","debit_account":"$ID","credit_account":"shop","amount":"9000","advice":true}]})");
+  std::cout << text(items, "/data/0/status") << ' ' << text(items, "/data/1/status") << ' '
+            << text(items, "/data/1/code") << '\n';
+  return 0;
+}
+
 int Send(paxledger::Client& client, const std::string& method, const char* target, const char* body) {
   using paxledger::HttpMethod;
   const std::map<std::string, HttpMethod> methods{{"GET", HttpMethod::kGet},
@@ -168,6 +197,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape) the test
   if (command == "combine") return PayTogether(**client, words[2], std::stoi(words[3]));
   if (command == "audit") return Audit(**client);
   if (command == "order") return Order(**client, words.back());
+  if (command == "advice") return Advice(**client, words.back());
   if (command == "send") return Send(**client, words[2], words[3], words[4]);
   if (command == "fork") return PayInChildren(**client, words.back());
   int count = 0;

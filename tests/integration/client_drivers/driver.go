@@ -67,6 +67,20 @@ func reconcile(client *paxledger.Client, ledger *paxledger.Ledger, account strin
 	fmt.Println(state.ReconciliationID == job.ID, state.CoveredThrough, len(state.Findings))
 }
 
+func advice(ledger *paxledger.Ledger, account string) {
+	yes, cents := paxledger.Ptr(true), paxledger.NewAmount
+	late := must(ledger.ResolveHolds(ctx, []paxledger.HoldItem{{ID: account + "-late", Capture: account + "-hold", Amount: cents(1500), Advice: yes}}))[0]
+	read := must(ledger.ReadTransfer(ctx, late.ID, nil))
+	fmt.Println(late.Status, read.Advice, read.Author.Caller)
+	balances := must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{Overdraft: cents(100), Force: yes})).Balances
+	fmt.Println(balances.OverdraftUsed, balances.OverdraftLeft)
+	items := must(ledger.PostTransfers(ctx, []paxledger.NewTransfer{
+		{DebitAccount: account, CreditAccount: "shop", Amount: cents(5), Force: yes},
+		{DebitAccount: account, CreditAccount: "shop", Amount: cents(9000), Advice: yes},
+	}))
+	fmt.Println(items[0].Status, items[1].Status, items[1].Code)
+}
+
 func order(ledger *paxledger.Ledger, id string) {
 	yes, cents := paxledger.Ptr(true), paxledger.NewAmount
 	must(ledger.PostTransaction(ctx, paxledger.NewTransaction{ID: id, Pending: yes, Transfers: []paxledger.NewLeg{
@@ -210,6 +224,11 @@ func main() {
 		reconcile(client, ledger, arguments[0])
 	case "order":
 		order(ledger, arguments[0])
+	case "advice":
+		advice(ledger, arguments[0])
+	case "void":
+		item := must(ledger.ResolveHolds(ctx, []paxledger.HoldItem{{ID: "stop", Void: arguments[0]}}))[0]
+		fmt.Println(item.Status, item.Code)
 	case "metadata":
 		for _, id := range os.Args[2:] {
 			transfer := must(ledger.ReadTransfer(ctx, id, nil))

@@ -84,6 +84,17 @@ async def order(ledger, name):
         print(leg.customer, leg.amount)
 
 
+async def advice(ledger, account):
+    (late,) = await result(ledger.resolve_holds([{"id": f"{account}-late", "capture": f"{account}-hold", "amount": 1500, "advice": True}]))
+    read = await result(ledger.read_transfer(late.id))
+    print(late.status, read.advice, read.author.caller)
+    balances = (await result(ledger.change_account(account, overdraft=100, force=True))).balances
+    print(balances.overdraft_used, balances.overdraft_left)
+    fee = {"debit_account": account, "credit_account": "shop"}
+    small, large = await result(ledger.post_transfers([{**fee, "amount": 5, "force": True}, {**fee, "amount": 9000, "advice": True}]))
+    print(small.status, large.status, large.code)
+
+
 def with_digits(value):
     if isinstance(value, dict):
         return {name: with_digits(one) for name, one in value.items()}
@@ -152,6 +163,11 @@ async def run(client, command, *arguments):
         await reconcile(client, ledger, *arguments)
     elif command == "order":
         await order(ledger, *arguments)
+    elif command == "advice":
+        await advice(ledger, *arguments)
+    elif command == "void":
+        (item,) = await result(ledger.resolve_holds([{"id": "stop", "void": arguments[0]}]))
+        print(item.status, item.code)
     elif command == "metadata":
         for transfer in [await result(ledger.read_transfer(one)) for one in arguments]:
             print(transfer.id, json.dumps(with_digits(transfer.metadata)))

@@ -92,6 +92,17 @@ if (command === "batch") {
     { name: "lamp", ...sale, amount: 600n }, { name: "rug", ...sale, amount: 400n },
     { name: "coupon", debit_account: "fees", credit_account: "bank", share: { of: ["lamp", "rug"], amount: 100n } }] });
   for (const leg of (await ledger.refundTransaction(cart, { only: ["rug"] })).transfers) console.log(leg.customer, leg.amount);
+} else if (command === "advice") {
+  const [late] = await ledger.resolveHolds([{ id: `${first}-late`, capture: `${first}-hold`, amount: 1500n, advice: true }]);
+  const read = await ledger.readTransfer(`${first}-late`);
+  console.log(late?.status, read.advice, read.author?.caller);
+  const changed = await ledger.changeAccount(first, { overdraft: 100n, force: true });
+  if ("balances" in changed) console.log(changed.balances.overdraft_used, changed.balances.overdraft_left);
+  const fee = { debit_account: first, credit_account: "shop" };
+  const [small, large] = await ledger.postTransfers([{ ...fee, amount: 5n, force: true }, { ...fee, amount: 9000n, advice: true }]);
+  console.log(small?.status, large?.status, large?.code);
+} else if (command === "void") {
+  for (const { status, code } of await ledger.resolveHolds([{ id: "stop", void: first }])) console.log(status, code);
 } else if (command === "metadata") {
   for (const id of process.argv.slice(3)) await ledger.readTransfer(id).then((one) => console.log(one.id, JSON.stringify(one.metadata)));
 } else if (command === "audit") {
