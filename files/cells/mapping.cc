@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <vector>
 
 #include "absl/strings/ascii.h"
 #include "absl/strings/numbers.h"
@@ -16,6 +17,10 @@ namespace {
 
 constexpr size_t kOfImportAlone = 8;
 constexpr size_t kOfAnyTable = 11;
+/// The other options that decide a balance, its sign, or whether its row counts.
+constexpr std::string_view kOfBalances =
+    "amount-out direction currency take moves skip ignore credit-words debit-words implied-decimals footer "
+    "minus-in-debit unmarked";
 constexpr Option kOptions[] = {
     {"debit", "TEMPLATE", "the account that pays; needed"},
     {"credit", "TEMPLATE", "the account that is paid; needed. Of a bank's statement: the one that it is of"},
@@ -84,7 +89,13 @@ constexpr Option kOptions[] = {
 
 std::span<const Option> OptionsFor(Purpose purpose) {
   const std::span<const Option> all = kOptions;
-  if (purpose == Purpose::kAccounts) return all.last(kOfAnyTable);
+  static const std::vector<Option> of_accounts = [&] {
+    std::vector<Option> options(all.end() - kOfAnyTable, all.end());
+    std::ranges::copy_if(all, std::back_inserter(options),
+                         [](const Option& option) { return Listed(option.name, kOfBalances); });
+    return options;
+  }();
+  if (purpose == Purpose::kAccounts) return of_accounts;
   return all.subspan(purpose == Purpose::kImport ? 0 : kOfImportAlone);
 }
 

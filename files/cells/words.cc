@@ -95,6 +95,13 @@ bool NamesState(std::string_view key) {
                 "zahlungsstatus statut etat estado stato stan");
 }
 
+bool IsAccountStatus(std::string_view key) {
+  return Listed(
+      key,
+      "active inactive open closed frozen blocked locked suspended dormant overdrawn enabled disabled "
+      "aktiv inaktiv offen geschlossen gesperrt");
+}
+
 State StateOf(std::string_view key) {
   if (Listed(key,
              "approved processed completed complete booked posted settled paid cleared succeeded success "

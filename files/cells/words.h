@@ -46,6 +46,8 @@ bool NamesState(std::string_view key);
 
 enum class State : uint8_t { kUnknown, kDone, kNotDone };
 State StateOf(std::string_view key);
+/// "active", "frozen" or "closed". Such an account still has its balance.
+bool IsAccountStatus(std::string_view key);
 
 enum class Summary : uint8_t { kNone, kTotal, kBalanceOfADay, kOpening, kClosing };
 /// By what a cell begins with.

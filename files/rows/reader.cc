@@ -103,6 +103,12 @@ absl::StatusOr<Mapping> ResolveProfile(const Spool& bytes, Mapping mapping, Purp
   return std::move(file->given);
 }
 
+absl::StatusOr<Cells> ReadHeader(const Spool& bytes, Mapping mapping, Purpose purpose) {
+  const absl::StatusOr<File> file = OpenWithProfile("", bytes, std::move(mapping), purpose);
+  if (!file.ok()) return file.status();
+  return file->header_line == 0 ? Cells() : file->header;
+}
+
 absl::StatusOr<File> Inspect(std::string name, const Spool& bytes, Mapping mapping, Purpose purpose) {
   const auto failure = [&](const absl::Status& status) {
     return name.empty() ? status : WithContext(ToAbsl(name), status);

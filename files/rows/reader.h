@@ -19,6 +19,10 @@ namespace paxledger::files {
 /// Errors: as for Inspect
 [[nodiscard]] absl::StatusOr<Mapping> ResolveProfile(const Spool& bytes, Mapping mapping, Purpose purpose);
 
+/// The names of the columns; empty if the file has no header.
+/// Errors: as for Inspect
+[[nodiscard]] absl::StatusOr<Cells> ReadHeader(const Spool& bytes, Mapping mapping, Purpose purpose);
+
 /// Gives every row that is not blank to `each`, until that says false. Decides nothing; constant memory. Ask the spool's `status` afterwards.
 Balances Read(const File& file, absl::FunctionRef<bool(const Row&)> each);
 

@@ -102,7 +102,7 @@ class RoleFinder {
     }
     if (!status.ok() || !file_.table.statements.empty()) return status;
     status = AskAboutAmount();
-    if (!status.ok() || file_.purpose == Purpose::kAccounts) return status;
+    if (!status.ok()) return status;
     FindOtherSide();
     NoteMissingDates();
     return AskAboutDirection();
@@ -160,6 +160,7 @@ class RoleFinder {
       const Column& column = columns_[beside];
       const bool money = column.named.has_value() ? column.named <= kAmountOut : column.HasMoney();
       if (column.used || !money || column.amounts == column.zeros) continue;
+      if (file_.purpose == Purpose::kAccounts && file_.IsIgnored(beside)) continue;
       file_.other_side = beside;
       file_.notes.push_back(Cat("column ", Quoted(file_.header[beside]), " has amounts where ",
                                 Quoted(file_.header[amount.front()]),
@@ -226,7 +227,8 @@ class RoleFinder {
     const bool imports = file_.purpose == Purpose::kImport;
     const std::vector<size_t>& amount = file_.roles[kAmount].columns();
     if (role == kAmount || role == kCurrency) return true;
-    if (file_.purpose == Purpose::kAccounts) return false;
+    if (file_.purpose == Purpose::kAccounts && (amount.empty() || (role != kAmountOut && role != kDirection)))
+      return false;
     if (role == kAmountOut) return amount.size() == 1 && NamesCredits(columns_[amount.front()].key);
     if (role == kDirection) return !file_.Has(kAmountOut);
     if (role == kFee)

@@ -298,6 +298,7 @@ bool RowReader::IsTaken(Row* row) const {
   const Record& record = row->record;
   const std::string written = code_.empty() ? "" : file_.TextOf(record, kCurrency);
   const bool other_in_row = !written.empty() && !MayBeCurrency(written, code_);
+  row->currency = currency_;
   row->other_currency =
       other_in_row || (!code_.empty() && !currency_.empty() && !MayBeCurrency(currency_, code_));
   const Selection selection = Select(file_, record);
@@ -473,16 +474,17 @@ bool RowReader::IsNoTotalInOtherColumn(Row* row) const {
   return true;
 }
 
-void RowReader::SettleZero(Row* row) const {
+bool RowReader::IsNoZero(Row* row) const {
+  if (row->amount.sign() != 0 || row->fee.sign() != 0) return true;
   const Record& record = row->record;
   const std::optional<AmountCell> other =
       file_.other_side.has_value() ? AmountIn(record, *file_.other_side) : std::nullopt;
-  if (other.has_value() && other->any().sign() != 0) {
-    Refuse(row, "invalid_amount", file_.Place(record, file_.other_side),
-           " contains this row's amount: select that column with --amount or --amount-out");
-  } else {
-    Skip(row, "zero", file_.Place(record), ": the amount is zero");
-  }
+  const bool of_balances = file_.purpose == Purpose::kAccounts;
+  if (other.has_value() && other->any().sign() != 0)
+    return Refuse(row, "invalid_amount", file_.Place(record, file_.other_side),
+                  " contains this row's amount: select that column with --amount or --amount-out",
+                  of_balances ? ", or exclude it with --ignore" : "");
+  return of_balances || Skip(row, "zero", file_.Place(record), ": the amount is zero");
 }
 
 void RowReader::Read(size_t fields, Row* row) {
@@ -509,9 +511,7 @@ void RowReader::Read(size_t fields, Row* row) {
   if (!IsWhole(fields, row) || !IsTaken(row) || !ReadAmount(row) || !ReadFee(row) || !IsNoListedSummary(row))
     return;
   if (by_people && !MovesMoney(row)) return;
-  if (row->amount.sign() == 0 && row->fee.sign() == 0 && file_.purpose != Purpose::kAccounts) {
-    SettleZero(row);
-  } else if (ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
+  if (IsNoZero(row) && ReadDay(kDate, row) && ReadDay(kValueDate, row) && HasItsTexts(row) && by_people) {
     DoubtSummary(row);
     if (const std::string why = WhyPending(*row); !why.empty())
       Settle(row, Standing::kDoubtful, "in_doubt", why);

@@ -27,8 +27,9 @@ struct Row {
   std::string code;
   std::string why;  // with the place
 
-  Number amount;  // a credit; with a minus a debit
-  Number fee;     // likewise, so that a charge has a minus
+  Number amount;          // a credit; with a minus a debit
+  Number fee;             // likewise, so that a charge has a minus
+  bool has_side = false;  // the file says "debit" or "credit", and does not just give `amount` a sign
   std::optional<Number> balance;
   std::optional<Number> total;  // that the row states, unless it is that of only some rows
   std::optional<Day> day, value_day;
@@ -37,6 +38,7 @@ struct Row {
   std::array<std::string, kRoles.size()> texts;  // of the roles from kReference on
 
   Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
+  std::string currency;              // that the header names, or a line above the row
   bool other_currency = false;
   std::optional<size_t> status_column;  // whose word, and no option, made the reader skip or reject the row
   std::optional<Number> unbooked;       // by how much a row that was left out would change the balance
@@ -108,7 +110,7 @@ class RowReader {
   bool ReadFee(Row* row) const;
   bool ReadDay(Role role, Row* row) const;
   bool HasItsTexts(Row* row) const;
-  void SettleZero(Row* row) const;
+  bool IsNoZero(Row* row) const;
   /// Before the row is in the sums.
   void DoubtSummary(Row* row) const;
 

@@ -61,7 +61,10 @@ bool RowReader::ReadAmount(Row* row) const {
   if (!in.has_value() && !out.has_value()) {
     const bool names_a_payment = std::ranges::any_of(std::array{kReference, kBankId, kCounterparty},
                                                      [&](Role role) { return IsFilled(row->texts[role]); });
-    if (file_.purpose == Purpose::kAccounts || (row->balance.has_value() && !names_a_payment)) return true;
+    // A trial balance leaves both of its columns empty for a balance of zero.
+    if (file_.purpose == Purpose::kAccounts ? file_.Has(kAmountOut)
+                                            : row->balance.has_value() && !names_a_payment)
+      return true;
     return Refuse(row, "invalid_amount", file_.Cite(record, kAmount), ": the amount is empty");
   }
   const auto moves = [](const std::optional<AmountCell>& cell) {
@@ -84,6 +87,7 @@ bool RowReader::ReadAmount(Row* row) const {
     return Refuse(row, "no_direction", file_.Cite(record, file_.Has(kDirection) ? kDirection : role),
                   " is not recognised as a debit or a credit",
                   file_.Has(kDirection) ? "; use --credit-words and --debit-words" : "");
+  row->has_side = !file_.turned && (direction != 0 || file_.Has(kAmountOut) || file_.mapping.Has("unmarked"));
   if (direction == 0) direction = cell.minus || unmarked_is_debit_ ? -1 : 1;
   if (reversal != file_.turned) direction = -direction;
   const Number number = *Decided(cell);

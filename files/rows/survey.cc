@@ -139,11 +139,13 @@ class SignSurvey {
       return AskFor("direction", typed_debit_,
                     " is a debit according to its TRNTYPE, but no amount in the file has a sign: add "
                     "--direction '{code}' to follow the types, or --direction '' if all entries are credits");
-    if (file->purpose == Purpose::kImport && file->Has(kDirection) && file->Proposed(kDirection) &&
+    if (file->purpose != Purpose::kReconcile && file->Has(kDirection) && file->Proposed(kDirection) &&
         !file->Proposed(kAmount) && !file->rejects && !debits_[0].empty())
       return AskFor("direction", debits_[0], " is marked as a debit in another column: add --direction '",
                     file->mapping.Get("direction"),
-                    "' to book such rows in the opposite direction, or --direction '' to ignore that column");
+                    file->purpose == Purpose::kAccounts ? "' to read such rows as debit balances"
+                                                        : "' to book such rows in the opposite direction",
+                    ", or --direction '' to ignore that column");
     file->both_marks = !file->Has(kAmountOut) && (file->Has(kDirection) || (debits && !credits_[0].empty()));
     if (!debits && !credits_[0].empty() && !unmarked_[0].empty() && unmarked_[1].empty() &&
         !file->mapping.Has("unmarked"))
@@ -185,6 +187,7 @@ class CurrencySurvey {
  public:
   explicit CurrencySurvey(const File& file) {
     if (file.mapping.Has("currency") || !file.currency.empty() || file.Code().empty() || file.rejects) return;
+    if (file.purpose == Purpose::kAccounts && file.roles[kAmount].columns().empty()) return;
     columns_.resize(file.header.size());
     if (file.fee_currency.has_value()) columns_[*file.fee_currency].ruled_out = true;
     for (const Template& role : file.roles) {
@@ -253,6 +256,7 @@ class StateSurvey {
 
   absl::Status Decide(File* file) const {
     if (file->mapping.On("listed-only")) return absl::OkStatus();
+    if (file->purpose == Purpose::kAccounts) return CheckBalancesCount(*file);
     // PayPal says itself which rows moved money, and some pending ones did.
     const auto impact =
         static_cast<size_t>(std::ranges::find(file->header, "balanceimpact", Key) - file->header.begin());
@@ -305,6 +309,26 @@ class StateSurvey {
   }
 
  private:
+  /// No word alone skips a balance, because its account would be lost.
+  absl::Status CheckBalancesCount(const File& file) const {
+    for (size_t i = 0; i < values_.size() && !file.roles[kAmount].columns().empty(); ++i) {
+      if (std::ranges::count(file.filters, i, &Filter::column) > 0 || file.IsIgnored(i) || file.Reads(i))
+        continue;
+      const bool by_name = NamesState(Key(file.header[i])) && !MayBeRegion(file, i);
+      for (const auto& [value, line] : values_[i]) {
+        const State state = ListedState(file, i, value);
+        if (state == State::kDone || IsAccountStatus(Key(value)) || SummaryOf(value) != Summary::kNone)
+          continue;
+        if (by_name || (state == State::kNotDone && values_[i].size() <= kValuesMax))
+          return AskFor("moves skip ignore", file.Place({line}, i), ": ", Quoted(value),
+                        " may mean that the balance does not count: list the values that count in --moves '",
+                        file.header[i], "=A,B', and the others in --skip '", file.header[i],
+                        "=C,D'. If all rows count, add --ignore '", Template::Of(i, file.header), "'");
+      }
+    }
+    return absl::OkStatus();
+  }
+
   /// In several languages, the word for a status is also that for a part of an address.
   bool MayBeRegion(const File& file, size_t column) const {
     const auto is_code = [](const auto& value) {
@@ -346,8 +370,8 @@ class Surveyor {
     FindTableOfTotals();
     if (status.ok()) status = marks_.Decide(&file_);
     if (status.ok()) status = DecideOrder();
-    if (status.ok() && file_.purpose != Purpose::kAccounts) status = states_.Decide(&file_);
-    if (status.ok() && file_.purpose != Purpose::kAccounts) status = currencies_.Decide(file_);
+    if (status.ok()) status = states_.Decide(&file_);
+    if (status.ok()) status = currencies_.Decide(file_);
     if (status.ok()) status = signs_.Decide(&file_);
     if (status.ok()) status = CheckMoney();
     return status.ok() ? FindSummaryRows(&file_) : status;
@@ -356,8 +380,12 @@ class Surveyor {
  private:
   absl::Status CheckMoney() {
     // An import that only proposes its amount books nothing. Rejects were checked with the file that they came from.
-    if (!file_.table.statements.empty() || file_.rejects || file_.purpose == Purpose::kAccounts)
-      return absl::OkStatus();
+    if (!file_.table.statements.empty() || file_.rejects) return absl::OkStatus();
+    // Beside a balance, other numbers are limits or turnover, and no money that would be dropped.
+    if (file_.purpose == Purpose::kAccounts)
+      return file_.roles[kAmount].columns().empty()
+                 ? absl::OkStatus()
+                 : CheckQualifierColumns(std::move(census_).End(), file_, Signs::kUnproven);
     if (absl::Status amount = CheckAmountIsNoBalance(file_);
         !amount.ok() || (file_.purpose == Purpose::kImport && file_.Proposed(kAmount)))
       return amount;

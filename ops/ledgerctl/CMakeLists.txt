@@ -31,6 +31,7 @@ paxledger_library(ledgerctl_commands
     cluster/cluster_view.cc cluster/doctor_checks.cc cluster/doctor_command.cc cluster/help_cluster.cc cluster/settings_command.cc
     cluster/archive_command.cc cluster/archive_progress.cc cluster/archive_view.cc cluster/rebalance_plan.cc
     cluster/status_command.cc import/help_files.cc import/import_command.cc import/import_report.cc import/import_run.cc
+    import/balance_files.cc
     import/import_setup.cc import/mapping_command.cc import/mappings.cc payments/declined_account.cc payments/events_command.cc
     payments/help_payments.cc payments/help_transactions.cc payments/payment_calls.cc payments/payment_lists.cc payments/payment_views.cc
     payments/transaction_command.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc

@@ -71,6 +71,87 @@ class Tables(unittest.TestCase):
         self.assertEqual(self.call("GET", "/accounts/c:1")["spent"]["month"], "0")
         self.assertTrue(self.call("GET", "/transfers/fund-c:1")["advice"])
 
+    def move_in(self, balances: str, *more: str, rows: str = "1,2020-01-15,c:1,c:2,75\n", code: int = 0) -> Any:
+        return self.ctl("import", self.file(HEADER + rows), *HISTORY, "--open-accounts", "none", "--accounts", self.file(balances, "accounts.csv"),
+                        "--account-id", "c:{account}", "--account-fund", "{balance}", *more, code=code)
+
+    def compare(self, text: str, *more: str, code: int = 0) -> Any:
+        return self.ctl("audit", "compare", self.file(text), "--account", "c:{account}", "--prefix", "c:", *more, code=code)
+
+    def differences(self, text: str, *more: str) -> list[tuple[str, ...]]:
+        found = self.compare(text, *more, "--json", code=5)["differences"]
+        return [(one["account"], one["figure"], one["difference"], one.get("missing_from", "")) for one in found]
+
+    def test_balances_have_the_unit_of_the_payments(self) -> None:
+        self.assertIn("minor-units", self.move_in("account,balance\n1,500.00\n", "--minor-units", code=2))
+        self.move_in("account,balance\n1,50000\n3,0\n", "--minor-units")
+        self.move_in("account,balance\n4,7.00\n", "--minor-units", "--accounts-mapping", self.file("minor-units = no", "mapping"))
+        self.assertEqual(self.balances(), {"c:1": 49925, "c:2": 75, "c:3": 0, "c:4": 700, "world": -50700})
+
+    def test_a_doubtful_file_of_balances_books_nothing(self) -> None:
+        for text, flags, said in (("account,balance,dr_cr\n1,500.00,CR\n2,300.00,DR\n", (), "--accounts-mapping"),
+                                  ("account,balance\n1,-3.00\n", (), "add --advice"),
+                                  ("account,balance\n1,3.00\n1,4.00\n", (), "more than one row"),
+                                  ("account,balance\n1,3.00\n2,\n", (), "the amount is empty"),
+                                  ("account,balance,name\n1,3.00,a\n2,4.00,b\n,9.00,Total\n", (), "9.00"),
+                                  ("account,balance,day\n1,3.00,x\n", ("--take", "day=2020-01-15"), "this file has too"),
+                                  ("account,balance\n1,3.00\n", ("--unmarked", "debit"), "into debts")):
+            with self.subTest(text):
+                self.assertIn(said, self.move_in(text, *flags, code=2))
+        self.assertEqual(self.balances(), {})
+
+    def test_a_debt_is_booked_as_a_debit(self) -> None:
+        self.open("c:2", limit=LIMITED)
+        self.ctl("import", self.file(HEADER), *HISTORY, "--accounts", self.file("account,balance,dr_cr\n2,300.00,DR\n", "accounts.csv"),
+                 "--account-id", "c:{account}", "--account-fund", "{balance}", "--open-accounts", LIMITED, "--advice",
+                 "--accounts-mapping", self.file("direction = {dr_cr}", "mapping"))
+        self.assertEqual(self.balances(), {"c:2": -30000, "world": 30000})
+
+    def test_balances_are_dated_before_the_history(self) -> None:
+        self.move_in("account,balance\n1,500\n", "--fund-date", "")
+        self.move_in("account,balance\n1,500\n2,10\n")
+        self.move_in("account,balance\n1,500\n2,10\n3,1\n", rows="2,2021-06-01,c:1,c:2,1\n")
+        self.assertEqual([self.call("GET", f"/transfers/fund-c:{n}").get("effective_date") for n in (1, 2, 3)], [None, "2020-01-14", "2021-05-31"])
+        self.assertIn("funded before", self.move_in("account,balance\n2,11\n", code=1))
+        self.assertEqual(self.balances()["world"], -51100)
+
+    def test_the_date_of_balances_avoids_a_closed_period(self) -> None:
+        self.ctl("period", "close", "2020-01-14")
+        self.move_in("account,balance\n1,500\n")
+        self.assertEqual(self.call("GET", "/transfers/fund-c:1")["effective_date"], "2020-01-15")
+
+    def test_compare_finds_turnover_and_holds(self) -> None:
+        self.open("bank", "c:1", "c:2")
+        for account in ("c:1", "c:2"):
+            self.pay("bank", account, 500, effective_date="2020-01-01")
+            self.pay(account, "bank", 500, effective_date="2020-01-02")
+        self.pay("c:1", "bank", 70, pending=True)
+        turnover = ("--debits", "{out}", "--credits", "{in}", "--minor-units")
+        untouched = "account,balance,out,in\n1,0,0,0\n"
+        self.assertRegex(self.compare(untouched, "--amount", "{balance}"), r"(?s)1 balances agree.*1 accounts that are not in the file.*holds of 1")
+        self.assertEqual(self.differences(untouched, "--amount", "{balance}", "--available", "{balance}", *turnover),
+                         [("c:1", "debits", "5.00", ""), ("c:1", "credits", "5.00", ""), ("c:1", "available", "-0.70", ""),
+                          ("c:2", "debits", "5.00", "file"), ("c:2", "credits", "5.00", "file")])
+        self.assertIn("6 figures agree, 0 differ", self.compare("account,free,out,in\n1,-70,500,500\n2,0,500,500\n", "--available", "{free}", *turnover))
+        self.assertIn("4 figures agree", self.compare("account,out,in\n1,0,500\n2,0,500\n", "--date", "2020-01-01", *turnover))
+        self.compare(untouched, "--available", "{balance}", "--date", "2020-01-01", code=2)
+
+    def test_compare_counts_only_what_it_compared(self) -> None:
+        self.open("c:1")
+        balance = ("--amount", "{balance}")
+        self.assertEqual(self.differences("account,balance\n1,0.00\n2,0.00\n", *balance), [("c:2", "balance", "0.00", "ledger")])
+        self.assertIn("the amount is empty", self.compare("account,balance\n1,\n", *balance, code=1))
+        self.assertIn("the balance is in USD", self.compare("account,balance\nCurrency:,USD\n1,0.00\n", *balance, code=1))
+
+    def test_compare_reads_the_side_of_a_balance(self) -> None:
+        self.open("c:1")
+        self.open("c:2", normal_side="debit")
+        self.pay("c:2", "c:1", 300)
+        flags = ("--amount", "{balance}", "--direction", "{dr_cr}")
+        self.assertIn("--direction", self.compare("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags[:2], code=2))
+        self.assertEqual(len(self.differences("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags)), 2)
+        self.assertIn("2 balances agree", self.compare("account,balance,dr_cr\n1,3.00,CR\n2,3.00,DR\n", *flags))
+
 
 if __name__ == "__main__":
     unittest.main()

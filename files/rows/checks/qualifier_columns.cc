@@ -82,7 +82,9 @@ absl::Status CheckDirection(const ColumnCensus& census, const File& file, size_t
                 " may give the direction of the row, and the amounts have no signs: add --direction '",
                 Template::Of(column, file.header), "'",
                 known ? "" : " and list its values in --credit-words and --debit-words",
-                ", or add --direction '' if every row goes from --debit to --credit");
+                ", or add --direction '' if ",
+                file.purpose == Purpose::kAccounts ? "no balance is negative"
+                                                   : "every row goes from --debit to --credit");
 }
 
 absl::Status CheckFeeDirection(const ColumnCensus& census, const File& file, size_t column) {

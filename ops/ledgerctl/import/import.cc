@@ -1,10 +1,14 @@
 #include "ops/ledgerctl/import/import.h"
 
 #include <algorithm>
+#include <numeric>
+#include <set>
 #include <utility>
 
 #include "absl/strings/str_cat.h"
 #include "base/json/exact_json.h"
+#include "base/text/url_encode.h"
+#include "ops/ledgerctl/cli/json_read.h"
 #include "ops/ledgerctl/cli/progress.h"
 
 namespace paxledger {
@@ -97,35 +101,82 @@ absl::Status Import::OpenAccounts() {
       absl::StrCat(refusals.count(), " accounts cannot be created: ", refusals.text()));
 }
 
-absl::Status Import::Fund() {
+TransferFields Import::TransferOf(const ImportPlan::Funding& funding, std::string_view day) const {
+  TransferFields transfer{.id = funding.id,
+                          .debit_account = options_.funding_account,
+                          .credit_account = plan_.accounts[funding.account],
+                          .amount = funding.amount,
+                          .asset = options_.asset,
+                          .effective_date = day,
+                          .advice = options_.advice};
+  if (funding.is_debt) std::swap(transfer.debit_account, transfer.credit_account);
+  return transfer;
+}
+
+/// A decline would use up the ids of the fundings, so a trial looks for a closed period first.
+std::string Import::OpenFundingDay() {
+  if (!options_.picks_fund_date || options_.fund_date.empty()) return options_.fund_date;
+  TransferFields trial = TransferOf(plan_.fundings.front(), options_.fund_date);
+  trial.id = "trial-of-fund-date";
+  ClientRequest request{
+      .method = HttpMethod::kPost, .target = path_ + "/trials/batch", .body = R"({"transfers":[)"};
+  AppendTransferJson(&request.body, trial);
+  request.body += "]}";
+  const absl::StatusOr<std::vector<ItemResult>> tried =
+      ParseBatchAnswer(client_.Call(std::move(request)).body, 1);
+  return tried.ok() && !tried->front().first_open.empty() ? tried->front().first_open : options_.fund_date;
+}
+
+std::string Import::BookedDayOf(const ImportPlan::Funding& funding) {
+  const absl::StatusOr<boost::json::object> booked =
+      ReadObject(client_.Call({.target = absl::StrCat(path_, "/transfers/", UrlEncode(funding.id))}));
+  return booked.ok() ? JsonText(*booked, "effective_date") : "";
+}
+
+absl::Status Import::SendFundings(const std::string& day, std::vector<uint32_t>* unfunded) {
+  const std::vector<uint32_t> sent = std::exchange(*unfunded, {});
   Complaints refusals;
   BatchWork work;
   work.single_path = absl::StrCat(path_, "/transfers");
   work.array = "transfers";
-  work.items = plan_.fundings.size();
-  work.order = RowOrder::Free(plan_.fundings.size());
+  work.items = sent.size();
+  work.order = RowOrder::Free(sent.size());
   work.encode = [&](uint32_t item, std::string* out) {
-    const ImportPlan::Funding& funding = plan_.fundings[item];
-    AppendTransferJson(out, {.id = funding.id,
-                             .debit_account = options_.funding_account,
-                             .credit_account = plan_.accounts[funding.account],
-                             .amount = funding.amount,
-                             .asset = options_.asset,
-                             .advice = options_.advice});
+    AppendTransferJson(out, TransferOf(plan_.fundings[sent[item]], day));
   };
   work.on_final = [&](uint32_t item, const ItemResult& transfer) {
     if (transfer.status == ItemStatus::kPosted) {
       ++result_.funded;
+    } else if (transfer.code == "idempotency_conflict") {
+      unfunded->push_back(sent[item]);
     } else {
-      refusals.Add(plan_.fundings[item].id, transfer.code);
+      refusals.Add(plan_.fundings[sent[item]].id, transfer.code);
     }
   };
   if (absl::Status status = RunSetup("funding", std::move(work)); !status.ok()) return status;
   if (refusals.count() == 0) return absl::OkStatus();
-  return absl::FailedPreconditionError(absl::StrCat(
-      refusals.count(),
-      " accounts cannot be funded as requested (they may have been funded with a different amount before): ",
-      refusals.text()));
+  return absl::FailedPreconditionError(
+      absl::StrCat(refusals.count(), " accounts cannot be funded: ", refusals.text()));
+}
+
+absl::Status Import::Fund() {
+  if (plan_.fundings.empty()) return absl::OkStatus();
+  std::vector<uint32_t> unfunded(plan_.fundings.size());
+  std::iota(unfunded.begin(), unfunded.end(), 0U);
+  // An earlier import may have booked the same balances with another day, or with none. Its transfers then replay.
+  std::set<std::string> tried;
+  for (std::string day = OpenFundingDay(); tried.insert(day).second;) {
+    if (absl::Status status = SendFundings(day, &unfunded); !status.ok() || unfunded.empty()) return status;
+    if (options_.picks_fund_date)
+      day = tried.contains("") ? BookedDayOf(plan_.fundings[unfunded.front()]) : "";
+  }
+  Complaints conflicts;
+  for (const uint32_t funding : unfunded) conflicts.Add(plan_.fundings[funding].id, "idempotency_conflict");
+  return absl::FailedPreconditionError(
+      absl::StrCat(conflicts.count(),
+                   " accounts cannot be funded as requested (they were funded before with another amount, "
+                   "--fund-date or --advice): ",
+                   conflicts.text()));
 }
 
 }  // namespace paxledger

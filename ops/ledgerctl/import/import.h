@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "absl/status/status.h"
 #include "clients/cpp/client.h"
@@ -45,6 +47,12 @@ class Import {
 
  private:
   absl::Status RunSetup(std::string what, BatchWork work);
+  TransferFields TransferOf(const ImportPlan::Funding& funding, std::string_view day) const;
+  std::string OpenFundingDay();
+  /// Empty: it has none, or the key may not read it.
+  std::string BookedDayOf(const ImportPlan::Funding& funding);
+  /// `unfunded`: positions in the plan. Those whose ids belong to other transfers remain.
+  absl::Status SendFundings(const std::string& day, std::vector<uint32_t>* unfunded);
 
   Client& client_;
   const std::string path_;

@@ -37,6 +37,11 @@ absl::Status ImportChart::Read(Client& client, const std::string& ledger_path) {
   return absl::OkStatus();
 }
 
+bool ImportChart::IsDebitNormal(std::string_view id) const {
+  const boost::json::object* settings = SettingsOf(id);
+  return settings != nullptr && JsonText(*settings, "normal_side") == "debit";
+}
+
 const boost::json::object* ImportChart::SettingsOf(std::string_view id) const {
   const AccountClass* of = chart_.ClassOf(id);
   const auto found = of == nullptr ? settings_.end() : settings_.find(of->match);

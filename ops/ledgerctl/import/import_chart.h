@@ -21,6 +21,8 @@ class ImportChart {
   /// The settings with which a first credit would open the account, or else those that its class requires. They are fields of a request, and
   /// may lack the asset and the limit. nullptr: there are none.
   const boost::json::object* SettingsOf(std::string_view id) const;
+  /// Whether an account that the import opens gets the normal side debit.
+  bool IsDebitNormal(std::string_view id) const;
   bool Forbids(std::string_view id) const { return chart_.strict() && chart_.ClassOf(id) == nullptr; }
 
  private:

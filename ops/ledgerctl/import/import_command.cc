@@ -23,6 +23,7 @@
 #include "ops/ledgerctl/cli/commands.h"
 #include "ops/ledgerctl/cli/pages.h"
 #include "ops/ledgerctl/cli/terminal.h"
+#include "ops/ledgerctl/import/balance_files.h"
 #include "ops/ledgerctl/import/import_run.h"
 #include "ops/ledgerctl/import/mappings.h"
 
@@ -47,6 +48,8 @@ If you give no templates, the command proposes a mapping.
 Rows are booked in any order. With --ordered or --clients 1, rows that share an account are booked one after another,
 so each row has the same outcome as in a line-by-line import. That is slow if one account, such as the bank's, is in every row.
 --ordered-accounts 'c:*' keeps the order of only the matching accounts.
+
+The file of --accounts is read in the same notation as FILE, including --minor-units. Give it other options with --accounts-mapping.
 
 In CSV files, PaxLedger writes a ' before text that a spreadsheet would treat as a formula. The import removes it again.
 See docs/guides/files.md and docs/reference/file-formats.md.
@@ -76,12 +79,18 @@ std::vector<Flag> ImportFlags() {
           {"fund", "exact|AMOUNT", "",
            "first give each paying account the sum of its rows (exact), or a fixed amount"},
           {"fund-id", "TEMPLATE", "fund-{account}", "the ids of the funding transfers"},
+          {"fund-date", "DAY", "",
+           "the business day of the funding (default for balances: the day before the first row)"},
           {"funding-account", "ID", "world",
            "the account that pays for the funding; it is created without a limit"},
           {"accounts", "FILE", "", "a second file that lists more accounts to create and fund"},
           {"accounts-delimiter", "CHAR", "", "the delimiter of --accounts (default: that of --delimiter)"},
+          {"accounts-mapping", "NAME", "",
+           "a mapping with the options for --accounts, such as `direction = {dr_cr}`",
+           Flag::Content::kTextOrPath},
           {"account-id", "TEMPLATE", "", "the account id for a row of --accounts"},
-          {"account-fund", "TEMPLATE|AMOUNT", "", "the amount to give each account of --accounts"},
+          {"account-fund", "TEMPLATE|AMOUNT", "",
+           "the balance of each account of --accounts; a debt needs --advice"},
           {"rejects", "FILE", "",
            "write rows that were not booked here; fix them and import them with the same flags"},
           {"report", "FILE", "", "write the outcome of each row to this file as CSV"},
@@ -104,9 +113,11 @@ ImportOptions ReadSetup(const Arguments& arguments, const files::Mapping& mappin
   options.open_limit = arguments.Get("open-accounts");
   options.fund = arguments.Get("fund");
   options.fund_id = arguments.Get("fund-id");
+  options.fund_date = arguments.Get("fund-date");
   options.funding_account = arguments.Get("funding-account");
   options.account_id = arguments.Get("account-id");
   options.account_fund = arguments.Get("account-fund");
+  options.picks_fund_date = !arguments.Given("fund-date") && files::Holds(options.account_fund, "{");
   return options;
 }
 
@@ -129,6 +140,10 @@ absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& opti
   if (options.fund_id.find("{account}") == std::string::npos) {
     return absl::InvalidArgumentError("--fund-id must contain {account}");
   }
+  if (const std::string& day = options.fund_date;
+      !day.empty() && files::DayText(files::ParseIsoDay(day).value_or(0)) != day)
+    return absl::InvalidArgumentError(
+        absl::StrCat("--fund-date: '", day, "' is not a day such as 2019-12-31"));
   const bool has_accounts = !arguments.Get("accounts").empty();
   if (has_accounts == options.account_id.empty()) {
     return absl::InvalidArgumentError("--accounts and --account-id must be used together");
@@ -153,33 +168,6 @@ absl::StatusOr<files::File> Open(const std::string& path, files::Mapping mapping
   const absl::StatusOr<files::Spool> bytes = files::Spool::OfFile(path);
   if (!bytes.ok()) return bytes.status();
   return files::Inspect(Shown(path), *bytes, std::move(mapping), purpose);
-}
-
-/// Each of its rows is good.
-absl::StatusOr<files::File> OpenAccounts(const Arguments& arguments, const files::Mapping& of_payments) {
-  files::Mapping mapping;
-  absl::Status status = arguments.Get("accounts-delimiter").empty()
-                            ? absl::OkStatus()
-                            : mapping.Set("delimiter", arguments.Get("accounts-delimiter"));
-  if (!status.ok()) return status;
-  mapping.Propose("credit", arguments.Get("account-id"));
-  mapping.Propose("amount", arguments.Get("account-fund").empty() ? "0" : arguments.Get("account-fund"));
-  for (const char* option : {"asset", "delimiter", "encoding", "decimal", "row-base"}) {
-    if (of_payments.Has(option)) mapping.Propose(option, of_payments.Get(option));
-  }
-  absl::StatusOr<files::File> file =
-      Open(arguments.Get("accounts"), std::move(mapping), files::Purpose::kAccounts);
-  if (!file.ok()) return file;
-  files::Read(*file, [&](const files::Row& row) {
-    std::string fault =
-        row.standing == files::Standing::kPayment ? files::FaultOfId(*file, row, files::kCredit) : row.why;
-    if (row.amount.sign() < 0) fault = file->Cite(row.record, files::kAmount) + " is negative";
-    if (row.standing != files::Standing::kSkipped && !fault.empty())
-      status = files::Question(file->name, ": ", fault);
-    return status.ok();
-  });
-  if (!status.ok()) return status;
-  return file;
 }
 
 absl::Status CheckComplete(const Arguments& arguments, const files::File& file) {
@@ -285,8 +273,12 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
   // Any answer will do: who may post need not be able to read.
   absl::Status status = run.client.Call({.target = "/livez", .timeout = absl::Seconds(10)}).failure;
   if (status.ok()) status = run.ReadCalendar();
-  if (status.ok() && !run.setup.open_limit.empty())
+  if (status.ok() && (!run.setup.open_limit.empty() || accounts != nullptr))
     status = run.setup.chart.Read(run.client, run.ledger_path);
+  if (status.ok() && accounts != nullptr) {
+    if (const absl::Status checked = CheckAccountsFile(*accounts, run.setup); !checked.ok())
+      return ReportReading(kName, checked);
+  }
   if (status.ok()) status = run.Recall();
   const absl::StatusOr<bool> overlaps = status.ok() ? run.OverlapsImportWithoutProfile() : status;
   if (!overlaps.ok()) return ReportFailure(kName, overlaps.status());
@@ -323,8 +315,9 @@ ExitCode Run(const Arguments& arguments) {
   if (!status.ok()) return ReportReading(kName, status);
   absl::StatusOr<files::File> accounts;
   if (!arguments.Get("accounts").empty()) {
-    accounts = OpenAccounts(arguments, *mapping);
+    accounts = OpenAccountsFile(arguments, *mapping);
     if (!accounts.ok()) return ReportReading(kName, accounts.status());
+    TellReading(*accounts);
   }
   const absl::StatusOr<std::unique_ptr<Client>> client = Connect(arguments, limits->clients);
   if (!client.ok()) return ReportUsage(kName, client.status());
@@ -347,17 +340,17 @@ ExitCode Run(const Arguments& arguments) {
 }  // namespace
 
 CliCommand ImportCommand() {
-  return {
-      kName,
-      kHelp,
-      ImportFlags(),
-      kExitCodes,
-      {{"FILE",
-        kEveryFlag,
-        Run,
-        {Needs("fund-id", "fund account-fund"), Needs("funding-account", "fund account-fund open-accounts"),
-         Needs("accounts-delimiter", "accounts"), Needs("accounts", "open-accounts account-fund"),
-         Excludes("ordered", "ordered-accounts")}}}};
+  return {kName,
+          kHelp,
+          ImportFlags(),
+          kExitCodes,
+          {{"FILE",
+            kEveryFlag,
+            Run,
+            {Needs("fund-id fund-date", "fund account-fund"),
+             Needs("funding-account", "fund account-fund open-accounts"),
+             Needs("accounts-delimiter accounts-mapping", "accounts"),
+             Needs("accounts", "open-accounts account-fund"), Excludes("ordered", "ordered-accounts")}}}};
 }
 
 }  // namespace paxledger

@@ -22,6 +22,9 @@ struct ImportOptions {
   std::string fund;
   std::string fund_id = "fund-{account}";
   std::string funding_account;
+  std::string fund_date;  // a business day; empty: none
+  /// The user did not choose `fund_date`. It then gives way to a closed period, and to the date of an earlier funding.
+  bool picks_fund_date = false;
 
   // A second file, of accounts to be opened and funded whether or not a payment names them.
   std::string account_id;
@@ -36,6 +39,7 @@ struct ImportPlan {
     std::string id;
     uint32_t account = 0;
     Amount amount = 0;
+    bool is_debt = false;  // the account pays the funding account
   };
 
   std::vector<std::string> accounts;

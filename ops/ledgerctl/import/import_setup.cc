@@ -11,6 +11,7 @@
 #include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/status/statusor.h"
+#include "absl/time/clock.h"
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/text/decimal.h"
@@ -29,11 +30,10 @@ class AccountList {
  public:
   AccountList(const ImportRun& run, uint64_t rows) : run_(run), buckets_(run.file.table.spool(), 2 * rows) {}
 
-  void Add(const std::string& id, Amount pays) {
-    constexpr size_t kGatheredMax = 8192;
-    Amount& sum = gathered_[id];
-    sum = std::min(sum + pays, kTransferAmountMax);
-    if (gathered_.size() == kGatheredMax) Flush();
+  void Add(const std::string& id, Amount pays) { Gather(id, {.amount = pays}); }
+  /// At most once for an account, which then pays nothing else.
+  void SetBalance(const std::string& id, const files::Number& balance) {
+    Gather(id, {*balance.MinorUnits(run_.setup.scale), balance.sign() < 0});
   }
 
   absl::Status ForPlans(absl::FunctionRef<absl::Status(const ImportPlan&)> each) {
@@ -41,18 +41,18 @@ class AccountList {
     const ImportOptions& setup = run_.setup;
     const absl::StatusOr<Amount> fixed = ParseDecimal(setup.fund, setup.scale);
     for (size_t bucket = 0; bucket < buckets_.size(); ++bucket) {
-      std::map<std::string, Amount> sums;
+      std::map<std::string, Sum> sums;
       for (files::SpoolReader reader = buckets_.Reader(bucket);
            const std::optional<std::string_view> item = reader.NextItem();) {
         ByteReader in(*item);
-        Amount& sum = sums[std::string(in.Bytes())];
-        sum = std::min(sum + in.U128(), kTransferAmountMax);
+        Sum& sum = sums[std::string(in.Bytes())];
+        sum.Add({in.U128(), in.U8() != 0});
       }
       ImportPlan plan;
       for (const auto& [id, sum] : sums) {
         const uint32_t number = plan.AccountNumber(id);
-        if (sum > 0 && fixed.value_or(sum) > 0)
-          plan.fundings.push_back({FundingId(setup, id), number, fixed.value_or(sum)});
+        if (sum.amount > 0 && fixed.value_or(sum.amount) > 0)
+          plan.fundings.push_back({FundingId(setup, id), number, fixed.value_or(sum.amount), sum.is_debt});
       }
       absl::Status status = run_.file.table.spool().status();
       if (status.ok()) status = each(plan);
@@ -64,22 +64,63 @@ class AccountList {
   bool has_funder() const { return has_funder_ || gathered_.contains(run_.setup.funding_account); }
 
  private:
+  struct Sum {
+    Amount amount = 0;
+    bool is_debt = false;
+
+    void Add(const Sum& more) {
+      amount = std::min(amount + more.amount, kTransferAmountMax);
+      is_debt = is_debt || more.is_debt;
+    }
+  };
+
+  void Gather(const std::string& id, const Sum& more) {
+    constexpr size_t kGatheredMax = 8192;
+    gathered_[id].Add(more);
+    if (gathered_.size() == kGatheredMax) Flush();
+  }
+
   void Flush() {
     has_funder_ = gathered_.erase(run_.setup.funding_account) > 0 || has_funder_;
     for (const auto& [id, sum] : std::exchange(gathered_, {})) {
       std::string item;
       ByteWriter out(&item);
       out.Bytes(id);
-      out.U128(sum);
+      out.U128(sum.amount);
+      out.U8(sum.is_debt);
       buckets_.Add(Checksum64(id), item);
     }
   }
 
   const ImportRun& run_;
   files::Buckets buckets_;
-  absl::flat_hash_map<std::string, Amount> gathered_;
+  absl::flat_hash_map<std::string, Sum> gathered_;
   bool has_funder_ = false;
 };
+
+/// Adds the accounts of the payments, and returns the first day that a payment has.
+std::optional<files::Day> ListPayingAccounts(const ImportRun& run, AccountList* all) {
+  std::optional<files::Day> first_day;
+  run.list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
+    if (payment.standing != files::Standing::kPayment) return true;
+    const auto pays = [&](files::Int128 amount) {
+      return run.setup.fund.empty() || amount < 0 ? 0 : static_cast<Amount>(amount);
+    };
+    all->Add(payment.debit, pays(payment.amount));
+    all->Add(payment.credit, pays(-payment.amount));
+    if (payment.fee > payment.amount) all->Add(payment.credit, pays(payment.fee));
+    if (payment.fee != 0) all->Add(payment.fee_account, pays(-payment.fee));
+    if (run.file.Has(files::kDate)) first_day = std::min(first_day.value_or(payment.day), payment.day);
+    return true;
+  });
+  return first_day;
+}
+
+/// Opening balances come before the history, or every past balance would lack them. Empty: there is no history.
+std::string DayOfOpeningBalances(std::optional<files::Day> first_day) {
+  const files::Day today = absl::ToUnixMicros(absl::Now()) / files::kDayMicros;
+  return first_day.has_value() && *first_day > 0 && *first_day < today ? files::DayText(*first_day - 1) : "";
+}
 
 std::string MarksPath(const ImportRun& run) {
   return files::Cat(run.ledger_path, "/import-marks/", run.list.series());
@@ -139,27 +180,17 @@ absl::Status ImportRun::SetUp(const files::File* accounts, ImportResult* result)
   const bool funds = !setup.fund.empty() || !setup.account_fund.empty();
   if (setup.open_limit.empty() && !funds) return absl::OkStatus();
   AccountList all(*this, list.size() + (accounts == nullptr ? 0 : accounts->table.size()));
-  list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
-    if (payment.standing != files::Standing::kPayment) return true;
-    const auto pays = [&](files::Int128 amount) {
-      return setup.fund.empty() || amount < 0 ? 0 : static_cast<Amount>(amount);
-    };
-    all.Add(payment.debit, pays(payment.amount));
-    all.Add(payment.credit, pays(-payment.amount));
-    if (payment.fee > payment.amount) all.Add(payment.credit, pays(payment.fee));
-    if (payment.fee != 0) all.Add(payment.fee_account, pays(-payment.fee));
-    return true;
-  });
+  const std::optional<files::Day> first_day = ListPayingAccounts(*this, &all);
   if (accounts != nullptr) {
     files::Read(*accounts, [&](const files::Row& row) {
-      if (row.standing == files::Standing::kPayment)
-        all.Add(row.texts[files::kCredit], *row.amount.MinorUnits(setup.scale));
+      if (row.standing == files::Standing::kPayment) all.SetBalance(row.texts[files::kCredit], row.amount);
       return true;
     });
   }
   const auto step = [&](absl::Status (Import::*what)(), const std::string& funder, const ImportPlan& plan) {
     ImportOptions options = setup;
     options.funding_account = funder;
+    if (options.picks_fund_date) options.fund_date = DayOfOpeningBalances(first_day);
     Import import(client, ledger_path, options, plan, limits);
     absl::Status status = (import.*what)();
     result->accounts_opened += import.result().accounts_opened;
