@@ -146,6 +146,23 @@ WHERE t.posted;
 -- In DuckDB 1.5.1, subtracting a BIGNUM of 256 or more from an equal one returns an arbitrary number.
 CREATE OR REPLACE TEMP MACRO difference(a, b) AS CASE WHEN a::BIGNUM = b::BIGNUM THEN 0::BIGNUM ELSE a::BIGNUM - b::BIGNUM END;
 
+CREATE OR REPLACE TEMP VIEW business_day_balances AS
+WITH days AS (
+  SELECT l.account, l.asset, t.business_date,
+    coalesce(sum(l.amount::BIGNUM) FILTER (l.side = 'debit'), 0::BIGNUM) AS debits,
+    coalesce(sum(l.amount::BIGNUM) FILTER (l.side = 'credit'), 0::BIGNUM) AS credits
+  FROM statement_lines l JOIN posted_transfers t ON t.ledger = l.ledger AND t.id = l.transfer_id GROUP BY ALL
+), totals AS (
+  SELECT *, sum(debits) OVER earlier AS debits_posted, sum(credits) OVER earlier AS credits_posted
+  FROM days WINDOW earlier AS (PARTITION BY account ORDER BY business_date)
+)
+SELECT account, d.asset, business_date, debits::VARCHAR AS debits, credits::VARCHAR AS credits,
+  d.debits_posted::VARCHAR AS debits_posted, d.credits_posted::VARCHAR AS credits_posted,
+  (CASE a.normal_side WHEN 'credit' THEN difference(d.credits_posted, d.debits_posted)
+   ELSE difference(d.debits_posted, d.credits_posted) END)::VARCHAR AS balance
+FROM totals d JOIN account_changes a USING (account)
+WHERE a.version = 1;
+
 CREATE OR REPLACE TEMP VIEW open_holds AS
 WITH changes AS MATERIALIZED (
   -- This reads the files once.

@@ -195,6 +195,7 @@ paxledger_process_test(stored_data_test.py AREA upgrades)
 paxledger_process_test(manual_warehouse_test.py AREA warehouse FULL)
 paxledger_process_test(usage_test.py AREA warehouse FULL EXCEPT what_the_auditor_counts NEEDS paxledger_clock_shim)
 paxledger_process_test(warehouse_test.py AREA warehouse NEEDS paxledger_clock_shim)
+paxledger_process_test(warehouse_advices_test.py AREA warehouse)
 paxledger_process_test(warehouse_operations_test.py AREA warehouse NEEDS paxledger_clock_shim)
 
 # Without network namespaces, these tests use the same ports.

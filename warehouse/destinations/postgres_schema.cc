@@ -62,6 +62,27 @@ constexpr char kTypedTransfers[] = R"sql((
   LEFT JOIN transfers parent ON parent.ledger = t.ledger AND parent.id = t.follows
   LEFT JOIN transfers grandparent ON grandparent.ledger = parent.ledger AND grandparent.id = parent.follows))sql";
 
+// Of the row `t` of `transfers`.
+constexpr char kBusinessDate[] = R"sql(coalesce(t.effective_date, (
+    SELECT least((coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC' - c.offset_seconds * interval '1 second')::date, c.last_date)
+    FROM calendars c WHERE c.window_number = (SELECT max(window_number) FROM calendars) AND c.begins_at <= coalesce(t.effective_at, t.committed_at)
+    ORDER BY c.begins_at DESC LIMIT 1), (coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC')::date))sql";
+
+constexpr char kBusinessDayBalances[] = R"sql(
+CREATE VIEW business_day_balances AS
+WITH days AS (
+  SELECT l.account, l.asset, $business_date AS business_date,
+    coalesce(sum(l.amount) FILTER (WHERE l.side = 'debit'), 0) AS debits, coalesce(sum(l.amount) FILTER (WHERE l.side = 'credit'), 0) AS credits
+  FROM statement_lines l JOIN transfers t ON t.ledger = l.ledger AND t.id = l.transfer_id
+  GROUP BY 1, 2, 3
+)
+SELECT d.account, d.asset, d.business_date, d.debits, d.credits,
+  sum(d.debits) OVER earlier AS debits_posted, sum(d.credits) OVER earlier AS credits_posted,
+  sum(CASE a.normal_side WHEN 'credit' THEN d.credits - d.debits ELSE d.debits - d.credits END) OVER earlier AS balance
+FROM days d JOIN account_changes a ON a.account = d.account AND a.version = 1
+WINDOW earlier AS (PARTITION BY d.account ORDER BY d.business_date);
+)sql";
+
 // Users' views depend on these, so a view may only gain columns at its end. `posted_transfers` must not replace a user's view of that name.
 constexpr char kViews[] = R"sql(
 CREATE OR REPLACE VIEW accounts AS
@@ -112,10 +133,7 @@ SELECT t.sequence, t.ledger, t.id, t.transaction_id, t.leg, t.effective_type AS 
   CASE t.effective_type WHEN 'refund' THEN -t.amount ELSE t.amount END AS net_amount,
   coalesce(t.code, o.latest_code, o.original_code) AS code, coalesce(t.reference, o.original_reference) AS reference,
   o.original_id, o.original_code, o.original_reference,
-  coalesce(t.effective_date, (
-    SELECT least((coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC' - c.offset_seconds * interval '1 second')::date, c.last_date)
-    FROM calendars c WHERE c.window_number = (SELECT max(window_number) FROM calendars) AND c.begins_at <= coalesce(t.effective_at, t.committed_at)
-    ORDER BY c.begins_at DESC LIMIT 1), (coalesce(t.effective_at, t.committed_at) AT TIME ZONE 'UTC')::date) AS business_date,
+  $business_date AS business_date,
   t.name
 FROM $typed_transfers t LEFT JOIN originals o ON o.ledger = t.ledger AND o.id = t.id
 WHERE t.posted;
@@ -211,6 +229,7 @@ std::string ViewsSql() {
     types.emplace_back(TypeName(static_cast<TransferType>(type)));
   return absl::StrReplaceAll(
       kViews, {{"$typed_transfers", kTypedTransfers},
+               {"$business_date", kBusinessDate},
                {"$types_by_precedence", absl::StrCat("ARRAY['", absl::StrJoin(types, "', '"), "']")}});
 }
 
@@ -218,9 +237,11 @@ std::string ViewsSql() {
 
 std::string PostgresMigrationSql(ExistingColumns existing) {
   std::string sql;
+  const std::string day_balances =
+      absl::StrReplaceAll(kBusinessDayBalances, {{"$business_date", kBusinessDate}});
   if (!existing.contains("export_windows")) {
     for (const TableNumber table : kDataTables) sql += CreateTableSql(Tables()[table]);
-    return absl::StrCat(sql, kOtherTables, kRejectedRows, kCurrentAnnotations,
+    return absl::StrCat(sql, kOtherTables, kRejectedRows, kCurrentAnnotations, day_balances,
                         absl::StrReplaceAll(ViewsSql(), {{" OR REPLACE", ""}}));
   }
   // Each of our tables has this column. Creating one whose name a user has taken fails.
@@ -241,6 +262,8 @@ std::string PostgresMigrationSql(ExistingColumns existing) {
   if (!lacks("undone_transfers"))
     sql += AddColumnsSql("undone_transfers", Tables()[kTransfers], existing["undone_transfers"]);
   if (lacks("rejected_rows")) sql += kRejectedRows + grants("rejected_rows");
+  // A user's own view of this name stays.
+  if (!existing.contains("business_day_balances")) sql += day_balances + grants("business_day_balances");
   // The columns of this view say whether it is ours, and whether the views are the current ones.
   const std::set<std::string>& posted = existing["posted_transfers"];
   if (!posted.contains("business_date")) return sql + ViewsSql();

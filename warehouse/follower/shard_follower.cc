@@ -261,8 +261,9 @@ void ShardFollower::Keep(Booking booking) {
     added_ += sizeof(OtherLeaf);
   }
   if (!touches) return;
+  // The API shows authors, conditions and personal data only in the ledger that owns the transfer.
+  if (booking.transaction.ledger != origin_.stored_ledger) booking.transaction.submission = {};
   for (Transfer& transfer : booking.transaction.transfers) {
-    // The API shows conditions and personal data only in the ledger that owns the transfer.
     if (booking.transaction.ledger != origin_.stored_ledger) {
       transfer.conditions.clear();
       HideSettlementFigures(&transfer);

@@ -24,10 +24,18 @@ std::string_view SideName(Side side) { return side == Side::kDebit ? "debit" : "
 
 std::string DateOrEmpty(std::optional<Date> date) { return date.has_value() ? DateText(*date) : ""; }
 
+void AddPerson(JsonFields& to, std::string_view name, const Author& who) {
+  if (!who.caller.empty())
+    JsonFields(to.Value(name)).Text("caller", who.caller).TextIfAny("person", who.person);
+}
+
 /// The request's fields that few transfers have, under their names in the API. Empty if it has none.
 std::string OptionsOf(const Transfer& transfer, const Booking& booking) {
   const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
-  if (!transfer.extras.any() && !up_to && transfer.timeout_us == 0 && transfer.conditions.empty()) return "";
+  const Boxed<Submission>& submission = booking.transaction.submission;
+  if (!transfer.extras.any() && !submission.any() && !up_to && transfer.timeout_us == 0 &&
+      transfer.conditions.empty())
+    return "";
   std::string json;
   {
     JsonFields to(&json);
@@ -54,6 +62,8 @@ std::string OptionsOf(const Transfer& transfer, const Booking& booking) {
     if (!extras.payment.empty() && transfer.kind != TransferKind::kReverse) to.Flag("pending_refund", true);
     if (extras.reopens.has_value()) to.TextIfAny("drawn_for", extras.reopens->drawn_for);
     if (extras.unbooked) to.Flag("leg_was_zero", true);
+    AddPerson(to, "author", submission->author);
+    AddPerson(to, "approved_by", submission->approved_by);
   }
   return json == "{}" ? "" : json;
 }
