@@ -1194,6 +1194,10 @@ paths:
         is rejected with 410 `subject_forgotten`.
       tags: [personal]
       parameters:
+        - name: force
+          in: query
+          description: Erase the subject although it has never had a key. Without this, such a subject returns 404 `subject_not_found`
+          schema: {type: boolean, default: false}
         - $ref: "#/components/parameters/dry_run"
         - $ref: "#/components/parameters/Request-Timeout-Ms"
       responses:

@@ -256,7 +256,8 @@ class Api:
         query = [self._parameter(one) for one in parameters if one["in"] == "query"]
         # A typed operation returns JSON.
         query = [field for field in query if field.name != "dry_run" and (field.name != "format" or result.kind == "stream")]
-        query = [field for field in query if field.name != "all_shards"]  # for operators; it would change the signature of a method
+        # These are for operators, and would change the signature of a method.
+        query = [field for field in query if field.name != "all_shards" and (operation_id, field.name) != ("forgetSubject", "force")]
         writes = method != "GET" and operation_id not in _POSTS_THAT_ONLY_READ
         batch = body.fields[0] if body and route.get("batch") and writes else None
         if method != "POST" or not writes or batch or operation_id in _POSTS_THAT_ARE_IDEMPOTENT:

@@ -111,7 +111,7 @@ Task<HttpResponse> AnswerOfKey(ApiContext& context, Call call) {
   if (!status.ok()) co_return ReadProblem(status, ApiCode::kUnavailable, call.path);
   if (!subject.forgotten) {
     // A key that the journal does not name may be of the days behind the cut of a restore, and open their backup.
-    if (subject.key_id.empty() && subject.keys.empty())
+    if (subject.key_id.empty() && subject.keys.empty() && call.Parameter("force") == nullptr)
       co_return ProblemAt(ApiCode::kSubjectNotFound, call.path);
     if (call.route != RouteId::kForgetSubject) co_return RenderKey(call, "active", {});
     if (call.dry_run) co_return RenderKey(call, "forgotten", {});
@@ -167,6 +167,9 @@ Task<HttpResponse> DeleteSubjectKey(ApiContext& context, Call call) {
     co_return ProblemAt(ApiCode::kForbidden, call.path,
                         "this cluster is a read-only restore drill. Send the request to the real cluster");
   if (std::optional<HttpResponse> rejected = RejectFields(context, call)) co_return *std::move(rejected);
+  if (const std::string* force = call.Parameter("force"); force != nullptr && *force != "true")
+    co_return RenderFieldErrors(
+        {{ApiCode::kInvalidField, FieldPlace::kQuery, "force", "must be true or false"}}, call.path);
   HttpResponse response = co_await AnswerOfKey(context, std::move(call));
   co_return response;
 }
