@@ -39,6 +39,7 @@ struct RecordedChange {
   std::string after{};    // the same, or the body of the request; empty for kOpening
   AccountSpec spec{};     // of kOpening
   bool has_personal_data = false;
+  bool is_forced = false;   // of kAccount: the account may have been beyond its new limit
   std::string_view name{};  // of kByHand: what happened, such as "create_key"
   std::string effect{};     // of a control: what a restore to an earlier time leaves, and what to do
 

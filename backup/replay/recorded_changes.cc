@@ -187,7 +187,8 @@ class ChangeCollector {
           .version = command.version + 1,
           .before = std::move(before),
           .after = AccountSettingsJson(command.settings),
-          .has_personal_data = !sealed.empty() && sealed != accounts_[key].extras->personal.sealed});
+          .has_personal_data = !sealed.empty() && sealed != accounts_[key].extras->personal.sealed,
+          .is_forced = command.new_limit == NewLimit::kForced});
     accounts_[key] = command.settings;
   }
 

@@ -66,6 +66,7 @@ ChangeAction ActionFor(const RecordedChange& change, const boost::json::object& 
       if (status == "approved" || status == "done") return ChangeAction::kReportNewer;
       return send_if(status == "pending");
     case ChangeKind::kErasure:
+      return send_if(status == "active" || current.empty());
     case ChangeKind::kSuspension:
       return send_if(status == "active");
     case ChangeKind::kApprovalRules: {
@@ -249,6 +250,9 @@ absl::Status ChangeSender::Send(const RecordedChange& change, const std::string&
     boost::json::object anywhere = FieldsAfter(change);
     anywhere.erase("shard");
     request.body = ExactJsonText(anywhere);
+    answer = client_.Call(std::move(request));
+  } else if (change.kind == ChangeKind::kErasure && ProblemCode(answer.body) == "subject_not_found") {
+    request.target.append("?force=true");  // its name must not take new personal data
     answer = client_.Call(std::move(request));
   }
   if (tally_.NoteIfDeclined(change.id(), answer)) return absl::OkStatus();

@@ -25,8 +25,9 @@ boost::json::value ValueOf(const auto& fields, const auto& name) {
 }
 
 /// Sets the fields that `altered` has, from the values in `current`.
-std::string MergePatch(const auto& altered, const auto& current) {
+std::string MergePatch(const RecordedChange& change, const auto& altered, const auto& current) {
   boost::json::object body;
+  if (change.is_forced) body["force"] = true;
   for (const auto& [name, value] : altered) {
     if (!HasKeys(name.first)) {
       body[name.first] = value;
@@ -151,7 +152,8 @@ ChangeSeries::Step ChangeSeries::Plan(size_t position, const boost::json::object
   const bool is_guarded = kind == SeriesKind::kAccount || kind == SeriesKind::kChart;
   if (has_other_value || (is_guarded && (has_other_change_ || version != expected_version_)))
     return {all_are(last_listed_) ? Step::Action::kNothing : Step::Action::kReportNewer};
-  return {Step::Action::kSend, kind == SeriesKind::kChart ? item.change.after : MergePatch(planned_, now),
+  return {Step::Action::kSend,
+          kind == SeriesKind::kChart ? item.change.after : MergePatch(item.change, planned_, now),
           kind == SeriesKind::kSettings ? std::nullopt : std::optional(version)};
 }
 

@@ -78,6 +78,7 @@ Derivation RefundOfTransaction(const RecordedTransaction& recorded) {
   request.effective_on = first.extras->effective_on;
   request.concerns = first.extras->concerns;
   request.force = first.extras->force;
+  request.advice = first.extras->advice;
   request.pending = IsPendingRefund(first);
   if (first.timeout_us != 0) request.timeout_us = first.timeout_us;
   request.recorded = request.only_named = true;

@@ -5,7 +5,7 @@ import random
 ACCOUNTS = ("bank", "a", "b", "c")
 LIMITED = "debits_must_not_exceed_credits"
 LARGE = 400  # from here on, a refund needs approval in a ledger with rules
-SETTINGS = ("frozen", "status", "limit", "overdraft", "metadata")
+SETTINGS = ("frozen", "status", "limit", "overdraft", "metadata", "spending")
 
 
 def digest_of(secret):
@@ -42,7 +42,8 @@ class History:
         self.names = [f"s{seed}-{letter}" for letter in "xyz"]
         self.ledgers, self.ids = [], {name: [] for name in self.names}
         self.paid, self.held, self.waiting, self.days = [], [], [], dict.fromkeys(self.names, 0)
-        self.steps = 70
+        self.cards = []  # single holds, which stay here when they have ended
+        self.steps = 90
         self.before_point = self.random.randrange(self.steps)
         self.create()
         self.create()
@@ -54,6 +55,7 @@ class History:
         self.ledgers.append(name)
         self.api.must("POST", "/ledgers", {"id": name, "placement": self.random.choice(("together", "spread"))})
         accounts = [{"id": account, "asset": "EUR/2", "limit": LIMITED if account in "ab" else "none"} for account in ACCOUNTS]
+        accounts[1]["spending"] = {"day": "4000"}
         self.api.must("POST", f"/ledgers/{name}/accounts/batch", {"accounts": accounts})
         self.api.must("POST", f"/ledgers/{name}/webhooks", {"id": "hook", "url": "http://127.0.0.1:9/", "types": ["plan_lapsed"]})
         self.api.must("POST", "/access/keys", {"name": name, "scopes": ["reader"], "ledgers": [name], "sha256": digest_of(name)})
@@ -78,6 +80,25 @@ class History:
     def pay(self, ledger):
         self.paid += filter(None, [self.write(ledger, "/transfers", self.leg(ledger) | self.date(ledger))])
 
+    def advise(self, ledger):
+        self.paid += filter(None, [self.write(ledger, "/transfers", self.leg(ledger) | self.date(ledger) | {"advice": True})])
+
+    def hold(self, ledger):
+        body = self.leg(ledger) | {"pending": True, "timeout_seconds": 9000, "advice": self.random.random() < 0.5}
+        self.cards += filter(None, [self.write(ledger, "/transfers", body)])
+
+    def follow_hold(self, _):
+        if self.cards:
+            ledger, hold = self.random.choice(self.cards[-3:])
+            amount = {"amount": str(self.random.randint(1, 200))}
+            action, body = self.random.choice((("void", {}), ("adjust", amount), ("capture", amount), ("capture", amount | {"advice": True}),
+                                               ("capture", amount | {"advice": True, "final": False})))
+            self.write(ledger, f"/transfers/{hold}/{action}", body)
+
+    def force_limit(self, ledger):
+        self.api.call("PATCH", f"/ledgers/{ledger}/accounts/{self.random.choice('abc')}",
+                      {"limit": LIMITED, "overdraft": str(self.random.randrange(50)), "force": True})
+
     def order(self, ledger):
         legs = [{"name": "fare", "sources": [{"account": "b"}, {"account": "bank", "unlimited": True}], "credit_account": "c", "amount": "600"},
                 {"name": "fee", "debit_account": "c", "credit_account": "a", "credit_ledger": self.random.choice(self.ledgers),
@@ -91,6 +112,8 @@ class History:
             ledger, order = self.held.pop()
             if self.write(ledger, f"/transactions/{order}/capture", {"amount": str(self.random.randint(100, 600))}):
                 self.paid.append((ledger, order))
+            if self.random.random() < 0.5:
+                self.write(ledger, f"/transactions/{order}/capture", {"amount": "30", "advice": True})
 
     def refund(self, _):
         if self.paid:
@@ -124,7 +147,8 @@ class History:
 
     def play(self, steps):
         weights = {self.pay: 24, self.order: 6, self.capture: 4, self.refund: 10, self.change: 8, self.close: 2, self.cancel: 2,
-                   self.set_rules: 1, self.decide: 6, self.end_access: 2, self.create: 2}
+                   self.set_rules: 1, self.decide: 6, self.end_access: 2, self.create: 2, self.advise: 6, self.hold: 5, self.follow_hold: 12,
+                   self.force_limit: 4}
         for action in self.random.choices(list(weights), list(weights.values()), k=steps):
             action(self.random.choice(self.ledgers))
 
@@ -139,8 +163,8 @@ class History:
         for ledger in self.ledgers:
             path = f"/ledgers/{ledger}"
             for account in api.must("GET", path + "/accounts")["data"]:
-                found[ledger, "balances", account["id"]] = account["balances"]
-                found[ledger, "account", account["id"]] = [account[name] for name in SETTINGS]
+                found[ledger, "balances", account["id"]] = account["balances"], account.get("spent")
+                found[ledger, "account", account["id"]] = [account.get(name) for name in SETTINGS]
             document = api.must("GET", path)
             found[ledger, "period", ""], found[ledger, "status", ""] = document.get("closed_through"), document["status"].replace("ing", "ed")
             found[ledger, "rules", ""] = api.must("GET", path + "/approval-rules")["amounts"]

@@ -13,7 +13,7 @@ import unittest
 from backups import Backup
 from cluster import ROOT, Cluster, until
 from route_samples import RouteSamples
-from tenant_histories import Api, History, digest_of
+from tenant_histories import LIMITED, Api, History, digest_of
 
 CONFIG = {"webhooks": {"loopback_for_tests": True}}
 CHECKER = "checker-secret-of-forty-characters-or-so"
@@ -170,6 +170,35 @@ class Controls(Restores):
         self.assertEqual(self.resend(path, "--all-ledgers")["changes"], 2)
         for field in ("balances", "frozen"):
             self.assertEqual(*(api.must("GET", "/ledgers/shop/accounts/bank")[field] for api in (restored, self.api)))
+
+    def test_advices_late_captures_and_a_forced_limit_pass_as_they_did(self):
+        self.begin()
+        self.tenants("shop")
+        self.api.must("PATCH", "/ledgers/shop/accounts/bank", {"spending": {"day": "500"}})
+        point = self.now()
+        self.pay("shop", "card", pending=True, timeout_seconds=1)
+        until(lambda: self.api.must("GET", "/ledgers/shop/transfers/card")["status"] == "expired", 30, "the hold expires")
+        self.pay("shop", "block", pending=True, advice=True)
+        self.api.must("POST", "/ledgers/shop/transfers/block/capture", {"id": "seized", "amount": "30", "final": False})
+        self.pay("shop", "spent", amount="5")
+        self.api.must("PATCH", "/ledgers/shop/accounts/bank", {"limit": LIMITED, "frozen": "both", "force": True})
+        self.api.must("POST", "/ledgers/shop/transfers/card/capture", {"id": "cleared", "amount": "80", "advice": True})
+        self.api.must("POST", "/ledgers/shop/transfers/spent/refund", {"id": "back", "advice": True})
+        restored, path = self.restore(point), self.listed(point, "--all-ledgers")
+        self.assertEqual(self.resend(path, "--all-ledgers")["refused"], [])
+        for field in ("balances", "spent", "limit", "frozen"):
+            self.assertEqual(*(api.must("GET", "/ledgers/shop/accounts/bank")[field] for api in (restored, self.api)))
+        self.assertEqual(restored.must("GET", "/ledgers/shop/transfers/card")["posted_amount"], "80")
+
+    def test_an_erasure_is_repeated_although_the_subject_has_no_key(self):
+        self.begin()
+        self.tenants("shop")
+        point = self.now()
+        self.pay("shop", "mistake", subject="ada", personal={"name": "Ada"})
+        self.api.must("DELETE", "/ledgers/shop/subjects/ada/key")
+        self.api, path = self.restore(point), self.listed(point, "--all-ledgers", without="mistake")
+        self.assertEqual([self.resend(path, "--all-ledgers").get("changes", 0) for _ in range(2)], [1, 0])
+        self.assertEqual(self.pay("shop", "again", subject="ada", personal={"name": "Ada"})[1]["code"], "subject_forgotten")
 
     def test_what_forbids_is_repeated_once_unless_its_row_is_deleted(self):
         self.begin()
