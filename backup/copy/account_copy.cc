@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "absl/time/clock.h"
 #include "audit/report/text.h"
 #include "backup/replay/recorded_changes.h"
 #include "backup/resend/change_series.h"
@@ -46,16 +47,6 @@ std::string TotalsText(const Totals& totals, const std::string& asset) {
                       audit::MoneyText(totals.credits_pending, asset), ")");
 }
 
-/// How far the account is below zero, on the side that its limit guards.
-Amount DebtOf(const Account& account) {
-  const Totals& totals = account.totals;
-  const bool guards_debits = account.spec.limit == LimitRule::kDebitsMustNotExceedCredits;
-  const Amount spent = guards_debits ? totals.debits_posted + totals.debits_pending
-                                     : totals.credits_posted + totals.credits_pending;
-  const Amount earned = guards_debits ? totals.credits_posted : totals.debits_posted;
-  return account.spec.limit == LimitRule::kNone || spent < earned ? 0 : spent - earned;
-}
-
 boost::json::object SettingsIn(const boost::json::object& account) {
   boost::json::object settings;
   for (const char* name :
@@ -64,6 +55,55 @@ boost::json::object SettingsIn(const boost::json::object& account) {
     if (value != nullptr && !value->is_null() && *value != boost::json::object()) settings[name] = *value;
   }
   return settings;
+}
+
+/// Returns one line for each limit of the account that counts another amount than in the source.
+absl::StatusOr<std::vector<std::string>> CompareSpending(const ClientAnswer& read, SourceLedger& source) {
+  const absl::StatusOr<boost::json::object> account = ReadObject(read);
+  if (!account.ok()) return account.status();
+  const std::string id = JsonText(*account, "id");
+  const std::string asset = JsonText(*account, "asset");
+  const absl::StatusOr<SpendingWindows> windows =
+      source.WindowsOf(id, LogTime{absl::ToUnixMicros(absl::Now())});
+  if (!windows.ok()) return windows.status();
+  std::vector<std::string> lines;
+  for (const auto& [name, spent] :
+       {std::pair("day", windows->day.spent), std::pair("month", windows->month.spent)}) {
+    const Amount counted = JsonAmount(JsonObject(*account, "spent"), name);
+    if (JsonText(JsonObject(*account, "spending"), name).empty() || counted == spent) continue;
+    lines.push_back(absl::StrCat("account ", id, " has spent ", audit::MoneyText(counted, asset), " this ",
+                                 name, " in the copy, but ", audit::MoneyText(spent, asset),
+                                 " in the source"));
+  }
+  return lines;
+}
+
+/// Not everything that the source's limits leave out can be sent as an advice, so this names the accounts whose allowance differs.
+absl::Status NoteOtherSpending(const std::string& copy, SourceLedger& source, CopyWriter& writer,
+                               ResendTally* tally) {
+  uint64_t differences = 0;
+  std::vector<ClientRequest> reads;  // a list of accounts does not show `spent`
+  const auto compare = [&] {
+    for (const ClientAnswer& read : writer.CallAll(std::exchange(reads, {}))) {
+      absl::StatusOr<std::vector<std::string>> lines = CompareSpending(read, source);
+      if (!lines.ok()) return lines.status();
+      for (std::string& line : *lines) {
+        if (++differences <= kDifferencesShown) tally->notes.push_back(std::move(line));
+      }
+    }
+    return absl::OkStatus();
+  };
+  absl::Status compared = source.ForEachAccount([&](const AccountRow& row) {
+    const SpendingLimits& spending = row.account.spec.extras->spending;
+    if (spending.day.has_value() || spending.month.has_value())
+      reads.push_back({.target = LedgerPath(copy) + "/accounts/" + UrlEncode(row.key.id)});
+    return reads.size() < limits::kPageItemsMax ? absl::OkStatus() : compare();
+  });
+  if (compared.ok()) compared = compare();
+  if (differences > kDifferencesShown)
+    tally->notes.push_back(
+        absl::StrCat(differences, " spending limits in all count another amount than in the source"));
+  return compared;
 }
 
 }  // namespace
@@ -110,23 +150,13 @@ absl::StatusOr<AccountComparison> CompareAccounts(Client& client, const std::str
 absl::Status ApplyAccountSettings(Client& client, const std::string& copy, SourceLedger& source,
                                   CopyWriter& writer, const ShowProgress& show_progress, ResendTally* tally) {
   RunProgress progress{"settings", 0, source.accounts()};
-  uint64_t with_windows = 0;
   absl::Status listed = ForEachListedAccount(client, copy, [&](const boost::json::object& account) {
     const std::string id = JsonText(account, "id");
     const Account* original = source.FindAccount(id);
     if (original == nullptr) return absl::OkStatus();
     ++progress.done;
     show_progress(progress);
-    AccountSettings settings = SettingsOf(*original);
-    const SpendingLimits& spending = settings.extras->spending;
-    with_windows += spending.day.has_value() || spending.month.has_value() ? 1 : 0;
-    // No request sets a limit that an account is already past. This one lets nothing more out either.
-    if (const Amount debt = DebtOf(*original); debt > settings.overdraft) {
-      tally->by_hand.push_back(
-          absl::StrCat("account ", id, " is past its limit, so its overdraft is its debt: lower it to ",
-                       audit::MoneyText(std::exchange(settings.overdraft, debt), original->spec.asset),
-                       " when that is repaid"));
-    }
+    const AccountSettings settings = SettingsOf(*original);
     const std::string path = "/accounts/" + UrlEncode(id);
     boost::json::object wanted =
         SettingsIn(ParseJsonObject(AccountSettingsJson(settings)).value_or(boost::json::object()));
@@ -139,14 +169,11 @@ absl::Status ApplyAccountSettings(Client& client, const std::string& copy, Sourc
     boost::json::object patch = PatchBetween(SettingsIn(account), wanted);
     if (wanted.contains("personal")) patch["subject"] = wanted.at("subject");
     if (patch.empty()) return absl::OkStatus();
+    if (patch.contains("limit")) patch["force"] = true;  // the account may be beyond it
     return writer.Queue("account " + id, {HttpMethod::kPatch, LedgerPath(copy) + path, ExactJsonText(patch)});
   });
-  if (with_windows > 0) {
-    tally->notes.push_back(absl::StrCat(with_windows,
-                                        " accounts have daily or monthly spending limits. Their copied ",
-                                        "history counts as spent on the day and in the month of the copy"));
-  }
-  return listed.ok() ? writer.Flush() : listed;
+  if (listed.ok()) listed = writer.Flush();
+  return listed.ok() ? NoteOtherSpending(copy, source, writer, tally) : listed;
 }
 
 }  // namespace paxledger::backup

@@ -47,6 +47,50 @@ bool DependsOnBalances(const Transaction& transaction) {
           std::ranges::any_of(transaction.derived->guards, is_of_account));
 }
 
+void MakeAdvice(Transfer& transfer) { transfer.extras.Edit().force = transfer.extras.Edit().advice = true; }
+
+bool IsRefund(const Transfer& transfer) {
+  return transfer.kind == TransferKind::kReverse || !transfer.extras->payment.empty();
+}
+
+/// Whether the first count of a spending limit in the copy would include the leg, although the source's current count does not.
+bool IsUncounted(const SourceTransaction& source, size_t position, const Transfer& leg) {
+  const int64_t since_us = source.legs[position].counts_since_us;
+  return since_us != 0 && (source.recorded.at_us < since_us || IsRefund(leg));
+}
+
+/// A capture is left out of the count through its hold. An open hold stays ordinary, so that the tenant's keys can still capture it.
+void MakeAdvices(const SourceTransaction& source, Transaction* copy) {
+  std::vector<Transfer>& legs = copy->transfers;
+  if (IsSettlement(*copy) || ChangesHold(legs.front().kind) || IsAboutPlan(legs.front().kind)) return;
+  const bool has_one_flag = legs.front().extras->as_one || IsRefund(legs.front());
+  bool has_uncounted = false;
+  bool has_counted = false;
+  for (size_t i = 0; i < legs.size(); ++i) {
+    const bool stays =
+        !IsUncounted(source, i, legs[i]) || (legs[i].kind == TransferKind::kHold && source.has_open_hold);
+    has_uncounted = has_uncounted || !stays;
+    has_counted = has_counted || (stays && source.legs[i].counts_since_us != 0);
+    if (!stays && !has_one_flag) MakeAdvice(legs[i]);
+  }
+  if (has_one_flag && has_uncounted && !has_counted) std::ranges::for_each(legs, MakeAdvice);
+}
+
+/// Gives the legs of an order's request the flags of those that it booked. A leg with sources cannot be an advice.
+void RepeatAdvices(const std::vector<Transfer>& booked, SourcedRequest* order) {
+  const bool is_held = booked.front().extras->as_one;
+  if (is_held && !std::ranges::all_of(order->sources, &std::vector<FundingSource>::empty)) return;
+  for (size_t i = 0; i < order->sources.size(); ++i) {
+    Transfer& leg = order->transaction.transfers[i];
+    const auto is_advice = [&](const Transfer& one) {
+      return one.extras->advice &&
+             (is_held || (one.debit_account == leg.debit_account &&
+                          one.credit_account == leg.credit_account && one.extras->name == leg.extras->name));
+    };
+    if (order->sources[i].empty() && std::ranges::any_of(booked, is_advice)) MakeAdvice(leg);
+  }
+}
+
 }  // namespace
 
 std::string_view GroupOfStandIn(std::string_view account) {
@@ -149,6 +193,7 @@ Transfer CopyRules::EffectOf(const SourceTransaction& source, size_t position, A
   effect.debit_ledger = leg.debit_ledger;
   effect.credit_ledger = leg.credit_ledger;
   effect.extras.Edit().effective_on = leg.extras->effective_on;
+  if (IsExemptFromSpending(leg) || IsUncounted(source, position, leg)) MakeAdvice(effect);
   Localize(source.recorded.transaction.ledger, source.legs[position].asset, Accounts::kMerged, &effect);
   return effect;
 }
@@ -171,6 +216,7 @@ void CopyRules::CopyRequest(const SourceTransaction& source, Transaction* transa
       leg.conditions.clear();
       leg.timeout_us = Postponed(leg.timeout_us);
     }
+    RepeatAdvices(transaction->transfers, &*order);
     transaction->derived.Edit().request = RequestText(*order);
   } else if (std::optional<FollowUpRequest> request = ReadFollowUpRequest(*transaction->derived)) {
     const Transfer& first = transaction->transfers.front();
@@ -182,6 +228,8 @@ void CopyRules::CopyRequest(const SourceTransaction& source, Transaction* transa
     } else if (std::ranges::any_of(source.recorded.transaction.transfers, is_undated)) {
       request->effective_on = calendar_.DateOf(LogTime{at_us});
     }
+    if (first.extras->advice && request->kind == TransferKind::kReverse)
+      request->force = request->advice = true;
     if (request->timeout_us.has_value()) request->timeout_us = Postponed(*request->timeout_us);
     transaction->derived.Edit().request = RequestText(*request);
   }
@@ -218,6 +266,7 @@ std::optional<RecordedTransaction> CopyRules::CopyOf(SourceTransaction source) {
     if (const std::optional<int64_t> timeout = transfer.extras->new_timeout_us)
       transfer.extras.Edit().new_timeout_us = Postponed(*timeout);
   }
+  MakeAdvices(source, &copy);
   if (copy.derived.any()) CopyRequest(source, &copy);
   if (is_expiry) SetId(CopiedId(source_, copy.id), &copy);
   copy.ledger = copy_;

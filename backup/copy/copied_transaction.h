@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "backup/resend/recorded_amounts.h"
@@ -19,10 +20,13 @@ struct SourceTransaction {
   struct Leg {
     Amount posted = 0;
     std::string asset{};  // empty: the leg was not read, because it is between other ledgers
+    /// If it lowers the balance of an account with a daily or monthly spending limit: when the longer of those began. Otherwise 0.
+    int64_t counts_since_us = 0;
   };
   RecordedTransaction recorded{};
-  std::vector<Leg> legs{};    // one for each transfer
-  int64_t expires_at_us = 0;  // of an open hold; 0: never
+  std::vector<Leg> legs{};     // one for each transfer
+  int64_t expires_at_us = 0;   // of an open hold; 0: never
+  bool has_open_hold = false;  // at the end of the backup
 };
 
 /// The accounts and ids that only the copy has begin with this.
@@ -50,6 +54,7 @@ class CopyRules {
       : source_(std::move(source)), copy_(std::move(copy)), calendar_(std::move(calendar)), times_(times) {}
 
   /// It moves the same amounts on the same business days, only in the copy, and whatever the balances are. No hold of it expires.
+  /// What the source's spending limits no longer count becomes an advice where a request can say so, because the copy commits it today.
   /// Of another ledger's transaction, only what it posted to the source remains. nullopt: nothing does.
   std::optional<RecordedTransaction> CopyOf(SourceTransaction source);
   /// For an open transfer that `CopyOf` has left out: a scheduled transfer, or a hold of another ledger. nullopt: it is neither, or its last
@@ -58,8 +63,8 @@ class CopyRules {
   /// Gives an open hold of the copy the time that it had left at `end_us`. nullopt: it does not expire.
   std::optional<ClientRequest> TimeoutRequest(const SourceTransaction& open, int64_t end_us) const;
 
-  /// The accounts that the results so far have in place of other ledgers, with their assets.
-  const std::map<std::string, std::string>& stand_ins() const { return stand_ins_; }
+  /// The accounts that the results since the last call have in place of other ledgers, with their assets.
+  std::map<std::string, std::string> TakeStandIns() { return std::exchange(stand_ins_, {}); }
 
  private:
   /// What replaces the accounts of other ledgers.

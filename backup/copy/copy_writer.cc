@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "backup/resend/change_sender.h"
 #include "backup/resend/personal_data.h"
 #include "backup/resend/recorded_request.h"
 #include "base/json/exact_json.h"
@@ -98,9 +99,14 @@ absl::Status CopyWriter::AddPersonalData(const std::string& path, boost::json::o
                      "or --without-personal-data"));
   }
   if (JsonTrue(*read, "forgotten")) {
+    const RecordedChange erasure{
+        .kind = RecordedChange::Kind::kErasure, .ledger = ledger_, .subject = JsonText(*read, "subject")};
     body->erase("subject");
-  } else if (JsonText(*read, "subject") == JsonText(*body, "subject") && read->contains("personal") &&
-             read->at("personal").is_object()) {
+    // The backup may be older than the erasure.
+    return ChangeSender(client_, "", tally_).Send(erasure, "");
+  }
+  if (JsonText(*read, "subject") == JsonText(*body, "subject") && read->contains("personal") &&
+      read->at("personal").is_object()) {
     (*body)["personal"] = read->at("personal");
   } else {
     ++without_personal_data_;  // the source has replaced it since

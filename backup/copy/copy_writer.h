@@ -39,7 +39,8 @@ class CopyWriter {
   [[nodiscard]] absl::Status Book(const std::vector<RecordedTransaction>& in_order);
   /// Sends all, and returns their responses in the same order.
   std::vector<ClientAnswer> CallAll(std::vector<ClientRequest> requests);
-  /// Adds the personal data of an account or transfer of the source to the body that has its `subject`, or removes a subject that was erased.
+  /// Adds the personal data of an account or transfer of the source to the body that has its `subject`, or removes a subject that was
+  /// erased, and erases it in the copy too.
   [[nodiscard]] absl::Status AddPersonalData(const std::string& path, boost::json::object* body);
 
   /// The accounts and transfers that were copied without their personal data.

@@ -1,7 +1,6 @@
 #include "backup/copy/ledger_copy.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "absl/strings/match.h"
@@ -151,8 +150,7 @@ class CopyRun {
   }
 
   absl::Status Book(std::vector<RecordedTransaction>* window) {
-    for (const auto& [id, asset] : rules_.stand_ins()) {
-      if (!stand_ins_.insert(id).second) continue;
+    for (const auto& [id, asset] : rules_.TakeStandIns()) {
       if (absl::Status opened = writer_.OpenAccount(id, {.asset = asset, .metadata = ""}); !opened.ok())
         return opened;
     }
@@ -255,8 +253,13 @@ class CopyRun {
 
   absl::Status SendChanges() {
     ChangeSender sender(client_, position_.copy_id, result_.tally);
+    absl::Status erased = source_.ForEachErasure([&](RecordedChange change) {
+      change.ledger = options_.copy;
+      return sender.Send(change, "");
+    });
+    if (!erased.ok()) return erased;
     // Approval rules come last, because they would hold back the others.
-    for (const CopiedKind kind : {CopiedKind::kErasure, CopiedKind::kPeriod, CopiedKind::kApprovalRules}) {
+    for (const CopiedKind kind : {CopiedKind::kPeriod, CopiedKind::kApprovalRules}) {
       for (RecordedChange change : source_.changes()) {
         if (change.kind != kind) continue;
         change.ledger = options_.copy;
@@ -298,8 +301,7 @@ class CopyRun {
   CopyResult& result_;
   CopyRules rules_;
   CopyWriter writer_;
-  int64_t end_us_ = 0;               // nothing in the replay is later
-  std::set<std::string> stand_ins_;  // that were opened
+  int64_t end_us_ = 0;  // nothing in the replay is later
 };
 
 }  // namespace

@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "absl/strings/str_cat.h"
+#include "absl/time/clock.h"
 #include "backup/replay/recorded_changes.h"
 #include "backup/resend/recorded_context.h"
 #include "ledger/encoding.h"
+#include "ledger/spending.h"
 #include "txn/shard/placement.h"
 
 namespace paxledger::backup {
@@ -16,6 +18,8 @@ namespace {
 // The sections of the spool.
 constexpr char kHistoryRows = 'h';
 constexpr char kOpenRows = 'o';
+constexpr char kOpenTransactionRows = 't';
+constexpr char kErasureRows = 'e';
 constexpr char kIdRows = 'i';
 constexpr char kAnnotationRows = 'n';
 
@@ -83,8 +87,9 @@ absl::StatusOr<SourceLedger> SourceLedger::Read(Replayer& replayed, const std::s
   if (!spool.ok()) return spool.status();
   SourceLedger source(replayed, ledger, *std::move(spool));
   backup::ForEachAccount(replayed, [&](const AccountRow& row) {
-    if (ClientsName(row.key.ledger) == ledger && source.accounts_++ == 0)
-      source.stored_name_ = row.key.ledger;
+    if (ClientsName(row.key.ledger) != ledger) return true;
+    if (source.accounts_++ == 0) source.stored_name_ = row.key.ledger;
+    if (row.account.spec.extras->spending.any()) source.has_spending_limits_ = true;
     return true;
   });
   if (source.accounts_ == 0)
@@ -102,8 +107,8 @@ absl::StatusOr<SourceLedger> SourceLedger::Read(Replayer& replayed, const std::s
     progress.done += part.size();
     workspace.show_progress(progress);
   });
-  read.Update(
-      ForEachChange(replayed, 0, [&](RecordedChange change) { source.AddChange(std::move(change)); }));
+  read.Update(ForEachChangeToCopy(replayed, ledger,
+                                  [&](RecordedChange change) { source.AddChange(std::move(change)); }));
   if (!read.ok()) return read;
   std::ranges::sort(source.changes_, {},
                     [](const RecordedChange& one) { return std::tie(one.at_us, one.kind); });
@@ -148,6 +153,7 @@ void SourceLedger::AddIfOpen(const Booked& booked) {
     std::string key;
     AppendLedgerKey(&key, booked.transaction.ledger, id);
     spool_.Put(kOpenRows, key, EncodePart({&booked, 1}, &row));
+    if (is_own) spool_.Put(kOpenTransactionRows, TransactionPart(id), "");
   } else if (is_scheduled &&
              (row.status == FollowUpStatus::kVoided || row.status == FollowUpStatus::kLapsed)) {
     spool_.Put(kIdRows, id, "");
@@ -163,6 +169,8 @@ void SourceLedger::AddChange(RecordedChange change) {
     spool_.Put(kIdRows, change.subject, "");
   } else if (change.kind == Kind::kAnnotations) {
     spool_.Put(kAnnotationRows, change.subject, change.after);
+  } else if (change.kind == Kind::kErasure) {
+    spool_.Put(kErasureRows, change.subject, "");
   } else if (change.kind == Kind::kLedger || change.kind == Kind::kPeriod || change.is_control()) {
     changes_.push_back(std::move(change));
   }
@@ -183,9 +191,38 @@ absl::Status SourceLedger::ForEachAccount(absl::FunctionRef<absl::Status(const A
   return absl::OkStatus();
 }
 
+absl::StatusOr<SpendingWindows> SourceLedger::WindowsOf(const std::string& id, LogTime at) {
+  return replayed_->machine(ShardOfAccount(stored_name_, id, replayed_->shards()))
+      .WindowsOf({stored_name_, id}, at);
+}
+
+void SourceLedger::AddSpendingLimits(SourceTransaction* source) {
+  const SpendingWindows windows = WindowsAt({}, rules_.calendar, LogTime{absl::ToUnixMicros(absl::Now())});
+  const Transaction& transaction = source->recorded.transaction;
+  for (size_t i = 0; i < transaction.transfers.size(); ++i) {
+    int64_t& since_us = source->legs[i].counts_since_us;
+    for (const Side side : {Side::kDebit, Side::kCredit}) {
+      const LedgerKey key = side == Side::kDebit ? DebitKey(transaction, transaction.transfers[i])
+                                                 : CreditKey(transaction, transaction.transfers[i]);
+      const Account* account = key.ledger == name_ ? FindAccount(key.id) : nullptr;
+      if (account == nullptr || SpendingSide(*account) != side) continue;
+      const SpendingLimits& limits = account->spec.extras->spending;
+      if (limits.month.has_value()) since_us = windows.month.since.value;
+      if (limits.day.has_value() && since_us == 0) since_us = windows.day.since.value;
+    }
+  }
+}
+
 absl::Status SourceLedger::Complete(const std::string& stored_ledger, SourceTransaction* source) {
   Transaction& transaction = source->recorded.transaction;
+  if (has_spending_limits_) AddSpendingLimits(source);
   if (transaction.ledger != name_) return absl::OkStatus();
+  if (has_spending_limits_ &&
+      std::ranges::count(transaction.transfers, TransferKind::kHold, &Transfer::kind) != 0) {
+    const absl::StatusOr<bool> is_open = spool_.Has(kOpenTransactionRows, transaction.id);
+    if (!is_open.ok()) return is_open.status();
+    source->has_open_hold = *is_open;
+  }
   absl::Status status = AddContext(*replayed_, stored_ledger, &source->recorded);
   const auto find = [&](std::string_view id) {
     absl::StatusOr<std::optional<Transaction>> found =
@@ -251,6 +288,12 @@ absl::Status SourceLedger::ForEachIdAndAnnotation(
     if (!read.ok()) return read;
   }
   return absl::OkStatus();
+}
+
+absl::Status SourceLedger::ForEachErasure(absl::FunctionRef<absl::Status(RecordedChange)> take) {
+  return spool_.ForEach(kErasureRows, [&](std::string_view subject, std::string_view /*value*/) {
+    return take({.kind = RecordedChange::Kind::kErasure, .subject = std::string(subject)});
+  });
 }
 
 }  // namespace paxledger::backup

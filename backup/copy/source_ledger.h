@@ -15,7 +15,7 @@
 
 namespace paxledger::backup {
 
-/// One ledger of a replayed backup, in the order in which a copy needs it. Its memory does not grow with the transfers.
+/// One ledger of a replayed backup, in the order in which a copy needs it. Its memory does not grow with its history, or with other ledgers.
 /// Errors: kDataLoss  a row is damaged; those of Spool and of the visitors. Borrows the replayer.
 class SourceLedger {
  public:
@@ -27,13 +27,15 @@ class SourceLedger {
   const LedgerRules& rules() const { return rules_; }
   /// A closed period has kept the days of an earlier calendar.
   bool has_earlier_calendar() const { return has_earlier_calendar_; }
-  /// Its creation, its closed periods, and its controls as they are at the end, in the order of time.
+  /// Its creation, its closed periods, and its controls except erasures as they are at the end, in the order of time.
   const std::vector<RecordedChange>& changes() const { return changes_; }
   uint64_t transfers() const { return transfers_; }
   uint64_t accounts() const { return accounts_; }
 
   /// Valid until the next call.
   const Account* FindAccount(const std::string& id) { return replayed_->FindAccount({stored_name_, id}); }
+  /// What the account, which must exist, has spent in the day and month of `at`.
+  [[nodiscard]] absl::StatusOr<SpendingWindows> WindowsOf(const std::string& id, LogTime at);
   [[nodiscard]] absl::Status ForEachAccount(absl::FunctionRef<absl::Status(const AccountRow&)> take);
 
   using TakeTransaction = absl::FunctionRef<absl::Status(SourceTransaction)>;
@@ -44,6 +46,7 @@ class SourceLedger {
   /// The ids under which nothing was booked, and nothing may be: a kCancelledId for each. Then the last annotations of each transaction.
   [[nodiscard]] absl::Status ForEachIdAndAnnotation(
       absl::FunctionRef<absl::Status(const RecordedChange&)> take);
+  [[nodiscard]] absl::Status ForEachErasure(absl::FunctionRef<absl::Status(RecordedChange)> take);
 
  private:
   SourceLedger(Replayer& replayed, std::string name, Spool spool)
@@ -53,6 +56,7 @@ class SourceLedger {
   void AddPart(std::span<const Booked> part, int64_t after_us);
   void AddIfOpen(const Booked& booked);
   void AddChange(RecordedChange change);
+  void AddSpendingLimits(SourceTransaction* source);
   absl::Status Complete(const std::string& stored_ledger, SourceTransaction* source);
 
   Replayer* replayed_;
@@ -62,6 +66,7 @@ class SourceLedger {
   LedgerRules rules_;
   bool has_earlier_calendar_ = false;
   bool has_closed_period_ = false;
+  bool has_spending_limits_ = false;
   std::vector<RecordedChange> changes_;
   uint64_t transfers_ = 0;
   uint64_t accounts_ = 0;

@@ -39,6 +39,13 @@ void Spool::Put(char section, std::string_view key, std::string_view value) {
   status_.Update(SpoolStatus(db_->Put(options, key_.assign(1, section).append(key), value)));
 }
 
+absl::StatusOr<bool> Spool::Has(char section, std::string_view key) {
+  std::string value;
+  const rocksdb::Status found = db_->Get({}, key_.assign(1, section).append(key), &value);
+  if (!found.ok() && !found.IsNotFound()) return SpoolStatus(found);
+  return found.ok();
+}
+
 absl::Status Spool::ForEach(
     char section, absl::FunctionRef<absl::Status(std::string_view key, std::string_view value)> take) {
   if (!status_.ok()) return status_;

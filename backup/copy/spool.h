@@ -24,6 +24,7 @@ class Spool {
 
   /// Replaces a row with the same key. The next `ForEach` returns an error of this.
   void Put(char section, std::string_view key, std::string_view value);
+  [[nodiscard]] absl::StatusOr<bool> Has(char section, std::string_view key);
   /// Visits the rows of a section in the order of their keys, until `take` returns an error.
   [[nodiscard]] absl::Status ForEach(
       char section, absl::FunctionRef<absl::Status(std::string_view key, std::string_view value)> take);

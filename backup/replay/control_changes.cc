@@ -313,6 +313,12 @@ auto ComparisonOf(const LedgerKey& row) {
 
 }  // namespace
 
+ControlHistory ControlHistory::InForce(std::string ledger) {
+  ControlHistory history(0);
+  history.only_ledger_ = std::move(ledger);
+  return history;
+}
+
 void ControlHistory::Add(LedgerKey row, int64_t at_us, std::string_view value) {
   // A change of a key or a block is written to the row `head` first, and later copied to its own.
   const bool may_be_access_change =
@@ -322,6 +328,15 @@ void ControlHistory::Add(LedgerKey row, int64_t at_us, std::string_view value) {
   if (access.has_value()) row.id = access->row_id();
   if (row.ledger == kRecordRows) row.id.clear();
   if (ComparisonOf(row) == nullptr) return;
+  const auto is_in_force = [this](const RecordedChange& change) {
+    return change.ledger == only_ledger_ && change.name != "approve";
+  };
+  // The row of a key or a block stays, because only its number tells a late copy from a new change.
+  if (!only_ledger_.empty() && !access.has_value() &&
+      std::ranges::none_of(ComparisonOf(row)({row, "", value}), is_in_force)) {
+    rows_.erase(row);
+    return;
+  }
   const bool keeps_all = !after_us_.has_value() && row.ledger != kRecordRows;
   Row& kept = rows_[std::move(row)];
   if (access.has_value() && access->number <= kept.access_change) return;
@@ -332,9 +347,9 @@ void ControlHistory::Add(LedgerKey row, int64_t at_us, std::string_view value) {
   kept.value = value;
 }
 
-std::vector<RecordedChange> ControlHistory::Take() const {
+std::vector<RecordedChange> ControlHistory::Take() {
   Controls all;
-  for (const auto& [key, row] : rows_) {
+  for (const auto& [key, row] : std::exchange(rows_, {})) {
     for (const Replaced& replaced : row.replaced) {
       for (RecordedChange& change : ComparisonOf(key)({key, replaced.value, row.value})) {
         change.at_us = replaced.at_us;

@@ -20,9 +20,13 @@ class ControlHistory {
   /// See `ForEachChange` for the meaning of the time.
   explicit ControlHistory(std::optional<int64_t> after_us) : after_us_(after_us) {}
 
+  /// Keeps only the controls of one ledger that are still in force, so its memory does not grow with the history.
+  static ControlHistory InForce(std::string ledger);
+
   /// Call it for each write that took effect, in the order of the row's versions. `row` names its system ledger without a shard.
   void Add(LedgerKey row, int64_t at_us, std::string_view value);
-  std::vector<RecordedChange> Take() const;
+  /// Returns the controls of the rows so far, and forgets those rows.
+  std::vector<RecordedChange> Take();
 
  private:
   struct Replaced {
@@ -38,6 +42,7 @@ class ControlHistory {
   };
 
   const std::optional<int64_t> after_us_;
+  std::string only_ledger_;  // empty: all
   std::map<LedgerKey, Row> rows_;
 };
 

@@ -21,6 +21,8 @@ namespace paxledger::backup {
 
 namespace {
 
+constexpr std::string_view kErasureLedger = "!forgotten";
+
 std::string ChartJson(const Chart& chart) {
   std::string json;
   {
@@ -37,6 +39,26 @@ class ChangeCollector {
   ChangeCollector(Replayer& replayed, std::optional<int64_t> after_us,
                   absl::FunctionRef<void(RecordedChange)> take)
       : replayed_(replayed), after_us_(after_us), take_(take), controls_(after_us) {}
+  /// See `ForEachChangeToCopy`.
+  ChangeCollector(Replayer& replayed, const std::string& copied, absl::FunctionRef<void(RecordedChange)> take)
+      : replayed_(replayed),
+        after_us_(0),
+        copied_(copied),
+        take_(take),
+        controls_(ControlHistory::InForce(copied)) {}
+
+  absl::Status Run() {
+    for (ShardId shard; shard.value < replayed_.shards(); ++shard.value) {
+      if (absl::Status added = AddShard(shard); !added.ok()) return added;
+    }
+    std::ranges::for_each(controls_.Take(), take_);
+    return absl::OkStatus();
+  }
+
+ private:
+  bool IsLeftOut(std::string_view stored_ledger) const {
+    return !copied_.empty() && !IsSystemLedger(stored_ledger) && ClientsName(stored_ledger) != copied_;
+  }
 
   absl::Status AddShard(ShardId shard) {
     shard_ = shard;
@@ -53,9 +75,6 @@ class ChangeCollector {
     return absl::OkStatus();
   }
 
-  void AddControls() { std::ranges::for_each(controls_.Take(), take_); }
-
- private:
   void AddEntry(const DecodedEntry& entry, const EntryRow& row) {
     absl::flat_hash_set<uint32_t> committed;
     for (const PostedTransaction& posted : row.transactions) {
@@ -72,7 +91,9 @@ class ChangeCollector {
     const absl::flat_hash_set<uint32_t> listed(row.changes.begin(), row.changes.end());
     CommandView command;
     for (const uint32_t position : positions) {
-      if (!entry.Read(position, &command) || IsEmptied(replayed_, command.ledger)) continue;
+      if (!entry.Read(position, &command) || IsLeftOut(command.ledger) ||
+          IsEmptied(replayed_, command.ledger))
+        continue;
       // The row lists the changes that took effect, and the openings that did not.
       if (!IsChange(command)) {
         AddUnbookedId(command);
@@ -104,7 +125,8 @@ class ChangeCollector {
   }
 
   void Emit(std::string_view stored_ledger, RecordedChange change) {
-    if (at_.value <= after_us_.value_or(0) || IsSystemLedger(stored_ledger)) return;
+    if (at_.value <= after_us_.value_or(0) || IsSystemLedger(stored_ledger) || IsLeftOut(stored_ledger))
+      return;
     change.ledger = ClientsName(stored_ledger);
     change.at_us = at_.value;
     take_(std::move(change));
@@ -133,9 +155,18 @@ class ChangeCollector {
     if (const std::optional<AnnotationRecord> record = AnnotationWrittenBy(command))
       return AddAnnotations(*record);
     if (command.ledger == kBookOfLedgers && is_opening) return AddCreation(command);
-    if (!IsSystemLedger(command.ledger)) return is_opening ? AddOpening(command) : AddAccountChange(command);
-    controls_.Add({std::string(ClientsName(command.ledger)), std::string(command.id)}, at_.value,
-                  is_opening ? command.spec.metadata : command.settings.metadata);
+    if (!IsSystemLedger(command.ledger)) {
+      if (copied_.empty()) is_opening ? AddOpening(command) : AddAccountChange(command);
+      return;
+    }
+    LedgerKey row{std::string(ClientsName(command.ledger)), std::string(command.id)};
+    const std::string& value = is_opening ? command.spec.metadata : command.settings.metadata;
+    if (copied_.empty() || row.ledger != kErasureLedger)
+      return controls_.Add(std::move(row), at_.value, value);
+    // An erasure is final, so it need not wait for the end.
+    ControlHistory erasure = ControlHistory::InForce(copied_);
+    erasure.Add(std::move(row), at_.value, value);
+    std::ranges::for_each(erasure.Take(), take_);
   }
 
   void AddCreation(const CommandView& command) {
@@ -158,12 +189,15 @@ class ChangeCollector {
 
   void AddAnnotations(const AnnotationRecord& record) {
     if (IsEmptied(replayed_, record.transaction.ledger)) return;
-    std::string& latest = annotations_.try_emplace(record.transaction, R"({"annotations":{}})").first->second;
     const std::string after = absl::StrCat(R"({"annotations":)", record.annotations, "}");
+    std::string before;
+    if (copied_.empty())
+      before = std::exchange(
+          annotations_.try_emplace(record.transaction, R"({"annotations":{}})").first->second, after);
     Emit(record.transaction.ledger, {.kind = Kind::kAnnotations,
                                      .subject = record.transaction.id,
                                      .version = record.version,
-                                     .before = std::exchange(latest, after),
+                                     .before = std::move(before),
                                      .after = after});
   }
 
@@ -219,6 +253,7 @@ class ChangeCollector {
 
   Replayer& replayed_;
   const std::optional<int64_t> after_us_;
+  const std::string copied_;  // empty: all changes of all ledgers are wanted
   const absl::FunctionRef<void(RecordedChange)> take_;
   ControlHistory controls_;
   // Of the entry that is being read.
@@ -259,12 +294,12 @@ std::string AccountSettingsJson(const AccountSettings& settings) {
 
 absl::Status ForEachChange(Replayer& replayed, std::optional<int64_t> after_us,
                            absl::FunctionRef<void(RecordedChange)> take) {
-  ChangeCollector collector(replayed, after_us, take);
-  for (ShardId shard; shard.value < replayed.shards(); ++shard.value) {
-    if (absl::Status added = collector.AddShard(shard); !added.ok()) return added;
-  }
-  collector.AddControls();
-  return absl::OkStatus();
+  return ChangeCollector(replayed, after_us, take).Run();
+}
+
+absl::Status ForEachChangeToCopy(Replayer& replayed, const std::string& ledger,
+                                 absl::FunctionRef<void(RecordedChange)> take) {
+  return ChangeCollector(replayed, ledger, take).Run();
 }
 
 absl::StatusOr<std::vector<RecordedChange>> ChangesOf(

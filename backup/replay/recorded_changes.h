@@ -19,7 +19,12 @@ namespace paxledger::backup {
 [[nodiscard]] absl::Status ForEachChange(Replayer& replayed, std::optional<int64_t> after_us,
                                          absl::FunctionRef<void(RecordedChange)> take);
 
-/// Those of them that are wanted, in the order of time.
+/// The changes of one ledger from its beginning, in memory that grows neither with its history nor with that of other ledgers. So there are
+/// none of accounts, annotations have no `before`, and only the controls come that are in force at the end. API keys come for all ledgers.
+[[nodiscard]] absl::Status ForEachChangeToCopy(Replayer& replayed, const std::string& ledger,
+                                               absl::FunctionRef<void(RecordedChange)> take);
+
+/// Those of `ForEachChange` that are wanted, in the order of time.
 [[nodiscard]] absl::StatusOr<std::vector<RecordedChange>> ChangesOf(
     Replayer& replayed, std::optional<int64_t> after_us,
     absl::FunctionRef<bool(const RecordedChange&)> is_wanted);

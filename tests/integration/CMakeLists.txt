@@ -94,7 +94,7 @@ paxledger_process_test(backup_test.py AREA backup FULL EXCEPT "what_is_confirmed
 paxledger_process_test(backup_snapshot_test.py AREA backup FULL)
 paxledger_process_test(object_store_test.py AREA backup FULL EXCEPT "transient|profile|encryption" SANITIZED)
 paxledger_process_test(recovery_test.py AREA backup FULL EXCEPT "a_pause|recorded_amounts|lost_store")
-paxledger_process_test(ledger_copy_test.py AREA backup FULL EXCEPT controls_of_its_source NEEDS paxledger_clock_shim)
+paxledger_process_test(ledger_copy_test.py AREA backup FULL EXCEPT "controls_of_its_source|spending_limit|forced_erasure" NEEDS paxledger_clock_shim)
 paxledger_process_test(tenant_restore_test.py AREA backup FULL EXCEPT "first_seeds|kind_of_row|no_route|OneLedger|Controls")
 paxledger_process_test(restore_test.py AREA backup FULL EXCEPT all_disks_are_lost)
 

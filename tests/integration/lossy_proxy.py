@@ -1,4 +1,4 @@
-"""A TLS proxy on loopback, in front of one node of a test cluster, that withholds the response to the first POST."""
+"""A TLS proxy on loopback, in front of one node of a test cluster, that withholds the response to the first POST, or to the first of one route."""
 import contextlib
 import http.server
 import json
@@ -31,9 +31,14 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.respond(*self.forward(None))
 
+    def do_PUT(self):
+        self.respond(*self.forward(self.rfile.read(int(self.headers["Content-Length"]))))
+
+    do_PATCH = do_PUT
+
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        if self.server.withheld is None:
+        if self.server.withheld is None and self.path.endswith(self.server.ending):
             self.server.withheld = json.loads(self.forward(body)[1])
             self.close_connection = True
         elif self.server.afterwards is None:
@@ -46,9 +51,9 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
 class LossyProxy(http.server.ThreadingHTTPServer):
     """`withheld` is the body that the client did not get. Later POSTs are forwarded, unless `afterwards(request)` gives their status and body."""
 
-    def __init__(self, cluster, node, afterwards=None):
+    def __init__(self, cluster, node, afterwards=None, ending=""):
         super().__init__(("127.0.0.1", 0), Forwarding)
-        self.cluster, self.node, self.afterwards, self.withheld = cluster, node, afterwards, None
+        self.cluster, self.node, self.afterwards, self.ending, self.withheld = cluster, node, afterwards, ending, None
         pem = os.path.join(cluster.certificates, node)
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(pem + ".pem", pem + ".key")

@@ -4,8 +4,8 @@ import json
 import os
 import unittest
 
-import export_files
 from cluster import until
+import export_files
 from postgres_server import Postgres
 from tenant_histories import digest_of
 from warehouse_test import HUGE, Case, needs_duckdb

@@ -100,6 +100,21 @@ TEST(ControlChanges, WhatForbidsIsRepeatedAndWhatGrantsIsListed) {
               ElementsAre("shop!/change_webhook/h/2"));
 }
 
+TEST(ControlChanges, ACopyKeepsOnlyWhatIsInForceInItsLedger) {
+  ControlHistory history = ControlHistory::InForce("shop");
+  const auto status = [](const char* ledger, LedgerState state) {
+    return EncodeLedgerStatus({.ledger = ledger, .state = state});
+  };
+  history.Add({"!access", "status:1"}, 1, status("shop", LedgerState::kSuspended));
+  history.Add({"!access", "status:2"}, 2, status("other", LedgerState::kSuspended));
+  history.Add({"!access", "eyes:1"}, 3, R"({"ledger":"shop","amounts":{},"periods":true})");
+  history.Add({"!access", "status:1"}, 4, status("shop", LedgerState::kActive));
+  history.Add({"!novel", "a"}, 5, "{}");
+  const std::vector<RecordedChange> kept = history.Take();
+  ASSERT_EQ(kept.size(), 1);
+  EXPECT_EQ(kept.front().kind, RecordedChange::Kind::kApprovalRules);
+}
+
 TEST(ControlChanges, ARowThatCannotBeReadIsListed) {
   EXPECT_THAT(Lost({"!access", "novel:1"}, {"", "{}"}), ElementsAre("!/unknown_row/!access/novel:1/1"));
   EXPECT_THAT(Lost({"!novel", "a"}, {"", "{}"}), ElementsAre("!/unknown_row/!novel/a/1"));

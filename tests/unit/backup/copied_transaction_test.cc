@@ -56,7 +56,45 @@ TEST(CopyRules, NoOtherLedgerIsPaidAgain) {
   EXPECT_EQ(RequestOf(copy->transaction, {}).target, "/v1/ledgers/shop-2/transfers");
   EXPECT_THAT(BodyOf(copy), AllOf(HasSubstr(R"("credit_account":"copied:bank:EUR.2")"),
                                   Not(HasSubstr("_ledger")), Not(HasSubstr("conditions"))));
-  EXPECT_THAT(rules.stand_ins(), ElementsAre(std::pair("copied:bank:EUR.2", "EUR/2")));
+  EXPECT_THAT(rules.TakeStandIns(), ElementsAre(std::pair("copied:bank:EUR.2", "EUR/2")));
+  EXPECT_TRUE(rules.TakeStandIns().empty());
+}
+
+/// Whether each leg of the copy is an advice, if the first one counts against a limit since that time.
+std::vector<bool> Advices(SourceTransaction source, int64_t since_us) {
+  source.legs.front().counts_since_us = since_us;
+  const std::optional<RecordedTransaction> copy = RulesOfShop().CopyOf(std::move(source));
+  std::vector<bool> flags;
+  for (const Transfer& leg : copy->transaction.transfers)
+    flags.push_back(leg.extras->advice && leg.extras->force);
+  return flags;
+}
+
+TEST(CopyRules, OnlyWhatASpendingLimitNoLongerCountsBecomesAnAdvice) {
+  const SourceTransaction payment = Source("shop", {Leg("a", "b"), Leg("b", "c")});
+  EXPECT_THAT(Advices(payment, kLateOnDayTen + 1), ElementsAre(true, false));
+  EXPECT_THAT(Advices(payment, kLateOnDayTen), ElementsAre(false, false));
+  EXPECT_THAT(Advices(payment, 0), ElementsAre(false, false));
+  Transfer refund = Leg("a", "b", TransferKind::kReverse);
+  refund.of = "paid";
+  EXPECT_THAT(Advices(Source("shop", {refund}), kLateOnDayTen), ElementsAre(true));
+}
+
+TEST(CopyRules, AnOldOrderIsAnAdviceAsAWholeUnlessItIsOpen) {
+  SourceTransaction order =
+      Source("shop", {Leg("a", "b", TransferKind::kHold), Leg("b", "c", TransferKind::kHold)});
+  for (Transfer& leg : order.recorded.transaction.transfers) leg.extras.Edit().as_one = true;
+  EXPECT_THAT(Advices(order, kLateOnDayTen + 1), ElementsAre(true, true));
+  order.has_open_hold = true;
+  EXPECT_THAT(Advices(order, kLateOnDayTen + 1), ElementsAre(false, false));
+}
+
+TEST(CopyRules, AnAdviceOfAnotherLedgerStaysOne) {
+  Transfer fee = Leg("a", "x");
+  fee.debit_ledger = "shop";
+  EXPECT_THAT(Advices(Source("bank", {fee}), 0), ElementsAre(false));
+  fee.extras.Edit().advice = true;
+  EXPECT_THAT(Advices(Source("bank", {fee}), 0), ElementsAre(true));
 }
 
 TEST(CopyRules, OfAnotherLedgerOnlyTheLegsOnOwnAccountsRemain) {
