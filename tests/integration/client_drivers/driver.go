@@ -69,7 +69,8 @@ func reconcile(client *paxledger.Client, ledger *paxledger.Ledger, account strin
 
 func advice(ledger *paxledger.Ledger, account string) {
 	yes, cents := paxledger.Ptr(true), paxledger.NewAmount
-	late := must(ledger.ResolveHolds(ctx, []paxledger.HoldItem{{ID: account + "-late", Capture: account + "-hold", Amount: cents(1500), Advice: yes}}))[0]
+	capture := paxledger.HoldItem{ID: account + "-late", Capture: account + "-hold", Amount: cents(1500), Advice: yes}
+	late := must(ledger.ResolveHolds(ctx, []paxledger.HoldItem{capture}))[0]
 	read := must(ledger.ReadTransfer(ctx, late.ID, nil))
 	fmt.Println(late.Status, read.Advice, read.Author.Caller)
 	balances := must(ledger.ChangeAccount(ctx, account, paxledger.AccountChange{Overdraft: cents(100), Force: yes})).Balances
