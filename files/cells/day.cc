@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "absl/strings/ascii.h"
 #include "absl/time/civil_time.h"
 #include "files/cells/text.h"
 
@@ -41,8 +42,8 @@ int MonthOf(std::string_view word) {
   return found;
 }
 
-/// Leaves the cell a day alone where the time cannot be known, as in a zone that is only named.
-void ReadTime(std::string_view text, DayCell* cell) {
+/// Derived ids depend on which texts this accepts, so that never changes. False: the cell is unchanged.
+bool ReadPlainTime(std::string_view text, DayCell* cell) {
   const auto number = [&] { return SmallNumber(TakeAll(&text, kDigits)).value_or(99); };
   int64_t hour = number();
   const int64_t minute = Take(&text, ":") ? number() : 99;
@@ -58,12 +59,72 @@ void ReadTime(std::string_view text, DayCell* cell) {
     const bool joined = text.size() == 4 && !Holds(text, ":");
     int64_t hhmm = number();
     if (!joined) hhmm = hhmm * 100 + (Take(&text, ":") ? number() : 0);
-    if (hhmm > 1400) return;
+    if (hhmm > 1400) return false;
     offset_s = (hhmm / 100 * 3600 + hhmm % 100 * 60) * (behind ? -1 : 1);
   }
-  if (!text.empty() || hour > 23 || minute > 59 || second > 59) return;
+  if (!text.empty() || hour > 23 || minute > 59 || second > 59) return false;
   cell->time_us = (hour * 3600 + minute * 60 + second) * 1'000'000 + *SmallNumber(micros);
   cell->offset_s = offset_s;
+  return true;
+}
+
+bool StartsWithLetter(std::string_view text) {
+  return !text.empty() && absl::ascii_isalpha(static_cast<unsigned char>(text.front()));
+}
+
+/// Takes "18:30", "18.30.00", "18h30", "183000" or "6:30 p.m.", and returns it in the plain form.
+std::string TakeClock(std::string_view* text) {
+  std::string clock(TakeAll(text, kDigits));
+  if (clock.size() == 4 || clock.size() == 6) {
+    for (size_t at = clock.size() - 2; at > 0; at -= 2) clock.insert(at, ":");
+  }
+  while (text->size() > 1 && Holds(":.,h", text->substr(0, 1)) && IsDigit((*text)[1])) {
+    text->remove_prefix(1);
+    clock += std::ranges::count(clock, ':') < 2 ? ":" : ".";
+    clock += TakeAll(text, kDigits);
+  }
+  *text = Trim(*text);
+  for (const std::string_view word : {"a.m.", "p.m.", "am", "pm", "uhr", "hrs", "h"}) {
+    if (!text->starts_with(word) || StartsWithLetter(text->substr(word.size()))) continue;
+    if (Holds(word, "m")) clock += Cat(word.substr(0, 1), "m");
+    *text = Trim(text->substr(word.size()));
+    break;
+  }
+  return clock;
+}
+
+/// `text` is what follows the date, folded. `written` is the whole cell, because names of zones have capitals.
+void ReadOtherTime(std::string_view text, std::string_view written, DayCell* cell) {
+  const std::string_view before = TakeBytes(&text, text.find_first_of(kDigits));
+  // A day may have an offset and no time, as in XML.
+  if (text.empty() ||
+      ((before.ends_with('+') || before.ends_with('-')) && text.size() <= 5 && !Holds(text, ".")))
+    return;
+  std::string plain = TakeClock(&text);
+  const std::string_view first_word = text.substr(0, text.find_first_of(" [("));
+  std::string_view offset = first_word;
+  const bool is_utc = Take(&offset, "utc") || Take(&offset, "gmt") || Take(&offset, "z");
+  bool is_known = true;
+  if (offset.find_first_of("+-") == 0 || (is_utc && offset.empty() && text.ends_with(']'))) {
+    // The offset decides, and a name after it only repeats it.
+    plain += first_word;
+    text = Trim(text.substr(first_word.size()));
+    is_known =
+        text.empty() || text.find_first_of("[(") == 0 || (StartsWithLetter(text) && !Listed(text, "am pm"));
+  } else if (!text.empty()) {
+    std::string_view zone = written.substr(written.size() - std::min(written.size(), text.size()));
+    if (zone.size() > 2 && zone.find_first_of("[(") == 0) zone = zone.substr(1, zone.size() - 2);
+    cell->zone = zone;
+  }
+  cell->time_form = is_known && ReadPlainTime(plain, cell) ? TimeForm::kOther : TimeForm::kUnreadable;
+}
+
+/// Of "20260304120000", and of "20260304120000.000[-5:EST]" as OFX and tables that were made of it have it.
+void ReadCompactTime(std::string_view text, DayCell* cell) {
+  std::string plain = Cat(text.substr(8, 2), ":", text.substr(10, 2), ":", text.substr(12, 2));
+  TakeUntil(&text, "[");
+  if (!text.empty()) plain += Cat(IsDigit(text.front()) ? "+" : "", text.substr(0, text.find_first_of(":]")));
+  cell->time_form = ReadPlainTime(plain, cell) ? TimeForm::kOther : TimeForm::kUnreadable;
 }
 
 std::optional<Day> DayOf(std::string_view year, std::string_view month, std::string_view day) {
@@ -127,10 +188,12 @@ std::optional<Day> MakeDay(int64_t year, int month, int day) {
 std::optional<DayCell> ParseDayCell(std::string_view text, DateOrder dotted) {
   if (text.size() > kDayBytesMax || !HasDigit(text)) return std::nullopt;
   Take(&text, "`");
-  const std::string folded = WithoutAccents(Folded(Trim(text)));
+  const std::string_view written = Trim(text);
+  const std::string folded = WithoutAccents(Folded(written));
   text = folded;
-  // As OFX has it, and tables that were made of it: 20260304120000.000[-5:EST]
-  if (text.ends_with(']') && text.find_first_not_of(kDigits) == 14) text = text.substr(0, 14);
+  const bool is_compact = std::min(text.find_first_not_of(kDigits), text.size()) == 14 &&
+                          (text.size() == 14 || text.ends_with(']'));
+  if (is_compact) text = text.substr(0, 14);
   DayCell cell;
   if (text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[9]) &&
       !HasDigit(text.substr(10, 1))) {
@@ -145,7 +208,8 @@ std::optional<DayCell> ParseDayCell(std::string_view text, DateOrder dotted) {
   }
   if (std::ranges::none_of(cell.by_order, [](const auto& day) { return day.has_value(); }))
     return std::nullopt;
-  if (!text.empty()) ReadTime(text, &cell);
+  if (is_compact) ReadCompactTime(folded, &cell);
+  if (!text.empty() && !ReadPlainTime(text, &cell)) ReadOtherTime(text, written, &cell);
   return cell;
 }
 

@@ -15,11 +15,19 @@ inline constexpr int64_t kDayMicros = int64_t{86'400} * 1'000'000;
 enum DateOrder : uint8_t { kYmd, kDmy, kMdy };
 inline constexpr std::array<std::string_view, 3> kDateOrders = {"ymd", "dmy", "mdy"};
 
+enum class TimeForm : uint8_t {
+  kPlain,       // none, or "18:30:00" with at most an offset. Only such a time is part of a derived id
+  kOther,       // "18:30 CEST", "18.30"
+  kUnreadable,  // "25:30"
+};
+
 /// All that one cell can mean. One that shows its order (2026-04-03, 3 April 2026, 3.4.2026) has the same day in each.
 struct DayCell {
   std::array<std::optional<Day>, 3> by_order{};
   std::optional<int64_t> time_us{};   // within the day
   std::optional<int64_t> offset_s{};  // ahead of UTC
+  std::string zone{};                 // as written, if the cell names one in place of an offset
+  TimeForm time_form = TimeForm::kPlain;
 };
 
 /// nullopt: no day of the years 1970 to 9999. `dotted`: the order where dots stand between the numbers.

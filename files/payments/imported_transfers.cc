@@ -4,6 +4,31 @@
 
 namespace paxledger {
 
+bool NeedsOtherTime(const files::Payment& payment, LedgerDays days) {
+  if (payment.standing != files::Standing::kPayment && payment.standing != files::Standing::kDoubtful)
+    return false;
+  if (payment.time_form == files::TimeForm::kPlain) return false;
+  if (days == LedgerDays::kOwn) return true;
+  if (payment.time_form == files::TimeForm::kUnreadable) return payment.has_zone;
+  // Rows that differ only in such a time share their numbered ids, so they must stay interchangeable where they can.
+  return !payment.counted || payment.at_us / files::kDayMicros != payment.day;
+}
+
+void DropTime(files::Payment* payment) {
+  payment->at_us = payment->day * files::kDayMicros;
+  payment->whole_day = true;
+  payment->time_form = files::TimeForm::kPlain;
+}
+
+void SettleTime(files::Payment* payment, LedgerDays days) {
+  if (payment->time_form == files::TimeForm::kPlain) return;
+  if (!NeedsOtherTime(*payment, days)) return DropTime(payment);
+  if (payment->time_form != files::TimeForm::kUnreadable) return;
+  payment->standing = files::Standing::kRefused;
+  payment->cause = "invalid_date";
+  payment->why = payment->time_fault;
+}
+
 TransferFields TransferOf(const files::Payment& payment, files::Part part, std::string_view asset) {
   const bool fee = part == files::Part::kFee;
   const files::Int128 amount = fee ? payment.fee : payment.amount;

@@ -26,7 +26,8 @@ void ForFields(Self& p, Each each) {
   [&](auto&... fields) { (each(fields), ...); }(
       p.standing, p.cause, p.why, p.position, p.number, p.line, p.id, p.debit, p.credit, p.amount, p.fee_id,
       p.fee_account, p.fee, p.at_us, p.reference, p.code, p.metadata, p.subject, p.personal, p.counted,
-      p.distinct, p.whole_day, p.day, p.kin, p.says, p.bank, p.batch, p.balance);
+      p.distinct, p.whole_day, p.day, p.kin, p.says, p.bank, p.batch, p.balance, p.time_form, p.time_fault,
+      p.has_zone);
 }
 
 bool IsId(std::string_view text) {
@@ -117,7 +118,9 @@ void Identify(const File& file, const Row& row, Payment* payment) {
   }
   begin_with(row.amount);
   payment->kin = ReadBigEndian64(Sha256(payment->counted ? said : payment->id).view());
-  add(Cat(payment->at_us), row.fee.Text(0), payment->reference, payment->code, payment->metadata);
+  const bool time_counts = row.time_form == TimeForm::kPlain || !payment->counted;
+  add(Cat(time_counts ? payment->at_us : payment->day * kDayMicros), row.fee.Text(0), payment->reference,
+      payment->code, payment->metadata);
   const Digest digest = Sha256(said);
   payment->says = ReadBigEndian64(digest.view());
   if (payment->counted) payment->id = "f-" + Base32(digest.view(), 26);
@@ -125,7 +128,7 @@ void Identify(const File& file, const Row& row, Payment* payment) {
   if (payment->counted && !bank_id.empty() && SmallNumber(bank_id).value_or(INT32_MAX) >= 100'000)
     payment->bank = ReadBigEndian64(Sha256(bank_id).view());
   if (row.balance.has_value()) payment->balance = ReadBigEndian32(Sha256(row.balance->Text(0)).view());
-  payment->distinct = row.at_us.has_value() || payment->bank != 0;
+  payment->distinct = (row.at_us.has_value() && time_counts) || payment->bank != 0;
 }
 
 }  // namespace
@@ -192,6 +195,9 @@ Payment MakePayment(const File& file, const Row& row) {
   payment.day = row.day.value_or(0);
   payment.at_us = row.at_us.value_or(payment.day * kDayMicros);
   payment.whole_day = row.day.has_value() && !row.at_us.has_value();
+  payment.time_form = row.time_form;
+  payment.time_fault = row.time_fault;
+  payment.has_zone = !file.mapping.Get("time-zone").empty();
   payment.reference = row.texts[kReference].empty() ? EndToEndId(row) : row.texts[kReference];
   payment.code = row.texts[kCode];
   payment.metadata = ObjectOf([&](JsonFields& to) {

@@ -19,6 +19,9 @@ struct Payment {
   std::string fee_id, fee_account;
   Int128 fee = 0;     // from `credit` to `fee_account`
   int64_t at_us = 0;  // 0: no date
+  TimeForm time_form = TimeForm::kPlain;
+  std::string time_fault;  // as in Row
+  bool has_zone = false;   // the option `time-zone` is set
   std::string reference, code, metadata;
   std::string subject, personal;  // with --subject
 

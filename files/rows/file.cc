@@ -47,7 +47,18 @@ std::optional<AmountCell> SumOf(const Template& sum, const Record& record, std::
 std::optional<DayCell> ByFormat(std::string_view format, const std::string& text) {
   absl::Time time;
   if (!absl::ParseTime(ToAbsl(format), text, &time, nullptr)) return std::nullopt;
-  return ParseDayCell(absl::FormatTime("%E4Y-%m-%d", time, absl::UTCTimeZone()));
+  const auto has = [&](std::string_view fields) {
+    return std::ranges::any_of(Split(fields, " "),
+                               [&](std::string_view field) { return Holds(format, field); });
+  };
+  const bool has_offset = has("%z %Ez %E*z %s");
+  std::optional<DayCell> cell = ParseDayCell(absl::FormatTime(
+      has_offset ? "%E4Y-%m-%dT%H:%M:%E6SZ" : "%E4Y-%m-%dT%H:%M:%E6S", time, absl::UTCTimeZone()));
+  if (!cell.has_value()) return cell;
+  if (!has("%H %I %T %R %r %X %c %s")) return DayCell{.by_order = cell->by_order};
+  // Abseil passes over the name of a zone.
+  cell->time_form = has("%Z") && !has_offset ? TimeForm::kUnreadable : TimeForm::kOther;
+  return cell;
 }
 
 }  // namespace
@@ -119,10 +130,16 @@ std::optional<DayCell> File::DayOf(const Record& record, Role role) const {
   if (format.empty()) return cell;
   // Where both can read it the cell knows more: the time, and the day as it is written.
   const std::optional<DayCell> exact = ByFormat(format, text);
-  const bool same =
-      exact.has_value() && cell.has_value() &&
-      (cell->offset_s.has_value() || std::ranges::count(cell->by_order, exact->by_order[kYmd]) > 0);
-  return same || !exact.has_value() ? cell : exact;
+  if (!exact.has_value() || !cell.has_value()) return exact.has_value() ? exact : cell;
+  const bool is_plain = cell->time_form == TimeForm::kPlain;
+  if (is_plain && cell->offset_s.has_value()) return cell;
+  if (std::ranges::count(cell->by_order, exact->by_order[kYmd]) == 0) return exact;
+  // Words after the time are no zone if the format has them literally.
+  if (cell->time_us.has_value() && (cell->zone.empty() || Holds(format, "%Z") || !Holds(format, cell->zone)))
+    return cell;
+  DayCell with_time = *exact;
+  with_time.by_order = cell->by_order;
+  return with_time;
 }
 
 std::string File::Place(const Record& record, std::optional<size_t> column) const {

@@ -357,14 +357,45 @@ bool RowReader::ReadDay(Role role, Row* row) const {
                   order_.has_value() ? Cat(" in the order ", kDateOrders[order]) : "",
                   " between 1970 and 9999; use --date-format for other formats");
   }
-  if (role != kDate || !cell.time_us.has_value() || (cell.time_us == 0 && !cell.offset_s.has_value()))
+  return role != kDate || ReadTime(cell, row);
+}
+
+std::optional<absl::TimeZone> RowReader::NamedZone(const std::string& name, absl::CivilSecond time,
+                                                   const Record& record) const {
+  if (const std::optional<absl::TimeZone> own = ZoneOf(record)) {
+    // When the clocks go back, a time occurs twice.
+    for (const absl::Time at : {own->At(time).pre, own->At(time).post}) {
+      if (name == own->At(at).zone_abbr) return absl::FixedTimeZone(own->At(at).offset);
+    }
+  }
+  if (name != last_named_zone_.first) last_named_zone_ = {name, ParseZoneCell(name)};
+  return last_named_zone_.second;
+}
+
+bool RowReader::ReadTime(const DayCell& cell, Row* row) const {
+  const auto unreadable = [&](const auto&... why) {
+    row->time_form = TimeForm::kUnreadable;
+    row->time_fault = Cat(why...);
     return true;
-  const std::optional<absl::TimeZone> zone =
-      cell.offset_s.has_value() ? absl::FixedTimeZone(static_cast<int>(*cell.offset_s)) : ZoneOf(row->record);
-  if (!zone.has_value())
-    return Refuse(row, "invalid_date", file_.Place(row->record), ": the time zone ", Quoted(last_zone_.first),
-                  " is unknown or ambiguous; use --time-zone with a name such as America/Chicago");
-  const absl::CivilSecond civil = absl::CivilSecond(absl::CivilDay() + *day) + *cell.time_us / 1'000'000;
+  };
+  if (cell.time_form == TimeForm::kUnreadable)
+    return unreadable(file_.Cite(row->record, kDate),
+                      " has a time that cannot be read: write it like 18:30:00+02:00");
+  if (!cell.time_us.has_value() || (cell.time_us == 0 && !cell.offset_s.has_value() && cell.zone.empty()))
+    return true;
+  const absl::CivilSecond civil = absl::CivilSecond(absl::CivilDay() + *row->day) + *cell.time_us / 1'000'000;
+  const std::optional<absl::TimeZone> zone = cell.offset_s.has_value()
+                                                 ? absl::FixedTimeZone(static_cast<int>(*cell.offset_s))
+                                             : cell.zone.empty() ? ZoneOf(row->record)
+                                                                 : NamedZone(cell.zone, civil, row->record);
+  if (!zone.has_value()) {
+    const std::string why =
+        Cat(file_.Place(row->record), ": the time zone ",
+            Quoted(cell.zone.empty() ? last_zone_.first : cell.zone),
+            " is unknown or ambiguous; use --time-zone with a name such as America/Chicago");
+    return cell.time_form == TimeForm::kPlain ? Refuse(row, "invalid_date", why) : unreadable(why);
+  }
+  row->time_form = cell.time_form;
   row->at_us = absl::ToUnixMicros(absl::FromCivil(civil, *zone)) + *cell.time_us % 1'000'000;
   return true;
 }

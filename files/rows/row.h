@@ -35,6 +35,8 @@ struct Row {
   std::optional<Day> day, value_day;
   std::optional<Day> booked_by;  // the end of its statement, if the row has only a value date after that
   std::optional<int64_t> at_us;  // where the file has the time too
+  TimeForm time_form = TimeForm::kPlain;
+  std::string time_fault;  // why it is unreadable. The ledger's calendar decides whether that matters
   std::array<std::string, kRoles.size()> texts;  // of the roles from kReference on
 
   Summary summary = Summary::kNone;  // an opening or closing balance is in `balance`
@@ -88,6 +90,9 @@ class RowReader {
   std::vector<Day> DaysAmongWords(const Record& record) const;
   std::optional<Day> DayIn(const Record& record, Role role) const;
   std::optional<absl::TimeZone> ZoneOf(const Record& record) const;
+  /// Of a time whose cell names its zone. The zone of the option `time-zone` resolves abbreviations such as CST.
+  std::optional<absl::TimeZone> NamedZone(const std::string& name, absl::CivilSecond time,
+                                          const Record& record) const;
   /// With a minus for a charge. nullopt: neither `fee-direction` nor `charges` says which it is.
   std::optional<Number> SignedFee(const Record& record, const Number& fee) const;
   Number SignedNet(const Row& row, const AmountCell& cell) const;
@@ -109,6 +114,7 @@ class RowReader {
   bool ReadAmount(Row* row) const;
   bool ReadFee(Row* row) const;
   bool ReadDay(Role role, Row* row) const;
+  bool ReadTime(const DayCell& cell, Row* row) const;
   bool HasItsTexts(Row* row) const;
   bool IsNoZero(Row* row) const;
   /// Before the row is in the sums.
@@ -130,7 +136,7 @@ class RowReader {
   Number change_above_;
   std::optional<Day> day_;  // of the last payment
   int64_t records_ = 0;     // so far, without notes and totals
-  mutable std::pair<std::string, std::optional<absl::TimeZone>> last_zone_;
+  mutable std::pair<std::string, std::optional<absl::TimeZone>> last_zone_, last_named_zone_;
   // What the last note of its kind said of the rows below it.
   std::string currency_;
   std::string not_done_title_;

@@ -152,6 +152,19 @@ class Tables(unittest.TestCase):
         self.assertEqual(len(self.differences("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags)), 2)
         self.assertIn("2 balances agree", self.compare("account,balance,dr_cr\n1,3.00,CR\n2,3.00,DR\n", *flags))
 
+    def test_rows_that_were_booked_without_their_time_replay(self) -> None:
+        self.cluster.ledgerctl("ledger", "set", self.ledger, "--time-zone", "Europe/Berlin", "--day-ends", "17:00")
+        self.open("a", "b")
+        rows = HEADER + "1,31.03.2025{},a,b,1\n2,31.03.2025{},a,b,2\n"
+        with_times = rows.format(" 18:30:00.5 CEST", " 25:30:00") + "3,31.03.2025 18:30:00.5 CEST,a,b,4\n4,31.03.2025 25:30:00,a,b,8\n"
+        for flags in (HISTORY, ROWS):
+            self.ctl("import", self.file(rows.format("", "")), *flags)
+            for already_there in (2, 3):
+                result = self.ctl("import", self.file(with_times), *flags, "--json", code=5)
+                self.assertEqual((result["accepted"], result["already_there"], result["refused_by_code"]), (3, already_there, {"invalid_date": 1}))
+        lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
+        self.assertCountEqual([(line["amount"], line["date"]) for line in lines], 2 * [("100", "2025-03-31"), ("200", "2025-03-31"), ("400", "2025-04-01")])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -8,7 +8,7 @@ paxledger_test(base_test unit AREA storage SOURCES base/base_test.cc base/checke
 
 paxledger_test(files_test unit AREA reconciliation SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc
   files/provider_profiles_test.cc files/provider_properties_test.cc files/unexplained_money_test.cc files/claims_test.cc
-  files/balance_files_test.cc
+  files/balance_files_test.cc files/times_test.cc
   LIBS any_file audit_reconcile)
 target_compile_definitions(files_test PRIVATE PAXLEDGER_SAMPLES="${PROJECT_SOURCE_DIR}/tests/files/samples/")
 

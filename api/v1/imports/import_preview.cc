@@ -178,7 +178,8 @@ absl::StatusOr<std::string> RenderRows(const PreviewRequest& request, const file
     return files::AskFor("take-doubtful", list.checks().objection);
   std::string rows = "[";
   absl::Status status;
-  list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
+  list.ForEach(files::PaymentList::Order::kOfFile, [&](files::Payment payment) {
+    SettleTime(&payment, request.days);
     if (payment.cause == "no_fee_account") status = files::AskFor("fee-account", payment.why);
     if (rows.size() > 1) rows.push_back(',');
     AppendRow(&rows, request, file, payment);

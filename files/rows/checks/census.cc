@@ -31,8 +31,8 @@ absl::Status CensusTaker::See(const Record& record, uint64_t position,
         census_.decimals || file_.TextOf(record, kAmount).find_first_of(".,") != std::string::npos;
   }
   if (date.has_value()) {
-    census_.local_times =
-        census_.local_times || (date->time_us.value_or(0) != 0 && !date->offset_s.has_value());
+    census_.local_times = census_.local_times || (date->time_us.value_or(0) != 0 &&
+                                                  !date->offset_s.has_value() && date->zone.empty());
   } else {
     census_.may_skip = census_.may_skip || file_.Has(kDate);  // the date may say "Pending"
   }

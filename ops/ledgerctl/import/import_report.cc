@@ -158,6 +158,7 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
   std::map<std::string, std::array<files::Number, 2>> accounts;
   std::array<files::Number, 2> others;
   uint64_t payments = 0, back = 0;
+  std::string time_fault;
   const auto add = [&](const files::Payment& payment, const std::string& debit, const std::string& credit,
                        files::Int128 units) {
     if (units == 0) return;
@@ -178,6 +179,7 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
     if (payment.standing != files::Standing::kPayment) return status.ok();
     ++payments;
     back += payment.amount < 0;
+    if (time_fault.empty()) time_fault = payment.time_fault;
     add(payment, payment.debit, payment.credit, payment.amount);
     add(payment, payment.credit, payment.fee_account, payment.fee);
     return true;
@@ -195,6 +197,7 @@ absl::Status Preview(const files::File& file, const files::PaymentList& list) {
            balances.opening.has_value() && balances.closing.has_value() && balances.findings.empty()
                ? "; the file's balances add up"
                : "");
+  if (!time_fault.empty()) Complain("  %s\n", time_fault);
   for (const std::string& finding : list.checks().findings) Complain("  %s\n", finding);
   for (const std::string& line : files::DescribeChecks(list.checks().results)) Complain("  %s\n", line);
   return file.table.spool().status();

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "api/http/wire/limits.h"
+#include "base/limits.h"
 #include "files/cells/text.h"
 #include "files/payments/imported_transfers.h"
 #include "ledger/account_pattern.h"
@@ -32,21 +33,24 @@ class Window {
         progress_(tries_ ? "trying" : "transfers", run.list.size()) {}
 
   bool Add(Payment payment) {
-    RowOutcome outcome{kAlreadyThere};  // until a part of it is new
-    if (payment.standing != files::Standing::kPayment)
-      outcome = {payment.standing == files::Standing::kSkipped   ? kSkipped
-                 : payment.standing == files::Standing::kRefused ? kRefused
-                                                                 : kInDoubt,
-                 payment.cause, payment.why};
     // In order, what follows must find the fee taken.
     const bool ends = payment.fee != 0 && (IsOrdered(payment.credit) || IsOrdered(payment.fee_account));
-    rows_.emplace_back(std::move(payment), std::move(outcome));
+    rows_.emplace_back(std::move(payment), RowOutcome{kAlreadyThere});  // until a part of it is new
     return (!ends && rows_.size() <
                          std::clamp<size_t>(4 * run_.limits.clients * run_.limits.batch, 16'000, 128'000)) ||
            Flush();
   }
 
   bool Flush() {
+    if (status_.ok()) status_ = FindRowsBookedWithoutTime();
+    for (auto& [payment, outcome] : rows_) {
+      SettleTime(&payment, terms_.days);
+      if (payment.standing != files::Standing::kPayment && outcome.kind != kUnknown)
+        outcome = {payment.standing == files::Standing::kSkipped   ? kSkipped
+                   : payment.standing == files::Standing::kRefused ? kRefused
+                                                                   : kInDoubt,
+                   payment.cause, payment.why};
+    }
     for (Part part : {Part::kPayment, Part::kFee}) {
       if (status_.ok()) status_ = Send(part);
     }
@@ -110,55 +114,91 @@ class Window {
     return RowOrder::PerAccount(pairs, numbers.accounts.size());
   }
 
-  absl::Status Send(Part part) {
-    const auto unknown = [&](size_t row, std::string_view why) {
-      rows_[row].second = {kUnknown, "outcome_unknown",
-                           files::Cat("line ", rows_[row].first.line, ": ", why)};
-      gave_up_ = true;
-    };
-    std::vector<size_t> items;
+  void SetUnknown(size_t row, std::string_view why) {
+    rows_[row].second = {kUnknown, "outcome_unknown", files::Cat("line ", rows_[row].first.line, ": ", why)};
+    gave_up_ = true;
+  }
+
+  /// Sends one transfer for each of the rows `items`. `work` has its path, order, `encode`, `on_final` and `on_tick`.
+  absl::Status SendBatches(const std::vector<size_t>& items, size_t batch, BatchWork work) {
     size_t text_bytes = 0;
-    for (size_t row = 0; row < rows_.size(); ++row) {
-      const auto& [payment, outcome] = rows_[row];
-      if (outcome.kind > kAlreadyThere || (part == Part::kFee ? payment.fee : payment.amount) == 0) continue;
-      gave_up_ ? unknown(row, "not sent in this run, because earlier rows got no response")
-               : items.push_back(row);
+    for (const size_t row : items) {
+      const Payment& payment = rows_[row].first;
       text_bytes =
           std::max(text_bytes, payment.metadata.size() + payment.personal.size() + payment.subject.size() +
                                    6 * (payment.reference.size() + payment.code.size()));
     }
     std::vector<bool> answered(items.size());
+    work.array = "transfers";
+    work.items = items.size();
+    work.on_final = [&, judge = std::move(work.on_final)](uint32_t item, const ItemResult& result) mutable {
+      answered[item] = true;
+      judge(item, result);
+    };
+    work.on_failed = [&](uint32_t item, const std::string& why) { SetUnknown(items[item], why); };
+    constexpr size_t kOtherBytesMax = 3 * limits::kLongIdBytesMax + 320;
+    BatchLimits limits = run_.limits;
+    limits.batch = std::min(batch, limits::kBodyBytesMax / (text_bytes + kOtherBytesMax));
+    absl::Status status = BatchSender(run_.client, std::move(work), limits).Run();
+    if (status.ok() || (!reached_ && !absl::IsUnknown(status))) return status;
+    for (size_t item = 0; item < items.size(); ++item) {
+      if (!answered[item]) SetUnknown(items[item], ToStd(status.message()));
+    }
+    return absl::OkStatus();
+  }
+
+  /// See NeedsOtherTime.
+  absl::Status FindRowsBookedWithoutTime() {
+    std::vector<size_t> items;
+    for (size_t row = 0; row < rows_.size() && !gave_up_; ++row) {
+      if (NeedsOtherTime(rows_[row].first, terms_.days)) items.push_back(row);
+    }
+    BatchWork work;
+    work.single_path = run_.ledger_path + "/trials";
+    work.order = RowOrder::Free(items.size());
+    work.encode = [&](uint32_t item, std::string* out) {
+      Payment without_time = rows_[items[item]].first;
+      DropTime(&without_time);
+      AppendImportedTransfer(out, without_time, without_time.amount == 0 ? Part::kFee : Part::kPayment,
+                             terms_);
+    };
+    work.on_final = [&](uint32_t item, const ItemResult& result) {
+      if (result.replayed) DropTime(&rows_[items[item]].first);
+    };
+    work.on_tick = [](uint64_t) {};
+    return SendBatches(items, kTrialBatch, std::move(work));
+  }
+
+  absl::Status Send(Part part) {
+    std::vector<size_t> items;
+    for (size_t row = 0; row < rows_.size(); ++row) {
+      const auto& [payment, outcome] = rows_[row];
+      if (outcome.kind > kAlreadyThere || (part == Part::kFee ? payment.fee : payment.amount) == 0) continue;
+      gave_up_ ? SetUnknown(row, "not sent in this run, because earlier rows got no response")
+               : items.push_back(row);
+    }
     uint64_t done = 0;
     const uint64_t retried_before = result_.retried;
     BatchWork work;
     work.single_path = run_.ledger_path + (tries_ ? "/trials" : "/transfers");
-    work.array = "transfers";
-    work.items = items.size();
     work.order = OrderOf(items);
     work.encode = [&](uint32_t item, std::string* out) {
       AppendImportedTransfer(out, rows_[items[item]].first, part, terms_);
     };
     work.on_final = [&](uint32_t item, const ItemResult& result) {
       ++done;
-      reached_ = answered[item] = true;
+      reached_ = true;
       Judge(items[item], part, result);
     };
-    work.on_failed = [&](uint32_t item, const std::string& why) { unknown(items[item], why); };
     work.on_tick = [&](uint64_t retried) {
       result_.retried = retried_before + retried;
       progress_.Show(
           {shown_.done + (part == Part::kFee ? rows_.size() : done), shown_.refused, result_.retried});
     };
-    BatchLimits limits = run_.limits;
-    limits.batch = std::min(tries_ ? 1000 : limits.batch, limits::kBodyBytesMax / (text_bytes + 512));
-    absl::Status status = BatchSender(run_.client, std::move(work), limits).Run();
-    if (status.ok() || (!reached_ && !absl::IsUnknown(status))) return status;
-    for (size_t item = 0; item < items.size(); ++item) {
-      if (!answered[item]) unknown(items[item], ToStd(status.message()));
-    }
-    return absl::OkStatus();
+    return SendBatches(items, tries_ ? kTrialBatch : run_.limits.batch, std::move(work));
   }
 
+  static constexpr size_t kTrialBatch = 1000;
   const ImportRun& run_;
   bool tries_;
   ImportTerms terms_;
