@@ -6,15 +6,16 @@
 #include <utility>
 #include <vector>
 
-#include "absl/strings/ascii.h"
 #include "base/bytes.h"
 #include "base/digest.h"
 #include "base/json/json_fields.h"
 #include "base/limits.h"
 #include "base/text/decimal.h"
+#include "base/text/fields.h"
 #include "base/text/utf8.h"
 #include "files/cells/text.h"
 #include "files/rows/rejects.h"
+#include "files/rows/row_outcome.h"
 
 namespace paxledger::files {
 namespace {
@@ -30,10 +31,12 @@ void ForFields(Self& p, Each each) {
       p.has_zone);
 }
 
-bool IsId(std::string_view text) {
-  return !text.empty() && text.size() <= limits::kIdBytesMax && std::ranges::all_of(text, [](char c) {
-    return absl::ascii_isalnum(static_cast<unsigned char>(c)) || Holds("._:@-", {&c, 1});
+/// A row of zero moves nothing, but it may be the only row of an account whose balance is zero.
+std::string AccountOfZeroRow(const File& file, const Row& row, Role role) {
+  const bool is_whole = std::ranges::none_of(file.roles[role].columns(), [&](size_t column) {
+    return row.record.cells[column].empty() || !Damage(row.record.cells[column]).empty();
   });
+  return is_whole && IsLongId(row.texts[role]) ? row.texts[role] : "";
 }
 
 void AddBankFacts(const Row& row, JsonFields& to) {
@@ -165,13 +168,15 @@ std::string SuffixedId(std::string_view id, std::string_view suffix) {
 }
 
 std::string FaultOfId(const File& file, const Row& row, Role role) {
-  if (IsId(row.texts[role])) return "";
+  const std::string& text = row.texts[role];
+  if (role == kSubject ? IsId(text) : IsLongId(text)) return "";
   const std::vector<size_t>& columns = file.roles[role].columns();
-  return Cat(file.Cite(row.record, role),
-             " is not a valid id: an id has 1 to 64 characters from A-Z a-z 0-9 . _ : @ -",
+  const size_t bytes_max = role == kSubject ? limits::kIdBytesMax : limits::kLongIdBytesMax;
+  return Cat(file.Cite(row.record, role), " is not a valid id: an id has 1 to ", bytes_max,
+             " characters from A-Z a-z 0-9 . _ : @ -",
              columns.empty() || role == kSubject
                  ? ""
-                 : Cat("; {", file.header[columns.front()], "|id} converts a name to a valid id"));
+                 : Cat("; {", file.header[columns.front()], "|id} converts a name to a new, valid id"));
 }
 
 Payment MakePayment(const File& file, const Row& row) {
@@ -182,6 +187,10 @@ Payment MakePayment(const File& file, const Row& row) {
   const std::string_view kept_id = RejectCell(file, row.record, kRejectId);
   payment.id = kept_id.empty() ? row.texts[kId] : kept_id;
   payment.fee_id = RejectCell(file, row.record, kRejectFeeId);
+  if (row.code == "zero") {
+    payment.debit = AccountOfZeroRow(file, row, kDebit);
+    payment.credit = AccountOfZeroRow(file, row, kCredit);
+  }
   if (row.standing == Standing::kSkipped || row.standing == Standing::kRefused) return payment;
   const uint32_t scale = AssetScale(file.mapping.Get("asset")).value_or(0);
   const auto units = [&](const Number& number) {

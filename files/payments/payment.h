@@ -14,8 +14,8 @@ struct Payment {
   std::string cause, why;  // Row::code, Row::why
   uint64_t position = 0, number = 0, line = 0;
 
-  std::string id, debit, credit;
-  Int128 amount = 0;  // minor units from `debit` to `credit`; with a minus the other way
+  std::string id, debit, credit;  // a row that is skipped as "zero" has its accounts too, if they are valid
+  Int128 amount = 0;              // minor units from `debit` to `credit`; with a minus the other way
   std::string fee_id, fee_account;
   Int128 fee = 0;     // from `credit` to `fee_account`
   int64_t at_us = 0;  // 0: no date

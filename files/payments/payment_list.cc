@@ -81,6 +81,10 @@ std::string ClaimMarks(std::string_view claims) {
   return marks;
 }
 
+constexpr std::string_view kAboutLegs =
+    ". If the rows are legs of one entry, give each its own id, or book them as one transaction with "
+    "--format requests";
+
 bool IsJudged(const Payment& payment) {
   return payment.standing == Standing::kPayment || payment.standing == Standing::kDoubtful;
 }
@@ -275,9 +279,9 @@ void PaymentList::Settle(Doubts doubts) {
       if (payment.counted) {
         Count(verdict, doubts, &payment);
       } else if (verdict.rival_line != 0) {
-        SetAside(
-            &payment, Standing::kRefused, "id_twice",
-            Cat("line ", verdict.rival_line, " has the same id, ", payment.id, ", for a different payment"));
+        SetAside(&payment, Standing::kRefused, "id_twice",
+                 Cat("line ", verdict.rival_line, " has the same id, ", payment.id,
+                     ", for a different payment", kAboutLegs));
       } else if (verdict.count > 1 && composed_ids) {
         SetAside(&payment, Standing::kDoubtful, "in_doubt",
                  Cat("it equals line ", verdict.first_line, ", but --id makes their id, ", payment.id,
@@ -285,8 +289,9 @@ void PaymentList::Settle(Doubts doubts) {
                      "payment"));
         payment.id = SuffixedId(payment.id, Cat("-repeat-", verdict.count));
       } else if (verdict.count > 1) {
-        SetAside(&payment, Standing::kSkipped, "repeated",
-                 Cat("it repeats line ", verdict.first_line, ", with the same id, ", payment.id));
+        SetAside(&payment, Standing::kRefused, "id_twice",
+                 Cat("it repeats line ", verdict.first_line, ", with the same id, ", payment.id,
+                     ", so only that line is used. If it is a duplicate, remove it", kAboutLegs));
       }
       if (payment.standing == Standing::kDoubtful && doubts == Doubts::kTake)
         payment.standing = Standing::kPayment;

@@ -165,6 +165,38 @@ class Tables(unittest.TestCase):
         lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
         self.assertCountEqual([(line["amount"], line["date"]) for line in lines], 2 * [("100", "2025-03-31"), ("200", "2025-03-31"), ("400", "2025-04-01")])
 
+    def test_a_row_of_zero_opens_its_accounts(self) -> None:
+        self.ctl("import", self.file(HEADER + "1,2020-01-15,opening,c:1,0.00\n2,2020-01-15,opening,,0.00\n"), *HISTORY, "--open-accounts", "none")
+        self.assertEqual(self.balances(), {"opening": 0, "c:1": 0})
+
+    def test_ids_are_as_long_as_the_api_allows(self) -> None:
+        account = "c:" + "x" * 126
+        rows = f"{'1' * 124},2020-01-15,{account},shop,1.00\n2,2020-01-15,{account}y,shop,1.00\n"
+        self.assertIn("1 to 128 characters", self.ctl("import", self.file(HEADER + rows), *HISTORY, "--open-accounts", "none", "--fund", "3", code=5))
+        self.assertEqual(self.balances(), {account: 200, "shop": 100, "world": -300})
+
+    def test_existing_accounts_keep_their_settings(self) -> None:
+        self.open("c:1", limit=LIMITED, overdraft="500")
+        self.open("usd", asset="USD/2")
+        flags = (*HISTORY, "--open-accounts", LIMITED)
+        self.assertIn("1 accounts already exist with other", self.ctl("import", self.file(HEADER + "1,2020-01-15,c:1,c:2,3.00\n"), *flags))
+        self.assertIn("it is in USD/2", self.ctl("import", self.file(HEADER + "2,2020-01-15,c:2,usd,1.00\n"), *flags, code=1))
+        self.assertEqual(self.balances(), {"c:1": -300, "c:2": 300, "usd": 0})
+
+    def test_new_accounts_get_the_normal_side_of_their_class(self) -> None:
+        self.open("world")
+        self.call("PUT", "/chart", {"classes": [{"match": match, "type": "asset"} for match in ("nostro", "world", "c:9")]})
+        self.ctl("import", self.file(HEADER + "1,2020-01-15,nostro,c:1,3.00\n"), *HISTORY, "--open-accounts", LIMITED, "--fund", "1")
+        self.assertEqual({one["id"]: (one["normal_side"], one["limit"]) for one in self.call("GET", "/accounts")["data"]},
+                         {"nostro": ("debit", "none"), "c:1": ("credit", LIMITED), "world": ("credit", "none")})
+        self.assertIn("debit-normal", self.move_in("account,balance\n9,5.00\n", code=2))
+
+    def test_legs_with_one_id_are_never_dropped_in_silence(self) -> None:
+        for second_leg in ("a,b,1.00", "a,fees,0.10"):
+            path = self.file(HEADER + f"1,2020-01-15,a,b,1.00\n1,2020-01-15,{second_leg}\n")
+            self.assertIn("--format requests", self.ctl("import", path, *HISTORY, "--open-accounts", "none", "--take-doubtful", code=5))
+        self.assertEqual(self.balances(), {"a": -100, "b": 100})
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -63,19 +63,39 @@ absl::Status Import::RunSetup(std::string what, BatchWork work) {
   return status;
 }
 
+absl::StatusOr<std::string> Import::ObstacleToKeeping(const std::string& id) {
+  const absl::StatusOr<boost::json::object> account =
+      ReadObject(client_.Call({.target = absl::StrCat(path_, "/accounts/", UrlEncode(id))}));
+  if (absl::IsPermissionDenied(account.status()))
+    return "the key needs the scope accounts:read to check its asset";
+  if (!account.ok()) return account.status();
+  if (const std::string asset = JsonText(*account, "asset"); asset != options_.asset)
+    return "it is in " + asset;
+  if (id != options_.funding_account || !options_.is_default_funder) return "";
+  // The default must be an account that an import made, whether or not it had the chart's normal side then.
+  const bool is_ours = options_.chart.IsDebitNormal(id) && JsonText(*account, "limit") == "none" &&
+                       JsonText(*account, "normal_side") == "credit";
+  return is_ours ? "" : "name it with --funding-account to use it";
+}
+
 absl::Status Import::OpenAccounts() {
   if (options_.open_limit.empty()) return absl::OkStatus();
   std::vector<std::string_view> ids(plan_.accounts.begin(), plan_.accounts.end());
   const std::string& funder = options_.funding_account;
   if (!funder.empty() && std::find(ids.begin(), ids.end(), funder) == ids.end()) ids.push_back(funder);
   Complaints refusals;
+  std::vector<std::string> differing;
   BatchWork work;
   work.single_path = absl::StrCat(path_, "/accounts");
   work.array = "accounts";
   work.items = ids.size();
   work.order = RowOrder::Free(ids.size());
   work.encode = [&](uint32_t item, std::string* out) {
-    const std::string_view limit = ids[item] == funder ? std::string_view("none") : options_.open_limit;
+    // That limit would block every debit of a bank or expense account.
+    const bool has_no_limit =
+        ids[item] == funder ||
+        (options_.open_limit == "debits_must_not_exceed_credits" && options_.chart.IsDebitNormal(ids[item]));
+    const std::string_view limit = has_no_limit ? std::string_view("none") : options_.open_limit;
     if (const boost::json::object* settings = options_.chart.SettingsOf(ids[item])) {
       boost::json::object account = *settings;
       account["id"] = std::string(ids[item]);
@@ -91,11 +111,23 @@ absl::Status Import::OpenAccounts() {
       ++result_.accounts_opened;
     } else if (account.status == ItemStatus::kExists) {
       ++result_.accounts_existing;
+    } else if (account.code == "account_exists_with_other_fields") {
+      differing.emplace_back(ids[item]);
     } else {
       refusals.Add(std::string(ids[item]), account.code);
     }
   };
   if (absl::Status status = RunSetup("accounts", std::move(work)); !status.ok()) return status;
+  for (const std::string& id : differing) {
+    const absl::StatusOr<std::string> obstacle = ObstacleToKeeping(id);
+    if (!obstacle.ok()) return obstacle.status();
+    if (obstacle->empty()) {
+      ++result_.accounts_existing;
+      ++result_.accounts_kept;
+    } else {
+      refusals.Add(id, absl::StrCat("account_exists_with_other_fields (", *obstacle, ")"));
+    }
+  }
   if (refusals.count() == 0) return absl::OkStatus();
   return absl::FailedPreconditionError(
       absl::StrCat(refusals.count(), " accounts cannot be created: ", refusals.text()));

@@ -23,6 +23,8 @@ struct ImportResult {
   uint64_t failed = 0;                      // without a known outcome
   uint64_t accounts_opened = 0;
   uint64_t accounts_existing = 0;
+  uint64_t accounts_kept =
+      0;  // of the existing ones: they have other settings than the import would give them
   uint64_t funded = 0;
   uint64_t retried = 0;
   double seconds = 0;  // of the transfers
@@ -38,7 +40,7 @@ class Import {
          BatchLimits limits)
       : client_(client), path_(std::move(ledger_path)), options_(options), plan_(plan), limits_(limits) {}
 
-  /// kFailedPrecondition: an account exists with other fields, or was funded otherwise; no row was posted.
+  /// kFailedPrecondition: an account exists in another asset, or was funded otherwise; no row was posted.
   /// Else as BatchSender::Run. The rows' own refusals are no error.
   [[nodiscard]] absl::Status OpenAccounts();
   [[nodiscard]] absl::Status Fund();
@@ -47,6 +49,8 @@ class Import {
 
  private:
   absl::Status RunSetup(std::string what, BatchWork work);
+  /// Why an account that exists with other settings cannot be used as it is. Empty: it can.
+  absl::StatusOr<std::string> ObstacleToKeeping(const std::string& id);
   TransferFields TransferOf(const ImportPlan::Funding& funding, std::string_view day) const;
   std::string OpenFundingDay();
   /// Empty: it has none, or the key may not read it.

@@ -31,6 +31,9 @@ absl::Status ImportChart::Read(Client& client, const std::string& ledger_path) {
     // The import's own limit is meant for customer accounts, and would block a bank or expense account.
     if (one.contains("open_on_first_credit") || JsonText(settings, "normal_side") == "debit")
       settings.emplace("limit", "none");
+    if (NormalSideOf(AccountTypeNamed(JsonText(one, "type")).value_or(AccountType::kLiability)) ==
+        Side::kDebit)
+      settings.emplace("normal_side", "debit");
     if (!settings.empty()) settings_[match] = std::move(settings);
   }
   chart_ = Chart(std::move(classes), JsonTrue(*chart, "strict") ? Chart::Strict::kYes : Chart::Strict::kNo);

@@ -18,7 +18,7 @@ class ImportChart {
   /// Errors: those of ReadObject
   [[nodiscard]] absl::Status Read(Client& client, const std::string& ledger_path);
 
-  /// The settings with which a first credit would open the account, or else those that its class requires. They are fields of a request, and
+  /// The settings with which a first credit would open the account, or else those that its class requires, and the normal side of its type. They are fields of a request, and
   /// may lack the asset and the limit. nullptr: there are none.
   const boost::json::object* SettingsOf(std::string_view id) const;
   /// Whether an account that the import opens gets the normal side debit.

@@ -75,7 +75,7 @@ std::vector<Flag> ImportFlags() {
           {"dry-run", "", "", "show what would happen, and change nothing"},
           {"take-doubtful", "", "", "also book possible duplicates, and files whose balances do not add up"},
           {"open-accounts", "LIMIT", "",
-           "first create all accounts with this limit rule, as in `account create --limit`"},
+           "first create the missing accounts with this limit rule, as in `account create --limit`"},
           {"fund", "exact|AMOUNT", "",
            "first give each paying account the sum of its rows (exact), or a fixed amount"},
           {"fund-id", "TEMPLATE", "fund-{account}", "the ids of the funding transfers"},

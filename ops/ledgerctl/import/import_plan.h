@@ -22,7 +22,8 @@ struct ImportOptions {
   std::string fund;
   std::string fund_id = "fund-{account}";
   std::string funding_account;
-  std::string fund_date;  // a business day; empty: none
+  bool is_default_funder = false;  // the user named it neither in a flag nor in a row
+  std::string fund_date;           // a business day; empty: none
   /// The user did not choose `fund_date`. It then gives way to a closed period, and to the date of an earlier funding.
   bool picks_fund_date = false;
 

@@ -99,7 +99,7 @@ void ImportReport::AddTo(JsonFields& to) const {
     JsonFields(out)
         .Number("row", payment.number)
         .Number("line", payment.line)
-        .Text("id", files::Clipped(payment.id, limits::kIdBytesMax))
+        .Text("id", files::Clipped(payment.id, limits::kLongIdBytesMax))
         .Text("outcome", NameOf(outcome.kind))
         .Text("code", outcome.code)
         .Text("why", outcome.why);

@@ -20,6 +20,7 @@
 #include "files/rows/reader.h"
 #include "ops/ledgerctl/cli/connection.h"
 #include "ops/ledgerctl/cli/pages.h"
+#include "ops/ledgerctl/cli/terminal.h"
 #include "ops/ledgerctl/import/import_run.h"
 
 namespace paxledger {
@@ -102,6 +103,9 @@ class AccountList {
 std::optional<files::Day> ListPayingAccounts(const ImportRun& run, AccountList* all) {
   std::optional<files::Day> first_day;
   run.list.ForEach(files::PaymentList::Order::kOfFile, [&](const files::Payment& payment) {
+    for (const std::string* account : {&payment.debit, &payment.credit}) {
+      if (payment.cause == "zero" && !account->empty()) all->Add(*account, 0);
+    }
     if (payment.standing != files::Standing::kPayment) return true;
     const auto pays = [&](files::Int128 amount) {
       return run.setup.fund.empty() || amount < 0 ? 0 : static_cast<Amount>(amount);
@@ -187,24 +191,34 @@ absl::Status ImportRun::SetUp(const files::File* accounts, ImportResult* result)
       return true;
     });
   }
+  const bool named = names_funder || all.has_funder();
   const auto step = [&](absl::Status (Import::*what)(), const std::string& funder, const ImportPlan& plan) {
     ImportOptions options = setup;
     options.funding_account = funder;
+    options.is_default_funder = !named;
     if (options.picks_fund_date) options.fund_date = DayOfOpeningBalances(first_day);
     Import import(client, ledger_path, options, plan, limits);
     absl::Status status = (import.*what)();
     result->accounts_opened += import.result().accounts_opened;
     result->accounts_existing += import.result().accounts_existing;
+    result->accounts_kept += import.result().accounts_kept;
     result->funded += import.result().funded;
     return status;
   };
   std::string funder = setup.funding_account;
-  const bool named = names_funder || all.has_funder();
+  // Imports that did not yet use the chart's normal side took a debit-normal `world` for somebody else's. Their funding must replay.
+  if (const std::string other = files::Cat(funder, ":", file.Code());
+      funds && !named && !setup.open_limit.empty() && setup.chart.IsDebitNormal(funder) &&
+      client.Call({.target = files::Cat(ledger_path, "/accounts/", other)}).http_status == 200)
+    funder = other;
   absl::Status status = funds || named ? step(&Import::OpenAccounts, funder, {}) : absl::OkStatus();
   if (absl::IsFailedPrecondition(status) && !named)
     status = step(&Import::OpenAccounts, funder += files::Cat(":", file.Code()), {});
   if (status.ok())
     status = all.ForPlans([&](const ImportPlan& plan) { return step(&Import::OpenAccounts, "", plan); });
+  if (result->accounts_kept > 0)
+    Complain("%s accounts already exist with other settings, and keep them\n",
+             Grouped(result->accounts_kept));
   if (status.ok() && funds)
     status = all.ForPlans([&](const ImportPlan& plan) { return step(&Import::Fund, funder, plan); });
   return status;

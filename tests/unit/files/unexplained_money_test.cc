@@ -236,8 +236,8 @@ TEST(EqualRows, AreInDoubtIfTheirIdIsComposed) {
   ExpectResults({
       {twice, "id={date}-{from}-{sum}|debit={from}", "line 3: it equals line 2"},
       {twice, "id={date}-{from}|debit={from}", "line 3: it equals line 2"},
-      {twice, "id=p-{id}|debit={from}", "1 rows, balance 3.20"},
-      {twice, "id={id}-{sum}|debit={from}", "1 rows, balance 3.20"},
+      {twice, "id=p-{id}|debit={from}", "line 3: it repeats line 2"},
+      {twice, "id={id}-{sum}|debit={from}", "line 3: it repeats line 2"},
   });
 }
 
