@@ -186,8 +186,9 @@ class SignSurvey {
 class CurrencySurvey {
  public:
   explicit CurrencySurvey(const File& file) {
-    if (file.mapping.Has("currency") || !file.currency.empty() || file.Code().empty() || file.rejects) return;
-    if (file.purpose == Purpose::kAccounts && file.roles[kAmount].columns().empty()) return;
+    if (file.mapping.Has("currency") || !file.currency.empty() || file.rejects) return;
+    if (file.purpose == Purpose::kAccounts ? file.roles[kAmount].columns().empty() : file.Code().empty())
+      return;
     columns_.resize(file.header.size());
     if (file.fee_currency.has_value()) columns_[*file.fee_currency].ruled_out = true;
     for (const Template& role : file.roles) {
@@ -208,12 +209,20 @@ class CurrencySurvey {
     }
   }
 
-  absl::Status Decide(const File& file) const {
+  absl::Status Decide(File* file) const {
     for (size_t i = 0; i < columns_.size(); ++i) {
       const Column& column = columns_[i];
-      if (!column.ruled_out && !column.other.empty() && 2 * column.filled > rows_)
-        return AskFor("currency", column.other, " is a different currency from ", file.Code(),
-                      ": add --currency '", Template::Of(i, file.header),
+      if (column.ruled_out || 2 * column.filled <= rows_) continue;
+      const std::string own = Template::Of(i, file->header);
+      // In a comparison each account has its own asset, so the column is checked against that.
+      if (file->Code().empty()) {
+        file->mapping.Propose("currency", own);
+        file->roles[kCurrency] = Template::Parse(own, file->header).value_or(Template());
+        break;
+      }
+      if (!column.other.empty())
+        return AskFor("currency", column.other, " is a different currency from ", file->Code(),
+                      ": add --currency '", own,
                       "' if that column is the currency of the amounts, or --currency '' if it is not");
     }
     return absl::OkStatus();
@@ -371,7 +380,7 @@ class Surveyor {
     if (status.ok()) status = marks_.Decide(&file_);
     if (status.ok()) status = DecideOrder();
     if (status.ok()) status = states_.Decide(&file_);
-    if (status.ok()) status = currencies_.Decide(file_);
+    if (status.ok()) status = currencies_.Decide(&file_);
     if (status.ok()) status = signs_.Decide(&file_);
     if (status.ok()) status = CheckMoney();
     return status.ok() ? FindSummaryRows(&file_) : status;

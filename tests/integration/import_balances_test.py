@@ -141,7 +141,8 @@ class Tables(unittest.TestCase):
         balance = ("--amount", "{balance}")
         self.assertEqual(self.differences("account,balance\n1,0.00\n2,0.00\n", *balance), [("c:2", "balance", "0.00", "ledger")])
         self.assertIn("the amount is empty", self.compare("account,balance\n1,\n", *balance, code=1))
-        self.assertIn("the balance is in USD", self.compare("account,balance\nCurrency:,USD\n1,0.00\n", *balance, code=1))
+        for text in ("account,balance\nCurrency:,USD\n1,0.00\n", "account,balance,held_in\n1,0.00,USD\n"):
+            self.assertIn("the balance is in USD", self.compare(text, *balance, code=1))
 
     def test_compare_reads_the_side_of_a_balance(self) -> None:
         self.open("c:1")
