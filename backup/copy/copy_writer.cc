@@ -184,6 +184,12 @@ absl::Status CopyWriter::SendEach(std::vector<Item> items, uint64_t* done) {
       items[i].request.body = ExactJsonText(body);
       answer = client_.Call(items[i].request);
     }
+    // A scheduled transfer that has ended is only a cancelled id in the copy.
+    if (items[i].request.target.ends_with("/annotations") &&
+        ProblemCode(answer.body) == "transfer_not_found") {
+      ++without_annotations_;
+      continue;
+    }
     const bool is_there = answer.failure.ok() && WasSentBefore(answer) && answer.http_status != 422;
     if (!is_there && answer.http_status != 403 && tally_.NoteIfDeclined(items[i].what, answer)) continue;
     if (!is_there && !AnswerStatus(answer).ok()) return WithContext(items[i].what, AnswerStatus(answer));

@@ -45,6 +45,8 @@ class CopyWriter {
 
   /// The accounts and transfers that were copied without their personal data.
   uint64_t without_personal_data() const { return without_personal_data_; }
+  /// The ids that have annotations in the source, and no transaction in the copy.
+  uint64_t without_annotations() const { return without_annotations_; }
 
  private:
   struct Item {
@@ -69,6 +71,7 @@ class CopyWriter {
   std::vector<Item> accounts_;
   std::vector<Item> queue_;
   uint64_t without_personal_data_ = 0;
+  uint64_t without_annotations_ = 0;
 };
 
 }  // namespace paxledger::backup

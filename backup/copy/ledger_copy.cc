@@ -233,10 +233,14 @@ class CopyRun {
   }
 
   absl::Status SendIdsAndAnnotations() {
-    const absl::Status sent = source_.ForEachIdAndAnnotation([&](const RecordedChange& change) {
+    absl::Status sent = source_.ForEachIdAndAnnotation([&](const RecordedChange& change) {
       return writer_.Queue(change.id(), RequestOf(change, options_.copy));
     });
-    return sent.ok() ? writer_.Flush() : sent;
+    if (sent.ok()) sent = writer_.Flush();
+    if (const uint64_t count = writer_.without_annotations(); count > 0)
+      result_.tally.notes.push_back(
+          absl::StrCat("the annotations of ", count, " cancelled ids were not copied"));
+    return sent;
   }
 
   absl::Status ApplySettings() {

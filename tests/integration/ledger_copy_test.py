@@ -162,6 +162,14 @@ class Copies(unittest.TestCase):
         self.assertEqual(advices, {"daily-old": True, "daily-new": False, "daily-old-income": False, "held-open": False})
         self.cluster.ledgerctl("audit", "run")
 
+    def test_the_annotations_of_a_voided_scheduled_transfer_do_not_stop_a_copy(self):
+        self.begin()
+        self.pay("rent", execute_on=str(datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(days=2)))
+        self.api.must("PATCH", SHOP + "/transactions/rent/annotations", {"annotations": {"note": "moved out"}})
+        self.api.must("POST", SHOP + "/transfers/rent/void", {"id": "ended"})
+        self.back_up()
+        self.assertIn("the annotations of 1 cancelled ids were not copied", self.copy()["notes"])
+
     def test_only_a_forced_erasure_takes_a_subject_without_a_key(self):
         self.begin()
         path = SHOP + "/subjects/nobody/key"
