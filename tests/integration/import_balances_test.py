@@ -132,7 +132,8 @@ class Tables(unittest.TestCase):
         self.assertEqual(self.differences(untouched, "--amount", "{balance}", "--available", "{balance}", *turnover),
                          [("c:1", "debits", "5.00", ""), ("c:1", "credits", "5.00", ""), ("c:1", "available", "-0.70", ""),
                           ("c:2", "debits", "5.00", "file"), ("c:2", "credits", "5.00", "file")])
-        self.assertIn("6 figures agree, 0 differ", self.compare("account,free,out,in\n1,-70,500,500\n2,0,500,500\n", "--available", "{free}", *turnover))
+        exact = "account,free,out,in\n1,-70,500,500\n2,0,500,500\n"
+        self.assertIn("6 figures agree, 0 differ", self.compare(exact, "--available", "{free}", *turnover))
         self.assertIn("4 figures agree", self.compare("account,out,in\n1,0,500\n2,0,500\n", "--date", "2020-01-01", *turnover))
         self.compare(untouched, "--available", "{balance}", "--date", "2020-01-01", code=2)
 
@@ -164,7 +165,8 @@ class Tables(unittest.TestCase):
                 result = self.ctl("import", self.file(with_times), *flags, "--json", code=5)
                 self.assertEqual((result["accepted"], result["already_there"], result["refused_by_code"]), (3, already_there, {"invalid_date": 1}))
         lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
-        self.assertCountEqual([(line["amount"], line["date"]) for line in lines], 2 * [("100", "2025-03-31"), ("200", "2025-03-31"), ("400", "2025-04-01")])
+        self.assertCountEqual([(line["amount"], line["date"]) for line in lines],
+                              2 * [("100", "2025-03-31"), ("200", "2025-03-31"), ("400", "2025-04-01")])
 
     def test_a_row_of_zero_opens_its_accounts(self) -> None:
         self.ctl("import", self.file(HEADER + "1,2020-01-15,opening,c:1,0.00\n2,2020-01-15,opening,,0.00\n"), *HISTORY, "--open-accounts", "none")
