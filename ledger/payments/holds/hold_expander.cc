@@ -184,9 +184,7 @@ class HoldExpander final : public OrderExpander {
     OrderShares shares = flow.Shares(captured, held);
     if (flow.terms().has_rules() || !request_.only.empty() || std::ranges::count(selected_, false) != 0)
       return ShareSplit(request_, flow, shares, draws, held, set).ByTotal(selected_);
-    const auto is_usable = [&](const OrderTerms::Part& part) {
-      return held[part.leg] != 0 || CanReopen(order_, part.leg, request_.level);
-    };
+    const auto is_usable = [&draws](const OrderTerms::Part& part) { return draws.CanRaise(part.leg); };
     for (size_t n = 0; n < shares.legs.size(); ++n) {
       if (std::ranges::none_of(flow.terms().shares[n].parts, is_usable))
         shares.legs[n].amount = shares.captured[n] = 0;

@@ -24,6 +24,11 @@ bool RaisesByLeg(const FollowUpRequest& request) {
   return request.over_capture || (request.kind == TransferKind::kAdjust && !request.amounts.empty());
 }
 
+bool IsOpen(const TransferRead& order, size_t leg) {
+  const FollowUp* row = RowOfTransfer(order, leg);
+  return row != nullptr && row->status == FollowUpStatus::kHeld;
+}
+
 }  // namespace
 
 SourceBalances SourcesToRead(const FollowUpRequest& request, const Transaction& order) {
@@ -59,6 +64,7 @@ FundsBySource SourceDraws::FundsWith(const std::vector<Amount>& shares) const {
   FundsBySource pending;
   for (size_t i = 0; i < legs_.size() && !state_.sources.empty(); ++i) {
     const Transfer& leg = legs_[i];
+    if (!IsOpen(state_.order, i)) continue;  // what it released is in the balance already
     if (leg.debit_ledger.empty()) pending[leg.debit_account].credits.Add(held_[i]);
     if (leg.credit_ledger.empty() && leg.extras->as_one) pending[leg.credit_account].debits.Add(held_[i]);
   }
@@ -84,8 +90,18 @@ FundsBySource SourceDraws::FundsWith(const std::vector<Amount>& shares) const {
   return funds;
 }
 
+bool SourceDraws::CanRaise(size_t leg) const {
+  if (held_[leg] != 0 || CanReopen(state_.order, leg, request_.level)) return true;
+  const FollowUp* row = RowOfTransfer(state_.order, leg);
+  if (row == nullptr || !request_.is_capture_advice()) return false;
+  // Late captures have used up what the leg released.
+  bool has_open_leg = false;
+  for (size_t i = 0; i < legs_.size(); ++i) has_open_leg = has_open_leg || IsOpen(state_.order, i);
+  return row->status == FollowUpStatus::kExpired || !has_open_leg;
+}
+
 Amount SourceDraws::RoomOf(const OrderTerms::Part& part) const {
-  if (held_[part.leg] == 0 && !CanReopen(state_.order, part.leg, request_.level)) return 0;
+  if (!CanRaise(part.leg)) return 0;
   const Amount max = Bug("order.source_max_forgotten") ? kTransferAmountMax : part.source_max.value_or(0);
   return max - std::min(max, captured_[part.leg]);
 }

@@ -32,6 +32,9 @@ class SourceDraws {
   /// On the balances that the result depends on.
   void AddGuards(const Result& result, ShardId shard, std::vector<Guard>* guards) const;
 
+  /// Whether the request may give the leg more than it holds.
+  bool CanRaise(size_t leg) const;
+
  private:
   /// What each source would have without the order's hold, after the legs without sources have these amounts.
   FundsBySource FundsWith(const std::vector<Amount>& shares) const;

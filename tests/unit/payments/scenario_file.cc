@@ -55,6 +55,8 @@ class ScenarioReader {
     return Expect(amount.ok()) ? *amount : 0;
   }
 
+  int64_t MicrosIn(const std::string& seconds) { return static_cast<int64_t>(AmountIn(seconds)) * 10'000; }
+
   void ReadStatement(absl::string_view line) {
     order_ = nullptr;
     const std::vector<Words> clauses = ClausesOf(line);
@@ -76,7 +78,11 @@ class ScenarioReader {
     if (head[0] == "totals") {
       std::get<ScenarioStep::Totals>(step.request).figures = FiguresIn({clauses.begin() + 1, clauses.end()});
     } else if (head[0] == "pay" || head[0] == "hold") {
-      if (Expect(orders_.contains(head[1]) && clauses.size() == 1)) step.request = NewOrder(head, scenario);
+      const bool expires = head[0] == "hold" && clauses.size() == 2 && Matches(clauses[1], "timeout *");
+      if (!Expect(orders_.contains(head[1]) && (clauses.size() == 1 || expires))) return;
+      step.request = NewOrder(head, expires ? MicrosIn(clauses[1][1]) : 0, scenario);
+    } else if (head[0] == "wait") {
+      step.request = ScenarioStep::Wait{MicrosIn(head[1])};
     } else {
       const std::map<std::string, TransferKind> kinds = {{"capture", TransferKind::kPost},
                                                          {"void", TransferKind::kVoid},
@@ -94,13 +100,14 @@ class ScenarioReader {
     }
   }
 
-  SourcedRequest NewOrder(const Words& head, Scenario* scenario) const {
+  SourcedRequest NewOrder(const Words& head, int64_t timeout_us, Scenario* scenario) const {
     SourcedRequest order = orders_.at(head[1]);
     order.transaction.ledger = "main";
     order.transaction.id = head.back();
     std::vector<Transfer>& legs = order.transaction.transfers;
     for (size_t i = 0; i < legs.size(); ++i) {
       legs[i].id = DerivedTransferId(head.back(), i, legs.size());
+      legs[i].timeout_us = timeout_us;
       if (head[0] == "hold") legs[i].kind = TransferKind::kHold;
       if (head[0] == "hold" && legs.size() > 1) legs[i].extras.Edit().as_one = true;
       scenario->accounts.insert(legs[i].credit_account);
@@ -119,10 +126,12 @@ class ScenarioReader {
         {"others none", &FollowUpRequest::only_named},
         {"rest", &FollowUpRequest::rest},
         {"pending", &FollowUpRequest::pending},
-        {"force", &FollowUpRequest::force}};
+        {"force", &FollowUpRequest::force},
+        {"advice", &FollowUpRequest::advice}};
     for (const auto& [name, flag] : kFlags) {
       if (!Matches(words, name)) continue;
       request->*flag = true;
+      request->force = request->force || request->advice;
       return;
     }
     if (Matches(words, "amount *")) {

@@ -21,8 +21,11 @@ struct ScenarioStep {
     std::string order;
     Figures figures;
   };
+  struct Wait {
+    int64_t us = 0;
+  };
   int line = 0;
-  std::variant<SourcedRequest, FollowUpRequest, Totals> request;
+  std::variant<SourcedRequest, FollowUpRequest, Totals, Wait> request;
   std::string failure{};  // such as "declined insufficient_funds"; empty: it is booked
   Figures moves{};        // all balances that change
   Figures legs{};         // empty: they are not checked

@@ -38,6 +38,8 @@ class ScenarioRun {
 
   void Play(const ScenarioStep& step) {
     if (const auto* totals = std::get_if<ScenarioStep::Totals>(&step.request)) return CheckTotals(*totals);
+    if (const auto* wait = std::get_if<ScenarioStep::Wait>(&step.request))
+      return cluster_.RunFor(absl::Microseconds(wait->us));
     const auto* order = std::get_if<SourcedRequest>(&step.request);
     const absl::StatusOr<FollowUpResult> done =
         order != nullptr ? Create(*order) : Act(std::get<FollowUpRequest>(step.request));
