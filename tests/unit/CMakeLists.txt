@@ -80,6 +80,7 @@ paxledger_test(audit_test unit AREA audit SOURCES
   audit/audit_jobs_test.cc audit/audit_signing_test.cc audit/auditor_test.cc base/merkle_test.cc audit/reconcile_test.cc
   audit/audit_annotations_test.cc audit/audit_orders_test.cc audit/audit_shares_test.cc audit/audit_refund_options_test.cc audit/replica_facts_test.cc txn/shard/transfer_tree_test.cc
   GROUP audit/audit_chart_rules_test.cc audit/audit_declared_orders_test.cc audit/audit_settlements_test.cc
+  GROUP audit/audit_advices_test.cc
   LIBS audit_core audit_desk audit_exports audit_proofs audit_reconcile audit_signing backup_core txn_core)
 
 paxledger_test(backup_test unit AREA backup SOURCES backup/backup_format_test.cc backup/backup_aws_test.cc backup/backup_copier_test.cc backup/backup_cut_test.cc

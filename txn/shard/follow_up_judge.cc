@@ -41,7 +41,9 @@ Outcome RefusalOf(const TransferView& transfer, const FollowUp& hold, LogTime at
   if (!hold.payment.empty() && extras.paid_for.value_or(PaidFor{}) != *hold.paid_for)
     return Outcome::kNotPending;
   const bool over = hold.expires_at != LogTime{} && at >= hold.expires_at;
-  if (over && transfer.kind != TransferKind::kExpire && !may_be_late) return Outcome::kPendingExpired;
+  // An advice that captures an order voids the legs that get nothing.
+  const bool ignores_timeout = may_be_late || (extras.advice && transfer.kind == TransferKind::kVoid);
+  if (over && transfer.kind != TransferKind::kExpire && !ignores_timeout) return Outcome::kPendingExpired;
   if (extras.as_one != hold.as_one && !Bug("order.leg_captured_alone")) return Outcome::kHeldAsOne;
   if (extras.expected.value_or(hold.remaining) != hold.remaining) return Outcome::kUnexpectedAmount;
   const bool may_exceed = extras.over_capture || transfer.kind == TransferKind::kAdjust;
@@ -241,6 +243,9 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   for (Side side : {Side::kDebit, Side::kCredit}) {
     CachedAccount* account = at.On(side).account;
     if (account == nullptr) continue;
+    // Only a hold that has ended can be on a closed account.
+    if (MayCaptureLate(transfer) && account->account.closed)
+      return Refuse(command, i, Outcome::kAccountClosed, verdict);
     if (posts && !transfer.extras->advice && IsFrozen(account->account, side))
       return Refuse(command, i, Outcome::kAccountFrozen, verdict);
     if (Kept(*account)) verdict->BlockOn(account);

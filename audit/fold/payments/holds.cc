@@ -43,7 +43,9 @@ void OpenHolds::CheckChange(const Place& place, const Here& here, std::string_vi
                             const BodyTransfer& transfer, const Hold& hold) {
   const bool in_time = hold.expires_at_us == 0 || here.voted_at_us < hold.expires_at_us;
   const bool expires = transfer.kind == TransferKind::kExpire;
-  if (hold.debit && in_time == expires && (expires || !(here.ignores_expiry || MayBeLate(transfer)))) {
+  const bool ignores_timeout =
+      here.ignores_expiry || MayBeLate(transfer) || (transfer.advice && transfer.kind == TransferKind::kVoid);
+  if (hold.debit && in_time == expires && (expires || !ignores_timeout)) {
     findings_.Add(
         Check::kHoldsResolvedOnce, place, here.transaction,
         absl::StrCat("hold ", NameOfKey(key), expires ? " expired too early" : " was resolved too late"),

@@ -16,7 +16,7 @@
 #include "audit/fold/saved.h"
 #include "audit/fold/scratch.h"
 #include "audit/proof/signing.h"
-#include "tests/unit/audit/audit_world.h"
+#include "tests/unit/audit/forged_books.h"
 #include "txn/shard/tables/closed_period.h"
 
 namespace paxledger {
@@ -83,26 +83,6 @@ Transaction Dated(Transaction body, int32_t day) {
   return With(std::move(body), [&](Transfer&, TransferExtras& extras) { extras.effective_on = Date{day}; });
 }
 
-void Rewrite(AuditedBooks* books, const std::function<void(TxnCommand&)>& edit) {
-  for (AuditedBooks::Book& book : books->books) {
-    for (AuditedBooks::Entry& entry : book.entries) {
-      const absl::StatusOr<Envelope> envelope = DecodeEnvelope(entry.value);
-      ASSERT_TRUE(envelope.ok());
-      std::vector<std::string> encoded;
-      for (const auto& written : envelope->commands) {
-        if (written.machine == MachineId::kNoop) continue;  // names the level
-        absl::StatusOr<TxnCommand> command = DecodeTxnCommand(written.bytes);
-        ASSERT_TRUE(command.ok());
-        edit(*command);
-        encoded.push_back(EncodeCommand(MachineId::kTxn, EncodeTxnCommand(*command)));
-      }
-      const std::vector<std::string_view> views(encoded.begin(), encoded.end());
-      entry.value = EncodeEnvelope(Owner{}, envelope->stamp_us, views, {}, envelope->level);
-    }
-  }
-  books->Rehash();
-}
-
 /// A ledger whose days last an hour.
 class AuditCorrections : public testing::Test {
  protected:
@@ -131,26 +111,11 @@ class AuditCorrections : public testing::Test {
     return Pay(std::move(id), world.alice, world.bob, amount);
   }
 
-  /// The journals have `forged` in the place of the transaction of its id.
-  AuditedBooks Forged(const Transaction& forged) {
-    AuditedBooks books(world.shards);
-    Rewrite(&books, [&](TxnCommand& command) {
-      std::visit(
-          [&](auto& c) {
-            if constexpr (requires { c.of; }) {
-              if (c.of.key.id != forged.id) return;
-              c.of = TryOf(forged);
-              if constexpr (requires { c.body; }) c.body = forged;
-            }
-          },
-          command);
-    });
-    return books;
-  }
+  AuditedBooks Forged(const Transaction& forged) { return ForgedBooks(world, {forged}); }
   /// As if alice had always had these.
   AuditedBooks Stricter(SpendingLimits limits) {
     AuditedBooks books(world.shards);
-    Rewrite(&books, [&](TxnCommand& command) {
+    RewriteCommands(&books, [&](TxnCommand& command) {
       if (auto* change = std::get_if<ChangeAccountCommand>(&command))
         change->settings.extras.Edit().spending = limits;
     });
