@@ -138,6 +138,7 @@ def change_account(choose: Chooser) -> Iterator[Request]:
     patch = choose.pick(choices) | (choose.pick(choices) if choose.chance(0.1) else {})
     if patch.get("personal") and patch.get("subject", subject) is None:
         del patch["subject"]
+    patch |= {"force": choose.chance(0.9)} if choose.uses("advice", 0.5) else {}
     yield Request("PATCH", f"/{ledger.id}/accounts/{account.key[1]}", patch)
 
 

@@ -19,6 +19,8 @@ def _class(choose: Chooser, pattern: str) -> Json:
     if choose.chance(0.85 if pattern.startswith("user") else 0.3):
         limit = choose.pick(({}, {"limit": DEBIT_LIMIT}, {"limit": DEBIT_LIMIT, "overdraft": "20"}))
         one["open_on_first_credit"] = {"asset": choose.assets[choose.uses("mistakes", 0.15)]} | limit
+    if choose.uses("advice", 0.8 if one["type"] in ("asset", "liability") else 0.03):
+        one["overdrawn_as"] = "Overdrafts"
     if choose.chance(0.2):
         wanted = {"asset": choose.assets[0], "limit": choose.pick((DEBIT_LIMIT, DEBIT_LIMIT, "none")), "normal_side": "credit"}
         one["require"] = {name: value for name, value in wanted.items() if choose.chance(0.5)}

@@ -131,7 +131,13 @@ class Chooser:
         return fields
 
     def force(self) -> Json:
+        if self.uses("advice", 0.35):
+            return self.pick(({"advice": True}, {"advice": True}, {"advice": True, "force": True}))
         return {"force": True} if self.uses("force", 0.3) else {}
+
+    def advice(self) -> Json:
+        """For a capture that has an id and an amount."""
+        return {"advice": True} if self.uses("advice", 0.4) else {}
 
     def subject(self) -> str:
         return self.pick(("11", "12", "13"))

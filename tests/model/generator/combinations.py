@@ -9,7 +9,7 @@ from reference.business_days import DAY, Calendar
 from reference.state import Ledger
 
 
-def _change_of_date(choose: Chooser, ledger: Ledger) -> Request:
+def change_of_date(choose: Chooser, ledger: Ledger) -> Request:
     """A change of calendar that moves today's date as far as it can, in either direction."""
     calendars = [Calendar(choose.pick(TIME_ZONES), choose.pick(DAY_ENDS)) for _ in range(20)]
     calendar = max(calendars, key=lambda other: abs(other.day_of(choose.world.now) - choose.world.today(ledger.id)))
@@ -22,7 +22,7 @@ def calendar_change_under_scheduled_transfer(choose: Chooser) -> Iterator[Reques
     if choose.chance(0.5):
         yield Request("PATCH", f"/{ledger.id}", {"time_zone": "Pacific/Pago_Pago", "day_ends": "11:45"})  # The earliest date there is.
     yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | payments.scheduled_fields(choose, ledger, (0, 1, 1)))
-    yield _change_of_date(choose, ledger)
+    yield change_of_date(choose, ledger)
 
 
 def calendar_change_under_spending_limit(choose: Chooser) -> Iterator[Request]:
@@ -37,7 +37,7 @@ def calendar_change_under_spending_limit(choose: Chooser) -> Iterator[Request]:
     for amount in (4, 6, 1):
         yield Request("POST", f"/{ledger.id}/transfers", {"id": choose.new_id(ledger)} | payments.between(ledger, debit.key, credit.key, amount))
         if amount == 4:
-            yield _change_of_date(choose, ledger)
+            yield change_of_date(choose, ledger)
 
 
 def sale_in_debt(choose: Chooser) -> Iterator[Request]:

@@ -8,7 +8,8 @@ from reference.state import Transfer
 
 def some_target(choose: Chooser, fits: Callable[[Transfer], bool]) -> Transfer | None:
     """Mostly a transfer that fits and is still open; sometimes one that is used up, or of the wrong kind."""
-    transfers = [transfer for transfer in choose.world.transfers() if transfer.id]
+    # The model predicts only the requests to a declared order that carts.py makes.
+    transfers = [transfer for transfer in choose.world.transfers() if transfer.id and not (transfer.customer and "advice" in choose.features)]
     fitting = [transfer for transfer in transfers if fits(transfer) and transfer.status != "refused"]
     still_open = [t for t in fitting if t.status in ("pending", "planned") or (t.kind in ("move", "post", "reverse") and t.refundable)]
     choices = transfers if choose.uses("mistakes", 0.15) else still_open if choose.chance(0.75) else fitting
@@ -39,7 +40,8 @@ def capture(choose: Chooser, hold: Transfer | None = None) -> Iterator[Request]:
         body: Json = choose.pick(({}, part, part | {"final": False}))
         if choose.uses("orders", 0.2):
             body |= {"amount": str(hold.remaining + choose.pick((1, 20, 100))), "over_capture": True} | choose.force()
-        yield from _request(choose, hold, "post", body | choose.dates(choose.world.ledgers[hold.ledger]), needs_id="final" in body)
+        body |= choose.advice() if body else {}
+        yield from _request(choose, hold, "post", body | choose.dates(choose.world.ledgers[hold.ledger]), "final" in body or "advice" in body)
 
 
 def void(choose: Chooser, target: Transfer | None = None) -> Iterator[Request]:

@@ -1,9 +1,10 @@
 """Mixes the actions into a history."""
 import dataclasses
+import itertools
 import random
 from collections.abc import Callable, Iterable, Iterator
 
-from generator import administration, annotations, carts, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
+from generator import administration, advices, annotations, carts, charts, combinations, follow_ups, milestones, orders, payments, rides, settlements
 from generator.chooser import AMOUNT_MAX, Chooser
 from protocol import ARCHIVE, CHECK, Json, Request
 from reference import statuses
@@ -154,6 +155,25 @@ ACTIONS: list[tuple[Action, float, set[str]]] = [
 ]
 
 
+_ADVICE_ACTIONS: list[tuple[Action, float, set[str]]] = [
+    (advices.capture_late, 14, set()),
+    (advices.capture_order_late, 30, {"orders"}),
+    (advices.advices_around_spending_limit, 10, set()),
+    (advices.limit_below_debt, 4, set()),
+    (orders.resolve_holds, 6, {"orders"}),
+    (payments.batch, 6, set()),
+]
+
+
+def _with_advices(choose: Chooser) -> Iterator[Action]:
+    """Half of the histories go on with advices. They come last, so that the earlier requests of a seed stay the same."""
+    if choose.old_release or choose.chance(0.5):
+        return
+    choose.features |= {"advice", "force", "holds", "freezing", "spending", "limits"} | (set() if "huge" in choose.features else {"orders"})
+    actions, weights = zip(*[(action, weight) for action, weight, needs in ACTIONS + _ADVICE_ACTIONS if needs <= choose.features])
+    yield from choose.random.choices(actions, weights, k=20)
+
+
 def _allows_dry_run(step: Request) -> bool:
     without = ("/batch", "/cancel", "/empty", "/webhooks", "/key", "/status")
     return step.method != CHECK and step.route not in ("PATCH /*", "DELETE /*") and not step.route.endswith(without)
@@ -180,7 +200,7 @@ def generate(seed: int, world: World, generated_ids: dict[str, str], old_release
     closing += [carts.cart] if choose.features & {"shares", "settlements"} else []
     closing += [_suspension] if seed % 3 == 0 and not old_release else []
     closing += [_deletion] if seed % 5 == 0 and not old_release else []
-    for action in opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing:
+    for action in itertools.chain(opening + choose.random.choices(actions, weights, k=choose.pick((12, 25, 40))) + closing, _with_advices(choose)):
         for step in action(choose):
             if _allows_dry_run(step) and not step.dry_run and choose.uses("dry_runs", 0.25):
                 yield dataclasses.replace(step, path=step.path + "?dry_run=true", label=None)

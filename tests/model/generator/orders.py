@@ -87,7 +87,7 @@ def capture(choose: Chooser, target: Transaction | None = None) -> Iterator[Requ
     if target := target or _some_order(choose, "hold"):
         body = _how_much(choose, _held(target))
         if body:
-            body |= choose.pick(({}, {"final": False}, {"final": False}, {"over_capture": True} | choose.force()))
+            body |= choose.pick(({}, {"final": False}, {"final": False}, {"over_capture": True} | choose.force())) | choose.advice()
         if "over_capture" in body and "amount" in body:
             body["amount"] = str(int(body["amount"]) * choose.pick((1, 3)))
         yield request(choose, target, "post", body | choose.dates(choose.world.ledgers[target.ledger]))
@@ -215,13 +215,15 @@ def draw(choose: Chooser) -> Iterator[Request]:
 def resolve_holds(choose: Chooser) -> Iterator[Request]:
     ledger = choose.ledger()
     holds = [transfer for transfer in choose.world.transfers() if transfer.ledger == ledger.id and "@" not in (transfer.id or "@")
-             and (transfer.kind == "hold" or choose.uses("mistakes", 0.1)) and not transfer.payment]
+             and (transfer.kind == "hold" or choose.uses("mistakes", 0.1)) and not transfer.payment and not transfer.customer]
     items: list[Json] = []
     whole = [target for target in dict.fromkeys(hold.transaction for hold in holds) if choose.chance(0.6)]
     held = {hold.id: hold.remaining for hold in holds if hold.transaction not in whole} | {one.id: _total(choose, _held(one)) for one in whole}
     for name in choose.random.sample(list(held), min(len(held), 4)):
         part = {"capture": name, "amount": follow_ups.some_part(choose, held[name])}
         action: Json = choose.pick(({"void": name}, {"capture": name}, part, part | {"final": False}))
+        if choose.uses("advice", 0.6):
+            action = {"capture": name, "amount": choose.pick(("1", "4", "15", part["amount"])), choose.pick(("advice", "advice", "force")): True}
         items.append({"id": choose.new_id(ledger, [item["id"] for item in items])} | action | choose.texts())
     items += [{"id": choose.new_id(ledger, [item["id"] for item in items]), "void": "nothing"}] if choose.uses("mistakes", 0.3) else []
     if items:

@@ -111,6 +111,8 @@ def batch(choose: Chooser) -> Iterator[Request]:
     items = _funded_payment(choose, ledger) if choose.chance(0.5) else [_single(choose, ledger)]
     for _ in range(choose.pick((0, 1, 2))):
         items.append(scheduled_fields(choose, ledger, (2, 40)) if choose.uses("scheduled", 0.2) else _single(choose, ledger))
+    if choose.uses("advice"):
+        items = [item | (choose.force() if item.keys().isdisjoint(("amount_mode", "execute_on")) else {}) for item in items]
     names: list[str] = []
     for _ in items:
         names.append(choose.new_id(ledger, names))

@@ -15,7 +15,8 @@ _REQUIRED = {"annotations",
 _NEEDED_BY = {("id", "amount"), ("id", "rest"), ("id", "asset"), ("amount", "debit_account"), ("amount", "final"), ("subject", "personal"),
               ("pending", "timeout_seconds"), ("timeout_seconds", "notice_seconds"), ("execute_on", "retry_until"), ("limit", "overdraft"),
               ("amount", "over_capture"), ("amount", "sources"), ("amount_mode", "min_balance"), ("id", "pending"), ("id", "timeout_seconds"),
-              ("until", "amount_mode"), ("amount_mode", "until"), ("force", "over_refund"), ("name", "amount"), ("name", "share")}
+              ("until", "amount_mode"), ("amount_mode", "until"), ("force", "over_refund"), ("name", "amount"), ("name", "share"),
+              ("amount", "advice"), ("id", "advice")}
 
 
 def shrink(steps: Steps, fails: Callable[[Steps], bool], jobs: int, attempts_max: int = 400) -> Steps:

@@ -84,7 +84,9 @@ def _resolves_expiring_hold(session: Session, request: Request) -> bool:
     if request.route not in ("POST /*/transfers/*/post", "POST /*/transfers/*/void") or request.parts[0] not in session.world.ledgers:
         return False
     hold = session.world.ledgers[request.parts[0]].transfer(request.parts[2])
-    return hold is not None and not hold.as_one and not hold.payment and "over_capture" not in (request.body or {}) and background.expires_soon(hold)
+    # The response to an advice does not show whether the expiry came first. The simulator's scene `advices` has that race.
+    is_plain = (request.body or {}).keys().isdisjoint(("over_capture", "advice"))
+    return hold is not None and not hold.as_one and not hold.payment and is_plain and background.expires_soon(hold)
 
 
 def _send(session: Session, request: Request) -> Response:

@@ -89,22 +89,23 @@ def change_account(world: World, ledger: Ledger, request: Request, seen: Observe
         return problem(400, "invalid_field")
     if personal.names_erased_subject(ledger, text):
         return problem(410, "subject_forgotten")
-    if code := _broken_rule(world, account, new):
+    if code := _broken_rule(world, account, new, patch):
         return problem(422, code)
     changed = dataclasses.replace(account, settings=new, version=account.version + (new != old))
     if not request.dry_run:
         account.settings, account.version = new, changed.version
+        account.may_exceed_limit |= bool(patch.get("force"))
         personal.note_key(ledger, text, "active")
         if set(new.spending) - set(old.spending):
             recount_spending(world, account)
     return Expected(200, account_document(changed) | {"dry_run": request.dry_run or None}, replayed=None)
 
 
-def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
+def _broken_rule(world: World, account: Account, new: Settings, patch: Json) -> str | None:
     totals = account.totals
     for side, code in ("debit", "insufficient_funds"), ("credit", "credit_limit_exceeded"):
         is_stricter = new.limit != account.settings.limit or new.overdraft < account.settings.overdraft
-        if is_stricter and (rules.room(new, totals, side) or 0) < 0:
+        if is_stricter and not patch.get("force") and (rules.room(new, totals, side) or 0) < 0:
             return code
     if new.status == "closed" and account.settings.status == "open":
         scheduled = any(transfer.status in ("planned", "pending") and account.key in (transfer.debit, transfer.credit)
@@ -115,9 +116,9 @@ def _broken_rule(world: World, account: Account, new: Settings) -> str | None:
 
 
 def recount_spending(world: World, account: Account) -> None:
-    """A window that is counted from the account's totals may include its paid refunds. An old release also keeps released holds."""
+    """A window that is counted from the account's totals may include its paid refunds, but no advice. An old release also keeps released holds."""
     side = account.spending_side
     refunds = sum(posting.transfer.amount for posting in account.postings
-                  if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side)
+                  if (posting.transfer.kind == "reverse" or posting.transfer.payment) and posting.side == side and not posting.transfer.is_exempt)
     held = sum(hold.remaining for hold in world.transfers() if not world.has_orders and (side, account.key) in hold.sides)
     account.spent_margin += refunds + held

@@ -68,7 +68,8 @@ def _time_reopened_legs(transaction: Transaction) -> None:
     """A leg that is held again expires with an open leg."""
     for transfer in transaction.transfers:
         if transfer.follows and transfer.reopens:
-            open_leg = next(leg for leg in transfer.follows.transaction.legs if leg.status == "pending")
+            legs = transfer.follows.transaction.legs
+            open_leg = next((leg for leg in legs if leg.status == "pending"), legs[0])
             transfer.follows.timed_by = open_leg.timed_by or open_leg
 
 
@@ -95,6 +96,11 @@ def _update_target(transfer: Transfer, target: Transfer) -> None:
         if transfer.kind == "reverse" and transfer.payment:
             _change_refunded(transfer.payment, transfer, -transfer.amount)
         return
+    if transfer.is_late:
+        target.captured += transfer.amount
+        target.captures.append(transfer)
+        target.transaction.changed_by_leg |= not transfer.transaction.is_derived
+        return
     target.expired = transfer.kind == "expire"
     if not target.expired:
         target.resolved_by = transfer
@@ -110,6 +116,8 @@ def _update_target(transfer: Transfer, target: Transfer) -> None:
     if transfer.kind == "post":
         target.captured += transfer.amount
         target.captures.append(transfer)
+    if transfer.kind == "void" and any(other.kind == "adjust" for other in transfer.transaction.transfers):
+        target.held = target.captured  # An adjustment lowered the leg to 0.
     if transfer.kind == "adjust":
         target.held = target.captured + target.remaining
         target.timed_by = transfer if "timeout_seconds" in transfer.fields else target.timed_by

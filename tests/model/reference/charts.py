@@ -64,11 +64,13 @@ def _with_defaults(one: Json) -> Json:
 
 def _is_contradictory(one: Json) -> bool:
     opening = one.get("open_on_first_credit")
+    if "overdrawn_as" in one and one["type"] not in ("asset", "liability"):
+        return True
     return bool(opening and (not _meets(one.get("require", {}), opening) or (opening["limit"] == "none" and int(opening["overdraft"]))))
 
 
 def chart_document(ledger: Ledger, chart: Json, version: int) -> Json:
-    absent = dict.fromkeys(("name", "open_on_first_credit", "clears_within_hours", "require", "pays_refunds"))
+    absent = dict.fromkeys(("name", "open_on_first_credit", "clears_within_hours", "require", "pays_refunds", "overdrawn_as"))
     return {"ledger": ledger.id, "version": version, "strict": chart["strict"], "classes": [absent | one for one in chart["classes"]],
             "year_starts": chart.get("year_starts"), "closing_code": chart.get("closing_code")}
 

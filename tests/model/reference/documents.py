@@ -8,7 +8,7 @@ from reference.state import DEBIT_LIMIT, NO_SEARCH, TRANSFER_TYPES, Account, Led
 
 _AUTHOR = {"caller": "test", "person": "test"}  # The test cluster has one API key.
 _COPIED = ("effective_at", "effective_date", "concerns", "code", "reference", "notice_seconds", "execute_on", "retry_until", "force", "min_balance",
-           "over_refund")
+           "over_refund", "advice")
 
 
 def ledger_document(ledger: Ledger) -> Json:
@@ -90,8 +90,9 @@ def transfer_as_booked(world: World, transfer: Transfer, shown_in: str) -> Json:
         "amount_mode": fields.get("amount_mode", "exact"), "conditions": _conditions(fields) if own else [],
         "follows": follows.id if follows and transfer.kind != "move" else None, "plan": follows.id if follows and transfer.kind == "move" else None,
         "subject": fields.get("subject") if own else None, "personal_sealed": PRESENT if own and "personal" in fields else None}
-    document |= {"original": original(transfer), "type": SinceLevel7(transfer.type),
-                 "author": SinceLevel7(_AUTHOR) if own and follows and transfer.kind not in ("move", "expire") else None}
+    has_author = (follows and transfer.kind not in ("move", "expire")) or any("force" in leg.fields for leg in transaction.transfers)
+    document |= {"original": original(transfer), "type": SinceLevel7(transfer.type), "approved_by": None,
+                 "author": SinceLevel7(_AUTHOR) if own and has_author else None}
     if transaction.decline and transaction.order:  # The server chooses the transfers that stand for a declined request.
         return {name: document[name] for name in ("id", "status", "refusal", "transaction_id", "ledger", "committed_at", "author")}
     document |= {"held_as_one": transfer.as_one or None, "name": transfer.name} | settlements.members(transfer, own)

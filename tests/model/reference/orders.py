@@ -5,7 +5,7 @@ import itertools
 
 from patterns import ANYTHING, one_of
 from protocol import Json, Request, format_time
-from reference import booking, capture_parts, charts, flows, follow_ups, guards, kept_legs, rules, shares, sources
+from reference import booking, capture_parts, charts, flows, follow_ups, guards, kept_legs, late_captures, rules, shares, sources
 from reference.declared import DeclaredOrder
 from reference.flows import payments_of
 from reference.named_holds import HoldChange, NamedHolds, set_listed_shares
@@ -39,6 +39,10 @@ class _Expansion:
         """The transfers that the server computed."""
         return list(self.seen.stored.get("transfers", []))
 
+    @property
+    def _may_be_late(self) -> bool:
+        return late_captures.may_be_late(self.order, self.kind, self.fields)
+
     def run(self) -> list[Transfer] | Decline:
         legs = self.order.transfers + self.order.standby
         listed = self.fields.get("transfers", {})
@@ -51,6 +55,9 @@ class _Expansion:
         is_refund = (legs[0].is_refund or legs[0].payment) and not self.order.decline
         if "amount" in self.fields and is_refund and len({flows.asset_of(self.world, leg) for leg in legs}) > 1:
             raise _Invalid
+        if self._may_be_late:
+            with late_captures.as_if_open(self.order):
+                return self._change_holds()
         return self._refund() if self.kind == "reverse" else self._change_holds()
 
     def follow(self, kind: str, target: Transfer, amount: int) -> Transfer:
@@ -106,7 +113,8 @@ class _Expansion:
     def _scale(self, flow: flows.Flow, holds: list[Transfer]) -> int:
         """The part of the amount that the payers other than sponsors pay."""
         amount: int = self.fields["amount"]
-        if flow.total(self._shown(holds)) == amount:
+        stands_in = self.seen.code and len(self.shown) == 1  # A declined request may show its whole amount on one leg.
+        if flow.total(self._shown(holds)) == amount and not stands_in:
             return flow.without_sponsors().total(self._shown(holds))
 
         def is_enough(scale: int) -> bool:
@@ -125,9 +133,9 @@ class _Expansion:
         holds = [leg for leg in held if leg.kind == "hold" and not self.order.decline]
         if not holds:
             return Decline("not_pending")
-        if self.kind != "void" and any(leg.status == "expired" and self._named(leg) != 0 for leg in holds):
+        if self.kind != "void" and not self._may_be_late and any(leg.status == "expired" and self._named(leg) != 0 for leg in holds):
             return Decline("pending_expired")
-        if not any(held.values()):
+        if not any(held.values()) and not self._may_be_late:
             return Decline("pending_expired" if holds[0].status == "expired" else "already_resolved")
         flow = flows.of_holds(self.world, self.order)
         details = {"held": str(total := flow.reported(held))}
@@ -146,7 +154,7 @@ class _Expansion:
         if change.strands_money or not any(change.amounts.values()):
             raise _Invalid
         return [self._change_hold(leg, amount, self.kind == "post" and leg in change.released) for leg, amount in change.amounts.items()
-                if amount or (held[leg] and ("final" not in self.fields or leg in change.released))]
+                if amount or (leg.status == "pending" and ("final" not in self.fields or leg in change.released))]
 
     def _most_for_one_payer(self, asked: flows.Amounts) -> int:
         """Where the response shows no split, the model rounds every leg up."""

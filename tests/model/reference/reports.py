@@ -13,6 +13,7 @@ _TYPES = ("asset", "liability", "equity", "revenue", "expense")
 _INCOME = _TYPES[3:]
 
 Nets = dict[str, int]  # Debits less credits, by the pattern of the class; "" stands for no class.
+_OVERDRAWN = " overdrawn"  # After the pattern, for the overdrawn accounts of a class with `overdrawn_as`.
 
 
 @dataclasses.dataclass
@@ -46,23 +47,37 @@ def _nets(world: World, ledger: Ledger, counts: Callable[[str, str | None], bool
     """By asset. `counts` gets the business day of a transfer, and the day that it closes."""
     nets: dict[str, Nets] = {}
     for name, account in ledger.accounts.items():
-        match = (charts.class_of(ledger.chart, name) or {"match": ""})["match"]
-        for posting in account.postings:
-            transfer = posting.transfer
-            if counts(str(world.day_of(transfer, ledger.id)), _closed_day(world, ledger, transfer)):
-                nets.setdefault(account.asset, collections.defaultdict(int))[match] += transfer.amount * (1 if posting.side == "debit" else -1)
+        one = charts.class_of(ledger.chart, name) or {"match": ""}
+        lines = [posting.transfer.amount * (1 if posting.side == "debit" else -1) for posting in account.postings
+                 if counts(str(world.day_of(posting.transfer, ledger.id)), _closed_day(world, ledger, posting.transfer))]
+        if lines:
+            net = nets.setdefault(account.asset, collections.defaultdict(int))
+            net.setdefault(one["match"], 0)
+            is_overdrawn = "overdrawn_as" in one and sum(lines) * (1 if charts.grows_with_debits(one) else -1) < 0
+            net[one["match"] + _OVERDRAWN * is_overdrawn] += sum(lines)
     return nets
+
+
+def _classes(ledger: Ledger) -> list[Json]:
+    """The overdrawn accounts of a class are a class of the opposite type."""
+    classes = []
+    for one in ledger.chart["classes"]:
+        classes.append(one)
+        if "overdrawn_as" in one:
+            classes.append({"match": one["match"] + _OVERDRAWN, "type": "liability" if one["type"] == "asset" else "asset",
+                            "name": one["overdrawn_as"], "overdrawn": True})
+    return classes
 
 
 def _total(ledger: Ledger, net: Nets, *types: str) -> int:
     """Credits less debits."""
-    return -sum(net.get(one["match"], 0) for one in ledger.chart["classes"] if one["type"] in types)
+    return -sum(net.get(one["match"], 0) for one in _classes(ledger) if one["type"] in types)
 
 
 def _row(ledger: Ledger, asset: str, net: Nets, types: tuple[str, ...]) -> Json:
-    classes = [{"match": one["match"], "type": kind, "name": one.get("name"),
+    classes = [{"match": one["match"].removesuffix(_OVERDRAWN), "type": kind, "name": one.get("name"), "overdrawn": one.get("overdrawn"),
                 "amount": str(net[one["match"]] * (1 if charts.grows_with_debits(one) else -1))}
-               for kind in types for one in ledger.chart["classes"] if one["type"] == kind and one["match"] in net]
+               for kind in types for one in _classes(ledger) if one["type"] == kind and one["match"] in net]
     return {"asset": asset, "classes": classes, "unclassified": str(-net.get("", 0)), "translation_difference": None}
 
 

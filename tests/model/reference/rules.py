@@ -65,7 +65,15 @@ def add_to_totals(account: Account, totals: Totals, transfer: Transfer, side: st
         totals.credits += posted
     add_pending(totals, side, 0 if transfer.as_one else pending)
     if side == account.spending_side and transfer.kind != "reverse" and not transfer.payment:
-        totals.spent += posted + pending
+        totals.spent += _counted(transfer, posted, pending)
+
+
+def _counted(transfer: Transfer, posted: int, pending: int) -> int:
+    """What an advice takes from an ordinary hold stays counted. Nothing else of an advice counts, or is freed."""
+    hold = transfer.follows
+    if not transfer.is_exempt:
+        return posted + pending
+    return min(posted, hold.remaining) + pending if hold and "advice" not in hold.fields else 0
 
 
 def net_credit(totals: Totals) -> int:
@@ -234,10 +242,10 @@ class Trial:
 
     def _account_states(self, transfer: Transfer, accounts: dict[str, Account]) -> Iterator[Decline]:
         for side, account in accounts.items():
-            if account.settings.status == "closed" and (transfer.kind not in ("post", "void", "adjust") or transfer.reopens):
+            if account.settings.status == "closed" and (transfer.kind not in ("post", "void", "adjust") or transfer.reopens or transfer.is_late):
                 yield Decline("account_closed", _at_fault(transfer, account.key))
             moves = _increase(transfer) > 0 if transfer.kind == "adjust" else transfer.kind not in ("void", "plan")
-            if account.settings.frozen in (side + "s", "both") and moves:
+            if account.settings.frozen in (side + "s", "both") and moves and "advice" not in transfer.fields:
                 yield Decline("account_frozen", _at_fault(transfer, account.key))
 
     def _resolution(self, transfer: Transfer) -> Iterator[Decline]:
@@ -245,7 +253,9 @@ class Trial:
         assert target is not None
         if transfer.reopens:
             return
-        if target.status == "expired":
+        if transfer.is_late:
+            yield from _wrong_change(transfer, target)
+        elif target.status == "expired":
             yield Decline("pending_expired")
         elif target.status not in ("pending", "planned"):
             if target.expired:  # It was captured in part, so both codes are true.
@@ -259,12 +269,7 @@ class Trial:
                     yield Decline("pending_expired", certain=late and not target.captured)
                     if target.captured:
                         yield Decline("already_resolved", certain=late)
-            if transfer.as_one != target.as_one:
-                yield Decline("held_as_one")
-            elif int(transfer.fields.get("expected_amount", target.remaining)) != target.remaining:
-                yield Decline("unexpected_amount")
-            elif transfer.kind == "post" and transfer.amount > target.remaining and "over_capture" not in transfer.fields:
-                yield Decline("amount_exceeds_pending")
+            yield from _wrong_change(transfer, target)
 
     def _conditions(self, transfer: Transfer) -> Iterator[Decline]:
         for condition in transfer.fields.get("conditions", []):
@@ -331,7 +336,7 @@ class Trial:
     def _spending(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
             for rule, limit, least, most in self._allowances(account, side):
-                if amount <= least or "force" in transfer.fields:
+                if amount <= least or "force" in transfer.fields or transfer.is_exempt:
                     continue
                 details = _at_fault(transfer, account.key) | {"rule": rule, "limit": str(limit)}
                 if rule != "payment":
@@ -362,6 +367,15 @@ class Trial:
                 yield Decline("period_closed", {"closed_through": str(periods[-1].through), "first_open": str(periods[-1].through + DAY)})
 
 
+def _wrong_change(transfer: Transfer, hold: Transfer) -> Iterator[Decline]:
+    if transfer.as_one != hold.as_one:
+        yield Decline("held_as_one")
+    elif int(transfer.fields.get("expected_amount", hold.remaining)) != hold.remaining:
+        yield Decline("unexpected_amount")
+    elif transfer.kind == "post" and transfer.amount > hold.uncaptured and "over_capture" not in transfer.fields:
+        yield Decline("amount_exceeds_pending")
+
+
 def is_before_undoing(world: World, refund: Transfer) -> bool:
     """A pending refund moves no money, so only the date of its capture counts."""
     payment = refund.dated_by if refund.type == "refund" else None
@@ -378,9 +392,11 @@ def _before_increase(changes: list[Transfer]) -> flows.Amounts:
 
 
 def _increase(transfer: Transfer) -> int:
-    """What an adjustment, or a capture with `over_capture`, takes beyond its open hold."""
+    """What an adjustment, or a capture with `over_capture`, takes beyond its open hold. A hold that has ended covers nothing."""
     hold = transfer.follows
     may_exceed = transfer.kind == "adjust" or "over_capture" in transfer.fields
+    if hold and transfer.is_late:
+        return 0 if any(_wrong_change(transfer, hold)) else transfer.amount
     if hold is None or (hold.status != "pending" and not transfer.reopens) or not may_exceed or transfer.as_one != hold.as_one:
         return 0
     return 0 if int(transfer.fields.get("expected_amount", hold.remaining)) != hold.remaining else transfer.amount - hold.remaining

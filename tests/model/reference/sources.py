@@ -85,7 +85,7 @@ def of_share(first: Transfer, holds: list[Transfer]) -> list[Transfer]:
 
 def _funds(world: World, wanted: _Wanted) -> collections.Counter[AccountKey]:
     """What each source can pay in all: its balance without this order, with the credits of earlier legs, less the legs that have no choice."""
-    left, held = _available(world), {leg: leg.remaining for legs, _ in wanted for leg in legs}
+    left, held = _available(world), {leg: 0 if leg.as_if_open else leg.remaining for legs, _ in wanted for leg in legs}
     left.update(+flows.nets({leg: amount for leg, amount in held.items() if leg.as_one}))
     for leg, amount in held.items():
         left[leg.debit] += 0 if leg.as_one else amount

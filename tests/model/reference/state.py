@@ -115,6 +115,7 @@ class Transfer:
     shows_sums: bool = False  # Of that payment.
     timed_by: "Transfer | None" = None  # The adjustment that gave a hold its timeout.
     held: int = 0  # Of a hold: captured and remaining, as of its last adjustment.
+    as_if_open: bool = False  # Of a hold that has ended, while an advice on its order is computed (late_captures.py).
     source: Source | None = None
     undoings: "list[Transfer]" = dataclasses.field(default_factory=list)  # Of the refunds of a payment.
     refundable_earlier: int = 0  # What is left for refunds that are dated before one of those.
@@ -165,13 +166,39 @@ class Transfer:
     def can_be_held(self) -> bool:
         """Whether a request for its open order can raise this hold. One that was voided on its own, or has expired, stays ended."""
         last = self.resolved_by
-        return not self.expired and not (last and last.kind == "void" and not last.transaction.is_derived)
+        return self.as_if_open or not (self.expired or (last and last.kind == "void" and not last.transaction.is_derived))
+
+    @property
+    def has_ended(self) -> bool:
+        """Of a hold. A standby leg that was never needed has not begun."""
+        return self.kind == "hold" and self.status != "pending" and (self.resolved_by is not None or self.expired)
+
+    @property
+    def allows_late_capture(self) -> bool:
+        return self.kind == "hold" and self.payment is None and self.payout is None
+
+    @property
+    def uncaptured(self) -> int:
+        """What captures of a hold may still take."""
+        return max(0, self.held - self.captured) if self.has_ended else self.remaining
+
+    @property
+    def is_late(self) -> bool:
+        """Before it is booked: whether it is an advice that captures a hold which has ended."""
+        hold = self.follows
+        return bool(hold and self.kind == "post" and "advice" in self.fields and hold.has_ended and hold.allows_late_capture)
+
+    @property
+    def is_exempt(self) -> bool:
+        """No spending limit declines it: it is an advice, or it changes a hold that is one."""
+        hold = self.follows if self.kind in ("post", "void", "adjust", "expire") else None
+        return "advice" in self.fields or bool(hold and "advice" in hold.fields)
 
     @property
     def reopens(self) -> bool:
         """Before it is booked: whether it raises a leg of an open order that holds nothing."""
         hold, may_raise = self.follows, self.kind == "adjust" or "over_capture" in self.fields
-        return bool(hold and may_raise and self.transaction.is_derived and hold.remaining == 0 and hold.can_be_held)
+        return bool(hold and may_raise and self.transaction.is_derived and hold.remaining == 0 and hold.can_be_held and not self.is_late)
 
     def within_max(self, held: int, more: int) -> int:
         """How much of `more` the `max` of its source allows on top of `held`."""

@@ -103,6 +103,7 @@ def _check_rows(session: Session, ledger: Ledger, query: Json) -> None:
 def _cells(row: Json) -> Json:
     cells = {name: row[name] for name in ("id", "committed_at", "amount", "asset", "debit_account", "credit_account", "type")}
     cells |= {name: row.get(name, "") for name in ("name", "paid_for", "until", "of_settlement", "customer", "received_for", "min_amount")}
+    cells["advice"] = "true" if row.get("advice") else ""
     cells["author"] = Matcher(str(row.get("author")), lambda text: json.loads(text or "null") == row.get("author"))
     return cells | {f"original_{name}": (row.get("original") or {}).get(name) or "" for name in ("code", "reference")}
 
