@@ -44,7 +44,9 @@ paxledger_library(sim_scenes
   GROUP
     orders/plan_scene.cc orders/shop_history.cc orders/shop_orders.cc orders/shop_scene.cc
   GROUP
-    failover/liveness_scene.cc orders/overtaken_refund_scene.cc)
+    failover/liveness_scene.cc orders/overtaken_refund_scene.cc
+  GROUP
+    advices/advice_history.cc advices/advice_scene.cc)
 target_link_libraries(sim_scenes PUBLIC sim_world txn_shell_cluster)
 
 paxledger_program(ledger-sim main.cc)
@@ -111,6 +113,7 @@ paxledger_simulation(Simulator.Scene.liveness AREA consensus --scene liveness --
 paxledger_simulation(Simulator.Scene.orders AREA payments --scene orders --seeds 1..100)
 paxledger_simulation(Simulator.Scene.rides AREA payments --scene rides --seeds 1..60)
 paxledger_simulation(Simulator.Scene.shops AREA payments --scene shops --seeds 1..60)
+paxledger_simulation(Simulator.Scene.advices AREA payments --scene advices --seeds 1..60)
 # Each seed is 1,000 histories.
 paxledger_simulation(Simulator.Scene.plans AREA payments --scene plans --seeds 1..3)
 paxledger_add_test(Simulator.MorePlans simulator AREA payments FULL TIMEOUT 1800 NEEDS ledger-sim COMMAND ledger-sim --scene plans --seeds 4..100)

@@ -40,23 +40,28 @@ bool IsArchiveSettled(SimCluster& cluster) {
   return true;
 }
 
+std::string LoadArchivedHistory(Node& node, SimArchiveWorkers& workers) {
+  node.history().cache().set_capacity(SIZE_MAX);
+  workers.set_immediate(true);
+  for (const ShardId shard : node.replica().Hosted()) {
+    const ArchiveCatalog& catalog = node.machine(shard).archive();
+    const LogIndex pruned = std::max(catalog.pruned_through(), node.replica().Status(shard).pruned);
+    for (const SegmentRecord& segment : catalog.segments()) {
+      if (segment.through <= pruned && !LoadSegment(node.history().cache(), shard, segment).ok())
+        return absl::StrCat("has pruned history that the archive does not have: entries up to ",
+                            segment.through.value, " of shard ", shard.value);
+    }
+  }
+  workers.set_immediate(false);
+  return "";
+}
+
 std::string LoadArchivedHistory(SimCluster& cluster) {
   for (uint32_t machine = 1; cluster.plan().archive.on && machine <= cluster.size(); ++machine) {
     if (!cluster.counts(machine) || cluster.archive_workers(machine) == nullptr) continue;
-    Node& node = *cluster.node(machine);
-    node.history().cache().set_capacity(SIZE_MAX);
-    cluster.archive_workers(machine)->set_immediate(true);
-    for (const ShardId shard : node.replica().Hosted()) {
-      const ArchiveCatalog& catalog = node.machine(shard).archive();
-      const LogIndex pruned = std::max(catalog.pruned_through(), node.replica().Status(shard).pruned);
-      for (const SegmentRecord& segment : catalog.segments()) {
-        if (segment.through <= pruned && !LoadSegment(node.history().cache(), shard, segment).ok())
-          return absl::StrCat("machine ", machine,
-                              " has pruned history that the archive does not have: entries up to ",
-                              segment.through.value, " of shard ", shard.value);
-      }
-    }
-    cluster.archive_workers(machine)->set_immediate(false);
+    const std::string missing =
+        LoadArchivedHistory(*cluster.node(machine), *cluster.archive_workers(machine));
+    if (!missing.empty()) return absl::StrCat("machine ", machine, " ", missing);
   }
   return "";
 }

@@ -12,5 +12,7 @@ bool IsArchiveSettled(SimCluster& cluster);
 /// Reads all pruned history of every machine that counts into its cache, so that other checkers can read it without waiting.
 /// Returns a complaint if some of it is not in the archive.
 std::string LoadArchivedHistory(SimCluster& cluster);
+/// The same for one node, whose workers are idle.
+std::string LoadArchivedHistory(Node& node, SimArchiveWorkers& workers);
 
 }  // namespace paxledger::sim

@@ -29,6 +29,8 @@ void PlayRides(uint64_t seed);
 void PlayShops(uint64_t seed);
 /// The same for 1,000 orders on the pure function Plan.
 void PlayPlans(uint64_t seed);
+/// Advices capture holds and orders while those expire or are voided, and while the account's limits and the calendar change.
+void PlayAdvices(uint64_t seed);
 /// First credits open accounts and the chart changes, while sums and reports are read, and nodes die and are cut off.
 void PlayCharts(uint64_t seed);
 /// Settlements of one account race with earnings and failed payouts, while a data centre dies or is cut off.
@@ -51,6 +53,7 @@ inline bool PlayScene(std::string_view name, uint64_t seed) {
                                                                  {"rides", PlayRides},
                                                                  {"shops", PlayShops},
                                                                  {"plans", PlayPlans},
+                                                                 {"advices", PlayAdvices},
                                                                  {"charts", PlayCharts},
                                                                  {"annotations", PlayAnnotations},
                                                                  {"settlements", PlaySettlements},

@@ -51,7 +51,7 @@ constexpr char kUsage[] =
     "ledger-sim --scene "
     "overload|releases|two-clusters|clocks|overtaken-read|abandoned-closing|orders|charts|index-runs|"
     "liveness|overtaken-refund|"
-    "annotations|rides|shops|plans|settlements "
+    "annotations|rides|shops|plans|settlements|advices "
     "--seeds "
     "A..B  see fleet_scenes.h\n"
     "ledger-sim --scale [--nodes-per-dc 32] [--shards 1024] [--dcs 3] [--seed N] [--report FILE]  counts "

@@ -146,7 +146,9 @@ void ShellCluster::StartNode(uint32_t id) {
   if (machines_remember) ports.memory = &machine.memory;
   machine.transport->written = [&machine] { return machine.node->replica().written(); };
   machine.transport->asks = [&machine] { return machine.node->replica().asks(); };
-  machine.node = std::make_unique<Node>(OptionsOf(id), ports);
+  NodeOptions options = OptionsOf(id);
+  if (edit_options) edit_options(id, &options);
+  machine.node = std::make_unique<Node>(std::move(options), ports);
   machine.transport->level = [&machine] { return machine.node->registrar().directory().level; };
   absl::Status recovered = machine.node->Recover([&machine] {
     machine.transport->Listen(machine.node->replica(), machine.node->replica().lineage());

@@ -84,6 +84,8 @@ class ShellCluster {
   uint32_t level_max = kLevelMax;
   /// Likewise: see NodeOptions.
   bool convoys = true;
+  /// Likewise: changes their other options. The node's strand exists by then.
+  std::function<void(uint32_t id, NodeOptions*)> edit_options;
   /// What is left of the node when it is dead.
   sim::SimDisk& disk(uint32_t id) { return machines_[id].disk; }
   /// The process dies, and its memory with it; the disk keeps what was durable.
