@@ -7,6 +7,13 @@ add_custom_command(
   ${PROJECT_BINARY_DIR}/gen
   DEPENDS codegen/bodies.py codegen/document.py codegen/generate.py codegen/routes.py openapi.yaml)
 
+# The parsers of accounts and payments. `ledgerctl import` reads its lines with them too.
+paxledger_library(api_requests
+  v1/requests/account_change.cc v1/requests/body_fields.cc v1/requests/extras_fields.cc v1/requests/follow_up_fields.cc
+  v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/settlement_fields.cc
+  v1/requests/share_fields.cc v1/requests/transfer_fields.cc)
+target_link_libraries(api_requests PUBLIC base_core ledger_core txn_core)
+
 # Parsing, admission and rendering. Pure: no sockets, no threads.
 paxledger_library(api_core
   GROUP
@@ -17,19 +24,17 @@ paxledger_library(api_core
     v1/responses/render_proofs.cc v1/responses/render_reports.cc v1/responses/render_results.cc
   GROUP
     v1/responses/render_transfers.cc middleware/overload/classes.cc middleware/overload/control.cc middleware/overload/level.cc
-    middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/account_change.cc
-    v1/requests/body_fields.cc v1/requests/cluster_wish.cc v1/requests/cursors.cc v1/requests/extras_fields.cc v1/requests/field_readers.cc
-    v1/requests/chart_body.cc v1/requests/follow_up_fields.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
+    middleware/overload/queue_meter.cc middleware/rate_limits/quotas.cc middleware/overload/shares.cc v1/requests/cluster_wish.cc
+    v1/requests/cursors.cc v1/requests/field_readers.cc v1/requests/chart_body.cc v1/responses/render_charts.cc v1/responses/render_orders.cc
     v1/requests/annotation_patch.cc v1/responses/render_annotations.cc middleware/overload/ledger_traffic.cc middleware/rate_limits/slots.cc
-    v1/requests/merge_patch.cc v1/requests/parse.cc v1/requests/parse_transactions.cc v1/requests/same_request.cc v1/requests/share_fields.cc
-    middleware/sandbox/sandbox_outcome.cc v1/requests/transfer_fields.cc v1/requests/settlement_fields.cc http/server/client_address.cc http/wire/problem.cc
+    v1/requests/same_request.cc middleware/sandbox/sandbox_outcome.cc http/server/client_address.cc http/wire/problem.cc
   GROUP # the only unit of the server that compiles Beast's HTTP templates
     http/server/request_parser.cc http/server/response_writer.cc
   GROUP PLANTED
     middleware/authentication/disclosure.cc)
 target_sources(api_core PRIVATE ${generated_headers} ${gen}/v1/requests/bodies.gen.cc)
 target_include_directories(api_core PUBLIC ${PROJECT_BINARY_DIR}/gen)
-target_link_libraries(api_core PUBLIC base_core ledger_core txn_core audit_proofs audit_signing services_guard services_state
+target_link_libraries(api_core PUBLIC api_requests base_core ledger_core txn_core audit_proofs audit_signing services_guard services_state
   PRIVATE absl::flat_hash_map Boost::headers)
 
 # Request bodies and responses of webhooks.

@@ -9,6 +9,10 @@ target_link_libraries(cli_core PUBLIC client_core audit_report Boost::json absl:
 paxledger_library(cli_batches import/batch_sender.cc import/import.cc import/import_chart.cc import/import_plan.cc import/row_order.cc)
 target_link_libraries(cli_batches PUBLIC cli_core ledger_core)
 
+# Reads the lines of `import --format requests`.
+paxledger_library(cli_request_lines import/request_file.cc import/request_line.cc import/request_rounds.cc import/request_trials.cc)
+target_link_libraries(cli_request_lines PUBLIC files_core absl::flat_hash_map PRIVATE api_requests)
+
 # Reads a chart of accounts from YAML or JSON.
 paxledger_library(cli_chart_file charts/chart_file.cc)
 target_link_libraries(cli_chart_file PUBLIC files_core PRIVATE Boost::json yaml)
@@ -37,10 +41,12 @@ paxledger_library(ledgerctl_commands
     payments/transaction_command.cc payments/transfer_command.cc payments/transfer_writes.cc payments/webhook_command.cc commands.cc dispatch.cc
     payments/annotations_command.cc payments/leg_words.cc payments/order_check.cc payments/order_legs.cc accounts/totals_command.cc
     help_pages.cc charts/balances_command.cc charts/chart_command.cc charts/chart_templates.cc charts/help_charts.cc charts/report_command.cc
+  GROUP
+    import/request_command.cc import/request_import.cc
   GROUP COLD
     warehouse/export_command.cc warehouse/https_source.cc warehouse/usage_command.cc)
 target_link_libraries(ledgerctl_commands PUBLIC
-  cli_core cli_chart_file cli_batches files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_tools
+  cli_core cli_chart_file cli_batches cli_request_lines files_core audit_core audit_documents audit_proofs audit_scratch audit_signing audit_text backup_tools
   warehouse_io warehouse_usage version services_auth OpenSSL::Crypto)
 target_include_directories(ledgerctl_commands PUBLIC ${PROJECT_BINARY_DIR}/gen)
 

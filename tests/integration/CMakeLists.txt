@@ -175,6 +175,7 @@ paxledger_process_test(shares_test.py AREA payments FULL EXCEPT "restore|generat
 paxledger_process_test(files_test.py AREA reconciliation FULL)
 paxledger_process_test(import_balances_test.py AREA reconciliation)
 paxledger_process_test(import_test.py AREA reconciliation FULL)
+paxledger_process_test(import_requests_test.py AREA cli FULL)
 paxledger_process_test(import_preview_test.py AREA reconciliation FULL)
 paxledger_process_test(reconciliation_settings_test.py AREA reconciliation)
 paxledger_process_test(register_test.py AREA reconciliation SANITIZED)

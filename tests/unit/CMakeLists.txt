@@ -118,6 +118,7 @@ paxledger_test(access_test unit AREA access SOURCES
     api/ledger_status_test.cc
   LIBS api_nodes)
 
+paxledger_test(request_lines_test unit AREA cli SOURCES ops/request_lines_test.cc LIBS cli_request_lines)
 paxledger_test(tools_test unit AREA cli SOURCES ops/client_tools_test.cc ops/written_text_test.cc
   LIBS audit_documents audit_exports ledgerctl_commands)
 

@@ -79,13 +79,13 @@ void BatchSender::Fill() {
 }
 
 void BatchSender::SendItems(std::vector<uint32_t> items) {
-  ClientRequest request;
-  request.method = HttpMethod::kPost;
+  ClientRequest request = work_.make_single
+                              ? work_.make_single(items.front())
+                              : ClientRequest{.method = HttpMethod::kPost, .target = work_.single_path};
   request.timeout = limits_.give_up;
-  request.target = work_.single_path;
   if (limits_.batch == 1) {
     request.unsure = unsure_[items.front()];
-    work_.encode(items.front(), &request.body);
+    if (!work_.make_single) work_.encode(items.front(), &request.body);
   } else {
     absl::StrAppend(&request.target, "/batch");
     request.body.reserve(items.size() * 160);
@@ -149,6 +149,7 @@ void BatchSender::OnResponse(const std::vector<uint32_t>& items, const ClientAns
   reached_ = true;
   const absl::StatusOr<std::vector<ItemResult>> results = Read(items.size(), answer);
   if (results.ok()) {
+    if (work_.on_response) work_.on_response(items, answer.body);
     for (size_t i = 0; i < items.size(); ++i) OnResult(items[i], (*results)[i]);
     return;
   }

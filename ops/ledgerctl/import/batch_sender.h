@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,10 @@ struct BatchWork {
   /// Appends the JSON of an item. The same item always gives the same bytes: its id makes a second sending
   /// harmless.
   absl::AnyInvocable<void(uint32_t item, std::string* out)> encode;
+  /// Optional. With batches of 1, it replaces `single_path` and `encode`, for items that need different routes.
+  absl::AnyInvocable<ClientRequest(uint32_t item)> make_single;
+  /// Optional. Gets the body of a response, before `on_final` is called for its items.
+  absl::AnyInvocable<void(std::span<const uint32_t> items, std::string_view body)> on_response;
   /// Called once for each item that came to a final outcome.
   absl::AnyInvocable<void(uint32_t item, const ItemResult& result)> on_final;
   /// Called once for each item that has none: its time is up, or it was rejected after an attempt that may be booked.

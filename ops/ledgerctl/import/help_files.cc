@@ -36,7 +36,7 @@ constexpr FlagHelp kReadingFlagHelp[] = {
     {"time-zone", "the zone of times without an offset, such as Europe/Berlin or '{Zone}' (default: UTC)"},
     {"bai2-decimals", "the decimals of BAI2 amounts, if the currency does not have two"},
     {"row-base", "the value of {row} in the first data row (default: 1)"},
-    {"format", "csv, tsv, xlsx, camt, mt940, ofx or bai2 (default: detected)"},
+    {"format", "csv, tsv, xlsx, camt, mt940, ofx or bai2 (default: detected); `import` also takes requests"},
     {"amount", "the amount, such as 10.50; a minus reverses the direction; '-{Amount}' negates all rows"},
     {"date", "the booking date"},
     {"encoding", "the character encoding, such as windows-1250"},

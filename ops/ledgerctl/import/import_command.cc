@@ -26,6 +26,7 @@
 #include "ops/ledgerctl/import/balance_files.h"
 #include "ops/ledgerctl/import/import_run.h"
 #include "ops/ledgerctl/import/mappings.h"
+#include "ops/ledgerctl/import/request_command.h"
 
 namespace paxledger {
 namespace {
@@ -52,6 +53,10 @@ so each row has the same outcome as in a line-by-line import. That is slow if on
 The file of --accounts is read in the same notation as FILE, including --minor-units. Give it other options with --accounts-mapping.
 
 In CSV files, PaxLedger writes a ' before text that a spreadsheet would treat as a formula. The import removes it again.
+
+With --format requests, each line of FILE is a JSON object with one key: account, transfer, transaction or refund. Its value is the body
+of that API request, with an id. Flags for columns do not apply. See docs/guides/migration.md.
+
 See docs/guides/files.md and docs/reference/file-formats.md.
 
 Examples:
@@ -65,7 +70,7 @@ Exit codes:
   2  the command line is wrong, or the file is ambiguous and needs another flag
   3  the outcome of some rows is not known: run the command again
   4  no node could process the request
-  5  rows were declined, rejected or left in doubt, or the file's balances do not add up
+  5  rows were declined, rejected or left in doubt, the file's balances do not add up, or --check found a difference
 )";
 
 std::vector<Flag> ImportFlags() {
@@ -73,6 +78,9 @@ std::vector<Flag> ImportFlags() {
       files::Purpose::kImport,
       {
           {"dry-run", "", "", "show what would happen, and change nothing"},
+          {"check", "", "",
+           "with --format requests: list the lines that are missing from the ledger or differ; change "
+           "nothing"},
           {"take-doubtful", "", "", "also book possible duplicates, and files whose balances do not add up"},
           {"open-accounts", "LIMIT", "",
            "first create the missing accounts with this limit rule, as in `account create --limit`"},
@@ -132,11 +140,6 @@ absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& opti
     const absl::StatusOr<Amount> fixed = ParseDecimal(options.fund, options.scale);
     if (!fixed.ok()) return absl::InvalidArgumentError(absl::StrCat("--fund: ", fixed.status().message()));
   }
-  if (const std::string& pattern = arguments.Get("ordered-accounts");
-      arguments.Given("ordered-accounts") && (pattern.empty() || !IsAccountPattern(pattern))) {
-    return absl::InvalidArgumentError(
-        absl::StrCat("--ordered-accounts: '", pattern, "' is not a pattern such as 'c:*' or 'user:**'"));
-  }
   if (options.fund_id.find("{account}") == std::string::npos) {
     return absl::InvalidArgumentError("--fund-id must contain {account}");
   }
@@ -155,6 +158,11 @@ absl::Status CheckTogether(const Arguments& arguments, const ImportOptions& opti
 }
 
 absl::StatusOr<BatchLimits> ReadLimits(const Arguments& arguments) {
+  if (const std::string& pattern = arguments.Get("ordered-accounts");
+      arguments.Given("ordered-accounts") && (pattern.empty() || !IsAccountPattern(pattern))) {
+    return absl::InvalidArgumentError(
+        absl::StrCat("--ordered-accounts: '", pattern, "' is not a pattern such as 'c:*' or 'user:**'"));
+  }
   const absl::StatusOr<uint64_t> clients = arguments.GetNumber("clients", 1, 1024);
   if (!clients.ok()) return clients.status();
   const absl::StatusOr<uint64_t> batch = arguments.GetNumber("batch", 1, limits::kBatchItemsMax);
@@ -302,6 +310,11 @@ ExitCode Execute(const Arguments& arguments, ImportRun& run, const files::File* 
 
 ExitCode Run(const Arguments& arguments) {
   const absl::StatusOr<BatchLimits> limits = ReadLimits(arguments);
+  if (limits.ok() && arguments.Get("format") == "requests")
+    return ImportRequests(arguments, ImportFlags(), *limits);
+  if (limits.ok() && arguments.Given("check"))
+    return ReportUsage(kName,
+                       files::Question("--check needs --format requests. For other formats, use --dry-run"));
   const absl::StatusOr<files::Mapping> mapping =
       limits.ok() ? ReadMapping(arguments, files::Purpose::kImport) : limits.status();
   const absl::StatusOr<files::File> file =
