@@ -186,8 +186,8 @@ class ManualText(unittest.TestCase):
                       if (words := len(read(page).split("```")[0].split())) > INTRODUCTION_WORDS_MAX])
 
     def test_commands_in_guides_are_in_blocks_that_a_test_runs(self):
-        """manual_test.py runs every `sh` block, and the `bash` blocks of these two pages."""
-        self.none_of([(page, line) for page in guides() if page.name not in ("clients.md", "warehouse.md")
+        """manual_test.py runs every `sh` block. The manual_*_test.py files run the `bash` blocks of these three pages."""
+        self.none_of([(page, line) for page in guides() if page.name not in ("clients.md", "migration.md", "warehouse.md")
                       for line in re.findall(r"^ *```(?!sh\n)\w+\n *((?:ledgerctl|ledgerd|api|curl) .*)", read(page), re.M)])
 
     def test_ledgerctl_has_the_commands_and_flags_of_the_manual(self):
