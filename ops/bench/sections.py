@@ -47,6 +47,7 @@ SECTIONS = {
     "import": Section("import", "--rounds 1 1000", 3),
     "reconciliation": Section("reconciliation", "--rounds 1 1000", 3),
     "copy": Section("copy", "10000", 2),
+    "migration": Section("migration", "10000", 4),
     "overload": Section("overload", "--quick", 8, (1, 0)),
     "clients": Section("clients --seconds 2", "--rounds 1 --seconds 1", 3),
 }
