@@ -21,21 +21,27 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   const absl::StatusOr<TransferRead> read =
       co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), deadline);
   LedgerKey last{ledger, ""};
+  Amount captured = 0;
   for (size_t i = 0; read.ok() && i < read->follow_ups.size(); ++i) {
     const std::optional<FollowUp>& row = read->follow_ups[i];
     const Transfer& transfer = read->transaction.transfers[i];
-    if (transfer.id == hold && transfer.kind == TransferKind::kHold && row.has_value() && row->posted != 0)
-      last.id = TransactionPart(row->last);
+    if (transfer.id != hold || transfer.kind != TransferKind::kHold || !row.has_value()) continue;
+    last.id = TransactionPart(row->last);
+    captured = row->posted;
   }
-  if (last.id.empty()) co_return "";
+  if (captured == 0) co_return "";
   const auto capture_in = [&hold](const Transaction& one) {
     const auto found = std::ranges::find(one.transfers, hold, &Transfer::of);
     return found != one.transfers.end() && found->kind == TransferKind::kPost ? found->id : "";
   };
   const absl::StatusOr<TransferRead> ended_by =
       co_await context.node.Ask(&PaymentService::ReadTransaction, last, std::string(), deadline);
-  if (std::string id = ended_by.ok() ? capture_in(ended_by->transaction) : ""; !id.empty()) co_return id;
-  // The rest was voided, or has expired.
+  const std::string ending = ended_by.ok() ? capture_in(ended_by->transaction) : "";
+  for (size_t i = 0; !ending.empty() && i < ended_by->transaction.transfers.size(); ++i) {
+    if (ended_by->transaction.transfers[i].id == ending && AmountOf(*ended_by, i) == captured)
+      co_return ending;
+  }
+  // The rest was voided or has expired, or there are other captures, which can be late ones.
   SearchRequest follow_ups;
   follow_ups.ledger = ledger;
   follow_ups.filters.follows = hold;
@@ -45,7 +51,7 @@ Task<std::string> LastCapture(ApiContext& context, std::string ledger, std::stri
   for (size_t i = 0; found.ok() && i < found->transfers.size(); ++i) {
     if (std::string id = capture_in(found->transfers[i].of->transaction); !id.empty()) co_return id;
   }
-  co_return "";
+  co_return ending;
 }
 
 /// What was held when the request for a whole transaction was declined: of its total, or of the declined leg. nullopt: too much to record.
