@@ -15,30 +15,30 @@ namespace {
 
 enum class Purpose : uint8_t { kVote, kRead };
 
-/// Adds the lines of `sum->range` in entries after `boundary`, newest first, without advices. Returns the rest of the range, if any of it may count.
-absl::StatusOr<std::optional<LineRange>> AddLinesAfter(ShardState& state, LogIndex boundary, LineSum* sum) {
-  for (LineRange rest = sum->range; rest.entry != LogIndex{};) {
-    if (rest.entry <= boundary) return std::optional(rest);
-    const absl::StatusOr<const EntryRow*> row = state.statements.Row(rest.entry);
+/// Adds the lines of `rest` in entries after `boundary`, newest first, without advices. `rest` keeps those that were not added, also after an
+/// error. Its entry is 0 if none of them counts.
+absl::Status AddLinesAfter(ShardState& state, LogIndex boundary, LineRange* rest, LineSum* sum) {
+  while (rest->entry > boundary) {
+    const absl::StatusOr<const EntryRow*> row = state.statements.Row(rest->entry);
     if (!row.ok()) return row.status();
-    if (rest.slot >= (*row)->postings.size()) return absl::DataLossError("a chain of postings is broken");
-    const Posting& posting = (*row)->postings[rest.slot];
-    if ((*row)->transactions[posting.transaction].committed_at >= rest.since)
+    if (rest->slot >= (*row)->postings.size()) return absl::DataLossError("a chain of postings is broken");
+    const Posting& posting = (*row)->postings[rest->slot];
+    if ((*row)->transactions[posting.transaction].committed_at >= rest->since)
       (posting.side == Side::kDebit ? sum->debits : sum->credits) += posting.amount - posting.exempt;
-    if (posting.older_until < rest.since) break;
-    rest = {posting.previous.index, posting.previous.slot, rest.since};
+    const PostingPlace next = posting.older_until < rest->since ? PostingPlace{} : posting.previous;
+    *rest = {next.index, next.slot, rest->since};
   }
-  return std::optional<LineRange>();
+  return absl::OkStatus();
 }
 
 /// A vote stops at the last archived entry, which is the same on all replicas, even if this one still has older rows.
 absl::StatusOr<LineSum> SumForVote(ShardState& state, const LineRange& range) {
   LineSum sum{range};
-  const absl::StatusOr<std::optional<LineRange>> rest =
-      AddLinesAfter(state, state.archive.archived_through(), &sum);
-  if (!rest.ok()) StopOnDamage(rest.status());
-  if (!rest->has_value()) return sum;
-  const LineSum* archived = state.line_sums.Require(**rest);
+  LineRange rest = range;
+  const absl::Status added = AddLinesAfter(state, state.archive.archived_through(), &rest, &sum);
+  if (!added.ok()) StopOnDamage(added);
+  if (rest.entry == LogIndex{}) return sum;
+  const LineSum* archived = state.line_sums.Require(rest);
   if (archived == nullptr) return absl::FailedPreconditionError("the log has no sum of the archived lines");
   return LineSum{range, sum.debits + archived->debits, sum.credits + archived->credits};
 }
@@ -149,16 +149,19 @@ absl::StatusOr<SpendingWindows> ReadWindows(ShardState& state, const CachedAccou
 absl::StatusOr<LineSum> SumLines(ShardState& state, const LineRange& range) {
   RecentLineSums& computed = state.line_sums.computed();
   LineSum sum{range};
-  const absl::StatusOr<std::optional<LineRange>> rest =
-      AddLinesAfter(state, state.archive.pruned_through(), &sum);
-  if (!rest.ok()) return rest.status();
-  if (!rest->has_value()) return sum;
-  if (computed.Find(**rest) == nullptr) {
-    LineSum pruned{**rest};
-    if (absl::Status read = AddLinesAfter(state, LogIndex{}, &pruned).status(); !read.ok()) return read;
-    computed.Add(pruned);
+  LineRange rest = range;
+  if (absl::Status added = AddLinesAfter(state, state.archive.pruned_through(), &rest, &sum); !added.ok())
+    return added;
+  if (rest.entry == LogIndex{}) return sum;
+  if (computed.Find(rest) == nullptr) {
+    LineSums::Unfinished walk = state.line_sums.TakeUnfinished(rest);
+    if (absl::Status added = AddLinesAfter(state, LogIndex{}, &walk.rest, &walk.sum); !added.ok()) {
+      state.line_sums.KeepUnfinished(walk);
+      return added;
+    }
+    computed.Add(walk.sum);
   }
-  const LineSum& pruned = *computed.Find(**rest);
+  const LineSum& pruned = *computed.Find(rest);
   return LineSum{range, sum.debits + pruned.debits, sum.credits + pruned.credits};
 }
 

@@ -71,7 +71,7 @@ class AdviceRaces {
       options->checkpoint_commands = 4;
       options->archive = {.workers = workers_[id],
                           .keys = std::make_shared<const ArchiveKeys>(ArchiveKeys{std::string(32, 'k')}),
-                          .cache_bytes = 200'000,
+                          .cache_bytes = 16'000,
                           .segment_bytes = 4'000,
                           .block_bytes = 1'000,
                           .delay_us_min = 200'000,

@@ -68,6 +68,16 @@ std::vector<LineRange> LineSums::TakeWanted() {
   return ranges;
 }
 
+LineSums::Unfinished LineSums::TakeUnfinished(const LineRange& range) {
+  const auto kept = unfinished_.extract(range);
+  return kept.empty() ? Unfinished{{range}, range} : kept.mapped();
+}
+
+void LineSums::KeepUnfinished(const Unfinished& unfinished) {
+  if (unfinished_.size() == RecentLineSums::kKept) unfinished_.erase(unfinished_.begin());
+  unfinished_.emplace(unfinished.sum.range, unfinished);
+}
+
 void LineSums::AppendRows(EngineBatch* batch) {
   if (!std::exchange(changed_, false)) return;
   batch->Need(LevelOf(Feature::kArchive));

@@ -55,6 +55,14 @@ class LineSums {
   uint64_t misses() const { return misses_; }
   /// What this replica has summed itself. Only reads may use it.
   RecentLineSums& computed() { return computed_; }
+  /// A sum that waits for a row of the archive. It continues from `rest`, because the cache may be too small for all of its rows.
+  struct Unfinished {
+    LineSum sum;
+    LineRange rest;
+  };
+  /// Takes it out; one that has not begun if there is none.
+  Unfinished TakeUnfinished(const LineRange& range);
+  void KeepUnfinished(const Unfinished& unfinished);
 
   void AppendRows(EngineBatch* batch);
   /// Errors: kDataLoss  the row is damaged
@@ -71,6 +79,7 @@ class LineSums {
   std::set<LineRange> wanted_;
   uint64_t misses_ = 0;
   RecentLineSums computed_;
+  std::map<LineRange, Unfinished> unfinished_;
 };
 
 }  // namespace paxledger
