@@ -6988,7 +6988,8 @@ components:
 
         * `not_pending`, `not_posted` and `dated_before_payment` are checked first.
         * For a partial refund, `already_reversed` and `refund_exceeds_payment` come next.
-        * A capture or void is not checked again against the rules that the hold passed, except that a freeze blocks a capture.
+        * A capture or void is not checked again against the rules that the hold passed, except that a freeze blocks a capture without `advice`, and a
+          closed account a late capture.
         * With `amount_mode: up_to`, `period_closed` comes before `insufficient_funds`.
         * If accounts on different shards break rules, either rule can be reported.
       type: string

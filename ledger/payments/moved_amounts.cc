@@ -7,6 +7,7 @@
 #include <string>
 
 #include "ledger/formats/shard_names.h"
+#include "ledger/group_totals.h"
 #include "ledger/payments/order_flow.h"
 #include "ledger/payments/order_state.h"
 #include "ledger/payments/share_payers.h"
@@ -37,9 +38,43 @@ std::map<std::string, Amount, std::less<>> AmountsLeft(const TransferRead& targe
   return left;
 }
 
+/// By account: what the legs take from it, less what they give to it.
+std::map<LedgerKey, WideAmount> NetOutflows(const Transaction& order, const std::vector<Amount>& amounts) {
+  std::map<LedgerKey, WideAmount> nets;
+  for (size_t i = 0; i < amounts.size(); ++i) {
+    nets[DebitKey(order, order.transfers[i])].Add(amounts[i]);
+    WideAmount& credited = nets[CreditKey(order, order.transfers[i])];
+    credited = credited - amounts[i];
+  }
+  return nets;
+}
+
+/// Legs that are held as one were checked only on each account's net. So they authorise no part that moves an account further.
+bool StaysWithinNets(const Transaction& order, const std::vector<Amount>& part,
+                     const std::vector<Amount>& whole) {
+  std::map<LedgerKey, WideAmount> allowed = NetOutflows(order, whole);
+  return std::ranges::all_of(NetOutflows(order, part), [&allowed](const auto& of_account) {
+    const auto& [account, net] = of_account;
+    const WideAmount unused = allowed[account] - net;
+    return net == WideAmount{} || unused == WideAmount{} || IsNegative(unused) == IsNegative(net);
+  });
+}
+
 /// An advice forces only what its hold did not authorise.
 void LeaveOutAuthorised(const TransferRead& order, Transaction* capture) {
+  const Transaction& held = order.transaction;
   auto left = AmountsLeft(order, *capture);
+  std::map<std::string_view, Amount> asked;
+  for (const Transfer& transfer : capture->transfers) asked[transfer.of] = transfer.amount;
+  std::vector<Amount> whole;
+  std::vector<Amount> covered;
+  for (size_t i = 0; i < held.transfers.size(); ++i) {
+    const std::string id = LegId(held, i);
+    whole.push_back(left[id]);
+    const auto amount = asked.find(id);
+    covered.push_back(amount == asked.end() ? 0 : std::min(amount->second, whole.back()));
+  }
+  if (held.transfers.front().extras->as_one && !StaysWithinNets(held, covered, whole)) return;
   for (Transfer& transfer : capture->transfers)
     transfer.amount -= std::min(transfer.amount, left[transfer.of]);
 }

@@ -110,7 +110,10 @@ class Advices(Bank):
         self.assertEqual(self.spent(), 50)
         self.post(201, pay(1000, advice=True), "cards")
         self.ask(201, "POST", "/transfers/block/capture", {"id": "part", "amount": "1000", "final": False}, "cards")
-        self.ask(201, "POST", "/transfers/block/adjust", {"id": "more", "amount": "2500"}, "cards")
+        # No approval covers an increase, so it must fit the limit.
+        self.ask("spending_limit_exceeded", "POST", "/transfers/block/adjust", {"id": "much", "amount": "2051"}, "cards")
+        self.ask("spending_limit_exceeded", "POST", "/transfers/block/capture", {"id": "over", "amount": "2051", "over_capture": True}, "cards")
+        self.ask(201, "POST", "/transfers/block/adjust", {"id": "more", "amount": "2050"}, "cards")
         self.assertEqual(self.spent(), 50)
         # The month now began at another time, but still before these payments.
         self.ask(200, "PATCH", "", {"time_zone": "Etc/GMT-1" if datetime.datetime.now(datetime.timezone.utc).hour < 22 else "Etc/GMT+1"})
@@ -154,6 +157,14 @@ class Advices(Bank):
             self.ask("amount_exceeds_pending", "POST", f"/transactions/{order}/capture", {"id": order + "-c", "amount": "1", "advice": True}, "cards")
         self.assertEqual(results, [["6000", "630"], ["4000", "400"]] * 2)
         self.assertEqual([self.balance(one) for one in ("c:1", "fees")], [(30_000, 0), (2060, 0)])
+
+    def test_an_expiry_does_not_revive_a_leg_that_was_voided(self):
+        legs = [pay(100, "nostro", credit, pending=True, timeout_seconds=timeout) for credit, timeout in (("shop", 1), ("fees", 0))]
+        self.ask(201, "POST", "/transactions", {"id": "order", "transfers": legs})
+        self.ask(201, "POST", "/transfers/order~1/void", {})
+        until(lambda: self.balance("nostro") == (0, 0), 20, "the first leg expires")
+        self.ask(201, "POST", "/transactions/order/capture", {"id": "late", "amount": "80", "advice": True}, "cards")
+        self.assertEqual([self.balance("shop"), self.balance("fees")], [(80, 0), (0, 0)])
 
     def test_a_voided_pending_refund_cannot_be_captured_late(self):
         self.post(201, pay(100, "nostro", id="sale"))
@@ -201,6 +212,14 @@ class Advices(Bank):
         body = {"id": "c", "amount": "1000", "advice": True, "over_capture": True}
         self.approve(self.ask("approval_needed", "POST", "/transfers/auth/capture", body, "cards"))
         self.has(self.ask(200, "GET", "/transfers/c"), status="posted", approved_by={"caller": "boss", "person": "bob"})
+
+    def test_an_order_authorises_only_the_net_of_each_account(self):
+        self.ask(200, "PUT", "/approval-rules", {"amounts": {"EUR/2": "1000"}})
+        self.ask(201, "POST", "/transactions", {"id": "through", "pending": True, "transfers": [pay(9000, "nostro", "c:1"), pay(9000)]})
+        for amounts, outcome in ((("0", "9000"), "approval_needed"), (("5000", "5000"), 201)):
+            body = {"id": amounts[0], "advice": True, "transfers": dict(zip(("through~0", "through~1"), amounts, strict=True))}
+            self.ask(outcome, "POST", "/transactions/through/capture", body, "cards")
+        self.assertEqual(self.balance(), (0, 0))
 
     def test_the_audit_report_counts_advices_apart_from_forced_transfers(self):
         self.post(201, pay(5, id="chargeback", force=True))

@@ -324,7 +324,8 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
   // What a hold gives up goes back to the window in which it was counted.
   if (ChangesHold(transfer.kind) && leg.amount + leg.held <= leg.released)
     return SpendingSide(side.account->account) == of ? leg.counts_at : LogTime{};
-  const bool spends = Spends(transfer, side.account, of);
+  // The increase of an advice hold must fit the limits, since no approval covers it. But that hold is never counted.
+  const bool spends = Spends(transfer, side.account, of) && !transfer.extras->of_advice;
   // A refund is not spending. But a recount goes by the account's totals, so one that is due must come before the refund is in them.
   const bool pays_refund =
       state_.strict() && (transfer.kind == TransferKind::kReverse || IsPendingRefund(transfer)) &&

@@ -93,7 +93,7 @@ void BodyJudge::JudgeLowBalances(const CommandView& command, Verdict* verdict) {
 bool BodyJudge::Spends(const TransferView& transfer, const CachedAccount* account, Side side) {
   if (account == nullptr || !account->account.spec.extras->spending.any()) return false;
   if (SettlesNothing(transfer)) return false;
-  if (IsExemptFromSpending(transfer) && !Bug("advice.counts_as_spending")) return false;
+  if (transfer.extras->advice && !Bug("advice.counts_as_spending")) return false;
   if (Bug("limit.by_effective_date") && transfer.extras->effective_on.has_value()) return false;
   // Of a capture or an adjustment, only the increase is asked about.
   const bool pays = transfer.kind <= TransferKind::kPost || transfer.kind == TransferKind::kAdjust;

@@ -212,7 +212,8 @@ Claim BodyJudge::ClaimOfChange(const CommandView& command, size_t i, const Follo
   if (!transfer.extras->reopens.has_value()) return claim;
   ClaimReopened(hold, *transfer.extras, knows_expiry, &claim);
   if (!arbiter) claim.notice_at = LogTime{};
-  if (Spends(transfer, at.debit.account, Side::kDebit) || Spends(transfer, at.credit.account, Side::kCredit))
+  if (!hold.advice && (Spends(transfer, at.debit.account, Side::kDebit) ||
+                       Spends(transfer, at.credit.account, Side::kCredit)))
     claim.counted_at = at_;
   return claim;
 }

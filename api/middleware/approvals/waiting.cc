@@ -30,8 +30,9 @@ ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, Foll
   if (!parsed.errors.empty() || SettleId(call, &request.id).has_value() ||
       (request.needs_id() && request.id.empty()) || !names_payment)
     return NeedsNoApproval();
-  if (RefuseBeyondRights(request, call).has_value() ||
-      (route.kind != TransferKind::kReverse && !request.may_force_amount()))
+  // A capture by leg can take more from an account than the net of its order.
+  const bool may_force = request.may_force_amount() || (request.force && !request.amounts.empty());
+  if (RefuseBeyondRights(request, call).has_value() || (route.kind != TransferKind::kReverse && !may_force))
     return NeedsNoApproval();
   CompleteFollowUp(context, call, &request);
   return context.approval_policy.OfFollowUp(std::move(request), by);

@@ -67,14 +67,19 @@ class HoldExpander final : public OrderExpander {
     return row != nullptr && row->status != FollowUpStatus::kHeld;
   }
 
-  /// What each leg holds. For an advice, a leg that expired or whose order has ended counts with what it released (orders.md rule 20).
+  /// What each leg holds. For an advice, an ended leg can count with what it released (orders.md rule 20).
   std::vector<Amount> Capturable() const {
     std::vector<Amount> held = OfHolds(&FollowUp::remaining);
+    if (!MayBeLate()) return held;
     const bool has_ended = std::ranges::count(held, 0U) == std::ssize(held);
-    for (size_t i = 0; i < legs_.size() && MayBeLate(); ++i) {
+    const bool has_expired = std::ranges::any_of(order_.follow_ups, [](const std::optional<FollowUp>& row) {
+      return row.has_value() && row->status == FollowUpStatus::kExpired;
+    });
+    for (size_t i = 0; i < legs_.size(); ++i) {
       const FollowUp* row = legs_[i].kind == TransferKind::kHold ? RowOfTransfer(order_, i) : nullptr;
-      if (row != nullptr && (has_ended || row->status == FollowUpStatus::kExpired))
-        held[i] = row->uncaptured();
+      // A leg that was voided before the others expired would have got nothing before that expiry either.
+      if (row == nullptr || (has_expired && row->status == FollowUpStatus::kVoided)) continue;
+      if (has_ended || row->status == FollowUpStatus::kExpired) held[i] = row->uncaptured();
     }
     return held;
   }

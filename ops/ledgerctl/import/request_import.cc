@@ -78,6 +78,7 @@ std::string Explanation(const Job& job) {
   for (std::string& part : parts) {
     if (job.line.kind == LineKind::kTransfer && part.starts_with("/transfers/"))
       part.erase(0, part.find_first_of("/ ", std::string_view("/transfers/").size()));
+    if (part.starts_with(' ')) part.insert(0, "the request");
   }
   if (problem.contains("detail")) parts.assign({std::string(JsonText(problem, "detail"))});
   if (!job.result.first_open.empty() && parts.empty())

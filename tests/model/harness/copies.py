@@ -6,7 +6,7 @@ from typing import Any
 
 import cluster  # type: ignore
 
-SETTINGS = ("asset", "normal_side", "limit", "frozen", "status", "metadata", "spending", "low_balance")
+SETTINGS = ("asset", "normal_side", "limit", "overdraft", "frozen", "status", "metadata", "spending", "low_balance")
 TOTALS = ("debits_posted", "credits_posted", "debits_pending", "credits_pending", "balance")
 TOTAL_MAX = 2**127 - 1
 

@@ -13,9 +13,10 @@ def may_be_late(order: Transaction, kind: str, fields: Json) -> bool:
 
 @contextlib.contextmanager
 def as_if_open(order: Transaction) -> Iterator[None]:
-    """Meanwhile, legs hold again what they released: all of them if the order has ended, otherwise those that expired."""
+    """Meanwhile, legs hold again what they released: those that expired, and all if the order has ended. An expiry revives no voided leg."""
     is_open = any(leg.status == "pending" for leg in order.legs)
-    ended = [leg for leg in order.legs if leg.has_ended and (leg.status == "expired" or not is_open)]
+    cancelled = ("voided",) if any(leg.status == "expired" for leg in order.legs) else ()
+    ended = [leg for leg in order.legs if leg.has_ended and leg.status not in cancelled and (leg.status == "expired" or not is_open)]
     for leg in ended:
         leg.remaining, leg.as_if_open = leg.uncaptured, True
     try:

@@ -336,7 +336,7 @@ class Trial:
     def _spending(self, transfer: Transfer, accounts: dict[str, Account], amount: int) -> Iterator[Decline]:
         for side, account in accounts.items():
             for rule, limit, least, most in self._allowances(account, side):
-                if amount <= least or "force" in transfer.fields or transfer.is_exempt:
+                if amount <= least or "force" in transfer.fields or "advice" in transfer.fields:
                     continue
                 details = _at_fault(transfer, account.key) | {"rule": rule, "limit": str(limit)}
                 if rule != "payment":

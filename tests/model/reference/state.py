@@ -190,7 +190,7 @@ class Transfer:
 
     @property
     def is_exempt(self) -> bool:
-        """No spending limit declines it: it is an advice, or it changes a hold that is one."""
+        """No spending limit counts it: it is an advice, or it changes a hold that is one."""
         hold = self.follows if self.kind in ("post", "void", "adjust", "expire") else None
         return "advice" in self.fields or bool(hold and "advice" in hold.fields)
 
