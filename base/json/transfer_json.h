@@ -16,7 +16,7 @@ struct SourceFields {
   std::optional<Amount> max = {};
 };
 
-struct TransferFields {
+struct TransferFields {      // NOLINT(clang-analyzer-optin.performance.Padding): programs rely on this order
   std::string_view id = {};  // empty: none, as within a transaction
   std::string_view debit_account;
   std::string_view credit_account;

@@ -126,10 +126,10 @@ std::optional<DayCell> File::DayOf(const Record& record, Role role) const {
   if (!Has(role)) return std::nullopt;
   const std::string text = TextOf(record, role);
   const std::string_view format = mapping.Get("date-format"), told = given.Get("date-order");
-  const std::optional<DayCell> cell = ParseDayCell(text, told == "ymd" ? kYmd : told == "mdy" ? kMdy : kDmy);
+  std::optional<DayCell> cell = ParseDayCell(text, told == "ymd" ? kYmd : told == "mdy" ? kMdy : kDmy);
   if (format.empty()) return cell;
   // Where both can read it the cell knows more: the time, and the day as it is written.
-  const std::optional<DayCell> exact = ByFormat(format, text);
+  std::optional<DayCell> exact = ByFormat(format, text);
   if (!exact.has_value() || !cell.has_value()) return exact.has_value() ? exact : cell;
   const bool is_plain = cell->time_form == TimeForm::kPlain;
   if (is_plain && cell->offset_s.has_value()) return cell;

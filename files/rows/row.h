@@ -19,7 +19,7 @@ enum class Standing : uint8_t {
 };
 
 /// A record, read. What the file does not say is absent.
-struct Row {
+struct Row {  // NOLINT(clang-analyzer-optin.performance.Padding): grouped by meaning
   Record record;
   uint64_t position = 0;  // for File::RecordAt
   uint64_t number = 0;    // as {row} counts

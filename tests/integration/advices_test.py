@@ -258,7 +258,8 @@ class Overdrafts(Bank):
             (figures,) = self.cluster.call("dc1", "GET", path)[1]["data"]
             lines = [(one["type"], one.get("name"), one.get("overdrawn"), one["amount"]) for one in figures["classes"]]
             return figures["assets"], figures["liabilities"], lines
-        self.assertEqual(sheet("on=" + day(-3)), ("50000", "50000", [("asset", None, None, "50000"), ("liability", "Current accounts", None, "50000")]))
+        self.assertEqual(sheet("on=" + day(-3)), ("50000", "50000", [
+            ("asset", None, None, "50000"), ("liability", "Current accounts", None, "50000")]))
         self.assertEqual(sheet("on=" + day(-2)), ("50000", "50000", [
             ("asset", "Overdrafts", True, "30000"), ("asset", None, None, "20000"), ("liability", "Current accounts", None, "50000")]))
         self.assertEqual(sheet("in=USD/2&rate=EUR/2:2"), ("140002", "140002", [

@@ -9,6 +9,7 @@
 #include "api/v1/common/missing_transfer.h"
 #include "base/json/json_fields.h"
 #include "ledger/formats/refund_details.h"
+#include "ledger/payments/follow_up_bodies.h"
 #include "ledger/payments/order_terms.h"
 #include "ledger/payments/stored_request.h"
 

@@ -15,7 +15,7 @@ struct Age {
   std::string_view name;
 };
 constexpr std::array<Age, 4> kAges = {Age{kHourUs, "under an hour"}, Age{24 * kHourUs, "under a day"},
-                                      Age{7 * 24 * kHourUs, "under a week"},
+                                      Age{kHourUs * 24 * 7, "under a week"},
                                       Age{INT64_MAX, "a week or more"}};
 
 bool MayBeLate(const BodyTransfer& transfer) {

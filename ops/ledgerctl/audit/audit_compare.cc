@@ -196,7 +196,7 @@ class Comparison {
           !readings_.contains(kAvailableFigure) && days[kNow][kAvailableFigure] != days[kNow][kBalanceFigure];
       return days;
     }
-    const absl::Status status = ForEachListed(
+    absl::Status status = ForEachListed(
         client_,
         files::Cat(LedgerPath(arguments_), "/accounts/", UrlEncode(JsonText(account, "id")),
                    "/postings?limit=1000"),

@@ -125,7 +125,7 @@ absl::StatusOr<files::File> InspectAccounts(const std::string& name, const files
   }
   absl::StatusOr<files::File> file =
       files::Inspect(name, bytes, std::move(mapping), files::Purpose::kAccounts);
-  const absl::Status unit = file.ok() && inherits_unit ? CheckInheritedUnit(*file) : absl::OkStatus();
+  absl::Status unit = file.ok() && inherits_unit ? CheckInheritedUnit(*file) : absl::OkStatus();
   if (!unit.ok()) return unit;
   return file;
 }

@@ -440,7 +440,7 @@ class Passes {
 
   absl::Status Run() {
     uint64_t total = 0, payments = 0;
-    const absl::Status readable = ForEachRequestLine(file_, [&](uint64_t number, std::string_view text) {
+    absl::Status readable = ForEachRequestLine(file_, [&](uint64_t number, std::string_view text) {
       files::Spool* queue = QueueOf(text);
       ++total;
       payments += queue == &payments_;

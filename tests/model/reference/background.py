@@ -15,7 +15,8 @@ def expires_soon(transfer: Transfer) -> bool:
 
 def expire(world: World, hold: Transfer) -> None:
     legs = [leg for leg in hold.transaction.legs if leg.status == "pending"] if hold.as_one else [hold]
-    expiries = [Transfer(leg.ledger, "expire", leg.debit, leg.credit, 0, {}, leg, as_one=leg.as_one, payment=leg.payment) for leg in legs]
+    expiries = [Transfer(leg.ledger, "expire", leg.debit, leg.credit, 0, leg.repeated_fields, leg, as_one=leg.as_one, payment=leg.payment,
+                         unbooked=leg.unbooked) for leg in legs]
     booking.commit(world, Transaction(hold.ledger, None, "expiry", expiries), None)
 
 

@@ -76,8 +76,7 @@ def _took_effect(target: Transfer, kind: str) -> Transfer | None:
 
 
 def new_follow_up(world: World, kind: str, target: Transfer, fields: Json) -> Transfer:
-    if target.unbooked:  # No stored transfer has these.
-        fields = {name: value for name, value in target.fields.items() if name in ("code", "reference")} | fields
+    fields = target.repeated_fields | fields
     if kind != "reverse":
         amount = fields.get("amount", target.remaining if kind == "post" else 0)
         return _with_date(world, Transfer(target.ledger, kind, target.debit, target.credit, amount, fields, target, unbooked=target.unbooked,

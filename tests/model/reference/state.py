@@ -169,6 +169,11 @@ class Transfer:
         return self.as_if_open or not (self.expired or (last and last.kind == "void" and not last.transaction.is_derived))
 
     @property
+    def repeated_fields(self) -> Json:
+        """What follows a leg of 0 repeats these, because no stored transfer has them."""
+        return {name: value for name, value in self.fields.items() if self.unbooked and name in ("code", "reference")}
+
+    @property
     def has_ended(self) -> bool:
         """Of a hold. A standby leg that was never needed has not begun."""
         return self.kind == "hold" and self.status != "pending" and (self.resolved_by is not None or self.expired)
