@@ -32,10 +32,11 @@ void ReadFile(const std::string& input) {
   ForEachRequestLine(files::Spool(input), [&](uint64_t, std::string_view text) {
     ReadLine(text, &lines);
     // Random bytes seldom make a whole request, so they also serve as its last members.
-    for (const char* start :
-         {R"({"account":{"id":"a","asset":"EUR/2")", R"({"refund":{"id":"r","of":"t")",
-          R"({"transfer":{"id":"t","debit_account":"a","credit_account":"b","amount":"1")",
-          R"({"transaction":{"id":"t","transfers":[{"debit_account":"a","credit_account":"b","amount":"1"}])"})
+    for (
+        const char* start :
+        {R"({"account":{"id":"a","asset":"EUR/2")", R"({"refund":{"id":"r","of":"t")",
+         R"({"transfer":{"id":"t","debit_account":"a","credit_account":"b","amount":"1")",
+         R"({"transaction":{"id":"t","transfers":[{"debit_account":"a","credit_account":"b","amount":"1"}])"})
       ReadLine(start + std::string(text) + "}}", &lines);
   }).IgnoreError();
   std::vector<const ImportLine*> all;

@@ -196,6 +196,8 @@ TEST_F(AccessTest, TheLongestKeyStillFitsItsRowWhenItIsRevoked) {
                                   R"("auditor")", R"("operator")", R"("admin")"};
   for (const std::string_view scope : ScopeNames(KnownRights({"*"})))
     scopes.push_back(TestIssuer::Quoted(scope));
+  std::ranges::sort(scopes, std::ranges::greater(), &std::string::size);
+  scopes.resize(32);  // as many as a key can have
   const std::string maker = std::string(255, '"');
   SetFileKeys({{maker, Sha256("maker"), {"*"}}});
   const std::string name(64, 'n');
