@@ -29,6 +29,12 @@ void SetId(std::string id, Transaction* transaction) {
     transaction->transfers[i].id = DerivedTransferId(transaction->id, i, transaction->transfers.size());
 }
 
+/// Of one open leg. The legs that are held as one share it.
+std::string IdOfForeignHold(const Transaction& open) {
+  const Transfer& leg = open.transfers.front();
+  return CopiedId(open.ledger, (leg.extras->as_one ? open.id : leg.id) + " held");
+}
+
 bool Posts(TransferKind kind) {
   return kind == TransferKind::kMove || kind == TransferKind::kPost || kind == TransferKind::kReverse;
 }
@@ -112,6 +118,19 @@ void RenameOriginal(const std::string& from, const std::string& to, RecordedTran
   derived.order = to;
   derived.request = absl::StrReplaceAll(derived.request,
                                         {{absl::StrCat("\"", from, "\":"), absl::StrCat("\"", to, "\":")}});
+}
+
+void JoinHeldLeg(RecordedTransaction leg, RecordedTransaction* order) {
+  std::vector<Transfer>& legs = order->transaction.transfers;
+  legs.push_back(std::move(leg.transaction.transfers.front()));
+  order->amounts.push_back(leg.amounts.front());
+  const bool is_advice = legs.front().extras->advice && legs.back().extras->advice;
+  for (Transfer& one : legs) {
+    TransferExtras& extras = one.extras.Edit();
+    extras.as_one = true;
+    extras.force = extras.advice = is_advice;
+  }
+  SetId(order->transaction.id, &order->transaction);
 }
 
 RecordedTransaction OneDayLater(RecordedTransaction refund, const Calendar& calendar) {
@@ -281,7 +300,7 @@ std::optional<RecordedTransaction> CopyRules::CopyOfOpen(SourceTransaction open,
     Transfer hold = EffectOf(open, 0, recorded.amounts.front());
     hold.kind = TransferKind::kHold;
     RecordedTransaction copy{{copy_, "", {std::move(hold)}}, recorded.at_us, recorded.amounts};
-    SetId(CopiedId(recorded.transaction.ledger, transfer.id + " held"), &copy.transaction);
+    SetId(IdOfForeignHold(recorded.transaction), &copy.transaction);
     return copy;
   }
   const Date today = calendar_.DateOf(now);
@@ -297,10 +316,8 @@ std::optional<ClientRequest> CopyRules::TimeoutRequest(const SourceTransaction& 
   const Transfer& hold = transaction.transfers.front();
   if (open.expires_at_us == 0 || hold.kind == TransferKind::kPlan) return std::nullopt;
   const bool is_own = transaction.ledger == source_;
-  const bool is_order = is_own && hold.extras->as_one;
-  const std::string id = !is_own    ? CopiedId(transaction.ledger, hold.id + " held")
-                         : is_order ? transaction.id
-                                    : hold.id;
+  const bool is_order = hold.extras->as_one;
+  const std::string id = !is_own ? IdOfForeignHold(transaction) : is_order ? transaction.id : hold.id;
   ClientRequest request{
       HttpMethod::kPost,
       absl::StrCat(LedgerPath(copy_), is_order ? "/transactions/" : "/transfers/", UrlEncode(id), "/adjust")};

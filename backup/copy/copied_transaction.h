@@ -38,6 +38,9 @@ std::string_view GroupOfStandIn(std::string_view account);
 /// Makes a refund name the payment `from` as `to`.
 void RenameOriginal(const std::string& from, const std::string& to, RecordedTransaction* refund);
 
+/// Adds a result of `CopyOfOpen` to an earlier one with the same id. They are legs of another ledger's order, so an account holds only their net.
+void JoinHeldLeg(RecordedTransaction leg, RecordedTransaction* order);
+
 /// The same refund on the next business day.
 RecordedTransaction OneDayLater(RecordedTransaction refund, const Calendar& calendar);
 

@@ -199,14 +199,22 @@ class CopyRun {
     const absl::Status sent = source_.ForEachOpen([&](SourceTransaction open) {
       const Transfer transfer = open.recorded.transaction.transfers.front();
       if (auto copy = rules_.CopyOfOpen(std::move(open), LogTime{absl::ToUnixMicros(absl::Now())})) {
+        if (!window.empty() && window.back().transaction.id == copy->transaction.id) {
+          JoinHeldLeg(*std::move(copy), &window.back());
+          return absl::OkStatus();
+        }
+        // A full window is booked only now, because its last order may have got more legs.
+        absl::Status booked = window.size() < kWindowTransfers ? absl::OkStatus() : Book(&window);
         window.push_back(*std::move(copy));
-      } else if (transfer.kind == TransferKind::kPlan) {
+        return booked;
+      }
+      if (transfer.kind == TransferKind::kPlan) {
         result_.tally.by_hand.push_back(
             absl::StrCat("scheduled transfer ", transfer.id, " was open, but its last day ",
                          "is over: create a transfer if the money is still owed"));
         return writer_.Queue(transfer.id, CancelRequest(options_.copy, CancelTarget::kTransfer, transfer.id));
       }
-      return window.size() < kWindowTransfers ? absl::OkStatus() : Book(&window);
+      return absl::OkStatus();
     });
     return sent.ok() ? Book(&window) : sent;
   }
