@@ -107,10 +107,18 @@ void ReadDayEnds(BodyFields& fields, std::string_view name, JsonValue value, std
 
 void ReadScopeNames(BodyFields& fields, std::string_view name, JsonValue value, size_t most,
                     std::optional<std::vector<std::string>>* out) {
-  if (!ReadRights(out->emplace(ReadStringSet(fields, name, value, most))).ok())
+  constexpr size_t kBytesMax = 384;  // so that the longest key still fits its row when it is revoked
+  const std::vector<std::string>& names = out->emplace(ReadStringSet(fields, name, value, most));
+  size_t bytes = 0;
+  for (const std::string& one : names) bytes += one.size();
+  if (!ReadRights(names).ok()) {
     fields.Wrong(name,
                  "must be scopes such as accounts:read, or the roles reader, payer, opener, corrector, "
                  "auditor, operator, admin");
+  } else if (bytes > kBytesMax) {
+    fields.Wrong(name, absl::StrCat("must have at most ", kBytesMax,
+                                    " characters in all: leave out the scopes that its roles include"));
+  }
 }
 
 void ReadLedgerPatterns(BodyFields& fields, std::string_view name, JsonValue value, size_t most,

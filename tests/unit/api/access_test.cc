@@ -197,7 +197,10 @@ TEST_F(AccessTest, TheLongestKeyStillFitsItsRowWhenItIsRevoked) {
   for (const std::string_view scope : ScopeNames(KnownRights({"*"})))
     scopes.push_back(TestIssuer::Quoted(scope));
   std::ranges::sort(scopes, std::ranges::greater(), &std::string::size);
-  scopes.resize(32);  // as many as a key can have
+  const std::string too_long = "[" + absl::StrJoin(scopes.begin(), scopes.begin() + 32, ",") + "]";
+  EXPECT_EQ(Ask(root_, "POST", kKeys, NewKey("long", "", {{"scopes", too_long}})).status, 400);
+  // This leaves 32 names with 384 characters, which is the most of both.
+  for (const char* name : {R"("transfers:advice")", R"("access:write")"}) std::erase(scopes, name);
   const std::string maker = std::string(255, '"');
   SetFileKeys({{maker, Sha256("maker"), {"*"}}});
   const std::string name(64, 'n');
