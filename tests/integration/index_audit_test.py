@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A wrong row in any index of one replica fails the audit, and the command in the finding repairs it."""
+import concurrent.futures
 import itertools
 import json
 import os
@@ -123,6 +124,18 @@ class IndexAudit(unittest.TestCase):
         self.assertIn("in rotation", " ".join(nightly["not_checked"]))
         self.plant({"books": (TRANSFERS, b"\2\0\0\0\4lamp", None)})
         self.assertIn("fail", (self.audit("--state", self.state)["verdict"] for _ in range(share["rows"] // share["scanned_rows"] + 2)))
+
+    def test_a_rebuild_can_be_repeated_while_it_starts(self):
+        self.fill("sound")
+
+        def rebuild(shard):
+            body = {"index": "sums", "data_centre": "dc1", "ledger": "sound"}
+            return self.cluster.call("dc1", "POST", f"/v1/cluster/shards/{shard}/reindex", body)[0]
+        home = next(shard for shard in range(2) if rebuild(shard) == 200)
+        with concurrent.futures.ThreadPoolExecutor(16) as pool:
+            self.assertEqual(set(pool.map(rebuild, [home] * 400)), {200})
+        self.assertEqual(rebuild(1 - home), 404)
+        until(self.is_sound, 60, "the rebuild ends")
 
     def test_the_last_replica_keeps_its_state(self):
         self.cluster.open_account("kept")

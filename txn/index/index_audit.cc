@@ -186,16 +186,15 @@ Task<absl::StatusOr<AuditPage>> IndexAudit::Rebuild(AuditPageRequest request, De
     co_return AuditPage();
   }
   const auto kind = static_cast<IndexKind>(request.index);
-
-  absl::StatusOr<AuditPage> result = absl::NotFoundError(
-      "this replica has no such index: no read has needed it yet, or its rebuild is just starting");
+  const std::string end = PrefixEnd(request.after + '!');
   for (const std::string& ledger : indexer_.Ledgers(shard, request.after, kLedgersPerList)) {
-    if (ledger >= PrefixEnd(request.after + '!') || !indexer_.HeadOf(shard, {kind, ledger}).has_value())
-      continue;
-    indexer_.Rebuild(shard, {kind, ledger});
-    result = AuditPage();
+    if (ledger < end && indexer_.HeadOf(shard, {kind, ledger}).has_value())
+      indexer_.Rebuild(shard, {kind, ledger});
   }
-  co_return result;
+  // An index has no head while its rebuild deletes the old rows.
+  if (!indexer_.HasRequest(shard, {kind, request.after}, end))
+    co_return absl::NotFoundError("this replica has no such index: no read has needed it yet");
+  co_return AuditPage();
 }
 
 }  // namespace paxledger

@@ -112,6 +112,11 @@ void Indexer::Rebuild(ShardId shard, const IndexName& name) {
   Begin(shard);
 }
 
+bool Indexer::HasRequest(ShardId shard, const IndexName& first, const std::string& end) {
+  const std::shared_ptr<IndexBuilder> builder = BuilderOf(shard).value_or(nullptr);
+  return builder != nullptr && builder->indexes().HasRequest(first, end);
+}
+
 void Indexer::Measure(ShardId shard) {
   Work& work = work_[shard];
   size_t bytes = 0;

@@ -44,6 +44,8 @@ class Indexer {
   void Look(ShardId shard);
   /// Discards an index, and builds it again. Reads wait for the new one.
   void Rebuild(ShardId shard, const IndexName& name);
+  /// Whether a read or a rebuild has asked for an index of this kind, for a ledger from `first.ledger` up to before `end`.
+  bool HasRequest(ShardId shard, const IndexName& first, const std::string& end);
   /// Writes the tails, unless that takes long, and stops.
   Task<void> Stop();
 

@@ -53,6 +53,11 @@ class IndexSet {
   void Request(const IndexName& name);
   /// The index is not found any more, and the next update starts it again.
   void Discard(const IndexName& name);
+  /// Whether `Request` or `Discard` named an index of this kind for a ledger from `first.ledger` up to before `end`.
+  bool HasRequest(const IndexName& first, const std::string& end) const {
+    const auto found = requested_.lower_bound(first);
+    return found != requested_.end() && found->kind == first.kind && found->ledger < end;
+  }
   bool NeedsUpdate(const ShardMachine& machine, uint32_t level) const;
   /// Starts and ends indexes, as the rules of their ledgers require.
   void Update(ShardMachine& machine, uint32_t level);
