@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Each operation of the contract, asked of a real node by each kind of caller. Who has the rights gets the real answer, and it is searched
 for marks that were put into everything that the node keeps; all others are refused."""
+import contextlib
 import hashlib
 import http.client
 import itertools
@@ -105,8 +106,10 @@ class Rights(RouteSamples):
         self.fill()
 
         def has_ended(caller):
-            caller.connection.close()  # else the node does, when the key ends
-            return self.ask(caller, "GET", "/v1/access/self")[0] == 401
+            # The node closes a connection whose key has ended, also if the key ended during this request.
+            caller.connection.close()
+            with contextlib.closing(caller.connection):
+                return self.ask(caller, "GET", "/v1/access/self")[0] == 401
         ending = [caller for caller in self.callers if caller.standing in ("expired", "revoked")]
         until(lambda: all(map(has_ended, ending)), 10, "keys expire")
 
