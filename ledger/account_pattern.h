@@ -24,9 +24,10 @@ class Segments {
   bool done() const { return done_; }
   /// Only while not done. A segment can be empty.
   std::string_view Next() {
-    const size_t colon = rest_.find(':');
+    size_t colon = 0;  // segments are short, so a loop is faster than `find`
+    while (colon < rest_.size() && rest_[colon] != ':') ++colon;
     const std::string_view segment = rest_.substr(0, colon);
-    done_ = colon == std::string_view::npos;
+    done_ = colon == rest_.size();
     rest_.remove_prefix(done_ ? rest_.size() : colon + 1);
     return segment;
   }

@@ -34,13 +34,14 @@ class ClassSet {
   static constexpr size_t kWords = (limits::kChartClassesMax + kWordBits - 1) / kWordBits;
 
   void Add(size_t position) { words_[position / kWordBits] |= uint64_t{1} << (position % kWordBits); }
-  void AddCommon(const ClassSet& a, const ClassSet& b) {
+  // `__restrict` lets the compiler use vector instructions.
+  void AddCommon(const ClassSet& __restrict a, const ClassSet& __restrict b) {
     for (size_t i = 0; i < kWords; ++i) words_[i] |= a.words_[i] & b.words_[i];
   }
   bool Has(size_t position) const {
     return (words_[position / kWordBits] >> (position % kWordBits) & 1) != 0;
   }
-  void KeepIfInEither(const ClassSet& a, const ClassSet& b) {
+  void KeepIfInEither(const ClassSet& __restrict a, const ClassSet& __restrict b) {
     for (size_t i = 0; i < kWords; ++i) words_[i] &= a.words_[i] | b.words_[i];
   }
   bool empty() const {
@@ -82,7 +83,7 @@ class PatternIndex {
     for (size_t depth = 0;; ++depth) {
       if (depth == columns_.size()) columns_.emplace_back().places.assign(size_t{1} << place_bits_, kNone);
       Column& column = columns_[depth];
-      overlapping.AddCommon(candidates, column.takes_rest);
+      if (column.has_rest) overlapping.AddCommon(candidates, column.takes_rest);
       if (segments.done()) {
         overlapping.AddCommon(candidates, column.ended);
         column.ended.Add(size_);
@@ -92,6 +93,7 @@ class PatternIndex {
       if (segment == kAnySegments) {
         overlapping.AddCommon(candidates, all_);
         column.takes_rest.Add(size_);
+        column.has_rest = true;
         break;
       }
       AddSegment(column, segment, &candidates);
@@ -132,6 +134,7 @@ class PatternIndex {
   struct Column {
     ClassSet ended;  // just before it
     ClassSet takes_rest;
+    bool has_rest = false;  // `takes_rest` is not empty
     ClassSet any_one;
     ClassSet has_literal;
     std::vector<Literal> literals;
