@@ -12,6 +12,7 @@ import unittest
 
 from backups import Backup
 from cluster import ROOT, Cluster, until
+from lossy_proxy import Forwarding, LossyProxy
 from route_samples import RouteSamples
 from tenant_histories import LIMITED, Api, History, digest_of
 
@@ -189,6 +190,39 @@ class Controls(Restores):
         for field in ("balances", "spent", "limit", "frozen"):
             self.assertEqual(*(api.must("GET", "/ledgers/shop/accounts/bank")[field] for api in (restored, self.api)))
         self.assertEqual(restored.must("GET", "/ledgers/shop/transfers/card")["posted_amount"], "80")
+
+    def test_nothing_is_lost_or_doubled_if_the_first_response_to_each_write_is_lost(self):
+        self.begin()
+        point = self.now()
+        self.tenants("east", "west")
+        self.pay("west", "invoice", credit_ledger="east")
+        self.pay("east", "card", pending=True)
+        self.api.must("POST", "/ledgers/east/transfers/card/capture", {"amount": "30"})
+        self.api.must("POST", "/ledgers/east/transactions", {"id": "order", "transfers": [
+            {"name": "price", "debit_account": "bank", "credit_account": "seller", "amount": "1000"},
+            {"name": "fee", "debit_account": "seller", "credit_account": "bank", "share": {"of": "price", "rate": "1/10"}}]})
+        self.api.must("POST", "/ledgers/east/transactions/order/refund", {"id": "part", "amount": "300"})
+        self.api.must("PATCH", "/ledgers/east/accounts/seller", {"frozen": "both"})
+        self.api.must("POST", "/ledgers/east/transactions/order/refund", {"id": "chargeback", "amount": "200", "advice": True})
+        self.api.must("POST", "/ledgers/east/periods", {"through": "2020-01-31"})
+        restored, path, lost = self.restore(point), self.listed(point, "--all-ledgers"), set()
+
+        class LosesFirstResponses(Forwarding):
+            def do_POST(self):
+                body = self.rfile.read(int(self.headers["Content-Length"]))
+                response, self.close_connection = self.forward(body), (self.path, body) not in lost
+                lost.add((self.path, body))
+                if not self.close_connection:
+                    self.respond(*response)
+            do_PATCH = do_PUT = do_POST
+        proxy = self.enterContext(LossyProxy(self.new, "dc1"))
+        proxy.RequestHandlerClass = LosesFirstResponses
+        self.new.run("ledgerctl", "backup", "resend", *self.backup.source, "--all-ledgers", "--ids", path, "--ca", self.new.ca,
+                     "--endpoints", f"https://127.0.0.1:{proxy.server_port}", "--api-key-file", self.new.key_file)
+        self.assertGreater(len(lost), 8)
+        for path, field in (("east/accounts/seller", "balances"), ("east/accounts/seller", "frozen"), ("west/accounts/bank", "balances"),
+                            ("east", "closed_through")):
+            self.assertEqual(*(api.must("GET", "/ledgers/" + path)[field] for api in (restored, self.api)))
 
     def test_an_erasure_is_repeated_although_the_subject_has_no_key(self):
         self.begin()
