@@ -6,7 +6,9 @@
 #include <chrono>
 #include <utility>
 
+#include "absl/container/inlined_vector.h"
 #include "absl/strings/str_cat.h"
+#include "base/json/json_fields.h"
 #include "ops/ledgerctl/import/import.h"
 #include "txn/shard/placement.h"
 
@@ -16,6 +18,8 @@ namespace {
 constexpr Amount kFunds = 1'000'000'00;  // per account: a million transfers of the mean amount
 constexpr Amount kHotFunds = 1'000 * kFunds;
 constexpr uint64_t kAmountMax = 200;
+constexpr uint64_t kOrderAmountMin = 100;  // so that no share is 0
+constexpr int64_t kHoldTimeoutSeconds = 86'400;
 constexpr absl::Duration kPace = absl::Milliseconds(1);
 constexpr uint64_t kUnderWayMax = 100'000;
 constexpr int64_t kLateUs = 1'000'000;
@@ -123,6 +127,26 @@ absl::Status Load::Prepare() {
   return import.Fund();
 }
 
+absl::Status Load::PlaceFirstHolds() {
+  constexpr size_t kHoldsPerRequest = 1000;
+  while (open_holds_.size() < options_.open_holds && !options_.interrupted()) {
+    now_ms_ = WallMillis();
+    // ResultsOf takes the response for one item to be that of a single call.
+    const size_t count = std::clamp<size_t>(options_.open_holds - open_holds_.size(), 2, kHoldsPerRequest);
+    Shape shape;
+    const std::vector<ItemResult> results = ResultsOf(
+        client_.Call(BatchOf("transfers", count, [&](std::string* out) { AppendTransfer(out, &shape); })),
+        count);
+    for (const ItemResult& item : results) {
+      if (item.status != ItemStatus::kPending)
+        return absl::FailedPreconditionError(
+            absl::StrCat("a hold was not placed: ", OutcomeName(item), " ", item.code));
+    }
+    KeepPlacedHolds(std::move(shape), results);
+  }
+  return absl::OkStatus();
+}
+
 LoadResult Load::Run() {
   started_us_ = NowMicros();
   measure_us_ = started_us_ + absl::ToInt64Microseconds(options_.warmup);
@@ -171,63 +195,144 @@ void Load::StopIfDone(int64_t now_us) {
   if (Over(now_us) && under_way_ == 0 && !pacing_) client_.Stop();
 }
 
-void Load::AppendTransfer(std::string* out, Shape* shape) {
+std::pair<uint32_t, uint32_t> Load::DrawAccounts() {
   uint64_t debit = random_.Below(options_.accounts);
   uint64_t credit = random_.Below(options_.accounts - 1);
   if (credit >= debit) ++credit;
   if (options_.hot > 0) credit = options_.accounts + random_.Below(options_.hot);
   if (options_.hot_limited && random_.Chance(1, 2)) std::swap(debit, credit);
+  return {static_cast<uint32_t>(debit), static_cast<uint32_t>(credit)};
+}
+
+std::string Load::NewId(std::initializer_list<uint32_t> accounts, Shape* shape) {
+  const uint32_t debit = *accounts.begin();
   const bool placed = options_.ids == IdKind::kPlaced;
-  const std::string id = placed                          ? ids_.Make(accounts_[debit], now_ms_)
-                         : options_.ids == IdKind::kUuid ? RandomUuid(uuids_)
-                                                         : ids_.Stem(now_ms_);
-  uint32_t home = shard_of_[debit];
-  if (!placed) home = ShardOfTransaction(options_.books_ledger, id, options_.shards).value;
-  const bool apart = shard_of_[debit] != shard_of_[credit];
-  const bool away = home != shard_of_[debit] && home != shard_of_[credit];
+  std::string id = placed                          ? ids_.Make(accounts_[debit], now_ms_)
+                   : options_.ids == IdKind::kUuid ? RandomUuid(uuids_)
+                                                   : ids_.Stem(now_ms_);
+  absl::InlinedVector<uint32_t, 4> shards{
+      placed ? shard_of_[debit] : ShardOfTransaction(options_.books_ledger, id, options_.shards).value};
+  for (const uint32_t account : accounts) {
+    if (std::ranges::count(shards, shard_of_[account]) == 0) shards.push_back(shard_of_[account]);
+  }
   ++shape->transfers;
-  if (apart || away) ++shape->crossing;
-  if (apart && away) ++shape->three;
-  shape->debit = static_cast<uint32_t>(debit);
-  shape->credit = static_cast<uint32_t>(credit);
+  if (shards.size() > 1) ++shape->crossing;
+  if (shards.size() > 2) ++shape->three;
+  return id;
+}
+
+void Load::AppendTransfer(std::string* out, Shape* shape) {
+  const auto [debit, credit] = DrawAccounts();
+  const std::string id = NewId({debit, credit}, shape);
+  shape->debit = debit;
+  shape->credit = credit;
   shape->amount = 1 + random_.Below(kAmountMax);
   if (options_.events != nullptr) shape->id = id;
+  const bool holds = options_.kind == PaymentKind::kHolds;
+  if (holds) shape->holds.push_back({id, debit, credit});
   const bool details = options_.details;
   const std::string reference = details ? absl::StrCat("INV-", random_.Below(1'000'000'000)) : "";
   const std::string metadata =
       details ? absl::StrCat(R"({"channel":"web","customer":"cus_)", debit, "\"}") : "";
-  AppendTransferJson(out, {.id = id,
-                           .debit_account = accounts_[debit],
-                           .credit_account = accounts_[credit],
-                           .amount = shape->amount,
-                           .asset = options_.asset,
-                           .code = details ? "sale" : "",
-                           .reference = reference,
-                           .metadata = metadata});
+  TransferFields transfer{.id = id,
+                          .debit_account = accounts_[debit],
+                          .credit_account = accounts_[credit],
+                          .amount = shape->amount,
+                          .asset = options_.asset,
+                          .code = details ? "sale" : "",
+                          .reference = reference,
+                          .metadata = metadata};
+  transfer.pending = holds;
+  if (holds) transfer.timeout_seconds = kHoldTimeoutSeconds;
+  AppendTransferJson(out, transfer);
+}
+
+void Load::AppendOrder(std::string* out, Shape* shape) {
+  const auto [buyer, seller] = DrawAccounts();
+  uint32_t agent = buyer;
+  while (agent == buyer || agent == seller) agent = static_cast<uint32_t>(random_.Below(options_.accounts));
+  JsonFields order(out);
+  order.Text("id", NewId({buyer, seller, agent}, shape));
+  std::string* legs = order.Value("transfers");
+  legs->push_back('[');
+  JsonFields(legs)
+      .Text("name", "price")
+      .Text("debit_account", accounts_[buyer])
+      .Text("credit_account", accounts_[seller])
+      .Amount("amount", kOrderAmountMin + random_.Below(kAmountMax));
+  for (const auto& [name, share] :
+       {std::pair("fee", R"({"of":"price","fixed":"5"})"),
+        std::pair("commission", R"({"of":"price","less":["fee"],"rate":"1/10"})")}) {
+    legs->push_back(',');
+    JsonFields(legs)
+        .Text("name", name)
+        .Text("debit_account", accounts_[seller])
+        .Text("credit_account", accounts_[agent])
+        .Json("share", share);
+  }
+  legs->push_back(']');
+}
+
+ClientRequest Load::BatchOf(std::string_view array, size_t count,
+                            absl::FunctionRef<void(std::string*)> append) const {
+  ClientRequest request{HttpMethod::kPost, absl::StrCat(options_.ledger_path, "/", ToAbsl(array), "/batch")};
+  request.body.reserve(count * 150);
+  absl::StrAppend(&request.body, "{\"", ToAbsl(array), "\":[");
+  for (size_t i = 0; i < count; ++i) {
+    if (i > 0) request.body.push_back(',');
+    append(&request.body);
+  }
+  request.body.append("]}");
+  return request;
+}
+
+ClientRequest Load::CaptureOldest(Shape* shape) {
+  const auto take = [&] {
+    Hold hold = std::move(open_holds_.front());
+    open_holds_.pop_front();
+    return std::pair(NewId({hold.debit, hold.credit}, shape), std::move(hold.id));
+  };
+  if (options_.batch > 1) {
+    return BatchOf("holds", options_.batch, [&](std::string* out) {
+      const auto [id, hold] = take();
+      JsonFields(out).Text("id", id).Text("capture", hold);
+    });
+  }
+  const auto [id, hold] = take();
+  ClientRequest request{HttpMethod::kPost,
+                        absl::StrCat(options_.ledger_path, "/transfers/", hold, "/capture")};
+  AppendFollowUpJson(&request.body, {.id = id});
+  return request;
+}
+
+ClientRequest Load::NextRequest(Shape* shape) {
+  if (open_holds_.size() >= options_.open_holds + options_.batch) return CaptureOldest(shape);
+  if (options_.batch > 1)
+    return BatchOf("transfers", options_.batch, [&](std::string* out) { AppendTransfer(out, shape); });
+  const bool is_order = options_.kind == PaymentKind::kOrders;
+  ClientRequest request{HttpMethod::kPost,
+                        options_.ledger_path + (is_order ? "/transactions" : "/transfers")};
+  is_order ? AppendOrder(&request.body, shape) : AppendTransfer(&request.body, shape);
+  return request;
+}
+
+void Load::KeepPlacedHolds(Shape shape, const std::vector<ItemResult>& results) {
+  for (size_t i = 0; i < shape.holds.size(); ++i) {
+    if (results[i].status == ItemStatus::kPending || results[i].status == ItemStatus::kPosted)
+      open_holds_.push_back(std::move(shape.holds[i]));
+  }
 }
 
 void Load::SendOne(int64_t due_us, size_t loop) {
-  ClientRequest request;
-  request.method = HttpMethod::kPost;
+  Shape shape;
+  ClientRequest request = NextRequest(&shape);
   request.prefer = loop;
   if (options_.impatient) request.when_shed = WhenShed::kGiveUp;
-  Shape shape;
-  if (options_.batch == 1) {
-    request.target = absl::StrCat(options_.ledger_path, "/transfers");
-    AppendTransfer(&request.body, &shape);
-  } else {
-    request.target = absl::StrCat(options_.ledger_path, "/transfers/batch");
-    request.body.reserve(options_.batch * 150);
-    request.body.append("{\"transfers\":[");
-    for (size_t i = 0; i < options_.batch; ++i) {
-      if (i > 0) request.body.push_back(',');
-      AppendTransfer(&request.body, &shape);
-    }
-    request.body.append("]}");
-  }
   ++under_way_;
   client_.Send(std::move(request),
-               [this, due_us, loop, shape](ClientAnswer answer) { OnAnswer(due_us, loop, shape, answer); });
+               [this, due_us, loop, shape = std::move(shape)](const ClientAnswer& answer) mutable {
+                 OnAnswer(due_us, loop, std::move(shape), answer);
+               });
   if (options_.events != nullptr && options_.read_every > 0 && ++sent_ % options_.read_every == 0)
     SendRead(due_us, sent_ / options_.read_every, static_cast<uint32_t>(random_.Below(options_.accounts)));
 }
@@ -249,9 +354,9 @@ void Load::SendRead(int64_t due_us, size_t loop, uint32_t account) {
   });
 }
 
-void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer) {
+void Load::OnAnswer(int64_t due_us, size_t loop, Shape shape, const ClientAnswer& answer) {
   --under_way_;
-  result_.transfers_all += shape.transfers;
+  if (shape.holds.empty()) result_.transfers_all += shape.transfers;
   const int64_t now_us = NowMicros();
   if (options_.interrupted()) end_us_ = std::min(end_us_, now_us);
   if (options_.events != nullptr) Note(due_us, now_us, loop, shape, answer);
@@ -268,6 +373,8 @@ void Load::OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const Clien
     Count(shape, answer);
     result_.cpu_seconds = CpuSeconds() - cpu_before_;
   }
+  if (const size_t holds = shape.holds.size(); holds > 0)
+    KeepPlacedHolds(std::move(shape), ResultsOf(answer, holds));
   if (!open && !Over(now_us)) {
     now_ms_ = WallMillis();
     SendOne(now_us, loop);
@@ -293,7 +400,12 @@ void Load::Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape,
 
 void Load::Count(const Shape& shape, const ClientAnswer& answer) {
   ++result_.requests;
+  const uint64_t accepted = result_.accepted;
   for (const ItemResult& item : ResultsOf(answer, shape.transfers)) CountItem(item);
+  if (!shape.holds.empty()) {
+    result_.accepted = accepted;  // a hold counts when it is captured
+    return;
+  }
   if (!answer.failure.ok() || (options_.batch > 1 && answer.http_status != 200)) return;
   result_.transfers += shape.transfers;
   result_.crossing += shape.crossing;

@@ -1,12 +1,17 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
+#include <initializer_list>
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
+#include "absl/functional/function_ref.h"
 #include "absl/status/status.h"
 #include "absl/time/time.h"
 #include "base/random.h"
@@ -19,6 +24,13 @@
 namespace paxledger {
 
 enum class IdKind : uint8_t { kPlaced, kArbitrary, kUuid };
+
+/// What one payment of a load is. Each counts as one transfer in the results.
+enum class PaymentKind : uint8_t {
+  kTransfers,
+  kHolds,   // a hold with a timeout, and later its capture
+  kOrders,  // a price, and two shares of it that the seller pays to a third account
+};
 
 struct LoadOptions {
   std::string ledger;
@@ -33,8 +45,10 @@ struct LoadOptions {
       false;  // the hot ones have limits as well, and every transfer goes to or from one of them
   uint32_t shards = 1;
   IdKind ids = IdKind::kPlaced;
-  bool details = false;  // every transfer has a code, a reference and metadata
-  size_t batch = 1;      // transfers in one request; 1: the single call
+  PaymentKind kind = PaymentKind::kTransfers;  // kOrders: `batch` is 1, and there are at least three accounts
+  uint64_t open_holds = 0;                     // kHolds: so many stay open, and the oldest is captured next
+  bool details = false;                        // every transfer has a code, a reference and metadata
+  size_t batch = 1;                            // transfers in one request; 1: the single call
   size_t connections = 64;
   double rate = 0;  // requests a second in the open loop; 0: closed loop, one request per connection
   /// In the open loop: what is shed is not sent again, and what is due while all connections are busy is not sent.
@@ -79,9 +93,16 @@ class Load {
   /// Opens the accounts with limits on and funds each; again: no change.
   /// Errors: as BatchSender::Run, kFailedPrecondition
   [[nodiscard]] absl::Status Prepare();
+  /// Places `open_holds` holds. Errors: kFailedPrecondition  one was not placed
+  [[nodiscard]] absl::Status PlaceFirstHolds();
   LoadResult Run();
 
  private:
+  struct Hold {
+    std::string id;
+    uint32_t debit = 0;
+    uint32_t credit = 0;
+  };
   struct Shape {
     uint32_t transfers = 0;
     uint32_t crossing = 0;
@@ -90,6 +111,7 @@ class Load {
     uint32_t credit = 0;
     uint64_t amount = 0;
     std::string id;
+    std::vector<Hold> holds;  // that the request places; it then completes no payment
   };
   bool Over(int64_t now_us) const {
     return now_us >= end_us_ ||
@@ -100,8 +122,18 @@ class Load {
   void SendDue();
   bool Counts(int64_t at_us) const { return at_us >= measure_us_ && at_us < end_us_; }
   void StopIfDone(int64_t now_us);
+  ClientRequest NextRequest(Shape* shape);
+  /// `append` adds one item to the body.
+  ClientRequest BatchOf(std::string_view array, size_t count,
+                        absl::FunctionRef<void(std::string*)> append) const;
+  /// The id of a transaction between these accounts, of which the first is debited. Counts it in `shape`.
+  std::string NewId(std::initializer_list<uint32_t> accounts, Shape* shape);
+  std::pair<uint32_t, uint32_t> DrawAccounts();
   void AppendTransfer(std::string* out, Shape* shape);
-  void OnAnswer(int64_t due_us, size_t loop, const Shape& shape, const ClientAnswer& answer);
+  void AppendOrder(std::string* out, Shape* shape);
+  ClientRequest CaptureOldest(Shape* shape);
+  void KeepPlacedHolds(Shape shape, const std::vector<ItemResult>& results);
+  void OnAnswer(int64_t due_us, size_t loop, Shape shape, const ClientAnswer& answer);
   void Count(const Shape& shape, const ClientAnswer& answer);
   void CountItem(const ItemResult& item);
   void Note(int64_t due_us, int64_t now_us, size_t loop, const Shape& shape, const ClientAnswer& answer);
@@ -113,6 +145,7 @@ class Load {
   Random uuids_;  // differs between runs with the same seed
   std::vector<std::string> accounts_;
   std::vector<uint32_t> shard_of_;
+  std::deque<Hold> open_holds_;  // oldest first
   LoadResult result_;
   int64_t now_ms_ = 0;  // wall clock, for ids
   int64_t started_us_ = 0;

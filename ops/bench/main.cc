@@ -24,7 +24,8 @@
 namespace paxledger {
 namespace {
 
-constexpr absl::string_view kIdKindNames[] = {"placed", "arbitrary", "uuid"};  // by IdKind
+constexpr absl::string_view kIdKindNames[] = {"placed", "arbitrary", "uuid"};        // by IdKind
+constexpr absl::string_view kPaymentKindNames[] = {"transfers", "holds", "orders"};  // by PaymentKind
 
 constexpr std::string_view kName = "ledger-bench";
 constexpr char kHelp[] = R"(ledger-bench [flags]
@@ -35,6 +36,7 @@ If you interrupt it, it waits for the requests in progress and then reports.
 
   ledger-bench --connections 64                    closed loop, single transfers
   ledger-bench --connections 8 --batch 1000        closed loop, batches
+  ledger-bench --kind holds --batch 1000           batches of holds, and batches of their captures
   ledger-bench --rate 2000                         open loop; latency counts from each request's scheduled time
 
 Flags:
@@ -57,6 +59,9 @@ std::vector<Flag> BenchFlags() {
       {"connect-first", "", "", "open the connections before the warm-up instead of on demand"},
       {"combine", "", "", "let the client combine concurrent single transfers into one request"},
       {"batch", "N", "1", "transfers per request; 1 sends single transfers"},
+      {"kind", "transfers|holds|orders", "transfers",
+       "what counts as one transfer: a plain one, a hold with its capture, or an order with two shares"},
+      {"open-holds", "N", "0", "with --kind holds: place N holds first, and always capture the oldest"},
       {"accounts", "N", "10000", "the number of accounts to pick from"},
       {"hot", "N", "0", "every transfer credits one of N accounts without a limit; 0 picks uniformly"},
       {"hot-limited", "", "",
@@ -78,6 +83,25 @@ std::vector<Flag> BenchFlags() {
       {"reads", "N", "0", "with --events: make a strong read of an account with every Nth transfer"},
       {"no-discovery", "", "", "use only the given endpoints, not all that the cluster lists"},
   });
+}
+
+absl::Status ReadPaymentKind(const Arguments& arguments, LoadOptions* options) {
+  const auto* kind = std::ranges::find(kPaymentKindNames, arguments.Get("kind"));
+  if (kind == std::end(kPaymentKindNames))
+    return absl::InvalidArgumentError("--kind must be transfers, holds or orders");
+  options->kind = static_cast<PaymentKind>(kind - std::begin(kPaymentKindNames));
+  const absl::StatusOr<uint64_t> open_holds = arguments.GetNumber("open-holds", 0, 10'000'000);
+  if (!open_holds.ok()) return open_holds.status();
+  options->open_holds = *open_holds;
+  if (arguments.Given("open-holds") && options->kind != PaymentKind::kHolds)
+    return absl::InvalidArgumentError("--open-holds requires --kind holds");
+  if (arguments.Given("events") && options->kind != PaymentKind::kTransfers)
+    return absl::InvalidArgumentError("--events works only with --kind transfers");
+  if (options->kind == PaymentKind::kOrders &&
+      (options->batch > 1 || options->details || options->accounts < 3))
+    return absl::InvalidArgumentError(
+        "--kind orders needs at least 3 accounts, and works without --batch and --details");
+  return absl::OkStatus();
 }
 
 absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
@@ -131,6 +155,7 @@ absl::StatusOr<LoadOptions> ReadOptions(const Arguments& arguments) {
   const absl::StatusOr<absl::Duration> duration = arguments.GetDuration("duration");
   if (!duration.ok()) return duration.status();
   options.duration = *duration;
+  if (absl::Status kind = ReadPaymentKind(arguments, &options); !kind.ok()) return kind;
   return options;
 }
 
@@ -223,19 +248,21 @@ void PrintJson(const Report& r) {
       R"("accepted":%d,"refused":%d,"refused_by_code":{%s},"failed":%d,"unknown":%d,"latency_us":{%s},"crossing_fraction":%.4f,)"
       R"("three_participants_fraction":%.4f,"syncs_per_transfer":{%s},"client_cpu_us_per_request":%.1f,)"
       R"("retries":%d,"failovers":%d,"connections_opened":%d,"shed":%d,"unsent":%d,"late":%d,)"
-      R"("client_cpu_share":%.3f,"first_failure":)",
+      R"("client_cpu_share":%.3f,"kind":"%s","first_failure":)",
       r.result.accepted, r.refused(), refused, r.result.failed, r.result.unknown, latency,
       r.share(r.result.crossing), r.share(r.result.three), syncs, r.cpu_us_per_request(), counters.retries,
       counters.failovers, counters.connections, r.result.shed, r.result.unsent, r.result.late,
-      r.result.cpu_seconds / r.result.seconds);
+      r.result.cpu_seconds / r.result.seconds, kPaymentKindNames[static_cast<size_t>(r.options.kind)]);
   AppendJsonString(&out, r.result.first_failure);
   WriteJson(out + "}");
 }
 
 void PrintTable(const Report& r) {
+  const absl::string_view kind = kPaymentKindNames[static_cast<size_t>(r.options.kind)];
   std::string shape = absl::StrFormat(
       "%s loop, %d connections, %s", r.options.rate > 0 ? "open" : "closed", r.options.connections,
-      r.options.batch == 1 ? "single transfers" : absl::StrCat("batches of ", r.options.batch));
+      r.options.batch == 1 ? absl::StrCat("single ", kind) : absl::StrCat("batches of ", r.options.batch));
+  if (r.options.kind == PaymentKind::kHolds) shape.append(", each hold counted with its capture");
   if (r.options.rate > 0) absl::StrAppendFormat(&shape, ", %g requests/s scheduled", r.options.rate);
   Say("%s, %s ids, %s accounts, %.0f s\n\n", shape, kIdKindNames[static_cast<size_t>(r.options.ids)],
       Grouped(r.options.accounts), r.result.seconds);
@@ -313,6 +340,7 @@ ExitCode RunBench(const Arguments& arguments) {
   if (!arguments.Given("opened")) {
     if (const absl::Status status = load.Prepare(); !status.ok()) return ReportFailure(kName, status);
   }
+  if (const absl::Status status = load.PlaceFirstHolds(); !status.ok()) return ReportFailure(kName, status);
   if (arguments.Given("connect-first")) (*client)->Connect(share);
   Syncs syncs;
   syncs.before = ReadAllSyncs(**client);

@@ -1,11 +1,16 @@
 #!/usr/bin/env python3
 """`ledger-bench --events` is what a drill holds the books against: it must name every transfer that was sent."""
 import csv
+import json
 import os
 import unittest
 import uuid
 
 from cluster import Cluster
+
+
+def bench_result(cluster, *arguments):
+    return json.loads(cluster.ledgerctl("--json", "--accounts", "3", "--warmup", "1us", "--connections", "1", *arguments, program="ledger-bench").stdout)
 
 
 class Bench(unittest.TestCase):
@@ -42,6 +47,32 @@ class Bench(unittest.TestCase):
             self.assertEqual([uuid.UUID(transfer["id"]).version for transfer in transfers], [4] * 20)
             self.assertEqual(len({transfer["reference"] for transfer in transfers}), 10)
             self.assertEqual({transfer["metadata"]["channel"] for transfer in transfers}, {"web"})
+
+    def test_holds_are_captured_oldest_first_and_count_once(self):
+        with Cluster() as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            for batch in (1, 10):
+                cluster.call("dc1", "POST", "/v1/ledgers", {"id": f"by-{batch}"})
+                result = bench_result(cluster, "--ledger", f"by-{batch}", "--kind", "holds", "--open-holds", "25", "--batch", str(batch),
+                                      "--transfers", "60", "--details")
+                holds = cluster.call("dc1", "GET", f"/v1/ledgers/by-{batch}/transfers?code=sale&limit=1000")[1]["data"]
+                statuses = [hold["status"] for hold in sorted(holds, key=lambda hold: hold["id"]) if "follows" not in hold]
+                self.assertEqual(statuses, ["posted"] * 60 + ["pending"] * 25)
+                self.assertEqual((result["kind"], result["transfers"], result["accepted"], result["requests"]), ("holds", 60, 60, 120 // batch))
+
+    def test_an_order_pays_its_shares(self):
+        with Cluster() as cluster:
+            cluster.start()
+            cluster.wait_ready()
+            result = bench_result(cluster, "--kind", "orders", "--transfers", "5")
+            self.assertEqual((result["transfers"], result["accepted"]), (5, 5))
+            orders = {order["id"]: order["transfers"] for account in range(3) for order in
+                      cluster.call("dc1", "GET", f"/v1/ledgers/main/transactions?account=bench:{account}")[1]["data"] if len(order["transfers"]) > 1}
+            self.assertEqual(len(orders), 5)
+            for price, fee, commission in ([int(leg["amount"]) for leg in legs] for legs in orders.values()):
+                self.assertEqual(fee, 5)
+                self.assertAlmostEqual(commission, (price - fee) / 10, delta=1)
 
 
 if __name__ == "__main__":
