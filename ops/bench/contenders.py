@@ -19,6 +19,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from tigerbeetle_holds import TwoPhaseLoad
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.join(ROOT, "ops", "harness"))
@@ -28,6 +30,8 @@ WARM_UP_S = 2
 STALL_S = 0.05
 IDLE_WAIT_MAX_S = 90
 TICKS_PER_S = os.sysconf("SC_CLK_TCK")
+OPEN_HOLDS = 40_000  # more than PaxLedger applies between two checkpoints, so a capture finds its hold on disk
+HOLD_TIMEOUT_S = 86_400
 FUNDS = 1_000_000_000_000
 INDEXED_SETTINGS = {"time_zone": "Europe/Berlin", "search": {"reference": True, "amount": True}}
 CHART = {"classes": [{"match": "bench:**", "type": "liability"}]}
@@ -43,11 +47,13 @@ class Load:
     detailed: bool = False  # random UUIDs as ids, with a code, a reference and metadata
     indexed: bool = False  # in a ledger with a time zone, search and a chart; such a load must be the last one
     combined: bool = False  # the SDK combines concurrent calls; the other systems get single calls
+    holds: bool = False  # each transfer is a hold with a timeout, and its capture after OPEN_HOLDS later holds
 
     def __str__(self) -> str:
         what = "single transfers" if self.batch == 1 else f"batches of {self.batch:,}"
         hot = "hot account" if self.hot == 1 else f"{self.hot} hot accounts"
-        traits = ((hot, self.hot), ("detailed", self.detailed), ("indexed", self.indexed), ("combined", self.combined))
+        traits = ((hot, self.hot), ("detailed", self.detailed), ("indexed", self.indexed), ("combined", self.combined),
+                  ("held and captured", self.holds))
         return ", ".join([what, f"{self.in_flight} in flight", *(name for name, applies in traits if applies)])
 
 
@@ -243,6 +249,7 @@ class PaxLedger(Contender):
             self.add_indexes()
         flags = ["--hot", str(load.hot), "--hot-limited"] if load.hot else []
         flags += ["--ids", "uuid", "--details"] if load.detailed else []
+        flags += ["--kind", "holds", "--open-holds", str(OPEN_HOLDS)] if load.holds else []
         flags += ["--connect-first"]  # hundreds of TLS handshakes can outlast the warm-up; pgbench also connects before it measures
         nodes = [process.pid for process in self.cluster.processes.values()]
         details: dict[str, float] = {}
@@ -258,7 +265,7 @@ class PaxLedger(Contender):
             if load.indexed:
                 self.wait_for_indexes()
             slowdown = 1 + (time.monotonic() - ended) / (WARM_UP_S + seconds)
-            transfers = self.transactions() - before
+            transfers = (self.transactions() - before) / (2 if load.holds else 1)
             details.update({f"{cut}, ms": result["latency_us"][cut] / 1000 for cut in ("p50", "p99")})
             details["Busiest event loop, CPU µs per transfer"] = max(event_loop_seconds(pid) - loops[pid] for pid in nodes) * 1e6 / transfers
             details["Bytes written per transfer and node"] = (sum(map(bytes_written, nodes)) - written) / len(nodes) / transfers
@@ -340,7 +347,9 @@ class PostgreSql(Contender):
         accounts = self.books.accounts
         script = os.path.join(self.folder, "load.sql")
         with open(script, "w", encoding="utf-8") as file:
-            if load.batch == 1:
+            if load.holds:
+                file.write(f"select hold_batch({load.batch}, {accounts}, {HOLD_TIMEOUT_S});\nselect capture_batch({load.batch});\n")
+            elif load.batch == 1:
                 credit = f"random({accounts + 1}, {accounts + load.hot})" if load.hot else f"random(1, {accounts})"
                 file.write(f"\\set d random(1, {accounts})\n\\set c {credit}\n\\set a random(1, 200)\n"
                            "select transfer(gen_random_uuid(), :d, :c, :a);\n")
@@ -352,6 +361,8 @@ class PostgreSql(Contender):
     def run(self, load: Load, seconds: int) -> Figure:
         if load.indexed:
             self.sql("-f", os.path.join(HERE, "ledger_indexes.sql"), "-c", "checkpoint")
+        if load.holds:
+            self.sql("-c", f"select hold_batch({OPEN_HOLDS}, {self.books.accounts}, {HOLD_TIMEOUT_S})", "-c", "analyze holds")
         self.pgbench(load, ["-T", str(WARM_UP_S)])
 
         def work() -> tuple[float, float]:
@@ -395,7 +406,7 @@ class Etcd(Contender):
         until(lambda: self.control("endpoint", "health").returncode == 0, 60, "etcd is healthy")
 
     def takes(self, load: Load) -> bool:
-        return load.batch == 1 and load.hot == 0 and load.in_flight > 1
+        return load.batch == 1 and load.hot == 0 and load.in_flight > 1 and not load.holds
 
     def run(self, load: Load, seconds: int) -> Figure:
         """Its load lasts 60 s, whatever is asked for, and has at least as many clients."""
@@ -422,6 +433,7 @@ class TigerBeetle(Contender):
             raise Unavailable(f"{program} is not an executable file")
         super().__init__()
         self.program = os.path.abspath(program)
+        self.client_library = os.path.join(os.path.dirname(self.program), "libtb_client.so")
         self.ports = free_ports(3)
         self.books = Books(0, 0)
 
@@ -440,7 +452,7 @@ class TigerBeetle(Contender):
             self.benchmark(Load(self.BATCH_MAX, 1), books.transfers)
 
     def takes(self, load: Load) -> bool:
-        return load.in_flight <= self.CLIENTS_MAX and not load.detailed
+        return load.in_flight <= self.CLIENTS_MAX and not load.detailed and (not load.holds or os.path.exists(self.client_library))
 
     def benchmark(self, load: Load, transfers: int) -> float:
         return float(re.findall(r"load accepted = (\d+) tx/s", self.benchmark_output(load, transfers))[0])
@@ -457,6 +469,10 @@ class TigerBeetle(Contender):
         return done.stdout + done.stderr
 
     def run(self, load: Load, seconds: int) -> Figure:
+        if load.holds:
+            holds = TwoPhaseLoad(self.client_library, ",".join(map(str, self.ports)), self.books.accounts, load.batch, HOLD_TIMEOUT_S)
+            holds.prepare(FUNDS, OPEN_HOLDS)
+            return self.measure([process.pid for process in self.processes], lambda: holds.run(load.in_flight, WARM_UP_S, seconds))
         rate = self.benchmark(load, min(200 * load.batch, 200_000))
         transfers = max(load.batch * load.in_flight, int(rate * seconds))
         return self.measure([process.pid for process in self.processes], lambda: (self.benchmark(load, transfers), transfers))

@@ -3,7 +3,9 @@ create table accounts (
   id integer primary key,
   debits bigint not null default 0,
   credits bigint not null default 0,
-  check (debits <= credits)
+  debits_pending bigint not null default 0,
+  credits_pending bigint not null default 0,
+  check (debits + debits_pending <= credits)
 ) with (fillfactor = 80);
 
 create table transfers (
@@ -59,3 +61,54 @@ begin
            group by id) as moved
    where accounts.id = moved.id;
 end $$;
+
+-- Open holds can be found by account and by expiry. A hold stays after its capture, so that its id has one effect.
+create table holds (
+  id uuid primary key,
+  debit integer not null references accounts,
+  credit integer not null references accounts,
+  amount bigint not null check (amount > 0),
+  expires_at timestamptz not null,
+  capture uuid
+);
+create index on holds (debit) where capture is null;
+create index on holds (credit) where capture is null;
+create index on holds (expires_at) where capture is null;
+
+-- Adds the amounts to the accounts' pending totals p_pending times, and to their posted totals p_posted times.
+create function book(p_debits integer[], p_credits integer[], p_amounts bigint[], p_pending integer, p_posted integer) returns void
+language plpgsql as $$
+begin
+  perform 1 from accounts where id = any (p_debits || p_credits) order by id for no key update;
+  update accounts set debits = accounts.debits + p_posted * moved.debits, credits = accounts.credits + p_posted * moved.credits,
+                      debits_pending = debits_pending + p_pending * moved.debits, credits_pending = credits_pending + p_pending * moved.credits
+    from (select id, sum(debits) as debits, sum(credits) as credits
+            from (select d as id, a as debits, 0 as credits from unnest(p_debits, p_amounts) as t (d, a)
+                  union all
+                  select c, 0, a from unnest(p_credits, p_amounts) as t (c, a)) as legs
+           group by id) as moved
+   where accounts.id = moved.id;
+end $$;
+
+create function hold_batch(p_count integer, p_accounts integer, p_timeout_seconds integer) returns void
+language sql as $$
+  with placed as (
+    insert into holds (id, debit, credit, amount, expires_at)
+      select gen_random_uuid(), 1 + floor(random() * p_accounts), 1 + floor(random() * p_accounts), 1 + floor(random() * 200),
+             now() + make_interval(secs => p_timeout_seconds)
+        from generate_series(1, p_count)
+      returning debit, credit, amount)
+  select book(array_agg(debit), array_agg(credit), array_agg(amount), 1, 0) from placed
+$$;
+
+-- Captures the oldest holds that no other client is capturing.
+create function capture_batch(p_count integer) returns void
+language sql as $$
+  with captured as (
+    update holds set capture = gen_random_uuid()
+     where id = any (array(select id from holds where capture is null and expires_at > now()
+                            order by expires_at limit p_count for update skip locked))
+    returning capture, debit, credit, amount),
+  posted as (insert into transfers (id, debit, credit, amount) select * from captured returning debit, credit, amount)
+  select book(array_agg(debit), array_agg(credit), array_agg(amount), -1, 1) from posted
+$$;
