@@ -66,6 +66,7 @@ paxledger_fuzz(warehouse_fuzz.cc warehouse warehouse_io warehouse_usage client_c
 paxledger_fuzz(webhook_fuzz.cc api api_webhooks)
 paxledger_fuzz(reconciliation_settings_fuzz.cc reconciliation api_handlers)
 paxledger_fuzz(worksheet_fuzz.cc reconciliation audit_reconcile)
-target_sources(backup_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/backup/resend/id_list.cc)
+target_sources(backup_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/backup/copy/copy_position.cc
+                                   ${PROJECT_SOURCE_DIR}/backup/resend/id_list.cc)
 target_sources(doctor_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/ops/ledgerctl/cluster/doctor_checks.cc)
 target_sources(leg_words_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/ops/ledgerctl/payments/leg_words.cc)
