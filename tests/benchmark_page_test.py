@@ -43,7 +43,7 @@ class Publish(unittest.TestCase):
     def setUp(self):
         self.tree = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in (PAGE, "README.md", "ops/harness/local_cluster.py",
-                     *(f"ops/bench/{file}" for file in ("publish", "contenders.py", "page_blocks.py", "sections.py"))):
+                     *(f"ops/bench/{file}" for file in ("publish", "contenders.py", "page_blocks.py", "sections.py", "tigerbeetle_holds.py"))):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.tree / name)
         for program in ("ledgerd", "ledgerctl", "ledger-bench"):

@@ -21,7 +21,7 @@ class Section:
 
 
 SECTIONS = {
-    "comparison": Section("compare --rounds 3 --seconds 3 --only paxledger,postgresql,tigerbeetle --loads '^(?!.*512)'",
+    "comparison": Section("compare --rounds 3 --seconds 3 --only paxledger,postgresql,tigerbeetle --loads '^(?!.*(512|held))'",
                           "--rounds 1 --seconds 1 --accounts 100 --loads 'single transfers, 1 in flight'", 11, (0, 1), main=True,
                           peers=("PostgreSQL", "TigerBeetle")),
     "latency": Section("latency --rounds 1", "", 2, main=True, peers=("TigerBeetle",)),
@@ -29,6 +29,8 @@ SECTIONS = {
                       picture=("growth.svg", "Transfers per second for each million transfers")),
     "scale": Section("scale", "--nodes 1,2 --seconds 1", 3, (0, 1), main=True,
                      picture=("scale.svg", "CPU time of the busiest event loop per transfer")),
+    "holds": Section("compare --rounds 2 --seconds 5 --only paxledger,postgresql,tigerbeetle --loads held", "--rounds 1 --seconds 1", 2,
+                     peers=("PostgreSQL", "TigerBeetle")),
     "spread": Section(f"compare --spread --rounds 2 --seconds 3 --only paxledger,tigerbeetle {BATCHES}", "--rounds 1 --seconds 1", 3,
                       peers=("TigerBeetle",)),
     "million": Section(f"compare --accounts 10000,1000000 --memory-mib 1024 --rounds 1 --seconds 12 --only paxledger {BATCHES}",

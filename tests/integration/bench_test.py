@@ -10,7 +10,8 @@ from cluster import Cluster
 
 
 def bench_result(cluster, *arguments):
-    return json.loads(cluster.ledgerctl("--json", "--accounts", "3", "--warmup", "1us", "--connections", "1", *arguments, program="ledger-bench").stdout)
+    done = cluster.ledgerctl("--json", "--accounts", "3", "--warmup", "1us", "--connections", "1", *arguments, program="ledger-bench")
+    return json.loads(done.stdout)
 
 
 class Bench(unittest.TestCase):
