@@ -148,12 +148,12 @@ class Fleet(unittest.TestCase):
         self.assertEqual(logged("undone"), [])
         self.assertEqual(len(self.ctl("history").splitlines()), 3)
 
-        self.ctl("set", "request.timeout_ms=5500", "--at-once")
+        self.ctl("set", "request.timeout_ms=200", "--at-once")
         for name in ("dc2", "dc3"):
             cluster.processes[name].send_signal(signal.SIGSTOP)
         began = time.monotonic()
         self.assertIn(cluster.call("dc1", "POST", TRANSFERS, PAYMENT)[0], (202, 503))
-        self.assertGreater(time.monotonic() - began, 5.2, "it gave up at the default of 5 s")
+        self.assertLess(time.monotonic() - began, 0.9, "it waited until the node noticed the lost majority, which takes a second")
         status, problem = cluster.call("dc1", "PUT", "/v1/cluster/settings/log.requests", {"value": "1", "at_once": True})
         self.assertEqual((status, problem["retryable"]), (503, False), "it may come into force when the others are back")
         until(lambda: "NoQuorum" in [alert["name"] for alert in self.read("/v1/alerts")], 20, "the node says what is wrong")
