@@ -101,8 +101,8 @@ class SeededHistories(Restores):
             if name.startswith("!/"):
                 named[ledger, subject.split("/")[0]].add(kind)
                 named[ledger, ""].add(kind)
-            for approval in re.findall(r"approval get (\w+)", line):
-                named[ledger, approval].add("request_approval")
+            for approval, its_ledger in re.findall(r"approval get (\w+)(?: --ledger ([\w-]+))?", line):
+                named[its_ledger or ledger, approval].add("request_approval")
             for row in rows:
                 if (row["ledger"], row["transaction_id"]) == (ledger, name):
                     for key in ((ledger, name), (row["debit_ledger"], row["debit_account"]), (row["credit_ledger"], row["credit_account"])):
