@@ -5,6 +5,7 @@
 
 #include "absl/container/flat_hash_map.h"
 #include "absl/strings/str_cat.h"
+#include "absl/strings/str_format.h"
 #include "absl/strings/str_replace.h"
 #include "backup/resend/recorded_request.h"
 #include "base/digest.h"
@@ -149,6 +150,18 @@ RecordedTransaction OneDayLater(RecordedTransaction refund, const Calendar& cale
   return refund;
 }
 
+std::string SettingsWithEndOf(Date day, const Calendar& calendar) {
+  constexpr int64_t kHour = 60;
+  const int64_t late_minutes = (calendar.EndOf(day).value - Calendar{}.EndOf(day).value) / 60'000'000;
+  // `day_ends` is at most 12 hours from midnight. The names of these zones have the opposite sign.
+  const auto [zone, ahead] = late_minutes < -12 * kHour  ? std::pair("Etc/GMT-14", 14 * kHour)
+                             : late_minutes < 12 * kHour ? std::pair("UTC", int64_t{0})
+                                                         : std::pair("Etc/GMT+12", -12 * kHour);
+  const int64_t minute = (late_minutes + ahead + 24 * kHour) % (24 * kHour);
+  return absl::StrFormat(R"({"time_zone":"%s","day_ends":"%02d:%02d"})", zone, minute / kHour,
+                         minute % kHour);
+}
+
 std::vector<uint32_t> WavesOf(const std::vector<RecordedTransaction>& in_order) {
   std::vector<uint32_t> waves;
   absl::flat_hash_map<std::string_view, uint32_t> next_wave;  // by transaction, or by settled account
@@ -157,7 +170,8 @@ std::vector<uint32_t> WavesOf(const std::vector<RecordedTransaction>& in_order) 
   std::vector<std::string_view> keys;
   for (const RecordedTransaction& recorded : in_order) {
     const Transaction& transaction = recorded.transaction;
-    keys = {transaction.id, transaction.derived->order};
+    // A refund of a capture changes how a refund of its order is split.
+    keys = {transaction.id, transaction.derived->order, recorded.first_order};
     for (const Transfer& transfer : transaction.transfers) {
       keys.insert(keys.end(), {TransactionPart(transfer.of), TransactionPart(transfer.extras->payment)});
       if (transfer.amount_mode == AmountMode::kSettle || transfer.extras->of_settlement.any())

@@ -44,6 +44,9 @@ void JoinHeldLeg(RecordedTransaction leg, RecordedTransaction* order);
 /// The same refund on the next business day.
 RecordedTransaction OneDayLater(RecordedTransaction refund, const Calendar& calendar);
 
+/// A change of a ledger's settings, after which `day` ends when it does in `calendar`.
+std::string SettingsWithEndOf(Date day, const Calendar& calendar);
+
 /// Gives each transaction the number of its wave. Those of one wave can take effect in any order, once all earlier waves have.
 std::vector<uint32_t> WavesOf(const std::vector<RecordedTransaction>& in_order);
 

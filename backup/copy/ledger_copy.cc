@@ -121,7 +121,10 @@ class CopyRun {
         .Flag("allow_caller", true)
         .Text("copy_of", options_.ledger);
     if (absl::Status suspended = SetStatus(std::move(suspend)); !suspended.ok()) return suspended;
-    if (source_.rules().version == 0) return absl::OkStatus();
+    return source_.rules().version == 0 ? absl::OkStatus() : SetSettings();
+  }
+
+  absl::Status SetSettings() {
     return Call("the ledger's settings", {HttpMethod::kPatch, Path(), LedgerSettingsJson(source_.rules())});
   }
 
@@ -275,10 +278,28 @@ class CopyRun {
       for (RecordedChange change : source_.changes()) {
         if (change.kind != kind) continue;
         change.ledger = options_.copy;
-        if (absl::Status sent = sender.Send(change, ""); !sent.ok()) return sent;
+        absl::Status sent =
+            kind == CopiedKind::kPeriod ? ClosePeriod(sender, change) : sender.Send(change, "");
+        if (!sent.ok()) return sent;
       }
     }
     return absl::OkStatus();
+  }
+
+  /// The source may have closed the period under an earlier calendar, by which it was over sooner.
+  absl::Status ClosePeriod(ChangeSender& sender, const RecordedChange& period) {
+    ClientRequest dry_run = RequestOf(period, options_.copy);
+    dry_run.target.append("?dry_run=true");
+    absl::CivilDay day;
+    if (ProblemCode(client_.Call(std::move(dry_run)).body) != "period_not_over" ||
+        !absl::ParseCivilTime(period.subject, &day))
+      return sender.Send(period, "");
+    const Date through{static_cast<int32_t>(day - absl::CivilDay(1970, 1, 1))};
+    absl::Status done =
+        Call("the calendar of a closed period",
+             {HttpMethod::kPatch, Path(), SettingsWithEndOf(through, source_.rules().calendar)});
+    if (done.ok()) done = sender.Send(period, "");
+    return done.ok() ? SetSettings() : done;
   }
 
   absl::Status Finish() {

@@ -230,6 +230,10 @@ absl::Status SourceLedger::Complete(const std::string& stored_ledger, SourceTran
     status.Update(found.status());
     return found.ok() && found->has_value() ? (*found)->transfers.front() : Transfer{};
   };
+  for (std::string id(FollowedTransaction(transaction)); !id.empty();) {
+    source->recorded.first_order = id;
+    id = TransactionPart(FollowedId(find(id)));
+  }
   Transfer& first = transaction.transfers.front();
   if (const std::string scheduled = first.extras->plan; !scheduled.empty()) {
     transaction.id = first.id = scheduled;

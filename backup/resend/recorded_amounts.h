@@ -17,8 +17,9 @@ struct RecordedTransaction {
   std::vector<Amount> amounts{};        // that each transfer moved or held
   std::vector<std::string> original{};  // see RequestOf
   std::vector<std::string>
-      legs{};          // of a request on an order: the leg of the order that each transfer acts on
-  OrderTerms terms{};  // of the order that it adjusts
+      legs{};                 // of a request on an order: the leg of the order that each transfer acts on
+  OrderTerms terms{};         // of the order that it adjusts
+  std::string first_order{};  // in a copy: where the chain of transactions that it follows begins
 };
 
 /// Whether the request's amounts depend on the state, as with `up_to`, `settle`, `rest` or sources, and the response shows other amounts than the recorded ones.

@@ -120,6 +120,19 @@ class Copies(unittest.TestCase):
         expires = datetime.datetime.fromisoformat(self.api.must("GET", COPY + "/transfers/held")["expires_at"])
         self.assertTrue(0 < expires.timestamp() - time.time() <= 600, expires)
 
+    def test_a_period_is_closed_although_its_day_goes_on_in_the_newest_calendar(self):
+        midnight = datetime.datetime.now(datetime.UTC).replace(hour=0, minute=0, second=0, microsecond=0)
+        self.begin(midnight.timestamp() + 3600 - time.time())
+        yesterday = str(midnight.date() - datetime.timedelta(days=1))
+        self.pay("first", effective_date=yesterday)
+        until(lambda: self.api.call("POST", SHOP + "/periods", {"through": yesterday})[0] in (200, 201), 30, "the period closes")
+        self.api.must("PATCH", SHOP, {"time_zone": "Pacific/Pago_Pago"})
+        self.back_up()
+        self.copy()
+        source, copy = ([self.api.must("GET", ledger)[name] for name in ("time_zone", "day_ends", "closed_through")]
+                        + [self.api.must("GET", f"{ledger}/periods/{yesterday}")["ends_at"]] for ledger in (SHOP, COPY))
+        self.assertEqual(copy, source)
+
     def test_old_history_uses_up_no_spending_limit(self):
         self.begin(-40 * 86400)
         limits = {"daily": {"day": "1000"}, "monthly": {"month": "1000"}, "both": {"day": "1000", "month": "2000"}, "held": {"day": "1000"}}

@@ -140,6 +140,26 @@ TEST(CopyWaves, WhatFollowsATransactionComesInALaterWave) {
               ElementsAre(0, 1, 0, 2, 2, 0));
 }
 
+TEST(WavesOf, RefundsOfAnOrderAndOfItsCaptureKeepTheirOrder) {
+  const auto refund_of = [](const std::string& id, const std::string& capture) {
+    Transfer transfer;
+    transfer.of = capture + "~0";
+    return RecordedTransaction{.transaction = {"shop", id, {transfer}}, .first_order = "order"};
+  };
+  EXPECT_THAT(WavesOf({refund_of("a", "first"), refund_of("b", "second")}), ElementsAre(0, 1));
+}
+
+TEST(SettingsWithEndOf, ReachEveryEndThatACalendarCanHave) {
+  const auto at = [](int64_t minutes) {
+    return SettingsWithEndOf(Date{20'000}, {.zone = "", .shifts = {{Date{0}, minutes * 60'000'000}}});
+  };
+  EXPECT_EQ(at(-26 * 60), R"({"time_zone":"Etc/GMT-14","day_ends":"12:00"})");
+  EXPECT_EQ(at(-13 * 60), R"({"time_zone":"Etc/GMT-14","day_ends":"01:00"})");
+  EXPECT_EQ(at(-90), R"({"time_zone":"UTC","day_ends":"22:30"})");
+  EXPECT_EQ(at(0), R"({"time_zone":"UTC","day_ends":"00:00"})");
+  EXPECT_EQ(at(23 * 60 + 59), R"({"time_zone":"Etc/GMT+12","day_ends":"11:59"})");
+}
+
 TEST(CopyPosition, AnyDamageIsNoticed) {
   const CopyPosition position{"id", 7, Cut{{{LogIndex{3}, Sha256("a"), Sha256("b"), 9}}, 8}, "at", true};
   const std::string bytes = EncodeCopyPosition(position);
