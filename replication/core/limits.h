@@ -35,6 +35,7 @@ inline constexpr uint64_t kBackfillBytesPerSecond = 256 << 20;
 inline constexpr size_t kBackfillShardsMax = 2;  // at a time
 inline constexpr uint64_t kScrubBytesPerSecond = 4 << 20;
 inline constexpr size_t kInstallsMax = 4;               // snapshots that a node takes at a time
+inline constexpr int64_t kOutcomeNoticeUs = 2'000;      // see consensus.md rule 3
 inline constexpr int64_t kLazyCommandDelayUs = 10'000;  // how long a lazy command waits for company
 inline constexpr int64_t kClockSkewMaxUs = 500'000;     // transactions.md rule 9
 

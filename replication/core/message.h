@@ -37,11 +37,12 @@ struct PaxosMessage {
   Digest proposed_digest;
   SharedBytes
       value;  // of the proposal, or else of `mine.accepted`; null where the receiver is known to hold it
-  bool partial = false;  // `mine` may lack what was promised or accepted (consensus.md rule 24)
-  bool by_all = false;   // all members promised the ballot of the proposal
-  bool ask = false;      // the receiver answers even if it has nothing new
-  LogIndex chosen;       // everything up to here is chosen at the sender...
-  Digest chosen_digest;  // ...and this is the digest of the value at `chosen`; none at index 0
+  bool partial = false;         // `mine` may lack what was promised or accepted (consensus.md rule 24)
+  bool by_all = false;          // all members promised the ballot of the proposal
+  bool votes_to_owner = false;  // only the proposer needs the vote; it will tell the outcome (rule 3)
+  bool ask = false;             // the receiver answers even if it has nothing new
+  LogIndex chosen;              // everything up to here is chosen at the sender...
+  Digest chosen_digest;         // ...and this is the digest of the value at `chosen`; none at index 0
 };
 
 /// Asks for chosen entries from..to.

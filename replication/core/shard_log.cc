@@ -42,6 +42,7 @@ Effects ShardLog::Step(const ShardLogEvent& event, const Moment& moment) {
   moment_ = moment;
   Effects out;
   std::visit([&](const auto& e) { On(e, out); }, event);
+  SendNoticeIfDue(out);
   PlanWake(out);
   CheckInvariants();
   return out;
@@ -86,6 +87,7 @@ void ShardLog::On(const event::Received& e, Effects& out) {
   slot.Merge(e.from, m.mine);
   slot.peer(e.from).partial = m.partial;
   HoldValue(slot, m);
+  if (!m.proposed.none()) slot.votes_to_owner = m.votes_to_owner;
   if (Bug("consensus.old_members_counted")) CountVotes(slot);
   if (may_vote() && ConsiderVote(m.index, slot, m)) {
     Persist(m.index, slot, out);
@@ -202,6 +204,16 @@ void ShardLog::On(const event::Vouched& e, Effects& out) {
   if (HeldBack(Next(chosen_))) Mark("shard_log.held_back");
   AnswerEarlierPrepare(out);
   MaybePropose(out);
+}
+
+bool ShardLog::owes_outcome() const {
+  return notice_at_us_ != 0 ||
+         (!batches_.empty() && !slots_.empty() && slots_.begin()->second.votes_to_owner);
+}
+
+void ShardLog::On(const event::OutcomeWanted&, Effects&) {
+  if (notice_at_us_ != 0) notice_at_us_ = moment_.now_us;
+  if (!batches_.empty()) batches_.front().is_awaited = true;
 }
 
 bool ShardLog::vouched() const {
@@ -359,6 +371,7 @@ void ShardLog::SendTo(ReplicaId to, LogIndex index, Slot& slot, Reason reason, E
     m.proposed = slot.latest().accepted;
     m.proposed_digest = slot.latest().digest;
     m.by_all = proposing && by_all_;
+    m.votes_to_owner = slot.votes_to_owner && m.proposed == BallotZero();
     wanted = m.proposed_digest;
   } else if (reason == Reason::kAnswer && m.mine.promised > m.mine.accepted) {
     // An answer to a Prepare carries the value that the proposer may have to complete.
@@ -376,25 +389,45 @@ void ShardLog::SendTo(ReplicaId to, LogIndex index, Slot& slot, Reason reason, E
 
 void ShardLog::SendToAll(LogIndex index, Slot& slot, Reason reason, Effects& out) {
   slot.sent_at_us = moment_.now_us;
+  if (may_vote()) notice_at_us_ = 0;  // every message says what is chosen
   for (ReplicaId member : configuration_.members) {
     if (member != options_.self) SendTo(member, index, slot, reason, out);
   }
 }
 
-// Rule 3: every replica reports its vote to all others, so that each learns the outcome by itself. The owner's vote only makes that
-// faster, so it is left out where no other replica waits for the entry. To the protocol, that is a lost message.
-void ShardLog::ReportVote(LogIndex index, Slot& slot, Effects& out) {
+bool ShardLog::IsOnlyAwaitedHere(LogIndex index) const {
   const auto is_local = [](const PendingCommand& command) { return command.hops == 0; };
-  const bool is_needless = moment_.acceptors_are_near && slot.durable().accepted == BallotZero() &&
-                           !WantsChange() && !batches_.empty() && batches_.front().index == index &&
-                           std::ranges::all_of(batches_.front().commands, is_local);
-  if (!is_needless) return SendToAll(index, slot, Reason::kReport, out);
-  Mark("shard_log.own_vote_left_out");
+  return moment_.acceptors_are_near && !WantsChange() && !batches_.empty() &&
+         batches_.front().index == index && std::ranges::all_of(batches_.front().commands, is_local);
+}
+
+// Rule 3: every replica reports its vote to all others, so that each learns the outcome by itself. That only makes it faster, so reports
+// to replicas that do not wait for the entry can be left out. To the protocol, those are lost messages.
+void ShardLog::ReportVote(LogIndex index, Slot& slot, Effects& out) {
+  const Ballot ballot = slot.durable().accepted;
+  const bool is_own = ballot == BallotZero();
+  if (is_own ? !IsOnlyAwaitedHere(index) : !slot.votes_to_owner || ballot.round() != 0)
+    return SendToAll(index, slot, Reason::kReport, out);
+  if (is_own) {
+    Mark("shard_log.own_vote_left_out");
+  } else {
+    Mark("shard_log.voted_to_owner");
+    slot.sent_at_us = moment_.now_us;
+  }
   for (const ReplicaId member : configuration_.members) {
     if (member == options_.self) continue;
+    if (member == ballot.replica()) SendTo(member, index, slot, Reason::kReport, out);
     PeerView& peer = slot.peer(member);
     peer.told = slot.durable();
     peer.was_told = true;
+  }
+}
+
+void ShardLog::SendNoticeIfDue(Effects& out) {
+  if (notice_at_us_ == 0 || moment_.now_us < notice_at_us_) return;
+  notice_at_us_ = 0;
+  for (const ReplicaId member : configuration_.members) {
+    if (member != options_.self) SendChosenHint(member, chosen_, out);
   }
 }
 
@@ -464,6 +497,7 @@ void ShardLog::PlanWake(Effects& out) const {
     }
   }
   wake(EarliestAhead());
+  if (notice_at_us_ != 0) wake(notice_at_us_);
   if (peer_chosen_ > chosen_) {
     wake(std::max(behind_since_us_ + Patience(),
                   fetched_at_us_ == 0 ? 0 : fetched_at_us_ + FetchAgainAfter()));

@@ -105,16 +105,18 @@ struct PeerUp {
 struct Retired {};
 /// The process of another member may have forgotten what it said, and asks (rule 23).
 struct Asked {};
+/// A member runs a barrier, so it should not wait for the outcome of an entry whose votes came only here (rule 3).
+struct OutcomeWanted {};
 /// All members have answered what this replica asked.
 struct Vouched {
   Forgotten forgotten;
 };
 }  // namespace event
 
-using ShardLogEvent =
-    std::variant<event::Tick, event::Received, event::Proposed, event::Persisted, event::Learned,
-                 event::CompletionWanted, event::HandOver, event::ChangeMembers, event::Installed,
-                 event::ToldChosen, event::PeerUp, event::Retired, event::Asked, event::Vouched>;
+using ShardLogEvent = std::variant<event::Tick, event::Received, event::Proposed, event::Persisted,
+                                   event::Learned, event::CompletionWanted, event::HandOver,
+                                   event::ChangeMembers, event::Installed, event::ToldChosen, event::PeerUp,
+                                   event::Retired, event::Asked, event::Vouched, event::OutcomeWanted>;
 
 /// One row of the log as it must stand on disk.
 struct RecordWrite {
@@ -202,6 +204,8 @@ class ShardLog {
   bool voting() const { return voting_; }
   size_t queued_bytes() const { return queued_bytes_; }
   bool idle() const { return phase_ == Phase::kIdle && queue_.empty() && batches_.empty(); }
+  /// False: event::OutcomeWanted would do nothing.
+  bool owes_outcome() const;
   Owner self() const { return {options_.self, options_.incarnation}; }
   /// Everything that the log will do depends on what this writes, its options and its random source.
   void WriteState(StateWriter& out) const;
@@ -220,6 +224,7 @@ class ShardLog {
     std::vector<PendingCommand> commands;
     int64_t made_us = 0;
     LogIndex window_end;
+    bool is_awaited = false;  // by a barrier of another member
   };
 
   void On(const event::Tick&, Effects& out);
@@ -236,6 +241,7 @@ class ShardLog {
   void On(const event::Retired&, Effects& out);
   void On(const event::Asked&, Effects& out);
   void On(const event::Vouched& e, Effects& out);
+  void On(const event::OutcomeWanted&, Effects& out);
 
   /// Its record there may lack what it promised or accepted (rule 24).
   bool HeldBack(LogIndex index) const { return index <= options_.forgotten.through; }
@@ -314,7 +320,10 @@ class ShardLog {
   void Persist(LogIndex index, Slot& slot, Effects& out);
   void SendTo(ReplicaId to, LogIndex index, Slot& slot, Reason reason, Effects& out);
   void SendToAll(LogIndex index, Slot& slot, Reason reason, Effects& out);
+  /// Only this replica waits for the entry that it has proposed at `index`.
+  bool IsOnlyAwaitedHere(LogIndex index) const;
   void ReportVote(LogIndex index, Slot& slot, Effects& out);
+  void SendNoticeIfDue(Effects& out);
   void SendChosenHint(ReplicaId to, LogIndex index, Effects& out) const;
   void Retransmit(Effects& out);
   void RetransmitSlot(LogIndex index, Slot& slot, Effects& out);
@@ -354,6 +363,8 @@ class ShardLog {
   // How long entries of this replica took until they were chosen.
   int64_t last_commit_us_ = 0;
   LeastLately least_commit_us_;
+  int64_t busy_until_us_ = 0;  // a proposal before this time follows the last entry closely
+  int64_t notice_at_us_ = 0;   // when the members must hear what is chosen; 0: they have
   CommandQueue queue_;
   size_t queued_bytes_ = 0;
   size_t urgent_ = 0;               // commands in the queue that are not lazy

@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/mark.h"
 #include "base/planted.h"
+#include "replication/core/limits.h"
 #include "replication/core/shard_log.h"
 
 namespace paxledger {
@@ -96,6 +97,8 @@ void ShardLog::BecomeChosen(LogIndex index, SharedBytes value, const Digest& dig
   window_end_ = LogIndex{index.value + head.window};
   highest_seen_ = std::max(highest_seen_, index);
   if (members.has_value()) ComeIntoForce(*std::move(members), next_serial_ - 1);
+  if (slot.votes_to_owner && !batches_.empty() && slot.latest().accepted == BallotZero())
+    notice_at_us_ = moment_.now_us + (batches_.front().is_awaited ? 0 : limits::kOutcomeNoticeUs);
   slots_.erase(index.value);
   lost_ballots_ = 0;
   out.apply.push_back({index, std::move(value), digest});
@@ -111,6 +114,7 @@ void ShardLog::SettleBatch(LogIndex index, const Digest& digest, Effects&) {
   if (batch.digest == digest) {
     last_commit_us_ = std::max<int64_t>(moment_.now_us - batch.made_us, 0);
     least_commit_us_.Add(last_commit_us_);
+    if (moment_.acceptors_are_near) busy_until_us_ = moment_.now_us + limits::kOutcomeNoticeUs;
     // One that was already under way when the hand-over was wished for does not carry it: the next one does.
     if (hand_over_ == PeekEnvelope(*batch.value).owner) hand_over_.reset();
     return;

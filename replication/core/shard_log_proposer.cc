@@ -58,6 +58,9 @@ void ShardLog::ProposeFast(LogIndex index, Slot& slot, Effects& out) {
   by_all_ = false;
   phase_ = Phase::kProposing;
   slot.Accept(ballot_, batch.digest, batch.value);
+  // It saves messages only if the next proposal comes before the notice. Acceptors apply bulk work while the owner does.
+  slot.votes_to_owner = moment_.now_us < busy_until_us_ && IsOnlyAwaitedHere(index) &&
+                        std::ranges::count(batch.commands, Urgency::kBulk, &PendingCommand::urgency) == 0;
   highest_seen_ = std::max(highest_seen_, index);
   Persist(index, slot, out);
   SendToAll(index, slot, Reason::kReport, out);  // early (rule 3): no vote of ours until it is durable

@@ -72,9 +72,10 @@ class Slot {
 
   /// Set once the index is known to be chosen while its value is not here yet.
   std::optional<Digest> decided;
-  int64_t touched_at_us = 0;  // when the newest record changed
-  int64_t sent_at_us = 0;     // when we last sent something that waits for an answer
-  uint32_t unanswered = 0;    // how often that was sent again
+  bool votes_to_owner = false;  // of the proposal at ballot 0: see PaxosMessage
+  int64_t touched_at_us = 0;    // when the newest record changed
+  int64_t sent_at_us = 0;       // when we last sent something that waits for an answer
+  uint32_t unanswered = 0;      // how often that was sent again
 
   /// `Check`s what must hold of every record.
   void CheckInvariants() const;

@@ -58,6 +58,7 @@ void Slot::WriteState(StateWriter& out) const {
     out.Value(view->offered);
   }
   out.Value(decided.value_or(Digest()));
+  out.Number(votes_to_owner ? 1 : 0);
   out.Time(touched_at_us);
   out.Time(sent_at_us);
   out.Tries(unanswered);
@@ -97,9 +98,13 @@ void ShardLog::WriteState(StateWriter& out) const {
   for (const Batch& batch : batches_) {
     out.Number(batch.index.value);
     out.Value(batch.digest);
+    out.Number(batch.is_awaited ? 1 : 0);
     for (const PendingCommand& command : batch.commands) WriteCommand(command, out);
   }
   out.Number(window_end_.value);
+  out.Time(busy_until_us_);
+  out.Number(notice_at_us_ != 0 ? 1 : 0);
+  out.Time(notice_at_us_);
   out.Time(waited_at_us_);
   out.Time(contested_until_us_);
   out.Number(complete_through_.value);

@@ -12,8 +12,9 @@ constexpr int64_t kBarrierTickUs = 5'000;
 
 void Replica::State::Handle(ReplicaId from, BarrierRequest& request) {
   if (!ready_ || !shards.Has(request.shard)) return;
-  const ShardReplica& shard = shards[request.shard];
+  ShardReplica& shard = shards[request.shard];
   if (!shard.hosted()) return;
+  if (shard.log->owes_outcome()) Step(shard, event::OutcomeWanted{});
   std::optional<LogIndex> own = OwnBarrierAnswer(shard);
   if (!own.has_value()) return;
   ports.transport->Send(from, BarrierAnswer{request.shard, request.round, *own, shard.log->chosen()});

@@ -106,7 +106,7 @@ struct Messages {
            FIELD(yours_digest, m.yours.digest) && FIELD(proposed, m.proposed.packed) &&
            FIELD(proposed_digest, m.proposed_digest) && FIELD(ask, m.ask) && FIELD(chosen, m.chosen) &&
            FIELD(chosen_digest, m.chosen_digest) && FIELD(partial, m.partial) && FIELD(by_all, m.by_all) &&
-           ValueIfAny(m.value);
+           FIELD(votes_to_owner, m.votes_to_owner) && ValueIfAny(m.value);
   }
   bool Both(Wire<wire::FetchRequest>& w, Of<FetchRequest>& m) {
     return FIELD(shard, m.shard) && FIELD(from, m.from) && FIELD(to, m.to);

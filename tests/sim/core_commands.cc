@@ -28,7 +28,7 @@ const char kCoreUsage[] =
     "given\n"
     "ledger-sim --core-world N [--replicas 3|5] [--pipeline 1] [--founders N]\n"
     "ledger-sim --explore consensus [--depth N] [--start 0..2] [--replicas N] [--proposers N] [--crashes N]\n"
-    "           [--reads N] [--hand-overs N] [--rounds N] [--indexes N] [--states-max N]\n"
+    "           [--reads N] [--hand-overs N] [--rounds N] [--indexes N] [--states-max N] [--near 1]\n"
     "ledger-sim --duel-rounds [--indexes N] [--seed N] [--round-trip-us N]\n"
     "ledger-sim --explore txn [--scenario 0..6] [--depth N] [--attempts N] [--recoveries N] [--states-max "
     "N]\n";
@@ -146,6 +146,7 @@ int ExploreConsensus(int argc, char** argv) {
                       {"--rounds", options.rounds},
                       {"--indexes", options.indexes},
                       {"--states-max", options.states_max},
+                      {"--near", 0},
                       {"--start", 0}})) {
     return WrongUsage();
   }
@@ -158,6 +159,7 @@ int ExploreConsensus(int argc, char** argv) {
   options.rounds = numbers["--rounds"];
   options.indexes = numbers["--indexes"];
   options.states_max = numbers["--states-max"];
+  options.near = numbers["--near"] != 0;
   if (numbers["--start"] >= kCoreStarts) return WrongUsage();
   options.start = static_cast<CoreStart>(numbers["--start"]);
   auto began = std::chrono::steady_clock::now();

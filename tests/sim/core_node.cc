@@ -208,6 +208,7 @@ void CoreNode::Handle(ReplicaId from, const PeerMessage& message, const Moment& 
   } else if (const auto* fetched = std::get_if<FetchAnswer>(&message)) {
     Step(event::Learned{fetched->entries}, now, out);
   } else if (const auto* asked = std::get_if<BarrierRequest>(&message)) {
+    if (log_->owes_outcome()) Step(event::OutcomeWanted{}, now, out);
     if (!log_->may_vote()) return;
     out.sends.emplace_back(from,
                            BarrierAnswer{ShardId{}, asked->round, log_->HighestDurable(), log_->chosen()});

@@ -96,7 +96,8 @@ void WriteFlight(const Flight& flight, NamedState& out) {
     WriteRecord(paxos->yours, out);
     out.Number(paxos->proposed.packed);
     out.Value(paxos->proposed_digest);
-    out.Number((paxos->value != nullptr ? 2U : 0U) | (paxos->ask ? 1U : 0U));
+    out.Number((paxos->votes_to_owner ? 4U : 0U) | (paxos->value != nullptr ? 2U : 0U) |
+               (paxos->ask ? 1U : 0U));
     out.Number(paxos->chosen.value);
     out.Value(paxos->chosen_digest);
   } else if (const auto* fetch = std::get_if<FetchRequest>(&flight.message)) {
@@ -214,6 +215,7 @@ Moment CoreExplorer::MomentOf(const Local& local) const {
   Moment moment;
   moment.now_us = local.now_us;
   moment.wall_us = kWallUs;
+  moment.acceptors_are_near = options_.near;
   moment.stamp_max_us = kWallUs + limits::kClockSkewMaxUs;
   return moment;
 }

@@ -28,6 +28,7 @@ struct CoreExploreOptions {
   uint64_t indexes = 2;     // nor is anything more than so many indexes beyond those chosen at the start
   CoreStart start = CoreStart::kEmpty;
   uint32_t depth = 12;  // events from the start
+  bool near = false;    // votes are left out, as between near data centres (consensus.md rule 3)
   uint64_t states_max = 50'000'000;
 };
 

@@ -145,6 +145,17 @@ class TransferOnShortLinks : public testing::Test {
     return least;
   }
 
+  /// At the owner, each as soon as the one before has its response.
+  void PayAtOnce(int count) {
+    for (int i = 0; i < count; ++i) {
+      EXPECT_EQ(cluster.Pay(owner, absl::StrCat("pay-", ++paid_), "alice", "bob", 1).state,
+                TransactionState::kCommitted);
+    }
+  }
+  bool HasFollowerAll() {
+    return cluster.node(follower).machine({}).applied() >= cluster.node(owner).machine({}).applied();
+  }
+
   ShellCluster cluster{1, 1, ShellCluster::Founders::kAll, 1, {}, kLevelMax};
   uint32_t owner = 0;
   uint32_t follower = 0;
@@ -156,6 +167,39 @@ class TransferOnShortLinks : public testing::Test {
 TEST_F(TransferOnShortLinks, NeedsSixMessagesAtTheOwner) {
   EXPECT_EQ(CountMessages(owner), 6U);
   EXPECT_GT(cluster.Hits("shard_log.own_vote_left_out"), 0U);
+}
+
+TEST_F(TransferOnShortLinks, NeedsFourMessagesWhileOneFollowsAnother) {
+  PayAtOnce(1);
+  const uint64_t messages = cluster.network().messages();
+  PayAtOnce(20);
+  EXPECT_LT(cluster.network().messages() - messages, 20U * 5);
+  EXPECT_GE(cluster.Hits("shard_log.voted_to_owner"), 2U * 19);
+  EXPECT_FALSE(HasFollowerAll());
+  cluster.RunFor(absl::Microseconds(limits::kOutcomeNoticeUs + 2 * kShortWayUs));
+  EXPECT_TRUE(HasFollowerAll());
+}
+
+TEST_F(TransferOnShortLinks, IsKnownToABarrierElsewhereAfterOneRoundTrip) {
+  PayAtOnce(3);
+  ASSERT_FALSE(HasFollowerAll());
+  bool is_read = false;
+  const int64_t began_us = cluster.now_us();
+  cluster.node(follower).ReadAccount(
+      {"main", "bob"}, ReadMode::kStrong, {}, cluster.In(follower, absl::Seconds(1)),
+      [&is_read](const absl::StatusOr<AccountRead>& read) { is_read = read.ok(); });
+  ASSERT_TRUE(cluster.RunUntil([&] { return HasFollowerAll(); }));
+  EXPECT_LT(cluster.now_us() - began_us, limits::kOutcomeNoticeUs);
+  EXPECT_TRUE(cluster.RunUntil([&] { return is_read; }));
+}
+
+TEST_F(TransferOnShortLinks, IsLearntByTheOthersIfTheOwnerDiesBeforeItsNotice) {
+  PayAtOnce(3);
+  const LogIndex paid = cluster.node(owner).machine({}).applied();
+  ASSERT_FALSE(HasFollowerAll());
+  cluster.Kill(owner);
+  cluster.RunFor(absl::Seconds(1));
+  EXPECT_GE(cluster.node(follower).machine({}).applied(), paid);
 }
 
 TEST_F(TransferOnShortLinks, GetsEveryVoteWhereAnotherReplicaWaits) {
