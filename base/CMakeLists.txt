@@ -2,7 +2,8 @@ paxledger_library(base_core
   bytes.cc check.cc text/column_template.cc text/csv.cc text/decimal.cc digest.cc durable_file.cc host_port.cc json/json_document.cc
   json/json_string.cc json/quote_numbers.cc mark.cc memory_limit.cc merkle.cc metrics/metric_catalog.cc metrics/metrics.cc node_name.cc sha256_stream.cc
   async/timer_wheel.cc metrics/turn_meter.cc text/utf8.cc wide_amount.cc json/canonical_json.cc text/fields.cc time_zones.cc
-  text/arguments.cc json/transfer_json.cc bulk/byte_buffer.cc bulk/key_order.cc bulk/sha256_batch.cc status/cause.cc text/moment.cc
+  text/arguments.cc json/transfer_json.cc bulk/byte_arena.cc bulk/byte_buffer.cc bulk/byte_cursor.cc bulk/hashed_key.cc
+  bulk/key_order.cc bulk/sha256_batch.cc status/cause.cc text/moment.cc
   text/text_file.cc text/url_encode.cc capacity/fair_shares.cc)
 target_link_libraries(base_core PUBLIC paxledger_options
   absl::cord absl::status absl::statusor absl::strings absl::time absl::any_invocable absl::flat_hash_map absl::span OpenSSL::Crypto xxhash)

@@ -33,7 +33,7 @@ class Boxed {
   friend bool operator==(const Boxed& a, const Boxed& b) { return a.value_ == b.value_ || *a == *b; }
 
  private:
-  static const T& Default() {
+  [[gnu::always_inline]] static const T& Default() {
     static const T kDefault{};
     return kDefault;
   }

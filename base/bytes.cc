@@ -1,14 +1,11 @@
 #include "base/bytes.h"
 
+#include <array>
 #include <bit>
 #include <cstring>
 
-#include "base/check.h"
-
 namespace paxledger {
 namespace {
-
-static_assert(std::endian::native == std::endian::little, "the canonical encoding is little-endian");
 
 template <class T>
 void AppendLittle(std::string* out, T v) {
@@ -17,15 +14,12 @@ void AppendLittle(std::string* out, T v) {
   out->append(raw, sizeof(T));
 }
 
-// Not inlined, so that writing to a buffer stays a few instructions.
-[[gnu::noinline]] void AppendToString(std::string* out, std::string_view bytes) { out->append(bytes); }
-
-template <size_t kMost, class Store>
-[[gnu::noinline]] void AppendStored(std::string* out, Store store) {
-  char raw[kMost];
-  const size_t size = store(raw);
-  if (size == 1) return out->push_back(raw[0]);
-  out->append(raw, size);
+template <size_t kMost, class Field>
+[[gnu::noinline]] void AppendToString(std::string* out, Field write) {
+  std::array<char, kMost> raw{};
+  ByteCursor cursor(raw.data());
+  write(cursor);
+  out->append(raw.data(), static_cast<size_t>(cursor.at() - raw.data()));
 }
 
 template <class T>
@@ -37,55 +31,49 @@ T ReadLittle(std::string_view raw) {
 
 }  // namespace
 
-template <size_t kMost, class Store>
-void ByteWriter::Append(Store store) {
-  if (buffer_ != nullptr) return buffer_->Advance(store(buffer_->Room(kMost)));
-  AppendStored<kMost>(out_, store);
+char* ByteWriter::GrowString(size_t bytes) {
+  out_->append(bytes, '\0');
+  return out_->data() + (out_->size() - bytes);
 }
 
-template <class T>
-void ByteWriter::Fixed(T v) {
-  Append<sizeof(T)>([v](char* to) {
-    std::memcpy(to, &v, sizeof(T));
-    return sizeof(T);
-  });
+void ByteWriter::TrimString(size_t bytes) { out_->resize(out_->size() - bytes); }
+
+template <size_t kMost, class Field>
+void ByteWriter::Append(Field write) {
+  buffer_ != nullptr ? Write(kMost, write) : AppendToString<kMost>(out_, write);
 }
 
 void ByteWriter::AppendByte(uint8_t v) { out_->push_back(static_cast<char>(v)); }
-void ByteWriter::U16(uint16_t v) { Fixed(v); }
-void ByteWriter::U32(uint32_t v) { Fixed(v); }
-void ByteWriter::U64(uint64_t v) { Fixed(v); }
-void ByteWriter::U128(Uint128 v) { Fixed(v); }
+void ByteWriter::U16(uint16_t v) {
+  Append<sizeof(v)>([v](ByteCursor& out) { out.Fixed(v); });
+}
+void ByteWriter::U32(uint32_t v) {
+  Append<sizeof(v)>([v](ByteCursor& out) { out.Fixed(v); });
+}
+void ByteWriter::U64(uint64_t v) {
+  Append<sizeof(v)>([v](ByteCursor& out) { out.Fixed(v); });
+}
+void ByteWriter::U128(Uint128 v) {
+  Append<sizeof(v)>([v](ByteCursor& out) { out.Fixed(v); });
+}
 
 void ByteWriter::LongVarint(uint64_t v) {
-  Append<10>([v](char* to) mutable {
-    size_t size = 0;
-    for (; v >= 0x80; v >>= 7) to[size++] = static_cast<char>(v | 0x80);
-    to[size] = static_cast<char>(v);
-    return size + 1;
-  });
+  Append<ByteCursor::kVarintMax>([v](ByteCursor& out) { out.Varint(v); });
 }
 
 void ByteWriter::Trimmed(Uint128 v) {
-  Append<1 + sizeof(v)>([v](char* to) {
-    const auto high = static_cast<uint64_t>(v >> 64);
-    const auto bits =
-        static_cast<size_t>(high != 0 ? 64 + std::bit_width(high) : std::bit_width(static_cast<uint64_t>(v)));
-    const size_t size = (bits + 7) / 8;
-    to[0] = static_cast<char>(size);
-    std::memcpy(to + 1, &v, sizeof(v));
-    return size + 1;
-  });
+  Append<ByteCursor::kTrimmedMax>([v](ByteCursor& out) { out.Trimmed(v); });
 }
 
 void ByteWriter::Raw(std::string_view v) {
   if (buffer_ != nullptr) return buffer_->Append(v);
-  AppendToString(out_, v);
+  out_->append(v);
 }
 
 void ByteWriter::Bytes(std::string_view v) {
+  if (buffer_ != nullptr) return Write(ByteCursor::BytesMax(v), [v](ByteCursor& out) { out.Bytes(v); });
   Varint(v.size());
-  Raw(v);
+  out_->append(v);
 }
 
 uint16_t ByteReader::U16() {
@@ -106,26 +94,34 @@ Uint128 ByteReader::U128() {
 }
 
 uint64_t ByteReader::LongVarint() {
-  uint64_t v = 0;
-  const std::string_view bytes = in_.substr(0, ok_ ? 10 : 0);
-  for (size_t i = 0; i < bytes.size(); ++i) {
-    const auto byte = static_cast<uint8_t>(bytes[i]);
-    v |= static_cast<uint64_t>(byte & 0x7f) << (7 * i);
-    if ((byte & 0x80) != 0) continue;
-    in_.remove_prefix(i + 1);
-    // The tenth byte holds one bit; a last byte of zero would be a second encoding of a shorter number.
-    ok_ = (i < 9 || byte <= 1) && (i == 0 || byte != 0);
-    return ok_ ? v : 0;
+  uint64_t value = 0;
+  size_t size = 0;
+  const uint64_t word = in_.size() >= sizeof(uint64_t) ? ReadLittle<uint64_t>(in_) : UINT64_MAX;
+  if (const uint64_t last_bytes = ~word & 0x8080'8080'8080'8080; last_bytes != 0) {
+    // The reverse of ByteCursor::LongVarint.
+    size = static_cast<size_t>(std::countr_zero(last_bytes)) / 8 + 1;
+    value = word & (last_bytes ^ (last_bytes - 1));
+    value = (value & 0x007f'007f'007f'007f) | (value & 0x7f00'7f00'7f00'7f00) >> 1;
+    value = (value & 0x0000'3fff'0000'3fff) | (value & 0x3fff'0000'3fff'0000) >> 2;
+    value = (value & 0x0fff'ffff) | (value & 0x0fff'ffff'0000'0000) >> 4;
+  } else {
+    for (uint8_t byte = 0x80; byte >= 0x80; ++size) {
+      byte = size < in_.size() ? static_cast<uint8_t>(in_[size]) : 0;
+      // The tenth byte holds one bit.
+      if (size == in_.size() || (size + 1 == ByteCursor::kVarintMax && byte > 1)) {
+        Fail();
+        return 0;
+      }
+      value |= static_cast<uint64_t>(byte & 0x7f) << (7 * size);
+    }
   }
-  in_.remove_prefix(bytes.size());
-  ok_ = false;
-  return 0;
-}
-
-std::string_view ByteReader::Bytes() {
-  uint64_t n = Varint();
-  if (n > in_.size()) ok_ = false;
-  return Raw(ok_ ? static_cast<size_t>(n) : 0);
+  // A last byte of zero would be a second encoding of a shorter number.
+  if (in_[size - 1] == 0) {
+    Fail();
+    return 0;
+  }
+  in_.remove_prefix(size);
+  return value;
 }
 
 void AppendBigEndian32(std::string* out, uint32_t v) { AppendLittle(out, __builtin_bswap32(v)); }

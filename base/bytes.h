@@ -6,10 +6,10 @@
 
 #include "absl/strings/string_view.h"
 #include "base/bulk/byte_buffer.h"
+#include "base/bulk/byte_cursor.h"
+#include "base/check.h"
 
 namespace paxledger {
-
-__extension__ using Uint128 = unsigned __int128;
 
 /// Bridges the two string_view types of this toolchain (Debian's Abseil has its own).
 inline absl::string_view ToAbsl(std::string_view s) { return {s.data(), s.size()}; }
@@ -21,6 +21,18 @@ class ByteWriter {
  public:
   explicit ByteWriter(std::string* out) : out_(out) {}
   explicit ByteWriter(ByteBuffer* out) : buffer_(out) {}
+
+  /// Reserves `bytes_max` once, and lets `write` write several fields through a ByteCursor. That is much cheaper than a call for each.
+  template <class Fields>
+  [[gnu::always_inline]] void Write(size_t bytes_max, Fields write) {
+    char* const begin = buffer_ != nullptr ? buffer_->Room(bytes_max) : GrowString(bytes_max);
+    ByteCursor cursor(begin);
+    write(cursor);
+    const auto size = static_cast<size_t>(cursor.at() - begin);
+    Check(size <= bytes_max, "an encoder stays within the room that it has reserved");
+    buffer_ != nullptr ? buffer_->Advance(size) : TrimString(bytes_max - size);
+  }
+
   void U8(uint8_t v) {
     if (buffer_ == nullptr) return AppendByte(v);
     *buffer_->Room(1) = static_cast<char>(v);
@@ -42,11 +54,11 @@ class ByteWriter {
  private:
   void AppendByte(uint8_t v);
   void LongVarint(uint64_t v);
-  /// `store` writes up to `kMost` bytes at an address, and returns how many of them count.
-  template <size_t kMost, class Store>
-  void Append(Store store);
-  template <class T>
-  void Fixed(T v);
+  char* GrowString(size_t bytes);
+  void TrimString(size_t bytes);
+  /// `Write` for one short field, which is appended to a string without growing it first.
+  template <size_t kMost, class Field>
+  void Append(Field write);
 
   std::string* out_ = nullptr;
   ByteBuffer* buffer_ = nullptr;  // instead of `out_`
@@ -58,8 +70,13 @@ class ByteReader {
  public:
   explicit ByteReader(std::string_view in) : in_(in) {}
   uint8_t U8() {
-    const std::string_view raw = Raw(1);
-    return raw.empty() ? uint8_t{0} : static_cast<uint8_t>(raw[0]);
+    if (in_.empty()) [[unlikely]] {
+      Fail();
+      return 0;
+    }
+    const auto byte = static_cast<uint8_t>(in_.front());
+    in_.remove_prefix(1);
+    return byte;
   }
   uint16_t U16();
   uint32_t U32();
@@ -68,16 +85,21 @@ class ByteReader {
   Uint128 U128();
   uint64_t Varint() { return !in_.empty() && static_cast<uint8_t>(in_[0]) < 0x80 ? U8() : LongVarint(); }
   /// Points into the input.
-  std::string_view Bytes();
+  std::string_view Bytes() { return Raw(Varint()); }
   std::string_view Raw(size_t n) {
-    if (in_.size() < n) ok_ = false;
-    if (!ok_) return {};
-    const std::string_view taken = in_.substr(0, n);
+    if (in_.size() < n) [[unlikely]] {
+      Fail();
+      return {};
+    }
+    const std::string_view taken(in_.data(), n);
     in_.remove_prefix(n);
     return taken;
   }
-  /// Marks the input as malformed, for a value that a caller finds out of range.
-  void Fail() { ok_ = false; }
+  /// Marks the input as malformed, for a value that a caller finds out of range. Nothing remains then.
+  void Fail() {
+    ok_ = false;
+    in_ = {};
+  }
   bool ok() const { return ok_; }
   /// Everything was read, and nothing failed.
   bool AtEnd() const { return ok_ && in_.empty(); }

@@ -12,12 +12,6 @@ namespace paxledger {
 
 std::string Digest::hex() const { return ToHex(view()); }
 
-Digest Digest::FromRaw(std::string_view raw) {
-  Digest d;
-  if (raw.size() == d.bytes.size()) std::memcpy(d.bytes.data(), raw.data(), raw.size());
-  return d;
-}
-
 Digest Sha256(std::string_view bytes) { return Sha256(bytes, {}); }
 
 namespace {

@@ -21,7 +21,12 @@ struct Digest {
   std::string_view view() const { return {reinterpret_cast<const char*>(bytes.data()), bytes.size()}; }
   std::string hex() const;
   /// `raw` must be 32 bytes, or the result is none.
-  static Digest FromRaw(std::string_view raw);
+  static Digest FromRaw(std::string_view raw) {
+    Digest digest;
+    if (raw.size() == sizeof(digest.bytes))
+      std::memcpy(digest.bytes.data(), raw.data(), sizeof(digest.bytes));
+    return digest;
+  }
   template <class H>
   friend H AbslHashValue(H state, const Digest& d) {
     uint64_t head;

@@ -71,6 +71,8 @@ enum class Feature : uint8_t {
   /// A transfer can be an advice, a limit can be forced below the debt, transfers name their approver, and a class can show its overdrafts
   /// separately (ADR 0081).
   kAdvices = 14,
+  /// Checkpoints append busy accounts to a log, and an account's row has the total of its holds (ADR 0082).
+  kAccountLog = 14,
 };
 
 constexpr uint32_t LevelOf(Feature feature) { return static_cast<uint32_t>(feature); }

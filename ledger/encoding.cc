@@ -50,7 +50,7 @@ constexpr uint8_t kHasFunded = 128;
 // A transfer takes at least its flags, two ids of one byte and an amount of one.
 constexpr size_t kTransferBytesMin = 7;
 
-std::string_view ReadBounded(ByteReader& in, size_t bytes_max) {
+[[gnu::always_inline]] inline std::string_view ReadBounded(ByteReader& in, size_t bytes_max) {
   std::string_view bytes = in.Bytes();
   if (bytes.empty() || bytes.size() > bytes_max) in.Fail();
   return bytes;
@@ -284,11 +284,15 @@ ShardId ReadShard(ByteReader& in) {
   return ShardId{static_cast<uint32_t>(shard)};
 }
 
-void WriteDerivedHead(ByteWriter& out, const Transaction& transaction) {
-  const Derivation& derived = *transaction.derived;
-  out.U8(kDerivedVersion);
-  out.Bytes(transaction.ledger);
-  out.Bytes(transaction.id);
+void WriteTransactionHead(ByteWriter& out, uint8_t version, std::string_view ledger, std::string_view id) {
+  out.Write(1 + ByteCursor::BytesMax(ledger) + ByteCursor::BytesMax(id), [&](ByteCursor& to) {
+    to.U8(version);
+    to.Bytes(ledger);
+    to.Bytes(id);
+  });
+}
+
+void WriteDerivation(ByteWriter& out, const Derivation& derived) {
   out.U8(static_cast<uint8_t>(derived.action));
   if (derived.action != TransferKind::kMove) out.Bytes(derived.order);
   out.Bytes(derived.request);
@@ -361,9 +365,13 @@ void SetSpecFlags(ByteReader& in, unsigned flags, AccountSpec* spec) {
   spec->limit = static_cast<LimitRule>(limit);
 }
 
-void WriteSpecFields(ByteWriter& out, const AccountSpec& spec) {
+size_t SpecBytesMax(const AccountSpec& spec) {
+  return ByteCursor::BytesMax(spec.asset) + ByteCursor::kTrimmedMax + ByteCursor::BytesMax(spec.metadata);
+}
+
+[[gnu::always_inline]] inline void WriteSpecFields(ByteCursor& out, const AccountSpec& spec) {
   out.Bytes(spec.asset);
-  WriteAmount(out, spec.overdraft);
+  out.Trimmed(spec.overdraft);
   out.Bytes(spec.metadata);
 }
 
@@ -387,12 +395,17 @@ void WriteTransfer(ByteWriter& out, const Transaction& transaction, size_t index
   const uint8_t special = SpecialFlags(t);
   if (special != 0 || t.kind == TransferKind::kAdjust) flags |= kIsSpecial;
   if (t.extras.any()) flags |= kHasExtras;
-  out.U8(static_cast<uint8_t>(flags));
-  out.Bytes(t.debit_account);
-  out.Bytes(t.credit_account);
-  WriteAmount(out, t.amount);
-  if (flags & kHasId) out.Bytes(t.id);
-  if (flags & kHasAsset) out.Bytes(t.asset);
+  const size_t bytes_max = 1 + ByteCursor::BytesMax(t.debit_account) +
+                           ByteCursor::BytesMax(t.credit_account) + ByteCursor::kTrimmedMax +
+                           ByteCursor::BytesMax(t.id) + ByteCursor::BytesMax(t.asset);
+  out.Write(bytes_max, [&](ByteCursor& to) {
+    to.U8(static_cast<uint8_t>(flags));
+    to.Bytes(t.debit_account);
+    to.Bytes(t.credit_account);
+    to.Trimmed(t.amount);
+    if (flags & kHasId) to.Bytes(t.id);
+    if (flags & kHasAsset) to.Bytes(t.asset);
+  });
   if (flags & kHasEffectiveAt) out.I64(t.effective_at_us);
   if (flags & kHasCode) out.Bytes(t.code);
   if (flags & kHasReference) out.Bytes(t.reference);
@@ -465,7 +478,7 @@ Transaction TransactionView::Own() const {
   return owned;
 }
 
-void WriteAmount(ByteWriter& out, Amount amount) { amount == 0 ? out.U8(0) : out.Trimmed(amount); }
+void WriteAmount(ByteWriter& out, Amount amount) { out.Trimmed(amount); }
 
 Amount ReadAmount(ByteReader& in) {
   uint8_t n = in.U8();
@@ -475,8 +488,13 @@ Amount ReadAmount(ByteReader& in) {
   if (!in.ok()) return 0;
   if (raw.back() == 0) in.Fail();  // a second encoding of a smaller number
   Amount amount = 0;
-  std::memcpy(&amount, raw.data(), raw.size());
-  return amount;
+  if (n > sizeof(uint64_t) || n + in.remaining() < sizeof(uint64_t)) {
+    std::memcpy(&amount, raw.data(), raw.size());
+    return amount;
+  }
+  uint64_t word = 0;  // a copy of a fixed size needs no call
+  std::memcpy(&word, raw.data(), sizeof(word));
+  return word & UINT64_MAX >> (64 - 8 * n);
 }
 
 std::string_view ReadId(ByteReader& in) { return ReadPrintable(in, limits::kLongIdBytesMax); }
@@ -487,7 +505,7 @@ std::string_view ReadTransactionId(ByteReader& in) {
 
 void WriteAccountSpec(ByteWriter& out, const AccountSpec& spec) {
   out.U8(static_cast<uint8_t>(SpecFlags(spec) | (spec.extras.any() ? kAccountHasExtras : 0u)));
-  WriteSpecFields(out, spec);
+  out.Write(SpecBytesMax(spec), [&](ByteCursor& to) { WriteSpecFields(to, spec); });
   if (spec.extras.any()) WriteAccountExtras(out, *spec.extras);
 }
 
@@ -502,25 +520,30 @@ AccountSpec ReadAccountSpec(ByteReader& in) {
 }
 
 void WriteAccount(ByteWriter& out, const Account& account) {
-  const bool holds =
-      account.doubt->debit_holds != HoldsInDoubt{} || account.doubt->credit_holds != HoldsInDoubt{};
+  const bool in_doubt = account.doubt.any();
+  const bool holds = in_doubt && (account.doubt->debit_holds != HoldsInDoubt{} ||
+                                  account.doubt->credit_holds != HoldsInDoubt{});
   const unsigned rest = (holds ? kHasHoldsInDoubt : 0u) | (account.gate_until != LogTime{} ? kHasGate : 0u) |
                         (account.opened_as != 0 ? kHasOpenedAs : 0u) |
-                        (account.doubt->funded != 0 ? kHasFunded : 0u) |
+                        (in_doubt && account.doubt->funded != 0 ? kHasFunded : 0u) |
                         (account.spec.extras.any() ? kAccountHasExtras : 0u) |
                         (account.windows.any() ? WindowFlags(*account.windows) : 0u);
-  out.U8(kAccountVersion);
-  out.U8(static_cast<uint8_t>(SpecFlags(account.spec) | static_cast<unsigned>(account.frozen) << 3 |
-                              (account.closed ? 1u : 0u) << 5 | (rest != 0 ? kHasRest : 0u)));
-  WriteSpecFields(out, account.spec);
-  WriteAmount(out, account.totals.debits_posted);
-  WriteAmount(out, account.totals.credits_posted);
-  WriteAmount(out, account.totals.debits_pending);
-  WriteAmount(out, account.totals.credits_pending);
-  WriteAmount(out, account.debits_in_doubt);
-  WriteAmount(out, account.credits_in_doubt);
-  out.Varint(account.version);
-  out.I64(account.opened_at.value);
+  constexpr size_t kFixedBytesMax =
+      2 + 6 * ByteCursor::kTrimmedMax + ByteCursor::kVarintMax + sizeof(int64_t);
+  out.Write(kFixedBytesMax + SpecBytesMax(account.spec), [&](ByteCursor& to) {
+    to.U8(kAccountVersion);
+    to.U8(static_cast<uint8_t>(SpecFlags(account.spec) | static_cast<unsigned>(account.frozen) << 3 |
+                               (account.closed ? 1u : 0u) << 5 | (rest != 0 ? kHasRest : 0u)));
+    WriteSpecFields(to, account.spec);
+    to.Trimmed(account.totals.debits_posted);
+    to.Trimmed(account.totals.credits_posted);
+    to.Trimmed(account.totals.debits_pending);
+    to.Trimmed(account.totals.credits_pending);
+    to.Trimmed(account.debits_in_doubt);
+    to.Trimmed(account.credits_in_doubt);
+    to.Varint(account.version);
+    to.Fixed(account.opened_at.value);
+  });
   if (rest == 0) return;
   out.U8(static_cast<uint8_t>(rest));
   if (holds) {
@@ -555,11 +578,11 @@ Account ReadAccount(ByteReader& in) {
   return account;
 }
 
-void WriteDigestInput(ByteWriter& out, const Transaction& transaction) {
-  if (transaction.derived.any()) return WriteDerivedHead(out, transaction);
-  out.U8(kTransactionVersion);
-  out.Bytes(transaction.ledger);
-  out.Bytes(transaction.id);
+void WriteDigestInput(ByteWriter& out, TransactionRef body) {
+  const Transaction& transaction = body.fields;
+  const bool is_derived = transaction.derived.any();
+  WriteTransactionHead(out, is_derived ? kDerivedVersion : kTransactionVersion, body.ledger, transaction.id);
+  if (is_derived) return WriteDerivation(out, *transaction.derived);
   // Only the leg of a fee is implied. A settlement with any other leg must not lose it, so that readers reject it.
   const std::vector<Transfer>& legs = transaction.transfers;
   if (!IsSettlement(transaction) || legs.size() > 2 ||
@@ -605,8 +628,9 @@ void WriteTransaction(ByteWriter& out, const Transaction& transaction) {
   WriteWithoutSubmission(out, transaction);
 }
 
-void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction) {
-  WriteDigestInput(out, transaction);
+void WriteWithoutSubmission(ByteWriter& out, TransactionRef body) {
+  const Transaction& transaction = body.fields;
+  WriteDigestInput(out, body);
   if (IsSettlement(transaction)) WriteSettlementResult(out, transaction.transfers.front());
   if (!transaction.derived.any()) return;
   WriteGuards(out, *transaction.derived);
@@ -655,6 +679,7 @@ void ReadTransaction(ByteReader& in, TransactionView* view) {
 }
 
 void AppendLedgerKey(std::string* out, std::string_view ledger, std::string_view id) {
+  if (out->empty()) out->reserve(ledger.size() + 1 + id.size());
   out->append(ledger);
   out->push_back('\0');
   out->append(id);

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "ledger/account.h"
 #include "ledger/limits.h"
+#include "ledger/transaction_batch.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -89,9 +90,9 @@ void WriteTransaction(ByteWriter& out, const Transaction& transaction);
 /// The two parts of that encoding, which a command keeps apart.
 void WriteSubmission(ByteWriter& out, const Submission& submission);
 Submission ReadSubmission(ByteReader& in);
-void WriteWithoutSubmission(ByteWriter& out, const Transaction& transaction);
+void WriteWithoutSubmission(ByteWriter& out, TransactionRef body);
 /// The part of that encoding that the digest covers: no submission, and only the request of a derived transaction or a settlement.
-void WriteDigestInput(ByteWriter& out, const Transaction& transaction);
+void WriteDigestInput(ByteWriter& out, TransactionRef body);
 /// Reuses the room of `view`.
 void ReadTransaction(ByteReader& in, TransactionView* view);
 

@@ -1,7 +1,9 @@
 # The pure part: keys, commands, the state machine of a shard. Its index of ids and its checkpoints go through `Engine`.
 paxledger_library(txn_core
   GROUP PLANTED
-    shard/tables/account_cache.cc shard/tables/packed_accounts.cc
+    shard/tables/account_cache.cc shard/state/packed_table.cc
+    shard/account_log/account_block.cc shard/account_log/account_log.cc shard/account_log/account_log_check.cc
+    shard/command_resolver.cc shard/pending/open_hold_cache.cc
     shard/applier.cc shard/body_judge.cc shard/bounds_judge.cc shard/state/checkpoint.cc shard/command.cc
     shard/command_view.cc shard/follow_up_judge.cc shard/tables/id_index.cc shard/tables/line_key.cc shard/placement.cc shard/plan_judge.cc
     shard/opening_judge.cc shard/order_judge.cc shard/tables/rules_table.cc shard/tally.cc

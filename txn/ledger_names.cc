@@ -23,6 +23,16 @@ Deadline LookupDeadline(const EventsRequest& request) {
 // What the cluster keeps for itself has one name.
 bool IsOwn(std::string_view ledger) { return ledger.empty() || ledger.front() == '!'; }
 
+bool IsOfOneLedger(const TransactionBatch& batch) {
+  for (const Transaction& transaction : batch.items()) {
+    if (transaction.ledger != batch.items().front().ledger) return false;
+    for (const Transfer& transfer : transaction.transfers) {
+      if (!transfer.debit_ledger.empty() || !transfer.credit_ledger.empty()) return false;
+    }
+  }
+  return !batch.empty();
+}
+
 template <class Type, class... Types>
 constexpr bool kIsOneOf = (std::is_same_v<Type, Types> || ...);
 /// The callers of `ReadHolds` convert its names.
@@ -72,6 +82,17 @@ class LedgerNames::View {
       }
     }
   }
+  /// Copies the transactions only if they name several ledgers.
+  void ToBooks(TransactionBatch* batch) {
+    if (IsOfOneLedger(*batch)) {
+      std::string ledger((*batch)[0].ledger);
+      ToBooks(&ledger);
+      return batch->RenameLedger(std::move(ledger));
+    }
+    std::vector<Transaction> transactions = batch->Own();
+    ToBooks(&transactions);
+    *batch = std::move(transactions);
+  }
   void ToBooks(RelatedRequest* request) {
     ToBooks(&request->ledger);
     if (request->query.has_value()) ToBooks(&request->query->ledger);
@@ -101,6 +122,9 @@ class LedgerNames::View {
       AddUnknown(transfer.debit_ledger, unknown);
       AddUnknown(transfer.credit_ledger, unknown);
     }
+  }
+  void AddUnknown(const TransactionBatch& batch, std::vector<std::string>* unknown) {
+    AddUnknown(batch.items(), unknown);
   }
   void AddUnknown(const RelatedRequest& request, std::vector<std::string>* unknown) {
     AddUnknown(request.ledger, unknown);
@@ -320,11 +344,11 @@ void LedgerNames::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadlin
           });
 }
 
-void LedgerNames::Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+void LedgerNames::Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                           Done<std::vector<TransactionResult>> done) {
   Resolve(std::move(transactions), deadline,
           [this, after, deadline, done = std::move(done)](const absl::Status& known,
-                                                          std::vector<Transaction> stored) mutable {
+                                                          TransactionBatch stored) mutable {
             if (known.ok()) return books_.Execute(std::move(stored), after, deadline, std::move(done));
             std::vector<TransactionResult> failed(stored.size());
             for (TransactionResult& result : failed) {

@@ -28,7 +28,7 @@ class LedgerNames : public LedgerService {
 
   void OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadline,
                     Done<std::vector<OpenAccountResult>> done) override;
-  void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+  void Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                Done<std::vector<TransactionResult>> done) override;
   void ChangeAccount(ChangeAccountRequest request, Deadline deadline,
                      DoneOr<ChangeAccountResult> done) override;

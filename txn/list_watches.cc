@@ -23,7 +23,7 @@ void ListWatches::Begin(ReplicaId from, const WatchTries& request) {
   ShardMachine& machine = node_.machine(request.shard);
   watch.digests.reserve(count);
   for (const Try& of : request.tries) {
-    machine.PrefetchId(of.key);
+    machine.PrefetchId(of.key.ledger, of.key.id);
     places_[of.digest].push_back({&watch, static_cast<uint32_t>(watch.digests.size())});
     watch.digests.push_back(of.digest);
   }

@@ -269,15 +269,15 @@ void Node::OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadl
       });
 }
 
-void Node::Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+void Node::Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                    Done<std::vector<TransactionResult>> done) {
   node_.ports().executor->Post([this, transactions = std::move(transactions), after, deadline,
                                 began_us = node_.now_us(), done = std::move(done)]() mutable {
     int64_t gather_us = 0;
     if (!transactions.empty()) {
-      done = cluster_.fleet().Counted(transactions.front(), began_us, std::move(done));
-      gather_us = std::min(cluster_.fleet().GatherMicros(transactions.front()),
-                           (deadline.monotonic_us - began_us) / 2);
+      done = cluster_.fleet().Counted(transactions[0], began_us, std::move(done));
+      gather_us =
+          std::min(cluster_.fleet().GatherMicros(transactions[0]), (deadline.monotonic_us - began_us) / 2);
     }
     if (gather_us <= 0) return ExecuteNow(std::move(transactions), after, deadline, std::move(done));
     node_.ports().executor->After(
@@ -288,16 +288,16 @@ void Node::Execute(std::vector<Transaction> transactions, LogTime after, Deadlin
   });
 }
 
-void Node::ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+void Node::ExecuteNow(TransactionBatch transactions, LogTime after, Deadline deadline,
                       Done<std::vector<TransactionResult>> done) {
   if (phase_ != Phase::kServing) {
     std::vector<TransactionResult> refused(transactions.size());
     for (TransactionResult& result : refused) result.state = TransactionState::kUnavailable;
     return done(std::move(refused));
   }
-  if (std::ranges::any_of(transactions, IsSettlement<Transaction>)) {
+  if (std::ranges::any_of(transactions.items(), IsSettlement<Transaction>)) {
     return node_.tasks().Spawn(
-        Deliver(settlement_writer_.Execute(std::move(transactions), after, deadline), std::move(done)));
+        Deliver(settlement_writer_.Execute(transactions.Own(), after, deadline), std::move(done)));
   }
   coordinator_.Execute(std::move(transactions), after, deadline, std::move(done));
 }

@@ -93,7 +93,7 @@ class Node : public LedgerService {
   // LedgerService
   void OpenAccounts(std::vector<OpenAccountRequest> requests, Deadline deadline,
                     Done<std::vector<OpenAccountResult>> done) override;
-  void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+  void Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                Done<std::vector<TransactionResult>> done) override;
   void ChangeAccount(ChangeAccountRequest request, Deadline deadline,
                      DoneOr<ChangeAccountResult> done) override;
@@ -179,7 +179,7 @@ class Node : public LedgerService {
 
   enum class Phase : uint8_t { kStarting, kServing, kDraining };
 
-  void ExecuteNow(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+  void ExecuteNow(TransactionBatch transactions, LogTime after, Deadline deadline,
                   Done<std::vector<TransactionResult>> done);
   Task<absl::StatusOr<ChangeAccountResult>> Change(ChangeAccountRequest request, Deadline deadline);
   Task<absl::StatusOr<EventsPage>> ReadEventsWithOriginals(EventsRequest request);

@@ -109,15 +109,15 @@ Task<void> NodeFleet::AnnounceMachine() {
   }
 }
 
-int64_t NodeFleet::GatherMicros(const Transaction& first) {
+int64_t NodeFleet::GatherMicros(TransactionRef first) {
   const int64_t every_us =
-      view_->settings.Of(Setting::kPaymentGatherUs, ClientsName(first.ledger), AccountOf(first));
+      view_->settings.Of(Setting::kPaymentGatherUs, ClientsName(first.ledger), AccountOf(first.fields));
   return every_us == 0 ? 0 : every_us - node_.wall_us() % every_us;
 }
 
-Done<std::vector<TransactionResult>> NodeFleet::Counted(const Transaction& first, int64_t began_us,
+Done<std::vector<TransactionResult>> NodeFleet::Counted(TransactionRef first, int64_t began_us,
                                                         Done<std::vector<TransactionResult>> done) {
-  const std::optional<uint64_t> lot = release_.LotFor(ClientsName(first.ledger), AccountOf(first));
+  const std::optional<uint64_t> lot = release_.LotFor(ClientsName(first.ledger), AccountOf(first.fields));
   if (!lot.has_value()) return done;
   return [this, lot, began_us, done = std::move(done)](std::vector<TransactionResult> results) mutable {
     release_.counts().Add(*lot, node_.now_us() - began_us);

@@ -27,9 +27,9 @@ class NodeFleet {
   std::shared_ptr<const FleetView> view() const;
 
   /// How long a request that begins with `first` waits for others. All that wait go on at the same moment, and so share an entry.
-  int64_t GatherMicros(const Transaction& first);
+  int64_t GatherMicros(TransactionRef first);
   /// `done`, which first counts the request for the release under way, if there is one.
-  Done<std::vector<TransactionResult>> Counted(const Transaction& first, int64_t began_us,
+  Done<std::vector<TransactionResult>> Counted(TransactionRef first, int64_t began_us,
                                                Done<std::vector<TransactionResult>> done);
 
   /// In the shards that are hosted here, oldest first; limits::kPageItemsMax at most.

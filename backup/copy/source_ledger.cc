@@ -101,7 +101,7 @@ absl::StatusOr<SourceLedger> SourceLedger::Read(Replayer& replayed, const std::s
                       .rules;
   RunProgress progress{"sort"};
   for (ShardId shard; shard.value < replayed.shards(); ++shard.value)
-    progress.total += replayed.machine(shard).tree().size();
+    progress.total += replayed.machine(shard).tree_size();
   absl::Status read = ForEachPart(replayed, [&](std::span<const Booked> part) {
     source.AddPart(part, after_us);
     progress.done += part.size();

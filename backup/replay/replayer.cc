@@ -231,7 +231,7 @@ absl::StatusOr<SnapshotContents> Replayer::PrepareSnapshot() {
 
 void Replayer::PruneArchived(ShardId shard, LogTime until) {
   ShardMachine& machine = *machines_.at(shard);
-  ArchiveCatalog& catalog = machine.archive();
+  const ArchiveCatalog& catalog = machine.archive();
   LogIndex through = catalog.pruned_through();
   for (const SegmentRecord& segment : catalog.SegmentsAfter(through)) {
     if (segment.until > until) break;
@@ -242,7 +242,7 @@ void Replayer::PruneArchived(ShardId shard, LogTime until) {
   EngineBatch batch;
   LogStore::AddFloor(shard, AddArchiveNotes(shard, catalog, catalog.pruned_through(), through, &batch),
                      batch);
-  catalog.Prune(through, &batch);
+  machine.PruneHistory(through, &batch);
   for (const Series series : {Series::kJournal, Series::kEntryRows, Series::kLeafTiles, Series::kEvents}) {
     EngineBatch::DeleteRange rows = LocalRowsOf(shard, series, {}, catalog.EndingAt(through));
     if (rows.begin < rows.end) batch.Add(std::move(rows));

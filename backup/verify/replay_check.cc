@@ -54,11 +54,12 @@ void ReplayCheck::CompareHeads(ShardId shard) {
   const LogIndex applied = replayer_->machine(shard).applied();
   while (!heads.empty() && heads.begin()->first <= applied) {
     if (heads.begin()->first == applied) {
-      TransferTree& tree = replayer_->machine(shard).tree();
-      const absl::StatusOr<Digest> root = merkle::Root(
-          [&tree](uint32_t level, uint64_t number) { return tree.Subtree(level, number); }, tree.size());
+      ShardMachine& machine = replayer_->machine(shard);
+      const absl::StatusOr<Digest> root =
+          merkle::Root([&machine](uint32_t level, uint64_t number) { return machine.Subtree(level, number); },
+                       machine.tree_size());
       ++result_.heads;
-      if (!root.ok() || merkle::Tree{tree.size(), *root} != heads.begin()->second)
+      if (!root.ok() || merkle::Tree{machine.tree_size(), *root} != heads.begin()->second)
         AddDifference(shard, "the restored transfers", "those that the data centre signed");
     }
     heads.erase(heads.begin());

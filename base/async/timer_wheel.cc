@@ -8,10 +8,12 @@ namespace paxledger {
 TimerWheel::TimerWheel(int64_t now_us, int64_t tick_us)
     : tick_us_(tick_us), tick_(now_us / tick_us), slots_(kSlots) {}
 
+// Rounded up, so that no timer fires early; never into a tick that was already looked at.
+int64_t TimerWheel::TickOf(int64_t at_us) const { return std::max(at_us / tick_us_ + 1, tick_); }
+
 TimerId TimerWheel::Set(int64_t at_us, absl::AnyInvocable<void()> work) {
   TimerId id = next_id_++;
-  // Rounded up, so that no timer fires early; never into a tick that was already looked at.
-  int64_t tick = std::max(at_us / tick_us_ + 1, tick_);
+  const int64_t tick = TickOf(at_us);
   live_.emplace(id, Timer{at_us, std::move(work)});
   slots_[static_cast<size_t>(tick) % kSlots].push_back(id);
   return id;

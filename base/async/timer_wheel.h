@@ -19,6 +19,8 @@ class TimerWheel {
   void Cancel(TimerId timer);
   /// Runs what is due at `now_us`, in order of ticks; what it sets meanwhile runs in a later call.
   void Advance(int64_t now_us);
+  /// The number of the tick in which a timer for `at_us` would fire.
+  int64_t TickOf(int64_t at_us) const;
   /// False: no timer fires in tick number `tick`.
   bool MayFireIn(int64_t tick) const;
   bool empty() const { return live_.empty(); }

@@ -1,10 +1,10 @@
 #include "base/json/json_document.h"
 
 #include <algorithm>
-#include <array>
 
 #include "absl/strings/str_cat.h"
 #include "base/check.h"
+#include "base/json/json_string.h"
 #include "base/limits.h"
 #include "base/text/utf8.h"
 
@@ -31,13 +31,6 @@ void AppendUtf8(std::string* out, uint32_t point) {
     out->push_back(static_cast<char>(0x80 | (point & 0x3F)));
   }
 }
-
-/// Of a byte within a string: true where it stands for itself.
-constexpr std::array<bool, 256> kPlain = [] {
-  std::array<bool, 256> plain{};
-  for (size_t c = 0x20; c < 0x80; ++c) plain[c] = c != '"' && c != '\\';
-  return plain;
-}();
 
 }  // namespace
 
@@ -72,7 +65,7 @@ class JsonParser {
   void SkipSpace() {
     while (!AtEnd()) {
       const char c = text_[at_];
-      if (c != ' ' && c != '\n' && c != '\r' && c != '\t') return;
+      if (c > ' ' || (c != ' ' && c != '\n' && c != '\r' && c != '\t')) return;
       ++at_;
     }
   }
@@ -82,7 +75,7 @@ class JsonParser {
     return true;
   }
 
-  bool AddNode(JsonKind kind, uint32_t* index) {
+  [[gnu::always_inline]] bool AddNode(JsonKind kind, uint32_t* index) {
     if (document_.nodes_.size() >= limits::kJsonNodesMax) return Fail("too many JSON values");
     *index = static_cast<uint32_t>(document_.nodes_.size());
     document_.nodes_.push_back(Node{static_cast<uint32_t>(at_), 0, 0, kind});
@@ -148,7 +141,7 @@ class JsonParser {
     ++at_;
     const size_t content = at_;
     while (true) {
-      while (at_ < text_.size() && kPlain[static_cast<uint8_t>(text_[at_])]) ++at_;
+      at_ = SkipPlainJson(text_, at_);
       if (AtEnd()) return Fail("unterminated string");
       const uint8_t c = static_cast<uint8_t>(text_[at_]);
       if (c == '"') break;
@@ -350,11 +343,8 @@ JsonValue JsonDocument::root() const {
   return ValueAt(0);
 }
 
-std::string_view JsonValue::text() const {
-  const JsonDocument::Node& n = node();
-  if (n.kind != JsonKind::kString) return raw();
-  if (n.link == 0) return document_->text_.substr(n.begin + 1, n.end - n.begin - 2);
-  const auto [offset, length] = document_->decoded_[n.link - 1];
+std::string_view JsonValue::Decoded() const {
+  const auto [offset, length] = document_->decoded_[node().link - 1];
   return std::string_view(document_->pool_).substr(offset, length);
 }
 

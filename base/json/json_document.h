@@ -61,7 +61,12 @@ class JsonValue {
   /// The source, as it was written.
   std::string_view raw() const { return document_->text_.substr(node().begin, node().end - node().begin); }
   /// A string's content; of anything else the source.
-  std::string_view text() const;
+  std::string_view text() const {
+    const JsonDocument::Node& n = node();
+    if (n.kind != JsonKind::kString) return raw();
+    if (n.link != 0) return Decoded();
+    return {document_->text_.data() + n.begin + 1, n.end - n.begin - 2};
+  }
 
   class Iterator {
    public:
@@ -85,6 +90,8 @@ class JsonValue {
   friend class JsonDocument;
   JsonValue(const JsonDocument* document, uint32_t index) : document_(document), index_(index) {}
   const JsonDocument::Node& node() const { return document_->nodes_[index_]; }
+  /// The content of a string that has escapes.
+  std::string_view Decoded() const;
   uint32_t after() const {
     const JsonDocument::Node& n = node();
     return n.kind == JsonKind::kArray || n.kind == JsonKind::kObject ? n.link : index_ + 1;

@@ -10,9 +10,8 @@ void AppendJsonString(std::string* out, std::string_view text) {
   constexpr std::string_view kHex = "0123456789abcdef";
   out->push_back('"');
   size_t done = 0;
-  for (size_t i = 0; i < text.size(); ++i) {
+  for (size_t i = SkipPlainJson(text, 0); i < text.size(); i = SkipPlainJson(text, i + 1)) {
     const auto c = static_cast<uint8_t>(text[i]);
-    if (c >= 0x20 && c < 0x80 && c != '"' && c != '\\') continue;
     const size_t sequence = c < 0x80 ? 0 : Utf8Sequence(text.substr(i));
     if (sequence > 0) {
       i += sequence - 1;

@@ -119,10 +119,10 @@ bool IsId(std::string_view text) { return text.size() <= limits::kIdBytesMax && 
 
 bool IsLongId(std::string_view text) {
   if (text.empty() || text.size() > limits::kLongIdBytesMax) return false;
-  for (char c : text) {
-    if (!kIdBytes[static_cast<uint8_t>(c)]) return false;
-  }
-  return true;
+  unsigned all = 1;  // without a branch for each byte
+#pragma GCC unroll 4
+  for (const char c : text) all &= static_cast<unsigned>(kIdBytes[static_cast<uint8_t>(c)]);
+  return all != 0;
 }
 
 std::optional<Amount> ParseAmount(std::string_view digits) {

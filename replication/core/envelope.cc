@@ -69,11 +69,11 @@ AttachedCommand SplitAttachment(std::string_view bytes) {
 
 std::string EncodeCommand(MachineId machine, std::string_view bytes) {
   if (machine == MachineId::kTxn && HasAttachment(bytes)) return std::string(bytes);
-  std::string out;
-  out.reserve(bytes.size() + 6);
-  ByteWriter writer(&out);
-  writer.U8(static_cast<uint8_t>(machine));
-  writer.Bytes(bytes);
+  std::string out(1 + ByteCursor::BytesMax(bytes), '\0');
+  ByteCursor cursor(out.data());
+  cursor.U8(static_cast<uint8_t>(machine));
+  cursor.Bytes(bytes);
+  out.resize(static_cast<size_t>(cursor.at() - out.data()));
   return out;
 }
 

@@ -13,6 +13,7 @@
 
 namespace paxledger {
 
+class EngineReader;
 class EngineSnapshot;
 enum class Table : uint8_t;
 
@@ -29,7 +30,11 @@ class RowsCheck {
   virtual ~RowsCheck() = default;
   /// All rows of a shard, each once, table by table in the order in which a snapshot is sent, and in order of key.
   virtual void Add(Table table, std::string_view key, std::string_view value) = 0;
-  /// After the last row.
+  /// After the last row: it has to read some of them again, in another order.
+  virtual bool wants_rows() const = 0;
+  /// Does a bounded part of that. `rows` has all that `Add` got.
+  virtual void Reread(EngineReader& rows) = 0;
+  /// When it wants no rows any more.
   /// Errors: kDataLoss  they are another state, or none
   virtual absl::Status End() const = 0;
 };

@@ -155,11 +155,24 @@ void SnapshotInstall::OnIngested(uint64_t attempt, const absl::Status& status) {
   if (!status.ok()) return TryAgain(kTryAgainUs);
   if (!all_received_) return Go();
   if (ingesting_ > 0) return;
+  if (check_->wants_rows()) return Reread();
   Mark("snapshot.received");
   finished_ = IsSound() && host_.finish(at_, *check_);
   if (finished_) return;
   ++refused_;
   TryAgain(kTryAgainUs);
+}
+
+void SnapshotInstall::Reread() {
+  Mark("snapshot.rows_reread");
+  ++ingesting_;
+  ports_.engine->Offload([check = check_, &engine = *ports_.engine] { check->Reread(engine); },
+                         [self = std::weak_ptr<SnapshotInstall*>(self_), attempt = attempt_] {
+                           if (std::shared_ptr<SnapshotInstall*> alive = self.lock()) {
+                             --(*alive)->ingesting_;
+                             (*alive)->OnIngested(attempt, absl::OkStatus());
+                           }
+                         });
 }
 
 bool SnapshotInstall::IsSound() const {

@@ -74,6 +74,7 @@ class SnapshotInstall : public RowSink {
   void Gather(RowsPart part);
   void IngestGathered();
   void OnIngested(uint64_t attempt, const absl::Status& status);
+  void Reread();
   bool IsSound() const;
   void Go();
 

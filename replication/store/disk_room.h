@@ -51,6 +51,11 @@ class DiskRoom {
   bool Fits(uint64_t bytes) const {
     return has_room() && HasFree(free_bytes(), options_.min_free_bytes + bytes);
   }
+  /// The last look found so much room that, after `written` more bytes, the next write needs no look.
+  bool IsAmple(uint64_t written) const {
+    constexpr uint64_t kMarginBytes = uint64_t{1} << 30;
+    return Fits(promised_bytes_.load(std::memory_order_relaxed) + written + kMarginBytes);
+  }
   uint64_t free_bytes() const { return free_bytes_.load(std::memory_order_relaxed); }
   /// Of these, what a compaction may take on top of those under way. Most of what lies above the reserve, not all: while it runs,
   /// payments take room as well.

@@ -1,5 +1,6 @@
 #include "replication/store/history_files.h"
 
+#include <bitset>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -43,6 +44,12 @@ class RangeDeletionCollectors : public rocksdb::TablePropertiesCollectorFactory 
 std::string_view SeriesOf(std::string_view key) { return key.substr(0, kSeriesPrefixBytes); }
 
 }  // namespace
+
+bool IsMostlyHashes(std::string_view value) {
+  std::bitset<256> seen;
+  for (const char byte : value.substr(0, 512)) seen.set(static_cast<uint8_t>(byte));
+  return seen.count() > 180;  // 512 random bytes have about 221 different values, and text has fewer than 100
+}
 
 std::shared_ptr<rocksdb::TablePropertiesCollectorFactory> CompactRangeDeletions() {
   return std::make_shared<RangeDeletionCollectors>();

@@ -275,6 +275,7 @@ class RocksEngine::State {
   }
   // Only well below the bound, lest it flicker.
   void Written(size_t bytes) {
+    written_since_look_.fetch_add(bytes, std::memory_order_relaxed);
     size_t queued = queued_bytes_.fetch_sub(bytes, std::memory_order_relaxed) - bytes;
     queued_gauge_.Set(static_cast<int64_t>(queued));
     if (queued <= limits::kDiskQueueBytesMax / 2) SetBacklogged(false);
@@ -291,6 +292,7 @@ class RocksEngine::State {
 
   bool Look() {
     std::lock_guard lock(room_mutex_);
+    written_since_look_.store(0, std::memory_order_relaxed);
     const MergesUnderWay::Room merges = merges_->Measure();
     bool room = room_->Look(merges.rest);
     rocksdb::SstFileManager& files = *setup_.database.sst_file_manager;
@@ -346,7 +348,8 @@ class RocksEngine::State {
     std::vector<PendingWrite> pending;
     while (writes_.TakeAll(&pending)) {
       for (size_t next = 0; next < pending.size();) {
-        if (!AwaitRoom(writes_, 0)) return;
+        if (!room_->IsAmple(written_since_look_.load(std::memory_order_relaxed)) && !AwaitRoom(writes_, 0))
+          return;
         next = WriteGroup(pending, next);
       }
     }
@@ -525,13 +528,15 @@ class RocksEngine::State {
     return end;
   }
 
-  rocksdb::SstFileWriter FileWriter(Table table) {
+  enum class Rows : uint8_t { kCompressed, kAsTheyAre };
+  std::unique_ptr<rocksdb::SstFileWriter> FileWriter(Table table, Rows rows) {
     // It is read soon: by a machine that finds out what it holds, or by a compaction.
     constexpr bool kForgetPages = false;
+    rocksdb::Options options(setup_.database, setup_.families[FamilyOf(table)].options);
+    if (rows == Rows::kAsTheyAre) options.compression = rocksdb::kNoCompression;
     // With `bytes_per_sync`: one sync of a whole file would delay those of the journal.
-    return {rocksdb::EnvOptions(setup_.database),
-            rocksdb::Options(setup_.database, setup_.families[FamilyOf(table)].options), family(table),
-            kForgetPages};
+    return std::make_unique<rocksdb::SstFileWriter>(rocksdb::EnvOptions(setup_.database), options,
+                                                    family(table), kForgetPages);
   }
   std::string NextFileName() { return absl::StrCat(directory_->ingest(), "/", ++ingest_files_, ".sst"); }
   void RequireWritten(const rocksdb::Status& status) const {
@@ -548,10 +553,10 @@ class RocksEngine::State {
       rocksdb::IngestExternalFileArg& file = files.emplace_back();
       file.column_family = family(table);
       file.options = HowToIngest();
-      rocksdb::SstFileWriter writer = FileWriter(table);
-      RequireWritten(writer.Open(file.external_files.emplace_back(NextFileName())));
-      RequireWritten(AddChanges(batch, table, writer));
-      RequireWritten(writer.Finish());
+      const auto writer = FileWriter(table, Rows::kAsTheyAre);  // a compaction soon rewrites them
+      RequireWritten(writer->Open(file.external_files.emplace_back(NextFileName())));
+      RequireWritten(AddChanges(batch, table, *writer));
+      RequireWritten(writer->Finish());
     }
     if (files.empty()) return;
     for (const Table table : tables) FlushMemtable(table);
@@ -565,7 +570,7 @@ class RocksEngine::State {
 
   /// Makes one file, or for kHistory one for each series.
   absl::Status MakeFiles(Table table, const PackedPieces& pieces, std::vector<std::string>* files) {
-    rocksdb::SstFileWriter writer = FileWriter(table);
+    std::unique_ptr<rocksdb::SstFileWriter> writer;
     const size_t series_bytes = table == Table::kHistory ? kSeriesPrefixBytes : 0;
     std::string_view series;
     std::vector<std::string> made;
@@ -574,15 +579,17 @@ class RocksEngine::State {
       PackedRowReader reader(piece);
       for (; reader.Next(); ++rows) {
         if (made.empty() || !reader.key().starts_with(series)) {
-          if (!made.empty()) RequireWritten(writer.Finish());
-          RequireWritten(writer.Open(made.emplace_back(NextFileName())));
+          if (!made.empty()) RequireWritten(writer->Finish());
+          const bool has_hashes = table == Table::kHistory && IsMostlyHashes(reader.value());
+          writer = FileWriter(table, has_hashes ? Rows::kAsTheyAre : Rows::kCompressed);
+          RequireWritten(writer->Open(made.emplace_back(NextFileName())));
           series = reader.key().substr(0, reader.key().size() > series_bytes ? series_bytes : 0);
         }
-        RequireWritten(writer.Put(ToSlice(reader.key()), ToSlice(reader.value())));
+        RequireWritten(writer->Put(ToSlice(reader.key()), ToSlice(reader.value())));
       }
       if (!reader.ok()) return absl::InvalidArgumentError("packed rows are malformed");
     }
-    if (!made.empty()) RequireWritten(writer.Finish());
+    if (!made.empty()) RequireWritten(writer->Finish());
     ingested_rows_.Add(rows);
     files->insert(files->end(), made.begin(), made.end());
     return absl::OkStatus();
@@ -699,6 +706,7 @@ class RocksEngine::State {
   GatheringQueue<PendingIngest> ingests_;
   GatheringQueue<Done> watch_;  // stays empty: it is closed at the end
   std::atomic<size_t> queued_bytes_{0};
+  std::atomic<uint64_t> written_since_look_{0};
   std::atomic<bool> backlogged_{false};
 
   // The writer's own.

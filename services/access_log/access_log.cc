@@ -96,8 +96,8 @@ Task<absl::Status> AccessLog::Write(const std::vector<AccessNote>& notes, Deadli
     transfer.asset = kAsset;
     transfer.reference = note.json;
   }
-  const absl::StatusOr<std::vector<TransactionResult>> results =
-      co_await node_.Ask(&PaymentService::Execute, std::move(transactions), LogTime{}, deadline);
+  const absl::StatusOr<std::vector<TransactionResult>> results = co_await node_.Ask(
+      &PaymentService::Execute, TransactionBatch(std::move(transactions)), LogTime{}, deadline);
   if (!results.ok()) co_return results.status();
   for (const TransactionResult& result : *results) {
     if (result.state == TransactionState::kOverloaded) co_return absl::ResourceExhaustedError("");

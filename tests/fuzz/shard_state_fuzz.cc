@@ -4,11 +4,13 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "tests/unit/txn/shard/test_shard.h"
+#include "txn/shard/state/state_rows.h"
 
 namespace paxledger {
 namespace {
@@ -55,6 +57,10 @@ struct SoundState {
     shard.Say(Prepare(in_doubt, kShards));
     AddCorrections(paid);
     shard.CheckpointNow();
+    // From level 14, enough changed accounts for a block of the account log.
+    shard.Say(Execute(Pay(IdHere("logged"), payer, shop, 1)));
+    shard.Say(Execute(Pay(IdHere("logged-too"), payer, AccountOn(kHere, kShards, "limited"), 1)));
+    shard.CheckpointNow();
     Check(shard.machine->in_doubt() == 1, "the others are decided");
   }
   /// Rules, limits on spending, a refund in part, a plan, and a refusal with its figures.
@@ -80,11 +86,15 @@ struct SoundState {
   }
   const std::string payer = AccountOn(kHere, kShards, "payer");
   const std::string shop = AccountOn(kHere, kShards, "shop");
-  TestShard shard{kHere, kShards};
+  TestShard shard{kHere, kShards, 24};
+};
+
+struct Damaged {
+  bool leaves_accounts = false;  // a damaged account stops the process when it is read
 };
 
 /// `input`: which row, how many of its bytes stay, how many are taken out behind them, and what stands there instead.
-Table Damage(std::string_view input, MemoryEngine& engine) {
+Damaged Damage(std::string_view input, MemoryEngine& engine) {
   auto number = [input](size_t i) { return static_cast<size_t>(static_cast<unsigned char>(input[i])); };
   size_t rows = 0;
   for (Table table : kTables) rows += engine.rows(table).size();
@@ -94,10 +104,11 @@ Table Damage(std::string_view input, MemoryEngine& engine) {
       if (wanted-- != 0) continue;
       const size_t kept = std::min(number(1), value.size());
       value.replace(kept, std::min(number(2), value.size() - kept), input.substr(3));
-      return table;
+      return {table != Table::kState &&
+              (table != Table::kHistory || KindOfRow(key) != TableRow::kAccountBlock)};
     }
   }
-  return Table::kState;
+  return {};
 }
 
 void Recover(std::string_view input) {
@@ -107,9 +118,12 @@ void Recover(std::string_view input) {
   SoundState* const sound = static_cast<unsigned char>(input[0]) < 192 ? newest : unconverted;
   MemoryEngine engine;
   for (Table table : kTables) engine.rows(table) = sound->shard.engine.rows(table);
-  const Table damaged = Damage(input, engine);
+  const Damaged damaged = Damage(input, engine);
   ShardMachine machine({kHere, kShards, "cluster"}, engine, sound->shard);
-  if (!machine.Recover().ok() || damaged == Table::kState) return;
+  const std::unique_ptr<RowsCheck> check = machine.CheckRows();
+  for (const auto& [key, value] : engine.rows(Table::kState)) check->Add(Table::kState, key, value);
+  while (check->wants_rows()) check->Reread(engine);
+  if (!machine.Recover().ok() || !damaged.leaves_accounts) return;
   (void)machine.outbox().Read(machine.outbox().head(), 100);
   StatementRange range{LogTime{0}, machine.clock(), LineOrder::kOldestFirst, {}, 100};
   std::optional<StatementScan> scan = machine.ScanStatement({"main", sound->payer}, std::move(range));

@@ -131,9 +131,9 @@ class FakeService : public StubLedgerService {
       done(std::move(results));
     });
   }
-  void Execute(std::vector<Transaction> transactions, LogTime, Deadline,
+  void Execute(TransactionBatch transactions, LogTime, Deadline,
                absl::AnyInvocable<void(std::vector<TransactionResult>)> done) override {
-    Post([this, transactions = std::move(transactions), done = std::move(done)]() mutable {
+    Post([this, transactions = transactions.Own(), done = std::move(done)]() mutable {
       std::vector<TransactionResult> results;
       for (const Transaction& transaction : transactions) results.push_back(ResultOf(transaction));
       {

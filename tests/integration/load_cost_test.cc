@@ -193,21 +193,21 @@ INSTANTIATE_TEST_SUITE_P(
     Loads, LoadCost,
     testing::Values(
         std::pair{Load{"one at a time, together", LedgerPlacement::kTogether, 1, 400, false},
-                  Limits{{1.1, 6.7, 1090, 3.4, 243}, {1.1, 8.9, 1480, 3.4, 310}}},
+                  Limits{{1.1, 4.5, 830, 3.4, 223}, {1.1, 8.9, 1480, 3.4, 310}}},
         std::pair{Load{"one at a time, together, distant", LedgerPlacement::kTogether, 1, 400, false, true},
                   Limits{{1.1, 8.9, 1480, 3.4, 310}, {1.1, 8.9, 1480, 3.4, 310}}},
         std::pair{Load{"one at a time, spread", LedgerPlacement::kSpread, 1, 400, false},
                   Limits{{2.6, 20.7, 3530, 6, 630}, {2.6, 23.2, 3950, 6, 735}}},
         std::pair{Load{"batches, together", LedgerPlacement::kTogether, 1000, 10, false},
-                  Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}},
+                  Limits{{0.003, 0.014, 170, 0.007, 8}, {0.003, 0.018, 170, 0.007, 12}}},
         std::pair{Load{"batches, spread", LedgerPlacement::kSpread, 1000, 10, false},
                   Limits{{0.009, 0.077, 985, 0.017, 69}, {0.009, 0.091, 985, 0.017, 76}}},
         std::pair{Load{"batches, together, remote", LedgerPlacement::kTogether, 1000, 10, false, false, true},
-                  Limits{{0.002, 0.024, 335, 0.005, 16}, {0.003, 0.036, 425, 0.007, 69}}},
+                  Limits{{0.002, 0.024, 335, 0.005, 12}, {0.003, 0.036, 425, 0.007, 69}}},
         std::pair{Load{"batches, spread, remote", LedgerPlacement::kSpread, 1000, 12, false, false, true},
                   Limits{{0.009, 0.114, 1285, 0.027, 77}, {0.01, 0.15, 1410, 0.03, 147}}},
         std::pair{Load{"batches, together, one hot account", LedgerPlacement::kTogether, 1000, 10, true},
-                  Limits{{0.003, 0.014, 170, 0.007, 12}, {0.003, 0.018, 170, 0.007, 12}}}),
+                  Limits{{0.003, 0.014, 170, 0.007, 8}, {0.003, 0.018, 170, 0.007, 12}}}),
     [](const auto& test) {
       std::string name;
       for (const char* c = test.param.first.name; *c != '\0'; ++c)

@@ -17,8 +17,14 @@ constexpr size_t kChecksumBytes = 8;
 /// Where the state digest stands in the head row of a checkpoint (docs/internals/formats.md#shard-state).
 size_t DigestAt(const std::string& head) {
   constexpr uint8_t kVersionWithLayout = 3;
+  constexpr uint8_t kVersionWithAccountLog = 4;
   ByteReader in(head);
-  if (in.U8() == kVersionWithLayout) HistoryLayout::Read(in);
+  const uint8_t version = in.U8();
+  if (version >= kVersionWithLayout) HistoryLayout::Read(in);
+  if (version >= kVersionWithAccountLog) {
+    in.Varint();
+    in.Varint();
+  }
   in.Varint();
   in.I64();
   in.Raw(32);

@@ -145,8 +145,8 @@ class Play {
     for (uint64_t count = 2 + random_.Below(30); count > 0; --count) sent_.push_back(DrawTransaction(first));
     const auto via = static_cast<uint32_t>(1 + random_.Below(cluster_.nodes()));
     ++unanswered_;
-    cluster_.node(via).Execute({sent_.begin() + static_cast<std::ptrdiff_t>(first), sent_.end()}, LogTime{},
-                               cluster_.In(via, time),
+    cluster_.node(via).Execute(std::vector(sent_.begin() + static_cast<std::ptrdiff_t>(first), sent_.end()),
+                               LogTime{}, cluster_.In(via, time),
                                [this, first, via](const std::vector<TransactionResult>& results) {
                                  --unanswered_;
                                  for (size_t i = 0; i < results.size(); ++i)

@@ -3,7 +3,7 @@ paxledger_library(txn_shell_cluster txn/txn_shell_cluster.cc)
 target_link_libraries(txn_shell_cluster PUBLIC sim_world txn_proto)
 
 paxledger_test(base_test unit AREA storage SOURCES base/base_test.cc base/checked_rows_test.cc ops/descriptors_test.cc base/durable_file_test.cc
-  base/fair_shares_test.cc base/sha256_batch_test.cc services/shared_map_test.cc
+  base/fair_shares_test.cc base/sha256_batch_test.cc base/bulk_test.cc services/shared_map_test.cc
   LIBS base_core)
 
 paxledger_test(files_test unit AREA reconciliation SOURCES files/file_properties_test.cc files/file_reader_test.cc audit/matching_test.cc
@@ -42,7 +42,8 @@ paxledger_test(chart_test unit AREA transactions SOURCES ledger/chart_test.cc le
 paxledger_test(txn_core_test unit AREA transactions SOURCES
   ledger/calendar_test.cc ledger/chart_rules_test.cc txn/shard/corrections_core_test.cc txn/shard/follow_up_core_test.cc txn/shard/id_filter_test.cc
   txn/shard/recent_lookups_test.cc txn/shard/id_store_test.cc txn/shard/history_conversion_test.cc txn/shard/read_ahead_test.cc
-  txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/shortfall_test.cc
+  txn/shard/checkpoint_pace_test.cc txn/shard/account_cache_test.cc txn/shard/account_log_test.cc txn/shard/open_holds_test.cc
+  txn/shard/shortfall_test.cc
   ledger/ledger_model_test.cc ledger/ledger_test.cc ledger/scaling_test.cc ledger/share_rules_test.cc ledger/shares_test.cc txn/shard/refusal_order_test.cc txn/shard/statement_test.cc
   replication/store_models_test.cc txn/shard/txn_core_checkpoint_test.cc txn/shard/txn_core_random_test.cc txn/shard/txn_core_test.cc
   txn/shard/packed_changes_test.cc txn/shard/journal_test.cc

@@ -199,7 +199,7 @@ Task<void> Archiver::SweepOnce(ShardId shard) {
 Task<void> Archiver::SupplyLineSums(ShardId shard) {
   const Deadline deadline{node_.now_us() + kLineSumsUs};
   std::vector<LineSum> sums;
-  for (const LineRange& range : node_.machine(shard).line_sums().TakeWanted()) {
+  for (const LineRange& range : node_.machine(shard).TakeWantedLineSums()) {
     const auto add_up = [&] { return node_.machine(shard).SumLines(range); };
     const absl::StatusOr<LineSum> sum = co_await node_.history().Read(shard, deadline, add_up);
     if (sum.ok()) sums.push_back(*sum);

@@ -115,7 +115,7 @@ Task<absl::Status> Pruner::Prune(ShardId shard, LogTime before) {
     co_return absl::UnavailableError("the shard's newest entries are not on this disk yet");
   Mark("archive.pruned");
   EngineBatch batch;
-  node_.machine(shard).archive().Prune(through, &batch);
+  node_.machine(shard).PruneHistory(through, &batch);
   co_await RaiseFloor(shard, through, std::move(batch));
   co_return status;
 }

@@ -98,8 +98,7 @@ Task<absl::Status> ClassTotalsBuilder::Build(ShardId shard, std::string ledger) 
   ShardMachine& machine = node_.machine(shard);
   const uint64_t generation = machine.generation();
   if (generation == 0) co_return ServedElsewhere();
-  ClassTotals::OfLedger& totals =
-      machine.class_totals().Track(ledger, machine.rules().Of(ledger).rules.chart);
+  ClassTotals::OfLedger& totals = machine.TrackClassTotals(ledger);
   AccountSnapshot accounts = machine.SnapshotAccounts({ledger});
   for (;;) {
     const absl::StatusOr<std::vector<AccountRow>> rows = accounts.Next(kTotalledPerTurn);

@@ -70,7 +70,7 @@ Task<absl::StatusOr<BalancesAnswer>> ShardBalances::SumHere(BalancesQuestion que
   const auto watch = [&] {
     if (request.time == BalancesTime::kMoment || !node_.Hosts(shard)) return;
     ShardMachine& machine = node_.machine(shard);
-    machine.recent_changes().Watch(request.ledger, machine.clock(), LogTime{node_.wall_us()});
+    machine.WatchChanges(request.ledger, LogTime{node_.wall_us()});
   };
   watch();
   const bool has_totals = IsOfClasses(request, node_.machine(shard).rules().Of(request.ledger).rules) &&

@@ -335,34 +335,41 @@ TransactionResult ResultOf(const Decision& decision) {
   return result;
 }
 
-const std::string* AssetOf(NodeContext& node, const LedgerKey& account) {
-  ShardId shard = ShardOfAccount(account.ledger, account.id, node.shards());
-  if (!node.Hosts(shard)) return node.remote().FindAsset(account);
-  const Account* found = node.machine(shard).FindAccount(account);
+namespace {
+
+const std::string* AssetOf(NodeContext& node, std::string_view ledger, std::string_view id) {
+  ShardId shard = ShardOfAccount(ledger, id, node.shards());
+  if (!node.Hosts(shard)) return node.remote().FindAsset({std::string(ledger), std::string(id)});
+  const Account* found = node.machine(shard).FindAccount(ledger, id);
   return found == nullptr ? nullptr : &found->spec.asset;
 }
 
-std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& body) {
-  bool all_named = std::all_of(body.transfers.begin(), body.transfers.end(),
+}  // namespace
+
+const std::string* AssetOf(NodeContext& node, const LedgerKey& account) {
+  return AssetOf(node, account.ledger, account.id);
+}
+
+std::vector<std::string> UnnamedAssets(NodeContext& node, TransactionRef body) {
+  bool all_named = std::all_of(body.fields.transfers.begin(), body.fields.transfers.end(),
                                [](const Transfer& transfer) { return !transfer.asset.empty(); });
   if (all_named) return {};
   std::vector<std::string> assets;
-  for (const Transfer& transfer : body.transfers) {
-    const std::string* asset = AssetOf(node, DebitKey(body, transfer));
+  for (const Transfer& transfer : body.fields.transfers) {
+    const std::string* asset = AssetOf(node, body.LedgerOf(transfer.debit_ledger), transfer.debit_account);
     assets.push_back(asset == nullptr ? transfer.asset : *asset);
   }
   InferAssets(body, &assets);
   return assets;
 }
 
-std::vector<ShardId> ReadAssets(NodeContext& node, const Transaction& body,
-                                std::vector<std::string>* assets) {
+std::vector<ShardId> ReadAssets(NodeContext& node, TransactionRef body, std::vector<std::string>* assets) {
   std::vector<ShardId> unknown;
-  for (size_t i = 0; i < body.transfers.size(); ++i) {
-    if (!body.transfers[i].asset.empty()) continue;
-    assets->resize(body.transfers.size());
+  for (size_t i = 0; i < body.fields.transfers.size(); ++i) {
+    if (!body.fields.transfers[i].asset.empty()) continue;
+    assets->resize(body.fields.transfers.size());
     if (!(*assets)[i].empty()) continue;
-    const LedgerKey key = DebitKey(body, body.transfers[i]);
+    const LedgerKey key = body.DebitKey(body.fields.transfers[i]);
     if (const std::string* asset = AssetOf(node, key)) {
       (*assets)[i] = *asset;
       continue;
@@ -374,25 +381,25 @@ std::vector<ShardId> ReadAssets(NodeContext& node, const Transaction& body,
   return unknown;
 }
 
-void InferAssets(const Transaction& body, std::vector<std::string>* assets) {
+void InferAssets(TransactionRef body, std::vector<std::string>* assets) {
   if (assets->size() < 2 || std::ranges::count(*assets, std::string()) == 0) return;
   std::map<LedgerKey, std::string> credited;
   for (size_t i = 0; i < assets->size(); ++i) {
-    const Transfer& transfer = body.transfers[i];
+    const Transfer& transfer = body.fields.transfers[i];
     std::string& asset = (*assets)[i];
-    if (const auto earlier = credited.find(DebitKey(body, transfer));
+    if (const auto earlier = credited.find(body.DebitKey(transfer));
         asset.empty() && earlier != credited.end())
       asset = earlier->second;
     if (const std::string& known = transfer.asset.empty() ? asset : transfer.asset; !known.empty())
-      credited.emplace(CreditKey(body, transfer), known);
+      credited.emplace(body.CreditKey(transfer), known);
   }
 }
 
-std::vector<LedgerKey> UnknownAssets(NodeContext& node, const Transaction& body) {
+std::vector<LedgerKey> UnknownAssets(NodeContext& node, TransactionRef body) {
   std::vector<LedgerKey> unknown;
-  for (const Transfer& transfer : body.transfers) {
+  for (const Transfer& transfer : body.fields.transfers) {
     if (!transfer.asset.empty()) continue;
-    LedgerKey key = DebitKey(body, transfer);
+    LedgerKey key = body.DebitKey(transfer);
     if (node.Hosts(ShardOfAccount(key.ledger, key.id, node.shards()))) continue;
     if (node.remote().FindAsset(key) == nullptr) unknown.push_back(std::move(key));
   }

@@ -6,6 +6,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "absl/functional/any_invocable.h"
@@ -151,7 +152,7 @@ class NodeContext {
 
   /// See Replica::Submit.
   /// Errors: also kInvalidArgument  no shard could decode the command, so none would ever respond to it
-  [[nodiscard]] absl::Status Submit(ShardId shard, const std::string& encoded, Urgency urgency,
+  [[nodiscard]] absl::Status Submit(ShardId shard, std::string_view encoded, Urgency urgency,
                                     uint32_t attempt) {
     if (absl::Status valid = CheckTxnCommand(encoded); !valid.ok()) return valid;
     return replica_.Submit(shard, MachineId::kTxn, encoded, urgency, attempt);
@@ -256,14 +257,14 @@ void SendFinish(NodeContext& node, const Tally& tally, Urgency urgency, uint32_t
 /// Null: not known here.
 const std::string* AssetOf(NodeContext& node, const LedgerKey& account);
 /// The assets of the debit accounts of `body`, as known here; nothing where every transfer names its own.
-std::vector<std::string> UnnamedAssets(NodeContext& node, const Transaction& body);
+std::vector<std::string> UnnamedAssets(NodeContext& node, TransactionRef body);
 /// Fills in the list of a Prepare, as far as it is known here. Returns the shards of the debit accounts that are not.
-std::vector<ShardId> ReadAssets(NodeContext& node, const Transaction& body, std::vector<std::string>* assets);
+std::vector<ShardId> ReadAssets(NodeContext& node, TransactionRef body, std::vector<std::string>* assets);
 /// Completes such a list for debit accounts that an earlier transfer credits, and may open.
-void InferAssets(const Transaction& body, std::vector<std::string>* assets);
+void InferAssets(TransactionRef body, std::vector<std::string>* assets);
 /// The debit accounts of transfers that name no asset which live on other nodes and are not known here: see
 /// RemoteShards::LearnAssets.
-std::vector<LedgerKey> UnknownAssets(NodeContext& node, const Transaction& body);
+std::vector<LedgerKey> UnknownAssets(NodeContext& node, TransactionRef body);
 
 /// Shows `tally` what the machines of this node know of its try.
 void AskMachines(NodeContext& node, Tally& tally);

@@ -11,6 +11,7 @@ namespace paxledger {
 
 namespace {
 constexpr int64_t kTickMicros = 2000;
+constexpr int64_t kTicksAheadMax = 128;  // that one look goes through
 }  // namespace
 
 Timers::Timers(Executor& executor, Clock& clock)
@@ -19,17 +20,26 @@ Timers::Timers(Executor& executor, Clock& clock)
 Timers::~Timers() { executor_.Cancel(armed_); }
 
 TimerId Timers::Set(int64_t at_us, absl::AnyInvocable<void()> work) {
-  TimerId timer = wheel_.Set(at_us, std::move(work));
-  if (armed_ == 0) Arm();
-  return timer;
+  if (const int64_t tick = wheel_.TickOf(at_us); armed_ == 0 || tick < armed_tick_)
+    Arm(std::min(tick, wheel_.TickOf(now_us()) + kTicksAheadMax));
+  return wheel_.Set(at_us, std::move(work));
 }
 
-void Timers::Arm() {
-  armed_ = executor_.After(absl::Microseconds(kTickMicros), [this] {
-    armed_ = 0;
-    wheel_.Advance(clock_.MonotonicMicros());
-    if (!wheel_.empty() && armed_ == 0) Arm();
-  });
+void Timers::Arm(int64_t tick) {
+  if (armed_ != 0 && armed_tick_ <= tick) return;
+  if (armed_ != 0) executor_.Cancel(armed_);
+  armed_tick_ = tick;
+  armed_ = executor_.After(absl::Microseconds(std::max<int64_t>(tick * kTickMicros - now_us(), 1)),
+                           [this] { Advance(); });
+}
+
+void Timers::Advance() {
+  armed_ = 0;
+  wheel_.Advance(now_us());
+  if (wheel_.empty()) return;
+  int64_t tick = wheel_.TickOf(0);
+  for (const int64_t last = tick + kTicksAheadMax; tick < last && !wheel_.MayFireIn(tick);) ++tick;
+  Arm(tick);
 }
 
 void WakeQueue::Add(Wakeup* woken) {

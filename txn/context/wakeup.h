@@ -13,7 +13,7 @@
 
 namespace paxledger {
 
-/// Many deadlines on one executor timer, which runs only while there are some.
+/// Many deadlines on one executor timer, which is set for the next of them.
 /// Owns:    the wheel. Borrows executor and clock.
 /// Threads: the node's strand.
 class Timers {
@@ -28,12 +28,15 @@ class Timers {
   int64_t now_us() { return clock_.MonotonicMicros(); }
 
  private:
-  void Arm();
+  /// Wakes in that tick at the latest.
+  void Arm(int64_t tick);
+  void Advance();
 
   Executor& executor_;
   Clock& clock_;
   TimerWheel wheel_;
   TimerId armed_ = 0;
+  int64_t armed_tick_ = 0;
 };
 
 class Wakeup;

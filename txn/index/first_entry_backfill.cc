@@ -36,11 +36,11 @@ Task<void> FirstEntryBackfill::Run(ShardId shard) {
     size_t unwritten = 0;
     entry->ForEachCommand([&](const CommandView& command) {
       if (command.kind != CommandKind::kClose) ledgers.insert(command.ledger);
-      if (command.kind == CommandKind::kPrepare) machine.first_entries().NotePrepare(command);
+      if (command.kind == CommandKind::kPrepare) machine.NoteOlderPrepare(command);
       if (command.kind <= CommandKind::kPrepare)
         unwritten = std::max(unwritten, machine.AddMissingCaptures(command, index));
     });
-    machine.first_entries().NoteOlder(ledgers);
+    machine.NoteOlderEntry(ledgers);
     if (unwritten >= kLookupsPerCheckpoint) {
       const Completion<bool> written(*node_.ports().executor);
       machine.Checkpoint([written] { written.Set(true); });

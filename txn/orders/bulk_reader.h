@@ -1,9 +1,10 @@
 #pragma once
 
 #include <functional>
-#include <map>
+#include <optional>
 #include <vector>
 
+#include "absl/container/inlined_vector.h"
 #include "absl/status/statusor.h"
 #include "base/async/task.h"
 #include "txn/context/node_context.h"
@@ -25,17 +26,29 @@ class BulkReader {
   Task<void> ForEach(std::vector<LedgerKey> keys, Deadline deadline, Visit visit);
 
  private:
+  struct Wanted {
+    const LedgerKey* key = nullptr;
+    absl::InlinedVector<size_t, 1> positions;  // empty: it was found in an entry
+  };
   struct Job {
-    std::map<LedgerKey, std::vector<size_t>> unread;  // with their positions
+    std::vector<Wanted> wanted;
+    size_t next = 0;  // none before it is left to read
     Deadline deadline;
     Visit visit;
   };
+  /// A committed transaction whose body is in a known entry. Either its command there is known, or its try.
+  struct Committed {
+    size_t wanted = 0;
+    Decision decision;
+    std::optional<uint32_t> command;
+    Digest digest{};
+    uint32_t attempt = 0;
+  };
 
-  /// Visits those of `records` whose bodies the entry has.
-  Task<void> ReadEntry(ShardId shard, LogIndex index, std::vector<TransactionRecord> records, Job* job);
+  /// Visits those of `committed` whose bodies the entry has.
+  Task<void> ReadEntry(ShardId shard, LogIndex index, std::vector<Committed> committed, Job* job);
   /// Visits unread keys one after another, until none is left.
   Task<absl::Status> ReadRest(Job* job);
-  Task<void> VisitAll(std::vector<size_t> positions, absl::StatusOr<TransferRead> read, Job* job);
 
   NodeContext& node_;
   TransactionReader& reader_;

@@ -28,7 +28,7 @@ void HoldExpirer::Look() {
   LogTime oldest = now;
   size_t open = 0;
   for (const ShardId shard : node_.HostedShards()) {
-    HoldIndex& holds = node_.machine(shard).holds();
+    const HoldIndex& holds = node_.machine(shard).holds();
     open += node_.machine(shard).open_holds();
     const std::optional<DueQueue::Head> head = holds.expiries().FindHead(now);
     if (head.has_value()) oldest = std::min(oldest, head->due_at);

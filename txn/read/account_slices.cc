@@ -8,10 +8,8 @@
 namespace paxledger {
 
 Task<absl::StatusOr<std::vector<AccountRow>>> AccountSlices::Next(size_t limit) {
-  do {
-    co_await YieldIfDue(*node_->ports().executor);
-    if (!node_->Hosts(shard_)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
-  } while (!node_->machine(shard_).PrepareListing());
+  co_await YieldIfDue(*node_->ports().executor);
+  if (!node_->Hosts(shard_)) co_return absl::UnavailableError("the shard moved to another node meanwhile");
   limit = std::min(limit, kSliceAccounts);
   std::vector<AccountRow> rows =
       node_->machine(shard_).ListAccounts(range_.ledger, range_.prefix, range_.after, limit);

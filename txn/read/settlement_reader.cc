@@ -14,7 +14,6 @@
 #include "ledger/encoding.h"
 #include "txn/shard/placement.h"
 #include "txn/shard/state/entry_lines.h"
-#include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
 namespace {
@@ -135,24 +134,26 @@ Task<absl::Status> BasisReader::CloseAccount(const SettlementCut* cut) {
 }
 
 absl::Status BasisReader::BeginItem(const SettlementCut& cut, Item* item) {
-  const CachedAccount* found = machine().FindCachedAccount(cut.account);
-  if (found == nullptr) return absl::OkStatus();
-  SettlementTable& table = machine().settlements();
-  const SettledAccount settled = table.Find(found->key);
+  const std::optional<AccountRow> found = machine().FindAccountRow(cut.account);
+  if (!found.has_value()) return absl::OkStatus();
+  std::string key;
+  AppendLedgerKey(&key, cut.account.ledger, cut.account.id);
+  const SettlementTable& table = machine().settlements();
+  const SettledAccount settled = table.Find(key);
   item->basis = {settled.NextFigures(), 0, AvailableToDebit(found->account)};
   if (cut.until <= settled.cut) return absl::OkStatus();
   item->covered = settled.earned;
   item->until.at = cut.until;
   item->reserve_after.at = cut.reserve_after;
-  const LineTotals own = table.OwnLinesAt(found->key, settled, cut.until);
+  const LineTotals own = table.OwnLinesAt(key, settled, cut.until);
   item->until.totals = {-own.debits, -own.credits};
-  absl::Status begun = BeginWalk(found->key, found->account, found->chain, &item->until);
+  absl::Status begun = BeginWalk(key, found->account, found->chain, &item->until);
   if (!begun.ok() || cut.reserve_after >= cut.until) return begun;
   if (own.credits != 0 || (own.debits != 0 && cut.of_net)) {
-    const LineTotals earlier = table.OwnLinesAt(found->key, settled, cut.reserve_after);
+    const LineTotals earlier = table.OwnLinesAt(key, settled, cut.reserve_after);
     item->reserve_after.totals = {-earlier.debits, -earlier.credits};
   }
-  return BeginWalk(found->key, found->account, found->chain, &item->reserve_after);
+  return BeginWalk(key, found->account, found->chain, &item->reserve_after);
 }
 
 // The index of the statement has a cell for every few lines, so a walk is short however many lines come after its time.

@@ -18,9 +18,9 @@ absl::Status MovedAway() { return absl::UnavailableError("the shard moved to ano
 absl::StatusOr<TreeRead> Prove(ShardMachine& machine, const TreeRequest& request, TreeRead read) {
   const bool of_transfer = !request.debit_account.id.empty();
   const merkle::Subtrees subtrees = [&machine](uint32_t level, uint64_t number) {
-    return machine.tree().Subtree(level, number);
+    return machine.Subtree(level, number);
   };
-  read.tree.size = machine.tree().size();
+  read.tree.size = machine.tree_size();
   read.index = machine.applied();
   read.at = machine.clock();
   absl::StatusOr<Digest> root = merkle::Root(subtrees, read.tree.size);

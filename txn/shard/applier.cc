@@ -1,9 +1,9 @@
 #include "txn/shard/applier.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
+#include "absl/container/flat_hash_set.h"
 #include "base/check.h"
 #include "base/level.h"
 #include "base/mark.h"
@@ -57,10 +57,10 @@ bool HasNettedLegInDoubt(const CachedAccount& account) {
 }
 
 /// The accounts whose limit was checked on the try's net, and which it takes from before it pays into them (rule 20).
-std::set<const CachedAccount*> AccountsPaidLate(const OpenTry& t) {
+absl::flat_hash_set<const CachedAccount*> AccountsPaidLate(const Booking& t) {
   const bool refunds = !t.claims.empty() && t.claims.front().kind == TransferKind::kReverse;
-  std::set<const CachedAccount*> taken_from;
-  std::set<const CachedAccount*> paid_late;
+  absl::flat_hash_set<const CachedAccount*> taken_from;
+  absl::flat_hash_set<const CachedAccount*> paid_late;
   for (const ReservedLeg& reserved : t.legs) {
     if (reserved.leg.amount == 0 || !(refunds || reserved.leg.netted)) continue;
     if (Limits(reserved.account->account.spec.limit, reserved.leg.side)) {
@@ -72,8 +72,10 @@ std::set<const CachedAccount*> AccountsPaidLate(const OpenTry& t) {
   return paid_late;
 }
 
+RowHint HintOf(const OpenTry& open) { return open.id_row_possible ? RowHint::kPossible : RowHint::kNone; }
+
 /// One lookup for each transaction whose holds the try captures.
-std::vector<Lookup> CapturesOf(const OpenTry& t) {
+std::vector<Lookup> CapturesOf(const Booking& t) {
   std::vector<Lookup> lookups;
   for (const Claim& claim : t.claims) {
     if (claim.kind != TransferKind::kPost) continue;
@@ -100,9 +102,25 @@ Claim Decided(Claim claim, const Decision& decision) {
 
 }  // namespace
 
-void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
+void Applier::Apply(std::span<const CommandView> commands, LogIndex index, LogTime at) {
   index_ = index;
   at_ = at;
+  while (!commands.empty()) {
+    const size_t count = std::min(commands.size(), CommandResolver::kCommandsAtOnce);
+    for (const ResolvedCommand& resolved : resolver_.Resolve(commands.first(count))) Apply(resolved);
+    commands = commands.subspan(count);
+  }
+}
+
+void Applier::Select(const ResolvedCommand& resolved) {
+  key_ = resolved.key;
+  ledger_ = resolved.view.ledger;
+  is_home_ = resolved.is_home;
+}
+
+void Applier::Apply(const ResolvedCommand& resolved) {
+  const CommandView& command = resolved.view;
+  Select(resolved);
   if (command.kind != CommandKind::kClose)
     state_.first_entries.Note(command.ledger, {state_.applied, state_.clock});
   if (command.kind == CommandKind::kPrepare) state_.first_entries.NotePrepare(command);
@@ -110,7 +128,7 @@ void Applier::Apply(const CommandView& command, LogIndex index, LogTime at) {
     case CommandKind::kExecute:
     case CommandKind::kPrepare:
     case CommandKind::kResolve:
-      BeginAttempt(command);
+      BeginAttempt(resolved);
       return;
     case CommandKind::kFinish:
       Finish(command);
@@ -147,44 +165,24 @@ void Applier::SetRules(const CommandView& command) {
 }
 
 void Applier::Fence(const CommandView& command) {
-  if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
-  key_.clear();
-  AppendLedgerKey(&key_, command.ledger, command.id);
-  state_.fences.Apply(key_, command.fence, command.gate_until, at_);
-  observer_.OnFenced(key_, command.gate_until);
+  if (!is_home_) return;
+  state_.fences.Apply(key_.bytes, command.fence, command.gate_until, at_);
+  observer_.OnFenced(key_.bytes, command.gate_until);
 }
 
 void Applier::PrefetchId(std::string_view ledger, std::string_view id) {
-  state_.ids.Prefetch(LedgerKeyIn(&key_ahead_, ledger, id));
+  state_.ids.Prefetch(LedgerKeyIn(&asked_key_, ledger, id));
 }
 
-void Applier::Prefetch(std::span<const CommandView> commands) {
-  finished_ahead_.clear();
-  for (const CommandView& command : commands) {
-    const bool finishes = command.kind == CommandKind::kFinish;
-    if (command.kind != CommandKind::kExecute && command.kind != CommandKind::kPrepare && !finishes) continue;
-    PrefetchId(command.ledger, command.id);
-    if (finishes) {
-      if (const TryTable::OfId* tries = state_.tries.Find(key_ahead_.view()))
-        PrefetchObject(finished_ahead_.emplace_back(tries->front()));
-      continue;
-    }
-    const TransferView& transfer = command.body.transfers.front();
-    state_.accounts.Expect(command.ledger, transfer.debit_account);
-    state_.accounts.Expect(command.ledger, transfer.credit_account);
-  }
-  state_.accounts.Prefetch();
-  for (const OpenTry* finished : finished_ahead_) {
-    for (const ReservedLeg& leg : finished->legs) PrefetchObject(leg.account);
-  }
+bool Applier::KnowsId(std::string_view ledger, std::string_view id) {
+  const HashedKey key(LedgerKeyIn(&asked_key_, ledger, id));
+  return state_.tries.Find(key.bytes) != nullptr || state_.ids.Find(key) != nullptr;
 }
 
 void Applier::OpenAccount(const CommandView& command) {
-  if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
-  key_.clear();
-  AppendLedgerKey(&key_, command.ledger, command.id);
+  if (!is_home_) return;
   // Its sender hears nothing and sends it again, by when that try is decided (accounting.md rule 3).
-  if (state_.tries.Opener(key_) != nullptr) {
+  if (state_.tries.Opener(key_.bytes) != nullptr) {
     Mark("chart.open_put_off");
     return state_.statements.Changed(command.position);
   }
@@ -196,21 +194,19 @@ void Applier::OpenAccount(const CommandView& command) {
     Account account;
     account.spec = command.spec;
     account.opened_at = at_;
-    state_.accounts.Create(key_, std::move(account));
-    state_.recent.Add(key_, at_, index_, {}, {});
+    state_.accounts.Create(key_.bytes, std::move(account));
+    state_.recent.Add(key_.bytes, at_, index_, {}, {});
     NoteRecord(command.ledger, command.spec.metadata);
   }
-  observer_.OnOpened(state_.shard, SplitLedgerKey(key_), command.spec, status);
+  observer_.OnOpened(state_.shard, SplitLedgerKey(key_.bytes), command.spec, status);
 }
 
 void Applier::ChangeAccount(const CommandView& command) {
-  if (ShardOfAccount(command.ledger, command.id, state_.shards) != state_.shard) return;
-  key_.clear();
-  AppendLedgerKey(&key_, command.ledger, command.id);
+  if (!is_home_) return;
   ChangeResult result;
   CachedAccount* found = state_.accounts.Find(key_);
   if (found != nullptr) result = Change(*found, command);
-  observer_.OnChanged(state_.shard, SplitLedgerKey(key_), command.version, result);
+  observer_.OnChanged(state_.shard, SplitLedgerKey(key_.bytes), command.version, result);
 }
 
 ChangeResult Applier::Change(CachedAccount& cached, const CommandView& command) {
@@ -292,29 +288,25 @@ ChangeResult Applier::JudgeChange(CachedAccount& cached, const CommandView& comm
   return {refusal == Outcome::kCommitted ? ChangeStatus::kDone : ChangeStatus::kRefused, refusal, {}};
 }
 
-Applier::Home Applier::HomeOf(std::string_view ledger, std::string_view id) const {
-  return ShardOfTransaction(ledger, id, state_.shards) == state_.shard ? Home::kHere : Home::kElsewhere;
-}
-
-Applier::Standing Applier::Look(std::string_view key, const Digest& digest, Home home) {
+Applier::Standing Applier::Look(const Digest& digest) {
   Standing standing;
-  const TryTable::OfId* tries = state_.tries.Find(key);
+  const TryTable::OfId* tries = state_.tries.Find(key_.bytes);
   if (tries != nullptr) {
     for (OpenTry* t : *tries) {
       if (t->digest == digest || Bug("txn.votes_without_digest")) standing.open = t;
     }
   }
   if (standing.open != nullptr) {
-    standing.bound_elsewhere = home == Home::kHere && standing.open->kind == VoteKind::kConflict;
-    standing.id_row_possible = standing.open->id_row_possible;
+    standing.bound_elsewhere = is_home_ && standing.open->kind == VoteKind::kConflict;
+    standing.hint = HintOf(*standing.open);
     return standing;
   }
-  const IdEntry* entry = state_.ids.Find(key);
-  standing.id_row_possible = entry != nullptr;
+  const IdEntry* entry = state_.ids.Find(key_);
+  standing.hint = entry != nullptr ? RowHint::kPossible : RowHint::kNone;
   if (entry != nullptr) {
     if (const IdRecord* record = entry->Find(digest)) standing.record = *record;
   }
-  if (home == Home::kHere) {
+  if (is_home_) {
     // The first digest that the home recorded is the id's for ever (rule 1); so where there are others and
     // not this one, it came too late.
     standing.bound_elsewhere = standing.record.has_value()
@@ -324,18 +316,18 @@ Applier::Standing Applier::Look(std::string_view key, const Digest& digest, Home
   return standing;
 }
 
-bool Applier::IsCancelled(std::string_view key) {
+bool Applier::IsCancelled() {
   const auto cancels = [](const auto& one) { return one.attempt == kCancellationAttempt; };
-  const TryTable::OfId* tries = state_.tries.Find(key);
+  const TryTable::OfId* tries = state_.tries.Find(key_.bytes);
   if (tries != nullptr && std::ranges::any_of(*tries, [&](const OpenTry* t) { return cancels(*t); }))
     return true;
-  const IdEntry* entry = state_.ids.Find(key);
+  const IdEntry* entry = state_.ids.Find(key_);
   return entry != nullptr && std::ranges::any_of(entry->records, cancels);
 }
 
 // What a command of `attempt` is told without recording anything; nullopt: it begins that attempt.
-std::optional<Vote> Applier::Told(const Standing& standing, std::string_view key, const Digest& digest,
-                                  uint32_t attempt) const {
+std::optional<Vote> Applier::Told(const Standing& standing, const Digest& digest, uint32_t attempt) const {
+  const std::string_view key = key_.bytes;
   if (standing.open != nullptr) {
     uint32_t seen = standing.open->attempt;
     if (attempt == seen) {
@@ -355,98 +347,98 @@ std::optional<Vote> Applier::Told(const Standing& standing, std::string_view key
   return std::nullopt;
 }
 
-void Applier::BeginAttempt(const CommandView& command) {
-  bool has_body = command.kind != CommandKind::kResolve;
-  if (has_body ? !judge_.Locate(command) : !Contains(command.participants, state_.shard)) return;
-  key_.clear();
-  AppendLedgerKey(&key_, command.ledger, command.id);
-  const Home home = HomeOf(command.ledger, command.id);
-  Standing standing = Look(key_, command.digest, home);
-  if (std::optional<Vote> told = Told(standing, key_, command.digest, command.attempt)) {
-    observer_.OnVote(state_.shard, *told);
-    return;
-  }
-  // Rule 22: the body that has the id may not try again.
-  const bool tried = standing.open != nullptr || standing.record.has_value();
-  if (tried && home == Home::kHere && IsCancelled(key_) && !Bug("txn.retry_after_cancel"))
-    standing.bound_elsewhere = true;
+OpenTry Applier::NewTry(const CommandView& command, RowHint hint) const {
   OpenTry opened;
-  opened.key = key_;
+  opened.key = key_.bytes;
   opened.digest = command.digest;
   opened.attempt = command.attempt;
-  if (command.kind != CommandKind::kExecute) opened.participants = command.participants;
+  opened.participants = command.participants;
+  if (command.kind == CommandKind::kExecute) opened.participants = {state_.shard};
   // Only a Prepare says until when its sender will care for it; others may be settled by anybody after the
   // grace.
   opened.deadline_us = command.kind == CommandKind::kPrepare ? command.deadline_us : at_.value;
-  opened.id_row_possible = standing.id_row_possible;
-  if (has_body) {
-    opened.body_at = index_;
-    opened.body_command = command.position;
-    opened.made_by = command.gateway;
-  } else if (standing.open != nullptr) {
-    opened.body_at = standing.open->body_at;
-    opened.body_command = standing.open->body_command;
-  } else if (standing.record.has_value()) {
-    opened.body_at = standing.record->body_at;
+  opened.id_row_possible = hint == RowHint::kPossible;
+  if (command.kind == CommandKind::kResolve) return opened;
+  opened.body_at = index_;
+  opened.body_command = command.position;
+  opened.made_by = command.gateway;
+  return opened;
+}
+
+void Applier::BeginAttempt(const ResolvedCommand& resolved) {
+  const CommandView& command = resolved.view;
+  bool has_body = command.kind != CommandKind::kResolve;
+  if (has_body ? !judge_.Locate(resolved) : !Contains(command.participants, state_.shard)) return;
+  Standing standing = Look(command.digest);
+  VotePosition earlier_body;
+  if (standing.open != nullptr || standing.record.has_value()) {
+    if (std::optional<Vote> told = Told(standing, command.digest, command.attempt))
+      return observer_.OnVote(state_.shard, *told);
+    // Rule 22: the body that has the id may not try again.
+    if (is_home_ && IsCancelled() && !Bug("txn.retry_after_cancel")) standing.bound_elsewhere = true;
+    if (standing.record.has_value()) earlier_body.entry = standing.record->body_at;
   }
   if (standing.open != nullptr) {
     // A later attempt is itself proof that this one aborted (rule 3).
     Mark("txn.attempt_released_by_the_next");
+    earlier_body = {standing.open->body_at, standing.open->body_command};
     if (!Bug("txn.next_attempt_keeps_reservation")) EndLegs(*standing.open, Decision{});
     state_.tries.Remove(*standing.open);
+  }
+  if (has_body && !standing.bound_elsewhere) return CastVote(command, standing.hint);
+  OpenTry opened = NewTry(command, standing.hint);
+  if (!has_body) {
+    opened.body_at = earlier_body.entry;
+    opened.body_command = earlier_body.command;
   }
   if (standing.bound_elsewhere) {
     Mark("txn.conflict");
     opened.kind = VoteKind::kConflict;
-    Open(std::move(opened));
-  } else if (!has_body && Bug("txn.resolve_records_nothing")) {
-    observer_.OnVote(state_.shard, PlainVote(VoteKind::kResolved, key_, opened.digest, opened.attempt));
-  } else if (!has_body) {
+  } else if (Bug("txn.resolve_records_nothing")) {
+    return observer_.OnVote(state_.shard,
+                            PlainVote(VoteKind::kResolved, key_.bytes, opened.digest, opened.attempt));
+  } else {
     Mark("txn.resolved_without_vote");
     opened.kind = VoteKind::kResolved;
-    Open(std::move(opened));
-  } else {
-    CastVote(command, std::move(opened));
   }
+  Open(std::move(opened));
 }
 
-void Applier::CastVote(const CommandView& command, OpenTry&& opened) {
+void Applier::CastVote(const CommandView& command, RowHint hint) {
   Verdict verdict = judge_.Judge(command, at_);
-  // The home alone keeps them, so that a transfer is found once.
-  if (verdict.kind == VoteKind::kPrepared && HomeOf(command.ledger, command.id) == Home::kHere)
-    opened.lookups = LookupsOf(command.body);
-  if (verdict.kind == VoteKind::kPrepared && state_.strict())
-    AddStrictLookups(command.body, state_.shard, state_.shards, &opened.lookups);
-  opened.claims = std::move(verdict.claims);
-  opened.expansion = verdict.expansion;
-  bool execute = command.kind == CommandKind::kExecute;
-  if (execute && verdict.kind != VoteKind::kBlocked) {
-    // The only participant knows all votes at once.
-    Decision decision;
-    decision.kind = DecisionKind::kCommitted;
-    if (verdict.kind == VoteKind::kRefused) {
-      decision.kind = DecisionKind::kRefused;
-      decision.refusal = verdict.refusal;
-      decision.transfer = verdict.transfer;
-      decision.figures = std::move(verdict.figures);
-      NoteRefusedPlan(opened, decision);
-    } else {
-      decision.committed_at = at_;
-      decision.amount = verdict.amount;
-      judge_.Reserve(command, verdict, at_, &opened);
-      PostLegs(opened, decision);
-    }
-    Record(key_, IdRecord{opened.digest, opened.attempt, opened.body_at, decision}, opened.body_command,
-           opened.id_row_possible ? RowHint::kPossible : RowHint::kNone, opened.made_by);
-    return;
+  Booking booking;
+  booking.claims = std::move(verdict.claims);
+  if (verdict.kind == VoteKind::kPrepared) {
+    if (is_home_)
+      booking.lookups = LookupsOf(command.body);  // the home alone, so that a transfer is found once
+    if (state_.strict()) AddStrictLookups(command.body, state_.shard, state_.shards, &booking.lookups);
+    judge_.Reserve(command, verdict, at_, &booking);
   }
+  if (command.kind == CommandKind::kExecute && verdict.kind != VoteKind::kBlocked) {
+    // The only participant knows all votes at once.
+    IdRecord record{command.digest, command.attempt, index_, {}};
+    if (verdict.kind == VoteKind::kRefused) {
+      record.decision = {DecisionKind::kRefused,    verdict.refusal, verdict.transfer, {}, 0,
+                         std::move(verdict.figures)};
+      NoteRefusedPlan(booking, record.decision);
+    } else {
+      record.decision.kind = DecisionKind::kCommitted;
+      record.decision.committed_at = at_;
+      record.decision.amount = verdict.amount;
+      PostLegs(booking, {command.digest, index_, command.position, {}}, record.decision);
+    }
+    return Record(record, command.position, hint, command.gateway);
+  }
+  OpenTry opened = NewTry(command, hint);
+  static_cast<Booking&>(opened) = std::move(booking);
   opened.kind = verdict.kind;
+  opened.expansion = verdict.expansion;
   opened.refusal = verdict.refusal;
   opened.transfer = verdict.transfer;
   opened.figures = std::move(verdict.figures);
   if (verdict.kind == VoteKind::kPrepared) {
     opened.at = at_;
-    judge_.Reserve(command, verdict, at_, &opened);
+    opened.amount = verdict.amount;
     for (const ReservedLeg& leg : opened.legs) {
       if (leg.account->provisional) continue;  // no other try can see it
       state_.accounts.Touch(*leg.account);
@@ -460,8 +452,6 @@ void Applier::CastVote(const CommandView& command, OpenTry&& opened) {
 }
 
 void Applier::Open(OpenTry&& opened) {
-  if (opened.participants.empty())
-    opened.participants = {state_.shard};  // of an Execute, which seldom stays open
   const OpenTry& recorded = state_.tries.Add(std::move(opened));
   if (observer_.Awaits(recorded.digest)) observer_.OnVote(state_.shard, recorded.AsVote());
 }
@@ -483,11 +473,12 @@ std::vector<Blocker> Applier::Blockers(const Verdict& verdict) const {
   return blockers;
 }
 
-void Applier::OpenCreditedAccounts(OpenTry& t, LogTime at) {
-  for (Opening& opening : t.openings) state_.accounts.Adopt(std::move(opening.owned), at);
+void Applier::OpenCreditedAccounts(Booking& booking, LogTime at) {
+  for (Opening& opening : booking.openings) state_.accounts.Adopt(std::move(opening.owned), at);
 }
 
-void Applier::PostLeg(const OpenTry& t, const ReservedLeg& reserved, const Leg& leg, LogTime committed_at) {
+void Applier::PostLeg(const ReservedLeg& reserved, const Leg& leg, const Digest& digest,
+                      LogTime committed_at) {
   CachedAccount& account = *reserved.account;
   state_.accounts.Touch(account);
   if (state_.recent.empty()) {
@@ -497,12 +488,12 @@ void Applier::PostLeg(const OpenTry& t, const ReservedLeg& reserved, const Leg& 
     Post(account.account, leg);
     state_.recent.Add(account.key, committed_at, index_, before, account.account.totals);
   }
-  if (leg.amount != 0 || leg.held != 0 || leg.released != 0) observer_.OnPosted(account.key, t.digest);
+  if (leg.amount != 0 || leg.held != 0 || leg.released != 0) observer_.OnPosted(account.key, digest);
   if (leg.amount != 0) {
     state_.statements.Add(account, reserved.transfer, leg, index_, at_);
     if (leg.side == Side::kDebit)
-      state_.tree.Add({t.key, reserved.transfer, account.key, reserved.credit_account,
-                       account.account.spec.asset, leg.amount, committed_at, t.digest});
+      state_.tree.Add({key_.bytes, reserved.transfer, account.key, reserved.credit_account,
+                       account.account.spec.asset, leg.amount, committed_at, digest});
   }
   if (reserved.counterpart == state_.shard) return;
   // Rule 16: the other half of the double entry, towards the shard of the other account.
@@ -513,56 +504,65 @@ void Applier::PostLeg(const OpenTry& t, const ReservedLeg& reserved, const Leg& 
     PostToClearing(clearing.account, {other, leg.amount, leg.held, leg.released});
 }
 
-void Applier::PostLegs(OpenTry& t, const Decision& decision) {
-  OpenCreditedAccounts(t, decision.committed_at);
-  std::string_view id = std::string_view(t.key).substr(t.key.find('\0') + 1);
+void Applier::PostLegs(Booking& booking, const Attempt& attempt, const Decision& decision) {
+  const LogTime at = decision.committed_at;
+  OpenCreditedAccounts(booking, at);
+  const std::string_view id = key_.bytes.substr(ledger_.size() + 1);
   // Also where nothing is posted: the journal does not say that an Execute was committed.
-  if (!t.legs.empty()) {
-    const Amount held = t.legs.front().leg.at_most && t.legs.front().leg.held != 0 ? decision.amount : 0;
-    state_.statements.Begin({std::string(id), decision.committed_at, t.body_at, t.body_command, held});
+  if (!booking.legs.empty()) {
+    const Leg& first = booking.legs.front().leg;
+    state_.statements.Begin(id, at, {attempt.body_at, attempt.body_command},
+                            first.at_most && first.held != 0 ? decision.amount : 0);
   }
   std::vector<const CachedAccount*> watched;
-  for (const ReservedLeg& reserved : t.legs) {
+  for (const ReservedLeg& reserved : booking.legs) {
     const Account& account = reserved.account->account;
     if (account.spec.extras->low_balance.has_value() && !IsLow(account)) watched.push_back(reserved.account);
   }
-  std::set<const CachedAccount*> paid_late;
-  if (!t.claims.empty() && IsActive(Feature::kOrderTerms, state_.level)) paid_late = AccountsPaidLate(t);
-  for (const ReservedLeg& reserved : t.legs) {
+  absl::flat_hash_set<const CachedAccount*> paid_late;
+  if (!booking.claims.empty() && IsActive(Feature::kOrderTerms, state_.level))
+    paid_late = AccountsPaidLate(booking);
+  for (const ReservedLeg& reserved : booking.legs) {
     if (reserved.leg.at_most) {
-      PostLeg(t, reserved, Decided(reserved.leg, decision.amount), decision.committed_at);
+      PostLeg(reserved, Decided(reserved.leg, decision.amount), attempt.digest, at);
     } else {
-      PostLeg(t, reserved, reserved.leg, decision.committed_at);
+      PostLeg(reserved, reserved.leg, attempt.digest, at);
     }
-    if (paid_late.contains(reserved.account) && reserved.leg.amount != 0 &&
+    if (!paid_late.empty() && paid_late.contains(reserved.account) && reserved.leg.amount != 0 &&
         Limits(reserved.account->account.spec.limit, reserved.leg.side))
       state_.statements.DeferLastLine();
   }
-  for (const Claim& claim : t.claims) {
+  for (const Claim& claim : booking.claims) {
     if (IsGuardClaim(claim)) continue;
     const std::string transfer =
         claim.terms->numbered ? DerivedTransferId(id, claim.transfer, 2) : std::string();
-    ApplyClaim(claim, transfer.empty() ? id : transfer, decision);
+    ApplyClaim(claim, transfer.empty() ? id : transfer, attempt, decision);
   }
-  if (t.settlement.any()) state_.settlements.Apply(*t.settlement, decision.committed_at);
-  if (!t.claims.empty() && IsActive(Feature::kIndexRuns, state_.level))
-    state_.lookups.Add(t.key, CapturesOf(t), decision.committed_at, index_);
-  if (!t.lookups.empty())
-    state_.lookups.Add(t.key, t.lookups, decision.committed_at, index_,
-                       OrderingVote(state_.strict_since, decision.committed_at, {t.body_at, t.body_command}));
-  for (const Lookup& lookup : t.lookups) {
+  if (booking.settlement.any()) state_.settlements.Apply(*booking.settlement, at);
+  if (!booking.claims.empty() && IsActive(Feature::kIndexRuns, state_.level))
+    state_.lookups.Add(key_.bytes, CapturesOf(booking), at, index_);
+  if (!booking.lookups.empty())
+    state_.lookups.Add(key_.bytes, booking.lookups, at, index_,
+                       OrderingVote(state_.strict_since, at, {attempt.body_at, attempt.body_command}));
+  for (const Lookup& lookup : booking.lookups) {
     if (lookup.kind == LookupKind::kEvent)
-      state_.outbox.Add(lookup.ledger, decision.committed_at, t.body_at, t.body_command, decision.amount);
+      state_.outbox.Add(lookup.ledger, at, attempt.body_at, attempt.body_command, decision.amount);
   }
   // It was voted on by the rules before level 7.
-  if (state_.strict() && t.at != LogTime{} && t.at < state_.strict_since)
+  if (state_.strict() && attempt.voted_at != LogTime{} && attempt.voted_at < state_.strict_since)
     state_.lookups_missing_until = index_;
   if (!watched.empty()) NoteLowBalances(watched, id);
 }
 
-void Applier::ApplyClaim(const Claim& claim, std::string_view id, const Decision& decision) {
-  if (claim.kind == TransferKind::kHold || claim.kind == TransferKind::kAdjust)
-    return state_.follow_ups.Apply(Decided(claim, decision), id, at_);
+void Applier::ApplyClaim(const Claim& claim, std::string_view id, const Attempt& attempt,
+                         const Decision& decision) {
+  if (claim.kind == TransferKind::kHold || claim.kind == TransferKind::kAdjust) {
+    state_.follow_ups.Apply(Decided(claim, decision), id, at_);
+    if (claim.kind == TransferKind::kHold && claim.key == key_.bytes)
+      state_.follow_ups.NoteOrigin(
+          claim.key, {{attempt.body_at, attempt.body_command}, decision.committed_at, decision.amount});
+    return;
+  }
   if (claim.kind == TransferKind::kExpire && state_.strict()) {
     // Clients cannot read an expiry, so the hold goes on naming its last capture.
     const FollowUp* hold = state_.follow_ups.Find(claim.key);
@@ -583,7 +583,8 @@ void Applier::EndLegs(OpenTry& open, const Decision& decision) {
     state_.accounts.Touch(*leg.account);
     Release(leg.account->account, leg.leg);
   }
-  if (decision.kind == DecisionKind::kCommitted) PostLegs(open, decision);
+  if (decision.kind == DecisionKind::kCommitted)
+    PostLegs(open, {open.digest, open.body_at, open.body_command, open.at}, decision);
   if (decision.kind == DecisionKind::kRefused && Bug("chart.opened_by_decline"))
     OpenCreditedAccounts(open, at_);
   if (decision.kind == DecisionKind::kRefused) NoteRefusedPlan(open, decision);
@@ -598,64 +599,58 @@ bool Applier::Fits(const OpenTry& open, const CommandView& command) const {
   const Amount amount = command.decision.amount;
   if (decision == DecisionKind::kCommitted && open.amount != 0 && (amount == 0 || amount > open.amount))
     return false;
-  if (HomeOf(command.ledger, command.id) == Home::kElsewhere) return true;
+  if (!is_home_) return true;
   return (decision == DecisionKind::kConflict) == (open.kind == VoteKind::kConflict);
 }
 
 void Applier::Finish(const CommandView& command) {
-  key_.clear();
-  AppendLedgerKey(&key_, command.ledger, command.id);
-  OpenTry* open = state_.tries.Find(key_, command.digest);
+  OpenTry* open = state_.tries.Find(key_.bytes, command.digest);
   if (open != nullptr && Fits(*open, command)) {
     EndLegs(*open, command.decision);
     EndTry(*open, command.decision);
     return;
   }
   // Late, or twice: nothing is done again (rule 5), and the sender is told how it stands.
-  Standing standing = Look(key_, command.digest, HomeOf(command.ledger, command.id));
-  if (std::optional<Vote> told = Told(standing, key_, command.digest, command.attempt)) {
+  if (std::optional<Vote> told = Told(Look(command.digest), command.digest, command.attempt))
     observer_.OnVote(state_.shard, *told);
-  }
 }
 
 void Applier::EndTry(OpenTry& open, const Decision& decision) {
   IdRecord record{open.digest, open.attempt, open.body_at, decision};
   uint32_t body_command = open.body_command;
-  RowHint hint = open.id_row_possible ? RowHint::kPossible : RowHint::kNone;
+  const RowHint hint = HintOf(open);
   ReplicaId made_by = open.made_by;
   state_.tries.Remove(open);
-  Record(key_, record, body_command, hint, made_by);
+  Record(record, body_command, hint, made_by);
 }
 
-void Applier::Record(std::string_view key, const IdRecord& record, uint32_t body_command, RowHint hint,
-                     ReplicaId made_by) {
-  if (!Bug("txn.forgets_after_finish")) state_.ids.Put(key, record, index_, hint);
-  std::string_view ledger = key.substr(0, key.find('\0'));
+void Applier::Record(const IdRecord& record, uint32_t body_command, RowHint hint, ReplicaId made_by) {
+  if (!Bug("txn.forgets_after_finish")) state_.ids.Put(key_, record, index_, hint);
   // The home alone tells the world, so that each transaction is told once.
-  if (record.decision.kind == DecisionKind::kCommitted &&
-      HomeOf(ledger, key.substr(ledger.size() + 1)) == Home::kHere) {
-    state_.outbox.Add(ledger, record.decision.committed_at, record.body_at, body_command,
+  if (is_home_ && record.decision.kind == DecisionKind::kCommitted) {
+    state_.outbox.Add(ledger_, record.decision.committed_at, record.body_at, body_command,
                       record.decision.amount);
   }
-  if (record.decision.figures.any() && record.body_at != LogIndex{} &&
-      HomeOf(ledger, key.substr(ledger.size() + 1)) == Home::kHere) {
-    state_.outbox.AddNotice(ledger, record.decision.figures->at,
+  if (is_home_ && record.decision.figures.any() && record.body_at != LogIndex{}) {
+    state_.outbox.AddNotice(ledger_, record.decision.figures->at,
                             {.type = EventType::kRefused, .id = {}, .decision = record.decision},
                             record.body_at, body_command);
   }
-  if (const TryTable::OfId* others = state_.tries.Find(key)) {
+  if (const TryTable::OfId* others = state_.tries.Find(key_.bytes)) {
     for (OpenTry* other : *others) other->id_row_possible = true;
   }
-  if (observer_.Awaits(record.digest)) observer_.OnVote(state_.shard, FinishedVote(key, record, made_by));
+  if (observer_.Awaits(record.digest))
+    observer_.OnVote(state_.shard, FinishedVote(key_.bytes, record, made_by));
 }
 
 std::optional<Vote> Applier::TryOut(const CommandView& prepare, LogTime now) {
-  if (!judge_.Locate(prepare)) return std::nullopt;
-  std::string key;
-  AppendLedgerKey(&key, prepare.ledger, prepare.id);
-  const Standing standing = Look(key, prepare.digest, HomeOf(prepare.ledger, prepare.id));
-  if (std::optional<Vote> told = Told(standing, key, prepare.digest, prepare.attempt)) return told;
-  if (standing.bound_elsewhere || IsCancelled(key))
+  const ResolvedCommand& resolved = resolver_.Resolve({&prepare, 1}).front();
+  if (!judge_.Locate(resolved)) return std::nullopt;
+  Select(resolved);
+  const std::string_view key = key_.bytes;
+  const Standing standing = Look(prepare.digest);
+  if (std::optional<Vote> told = Told(standing, prepare.digest, prepare.attempt)) return told;
+  if (standing.bound_elsewhere || IsCancelled())
     return PlainVote(VoteKind::kConflict, key, prepare.digest, prepare.attempt);
   const LogTime at = std::max(now, LogTime{state_.clock.value + 1});
   const Verdict verdict = judge_.Judge(prepare, at);
@@ -702,9 +697,11 @@ std::optional<Vote> Applier::TryOutChange(const CommandView& change) {
 }
 
 std::optional<Vote> Applier::FindVote(const Try& of) {
-  const std::string_view key = LedgerKeyIn(&key_ahead_, of.key.ledger, of.key.id);
-  Standing standing = Look(key, of.digest, HomeOf(of.key.ledger, of.key.id));
-  if (std::optional<Vote> told = Told(standing, key, of.digest, of.attempt)) return told;
+  const std::string_view key = LedgerKeyIn(&asked_key_, of.key.ledger, of.key.id);
+  key_ = key;
+  is_home_ = ShardOfTransaction(of.key.ledger, of.key.id, state_.shards) == state_.shard;
+  Standing standing = Look(of.digest);
+  if (std::optional<Vote> told = Told(standing, of.digest, of.attempt)) return told;
   bool known = standing.open != nullptr || standing.record.has_value();
   // A cancellation must be recorded even then, to stop later attempts (rule 22).
   if (!known && standing.bound_elsewhere && of.attempt != kCancellationAttempt)

@@ -35,7 +35,7 @@ void Applier::NoteRecord(std::string_view ledger, const std::string& metadata) {
                               {.type = EventType::kAnnotated, .id = annotated.id, .record = metadata});
     }
   } else if (ledger == kBookOfAccess) {
-    state_.changes.NoteRow(std::string_view(key_).substr(ledger.size() + 1), index_);
+    state_.changes.NoteRow(key_.bytes.substr(ledger.size() + 1), index_);
     if (const std::optional<RowEvent> event = RowEventIn(metadata)) {
       state_.first_entries.Note(event->ledger, {state_.applied, state_.clock});
       state_.outbox.AddNotice(event->ledger, at_, {.type = event->type, .id = {}, .record = metadata});
@@ -64,7 +64,7 @@ void Applier::NoteLowBalances(std::span<const CachedAccount* const> watched, std
   }
 }
 
-void Applier::NoteRefusedPlan(const OpenTry& t, const Decision& decision) {
+void Applier::NoteRefusedPlan(const Booking& t, const Decision& decision) {
   if (t.claims.empty() || t.claims.front().kind != TransferKind::kMove) return;
   const Claim& claim = t.claims.front();
   const OpenTry* claimant = state_.tries.Claimant(claim.key);

@@ -29,23 +29,24 @@ Amount ExemptPart(const TransferView& transfer, const Leg& leg, const CachedAcco
 
 // --- where the accounts are -----------------------------------------------------------------------------------------
 
-BodyJudge::SideAt BodyJudge::LocateSide(std::string_view ledger, std::string_view account) {
-  SideAt side;
-  side.shard = ShardOfAccount(ledger, account, state_.shards);
+BodyJudge::SideAt BodyJudge::LocateSide(const ResolvedAccount& account) {
+  SideAt side{account.shard, nullptr, account.key.bytes};
   if (side.shard != state_.shard) return side;
-  side.account = state_.accounts.Find(ledger, account);
+  side.account = state_.accounts.Find(account.key, account.guess);
   lacks_account_ = lacks_account_ || side.account == nullptr;
   return side;
 }
 
-bool BodyJudge::Locate(const CommandView& command) {
+bool BodyJudge::Locate(const ResolvedCommand& resolved) {
+  const CommandView& command = resolved.view;
   bool execute = command.kind == CommandKind::kExecute;
   auto takes_part = [&](ShardId shard) {
     if (execute) return shard == state_.shard;
     return std::binary_search(command.participants.begin(), command.participants.end(), shard);
   };
   if (!takes_part(state_.shard)) return false;
-  bool home_votes = takes_part(ShardOfTransaction(command.ledger, command.id, state_.shards));
+  bool home_votes =
+      resolved.is_home || takes_part(ShardOfTransaction(command.ledger, command.id, state_.shards));
   if (!home_votes && !Bug("txn.home_not_participant")) return false;
   for (const Guard& guard : command.body.derived->guards) {
     if (!takes_part(guard.shard)) return false;
@@ -55,14 +56,15 @@ bool BodyJudge::Locate(const CommandView& command) {
   guarded_.clear();
   openings_.clear();
   lacks_account_ = false;
+  auto next = resolved.accounts.begin();
   for (const TransferView& transfer : command.body.transfers) {
     for (const ConditionView& condition : transfer.conditions) {
-      conditions_.push_back({located_.size(), &condition, LocateSide(command.ledger, condition.account)});
+      conditions_.push_back({located_.size(), &condition, LocateSide(*next++)});
       if (!takes_part(conditions_.back().side.shard)) return false;
     }
     TransferAt& at = located_.emplace_back();
-    at.debit = LocateSide(DebitLedger(transfer, command.ledger), transfer.debit_account);
-    at.credit = LocateSide(CreditLedger(transfer, command.ledger), transfer.credit_account);
+    at.debit = LocateSide(*next++);
+    at.credit = LocateSide(*next++);
     if (!takes_part(at.debit.shard) || !takes_part(at.credit.shard)) return false;
   }
   return true;
@@ -336,12 +338,11 @@ LogTime BodyJudge::Count(const TransferView& transfer, const SideAt& side, Side 
   return spends ? at : LogTime{};
 }
 
-void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened) {
-  opened->amount = verdict.amount;
-  opened->openings = std::exchange(openings_, {});
+void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogTime at, Booking* booking) {
+  if (!openings_.empty()) booking->openings = std::exchange(openings_, {});
   auto reserve = [&](const SideAt& side, ShardId counterpart, size_t transfer, const Leg& leg, bool exact) {
     if (side.account == nullptr) return;  // elsewhere
-    opened->legs.push_back({side.account, counterpart, static_cast<uint32_t>(transfer), leg, exact, {}});
+    booking->legs.push_back({side.account, counterpart, static_cast<uint32_t>(transfer), leg, exact, {}});
   };
   for (size_t i = 0; i < located_.size(); ++i) {
     const TransferAt& located = located_[i];
@@ -349,37 +350,35 @@ void BodyJudge::Reserve(const CommandView& command, const Verdict& verdict, LogT
     const bool up_to = transfer.amount_mode == AmountMode::kUpTo;
     Leg leg = LegOf(command, i, verdict);
     if (transfer.amount_mode == AmountMode::kSettle || transfer.extras->of_settlement.any())
-      ReserveSettlement(command, i, leg, opened);
+      ReserveSettlement(command, i, leg, booking);
     const LogTime credit_counts_at = Count(transfer, located.credit, Side::kCredit, leg, at);
     const LogTime debit_counts_at = leg.counts_at = Count(transfer, located.debit, Side::kDebit, leg, at);
     leg.exempt = ExemptPart(transfer, leg, located.debit.account);
     reserve(located.debit, located.credit.shard, i, leg, up_to);
-    if (located.debit.account != nullptr)
-      AppendLedgerKey(&opened->legs.back().credit_account, CreditLedger(transfer, command.ledger),
-                      transfer.credit_account);
+    if (located.debit.account != nullptr) booking->legs.back().credit_account = located.credit.key;
     leg.side = Side::kCredit;
     leg.counts_at = credit_counts_at;
     leg.exempt = ExemptPart(transfer, leg, located.credit.account);
     reserve(located.credit, located.debit.shard, i, leg, up_to);
     if (transfer.kind == TransferKind::kHold &&
         (located.debit.account != nullptr || located.credit.account != nullptr))
-      opened->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at =
+      booking->claims.emplace_back(ClaimOfHold(command, i, at)).counted_at =
           std::max(debit_counts_at, leg.counts_at);
   }
   for (const ConditionAt& condition : conditions_) {
     reserve(condition.side, state_.shard, condition.transfer, Leg{}, true);
   }
   for (CachedAccount* account : guarded_) reserve({state_.shard, account}, state_.shard, 0, Leg{}, true);
-  if (!verdict.nets.empty()) ReserveNets(verdict, opened);
+  if (!verdict.nets.empty()) ReserveNets(verdict, booking);
   if (command.kind == CommandKind::kPrepare && located_.size() > 1 &&
       IsActive(Feature::kShortfall, state_.level))
-    FundFromEarlierLegs(opened);
+    FundFromEarlierLegs(booking);
 }
 
 // Rule 6. What stays unfunded adds up to the largest shortfall after any leg.
-void BodyJudge::FundFromEarlierLegs(OpenTry* opened) {
+void BodyJudge::FundFromEarlierLegs(Booking* booking) {
   std::map<const CachedAccount*, WideAmount> surplus;
-  for (ReservedLeg& reserved : opened->legs) {
+  for (ReservedLeg& reserved : booking->legs) {
     Leg& leg = reserved.leg;
     const LimitRule limit = reserved.account->account.spec.limit;
     if (limit == LimitRule::kNone || leg.released != 0 || leg.netted || leg.at_most) continue;
@@ -400,8 +399,8 @@ Claim BodyJudge::ClaimOfOwn(const CommandView& command, size_t i) const {
   claim.transfer = static_cast<uint32_t>(i);
   claim.key = KeyOf(command.ledger, DerivedTransferId(command.id, i, located_.size()));
   claim.held = transfer.amount;
-  claim.debit_account = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
-  claim.credit_account = KeyOf(CreditLedger(transfer, command.ledger), transfer.credit_account);
+  claim.debit_account = located_[i].debit.key;
+  claim.credit_account = located_[i].credit.key;
   return claim;
 }
 

@@ -11,6 +11,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/outcome.h"
+#include "txn/shard/command_resolver.h"
 #include "txn/shard/command_view.h"
 #include "txn/shard/state/shard_state.h"
 #include "txn/shard/tables/account_cache.h"
@@ -68,17 +69,18 @@ class BodyJudge {
 
   /// Finds the accounts of the body of `command`, which the functions below are then about; false: it is not for this shard, or
   /// not for these participants.
-  bool Locate(const CommandView& command);
+  bool Locate(const ResolvedCommand& resolved);
   /// `at`: the timestamp of the entry.
   Verdict Judge(const CommandView& command, LogTime at);
-  /// Gives `opened` the legs of a body that was judged kPrepared, and the claims of its holds; moves the windows on that they count in.
-  void Reserve(const CommandView& command, const Verdict& verdict, LogTime at, OpenTry* opened);
+  /// Gives `booking` the legs of a body that was judged kPrepared, and the claims of its holds; moves the windows on that they count in.
+  void Reserve(const CommandView& command, const Verdict& verdict, LogTime at, Booking* booking);
 
  private:
   /// A side of a transfer, and where its account lives.
   struct SideAt {
     ShardId shard;
     CachedAccount* account = nullptr;  // nullptr: elsewhere, or not found
+    std::string_view key{};
   };
   struct TransferAt {
     SideAt debit;
@@ -91,7 +93,7 @@ class BodyJudge {
     SideAt side;
   };
 
-  SideAt LocateSide(std::string_view ledger, std::string_view account);
+  SideAt LocateSide(const ResolvedAccount& account);
   bool Here(const SideAt& side) const { return side.shard == state_.shard; }
   /// A spending window of the body needs a sum over archived lines that the log does not have.
   bool LacksLineSums() const;
@@ -108,7 +110,7 @@ class BodyJudge {
   static Leg LegOf(const CommandView& command, size_t i, const Verdict& verdict);
   /// Returns Leg::counts_at for one side of the transfer.
   LogTime Count(const TransferView& transfer, const SideAt& side, Side of, const Leg& leg, LogTime at);
-  static void FundFromEarlierLegs(OpenTry* opened);
+  static void FundFromEarlierLegs(Booking* booking);
   /// Of a hold or a plan.
   Claim ClaimOfOwn(const CommandView& command, size_t i) const;
   Claim ClaimOfHold(const CommandView& command, size_t i, LogTime at) const;
@@ -154,15 +156,15 @@ class BodyJudge {
   struct AccountFlow;
   std::vector<AccountFlow> FlowsOf(const CommandView& command, const Verdict& verdict);
   void JudgeNet(const CommandView& command, const AccountFlow& flow, Side side, Verdict* verdict);
-  /// Gives `opened`, which has its netted legs, the changes of the pending totals.
-  void ReserveNets(const Verdict& verdict, OpenTry* opened) const;
+  /// Gives `booking`, which has its netted legs, the changes of the pending totals.
+  void ReserveNets(const Verdict& verdict, Booking* booking) const;
 
   // settlement_judge.cc
   void JudgeSettlement(const CommandView& command, Verdict* verdict);
   /// Blocks a settlement that was not calculated from the account as it is. False: its cut-off is not later than the account's last.
   bool JudgeSettledAccount(const TransferView& settlement, CachedAccount* account, Verdict* verdict);
   /// Transfer `i` is a settlement or follows one, and does `leg` to each of its accounts.
-  void ReserveSettlement(const CommandView& command, size_t i, const Leg& leg, OpenTry* opened) const;
+  void ReserveSettlement(const CommandView& command, size_t i, const Leg& leg, Booking* booking) const;
 
   // overdue_judge.cc
   /// Blocks a verdict that a hold may have caused which has timed out, and is still open (rule 23).

@@ -20,41 +20,43 @@ constexpr uint8_t kVersionWithForcedLimit = 4;
 
 class CommandEncoder {
  public:
-  CommandEncoder(ByteBuffer* out, std::string* attachment) : out_(out), attachment_(attachment) {}
+  explicit CommandEncoder(ByteBuffer* out) : buffer_(out), out_(out) { out->Clear(); }
 
-  void operator()(const ExecuteCommand& c) {
+  void Execute(const BodyCommand& c) {
     Head(CommandKind::kExecute, c.gateway, c.decline);
-    CheckBody(c.of, c.body);
-    OfTry(c.of);
+    OfTry(c.digest, c.attempt);
     Time(c.after.value);
     Body(c.body);
   }
 
-  void operator()(const PrepareCommand& c) {
+  void Prepare(const BodyCommand& c, const std::vector<ShardId>& participants, int64_t deadline_us,
+               const std::vector<std::string>& assets) {
     Head(CommandKind::kPrepare, c.gateway, c.decline);
-    CheckBody(c.of, c.body);
-    Check(c.assets.empty() || c.assets.size() == c.body.transfers.size(),
+    Check(assets.empty() || assets.size() == c.body.fields.transfers.size(),
           "assets are one per transfer, or none");
-    OfTry(c.of);
+    OfTry(c.digest, c.attempt);
     Time(c.after.value);
-    Time(c.deadline_us);
-    WriteParticipants(out_, c.participants);
-    out_.Varint(c.assets.size());
-    for (const std::string& asset : c.assets) out_.Bytes(asset);
+    Time(deadline_us);
+    WriteParticipants(out_, participants);
+    out_.Varint(assets.size());
+    for (const std::string& asset : assets) out_.Bytes(asset);
     Body(c.body);
   }
+
+  void operator()(const ExecuteCommand& c) { Execute(Borrow(c)); }
+  void operator()(const PrepareCommand& c) { Prepare(Borrow(c), c.participants, c.deadline_us, c.assets); }
 
   void operator()(const ResolveCommand& c) {
     Head(CommandKind::kResolve);
     Key(c.of.key);
-    OfTry(c.of);
+    OfTry(c.of.digest, c.of.attempt);
     WriteParticipants(out_, c.participants);
   }
 
   void operator()(const FinishCommand& c) {
     Head(CommandKind::kFinish);
     Key(c.of.key);
-    OfTry(c.of);
+    OfTry(c.of.digest, c.of.attempt);
     WriteDecision(out_, c.decision);
   }
 
@@ -103,32 +105,39 @@ class CommandEncoder {
     out_.U8(static_cast<uint8_t>(decline.reason));
     out_.Varint(decline.transfer);
   }
-  void Body(const Transaction& body) {
+  void Body(TransactionRef body) {
     WriteWithoutSubmission(out_, body);
-    if (!body.submission.any()) return;
-    ByteWriter attached(attachment_);
-    WriteSubmission(attached, *body.submission);
+    if (!body.fields.submission.any()) return;
+    std::string attachment;
+    ByteWriter attached(&attachment);
+    WriteSubmission(attached, *body.fields.submission);
+    const std::string whole = WithAttachment(buffer_->view(), attachment);
+    buffer_->Clear();
+    buffer_->Append(whole);
   }
   void Key(const LedgerKey& key) {
     out_.Bytes(key.ledger);
     out_.Bytes(key.id);
   }
-  void OfTry(const Try& of) {
-    Check(of.attempt > 0, "attempts count from 1");
-    out_.Raw(of.digest.view());
-    out_.Varint(of.attempt);
+  void OfTry(const Digest& digest, uint32_t attempt) {
+    Check(attempt > 0, "attempts count from 1");
+    out_.Write(sizeof(digest) + ByteCursor::kVarintMax, [&](ByteCursor& to) {
+      to.Fixed(digest);
+      to.Varint(attempt);
+    });
   }
   void Time(int64_t us) {
     Check(us >= 0 && us <= kLogTimeMaxUs, "a time in a command is one that a log accepts");
     out_.Varint(static_cast<uint64_t>(us));
   }
   // The key of the try is not sent twice: it is the body's.
-  static void CheckBody(const Try& of, const Transaction& body) {
-    Check(of.key.ledger == body.ledger && of.key.id == body.id, "a try is of its body's id");
+  static BodyCommand Borrow(const auto& c) {
+    Check(c.of.key.ledger == c.body.ledger && c.of.key.id == c.body.id, "a try is of its body's id");
+    return {c.body, c.of.digest, c.of.attempt, c.after, c.gateway, c.decline};
   }
 
+  ByteBuffer* buffer_;
   ByteWriter out_;
-  std::string* attachment_;
 };
 
 /// The lowest wins. That a payment has nothing to give back comes before what a shard says that could not know it (orders.md rule 16).
@@ -140,10 +149,19 @@ auto RankOf(uint32_t transfer, Outcome refusal, const Boxed<RefusalFigures>& fig
 
 std::string EncodeTxnCommand(const TxnCommand& command) {
   thread_local ByteBuffer buffer;
-  buffer.Clear();
-  std::string attachment;
-  std::visit(CommandEncoder(&buffer, &attachment), command);
-  return attachment.empty() ? std::string(buffer.view()) : WithAttachment(buffer.view(), attachment);
+  std::visit(CommandEncoder(&buffer), command);
+  return std::string(buffer.view());
+}
+
+std::string_view EncodeExecute(const BodyCommand& command, ByteBuffer* out) {
+  CommandEncoder(out).Execute(command);
+  return out->view();
+}
+
+std::string_view EncodePrepare(const BodyCommand& command, const std::vector<ShardId>& participants,
+                               int64_t deadline_us, const std::vector<std::string>& assets, ByteBuffer* out) {
+  CommandEncoder(out).Prepare(command, participants, deadline_us, assets);
+  return out->view();
 }
 
 absl::Status CheckTxnCommand(std::string_view bytes) {
@@ -187,7 +205,7 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes) {
   return absl::InvalidArgumentError("unknown kind of command");
 }
 
-Digest TransactionDigest(const Transaction& transaction) {
+Digest TransactionDigest(TransactionRef transaction) {
   std::string bytes;
   bytes.reserve(160);
   ByteWriter out(&bytes);

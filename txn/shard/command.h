@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "absl/status/statusor.h"
+#include "base/bulk/byte_buffer.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "ledger/account.h"
@@ -15,6 +16,7 @@
 #include "ledger/payments/decline.h"
 #include "ledger/refusal.h"
 #include "ledger/rules.h"
+#include "ledger/transaction_batch.h"
 #include "ledger/transfer.h"
 #include "txn/shard/limits.h"
 
@@ -128,6 +130,21 @@ using TxnCommand = std::variant<ExecuteCommand, PrepareCommand, ResolveCommand, 
 
 /// Format:  docs/formats.md#commands
 std::string EncodeTxnCommand(const TxnCommand& command);
+
+/// The fields that an Execute and a Prepare share, borrowed.
+struct BodyCommand {
+  TransactionRef body;
+  const Digest& digest;
+  uint32_t attempt = 1;
+  LogTime after;
+  ReplicaId gateway{};
+  Decline decline{};
+};
+/// The bytes of EncodeTxnCommand, in place of the content of `out`.
+std::string_view EncodeExecute(const BodyCommand& command, ByteBuffer* out);
+std::string_view EncodePrepare(const BodyCommand& command, const std::vector<ShardId>& participants,
+                               int64_t deadline_us, const std::vector<std::string>& assets, ByteBuffer* out);
+
 /// kInvalidArgument: not a command of a known kind and version.
 absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes);
 
@@ -135,7 +152,7 @@ absl::StatusOr<TxnCommand> DecodeTxnCommand(std::string_view bytes);
 absl::Status CheckTxnCommand(std::string_view bytes);
 
 /// The digest of the body that makes a replay a replay.
-Digest TransactionDigest(const Transaction& transaction);
+Digest TransactionDigest(TransactionRef transaction);
 
 /// A reservation in doubt that stood in the way.
 struct Blocker {

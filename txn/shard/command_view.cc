@@ -141,6 +141,7 @@ void ReadParticipants(ByteReader& in, std::vector<ShardId>* participants) {
   participants->clear();
   uint32_t count = ReadSmall(in, limits::kShardsMax + 1);
   if (count == 0) in.Fail();
+  if (in.ok()) participants->reserve(count);
   uint32_t next = 0;
   for (uint32_t i = 0; i < count && in.ok(); ++i) {
     uint32_t shard = next + ReadSmall(in, limits::kShardsMax);

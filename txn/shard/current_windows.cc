@@ -115,10 +115,10 @@ Totals TotalsForSpending(ShardState& state, const CachedAccount& account) {
   const Side side = SpendingSide(account.account);
   const bool debits = side == Side::kDebit;
   const HeldTotals& holds = state.follow_ups.holds().totals();
-  WideAmount held = holds.Of(account.key, side, HeldTotals::Kind::kPayments);
+  WideAmount held = holds.Of(account, side, HeldTotals::Kind::kPayments);
   // A pending refund is not spending, and its release frees nothing.
   if (!IsActive(Feature::kTenants, state.level))
-    held = held + holds.Of(account.key, side, HeldTotals::Kind::kRefunds);
+    held = held + holds.Of(account, side, HeldTotals::Kind::kRefunds);
   const WideAmount room = ~Amount{0} - (debits ? totals.debits_posted : totals.credits_posted);
   (debits ? totals.debits_pending : totals.credits_pending) = std::min(held, room).low;
   return totals;

@@ -169,8 +169,7 @@ std::optional<FollowUp> BodyJudge::FindOpenHold(const CommandView& command, size
     Mark("txn.hold_not_here");
     return blocked(nullptr);
   }
-  const std::string debit = KeyOf(DebitLedger(transfer, command.ledger), transfer.debit_account);
-  const bool known = hold != nullptr && hold->debit_account == debit;
+  const bool known = hold != nullptr && hold->debit_account == located_[i].debit.key;
   const Outcome refusal =
       known
           ? RefusalOf(transfer, *hold, arbiter && !command.body.submission->ignores_expiry ? at_ : LogTime{})

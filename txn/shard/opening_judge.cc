@@ -14,7 +14,7 @@ bool BodyJudge::FindOpenings(const CommandView& command, Verdict* verdict) {
   std::map<std::string_view, CachedAccount*> opened;
   const auto find = [&](SideAt& side, std::string_view ledger, std::string_view id, Side use) {
     if (!Here(side) || side.account != nullptr) return;
-    std::string key = KeyOf(ledger, id);
+    std::string key(side.key);
     const OpenTry* other = state_.tries.Opener(key);
     if (other != nullptr && (use == Side::kCredit || !Bug("chart.opening_in_doubt_ignored"))) {
       Mark("chart.blocked_by_opening");

@@ -204,9 +204,9 @@ void BodyJudge::JudgeNet(const CommandView& command, const AccountFlow& flow, Si
     verdict->nets.push_back({&account, side, Excess(after, before).low, Excess(before, after).low});
 }
 
-void BodyJudge::ReserveNets(const Verdict& verdict, OpenTry* opened) const {
+void BodyJudge::ReserveNets(const Verdict& verdict, Booking* booking) const {
   for (Verdict::NetChange net : verdict.nets) {
-    for (ReservedLeg& reserved : opened->legs) {
+    for (ReservedLeg& reserved : booking->legs) {
       if (reserved.account != net.account || reserved.leg.side != net.side || !reserved.leg.netted) continue;
       reserved.leg.covered = std::min(reserved.leg.amount, net.released);
       net.released -= reserved.leg.covered;
@@ -215,7 +215,7 @@ void BodyJudge::ReserveNets(const Verdict& verdict, OpenTry* opened) const {
     while (net.held != 0 || net.released != 0) {
       const Leg leg{net.side, 0, std::min(net.held, kTransferAmountMax),
                     std::min(net.released, kTransferAmountMax)};
-      opened->legs.push_back({net.account, state_.shard, 0, leg, false, {}});
+      booking->legs.push_back({net.account, state_.shard, 0, leg, false, {}});
       net.held -= leg.held;
       net.released -= leg.released;
     }

@@ -112,32 +112,29 @@ std::vector<ShardId> ShardsOfLedger(std::string_view ledger, uint32_t shards) {
   return all;
 }
 
-std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shards) {
+std::vector<ShardId> Participants(TransactionRef body, uint32_t shards) {
   std::vector<ShardId> participants;
-  participants.reserve(1 + 2 * transaction.transfers.size());
-  if (!Bug("txn.home_not_participant")) {
-    participants.push_back(ShardOfTransaction(transaction.ledger, transaction.id, shards));
-  }
-  for (const Transfer& transfer : transaction.transfers) {
-    const auto ledger = [&](const std::string& own) -> std::string_view {
-      return own.empty() ? transaction.ledger : own;
-    };
-    participants.push_back(ShardOfAccount(ledger(transfer.debit_ledger), transfer.debit_account, shards));
-    participants.push_back(ShardOfAccount(ledger(transfer.credit_ledger), transfer.credit_account, shards));
+  const auto add = [&participants](ShardId shard) {
+    if (participants.empty() || participants.back() != shard) participants.push_back(shard);
+  };
+  const auto add_account = [&](const std::string& ledger, const std::string& account) {
+    add(ShardOfAccount(body.LedgerOf(ledger), account, shards));
+  };
+  if (!Bug("txn.home_not_participant")) add(ShardOfTransaction(body.ledger, body.fields.id, shards));
+  for (const Transfer& transfer : body.fields.transfers) {
+    add_account(transfer.debit_ledger, transfer.debit_account);
+    add_account(transfer.credit_ledger, transfer.credit_account);
     if (const std::optional<PaidFor>& payee = transfer.extras->paid_for) {
-      participants.push_back(ShardOfAccount(ledger(payee->ledger), payee->account, shards));
-      if (!payee->recipient.empty())
-        participants.push_back(ShardOfAccount(ledger(payee->recipient_ledger), payee->recipient, shards));
+      add_account(payee->ledger, payee->account);
+      if (!payee->recipient.empty()) add_account(payee->recipient_ledger, payee->recipient);
     }
     // Whether a settlement has a fee can change between its attempts.
     if (const PayoutFee& fee = transfer.extras->settlement->fee; fee.any())
-      participants.push_back(ShardOfAccount(transaction.ledger, fee.credit_account, shards));
-    for (const Condition& condition : transfer.conditions) {
-      participants.push_back(ShardOfAccount(transaction.ledger, condition.account, shards));
-    }
+      add_account({}, fee.credit_account);
+    for (const Condition& condition : transfer.conditions) add_account({}, condition.account);
   }
-  participants.insert(participants.end(), transaction.derived->shards.begin(),
-                      transaction.derived->shards.end());
+  for (const ShardId shard : body.fields.derived->shards) add(shard);
+  if (participants.size() == 1) return participants;
   std::sort(participants.begin(), participants.end());
   participants.erase(std::unique(participants.begin(), participants.end()), participants.end());
   return participants;

@@ -8,6 +8,7 @@
 #include "base/strong_id.h"
 #include "ledger/account.h"
 #include "ledger/formats/shard_names.h"
+#include "ledger/transaction_batch.h"
 #include "ledger/transfer.h"
 
 namespace paxledger {
@@ -58,6 +59,6 @@ bool IsShardOfLedger(ShardId shard, std::string_view ledger, uint32_t shards);
 std::vector<ShardId> ShardsOfLedger(std::string_view ledger, uint32_t shards);
 
 /// The shards of all accounts and the home, sorted, each once.
-std::vector<ShardId> Participants(const Transaction& transaction, uint32_t shards);
+std::vector<ShardId> Participants(TransactionRef body, uint32_t shards);
 
 }  // namespace paxledger

@@ -79,12 +79,12 @@ void BodyJudge::JudgeSettlement(const CommandView& command, Verdict* verdict) {
 }
 
 void BodyJudge::ReserveSettlement(const CommandView& command, size_t i, const Leg& leg,
-                                  OpenTry* opened) const {
+                                  Booking* booking) const {
   const TransferExtras& extras = *command.body.transfers[i].extras;
   const SettlementLink& link = *extras.of_settlement;
   const CachedAccount* account = located_[i].On(link.side).account;
   if (account == nullptr) return;
-  SettlementChange& change = opened->settlement.Edit();
+  SettlementChange& change = booking->settlement.Edit();
   change.account = account->key;
   change.id = link.id.empty() ? command.id : std::string_view(link.id);
   if (const std::optional<SettlementFigures>& figures = extras.settlement->figures) {

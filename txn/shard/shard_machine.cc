@@ -21,6 +21,7 @@
 #include "txn/shard/state/checkpoint.h"
 #include "txn/shard/state/digest_ring.h"
 #include "txn/shard/state/shard_state.h"
+#include "txn/shard/state/state_rows.h"
 #include "txn/shard/state/state_rows_check.h"
 #include "txn/shard/tables/account_list.h"
 #include "txn/shard/tables/line_key.h"
@@ -30,8 +31,7 @@ namespace {
 
 // Decoded commands keep their room from entry to entry, up to this many of them.
 constexpr size_t kDecodedKeptMax = 2048;
-constexpr size_t kPrefetched = 16;    // commands at a time
-constexpr size_t kReadAheadMin = 16;  // accounts
+constexpr size_t kReadAheadMin = 16;  // rows
 // More than recovery drives at a time: a gateway may leave tens of thousands behind, and each look must be short.
 constexpr size_t kOverdueMax = 1000;
 
@@ -122,9 +122,10 @@ class ShardMachine::State {
   ShardState shard;
   Applier applier;
   Checkpoints checkpoints;
-  AccountReadAhead read_ahead;
+  EntryReadAhead read_ahead;
   DigestRing ring;
   std::vector<CommandView> decoded;
+  ByteBuffer key;  // of a read
 
  private:
   /// Decodes into `decoded`; returns how many. What cannot be decoded counts as nothing.
@@ -174,13 +175,10 @@ void ShardMachine::State::Apply(LogIndex index, const Envelope& entry, const Dig
     shard.follow_ups.StoreIndexes();
     shard.outbox.IndexLedgers(shard.applied);
   }
+  if (IsActive(Feature::kAccountLog, entry.level)) shard.follow_ups.holds().totals().KeepInAccounts();
   const size_t unwritten_before = shard.follow_ups.unwritten();
   if (IsActive(Feature::kStrictOrder, entry.level) && !shard.strict()) applier.BeginStrictOrder(at);
-  for (size_t i = 0; i < commands; ++i) {
-    if (i % kPrefetched == 0 && commands > 1)
-      applier.Prefetch({&decoded[i], std::min(kPrefetched, commands - i)});
-    applier.Apply(decoded[i], index, at);
-  }
+  applier.Apply(std::span(decoded).first(commands), index, at);
   applier.EndEntry(shard.clock, at);
   if (IsActive(Feature::kArchive, entry.level)) ApplyArchiveCommands(index, entry);
   shard.outbox.set_permanent(keeps_events_ && IsActive(Feature::kArchive, entry.level));
@@ -249,7 +247,18 @@ void ShardMachine::IngestDerivedRows(EngineBatch batch, absl::AnyInvocable<void(
                });
 }
 
-FirstEntries& ShardMachine::first_entries() { return state_->shard.first_entries; }
+const FirstEntries& ShardMachine::first_entries() const { return state_->shard.first_entries; }
+void ShardMachine::NoteOlderPrepare(const CommandView& prepare) {
+  state_->shard.first_entries.NotePrepare(prepare);
+}
+
+void ShardMachine::NoteOlderEntry(const std::set<std::string_view>& ledgers) {
+  state_->shard.first_entries.NoteOlder(ledgers);
+}
+
+JournalPosition ShardMachine::PositionBefore(std::string_view ledger) {
+  return state_->shard.first_entries.Before(ledger, {applied(), clock()});
+}
 
 bool ShardMachine::IsLocalLedger(std::string_view ledger) const {
   return IsTogetherName(ledger) && IsShardOfLedger(options_.shard, ledger, options_.shards) &&
@@ -277,7 +286,13 @@ bool ShardMachine::ReadAhead(std::string_view value, absl::AnyInvocable<void()> 
   return state_->read_ahead.Begin(value, std::move(done));
 }
 
-void ShardMachine::PrefetchId(const LedgerKey& id) { state_->applier.PrefetchId(id.ledger, id.id); }
+void ShardMachine::PrefetchId(std::string_view ledger, std::string_view id) {
+  state_->applier.PrefetchId(ledger, id);
+}
+
+bool ShardMachine::KnowsId(std::string_view ledger, std::string_view id) {
+  return state_->applier.KnowsId(ledger, id);
+}
 
 bool ShardMachine::ContinueConversion() {
   if (!state_->checkpoints.converting()) return false;
@@ -288,8 +303,12 @@ bool ShardMachine::ContinueConversion() {
 bool ShardMachine::converted() const { return state_->checkpoints.converted(); }
 LogIndex ShardMachine::checkpointed() const { return state_->checkpoints.durable(); }
 LogIndex ShardMachine::lookups_checkpointed() const { return state_->checkpoints.lookups_durable(); }
-ArchiveCatalog& ShardMachine::archive() { return state_->shard.archive; }
-LineSums& ShardMachine::line_sums() { return state_->shard.line_sums; }
+const ArchiveCatalog& ShardMachine::archive() const { return state_->shard.archive; }
+const LineSums& ShardMachine::line_sums() const { return state_->shard.line_sums; }
+void ShardMachine::PruneHistory(LogIndex through, EngineBatch* batch) {
+  state_->shard.archive.Prune(through, batch);
+}
+std::vector<LineRange> ShardMachine::TakeWantedLineSums() { return state_->shard.line_sums.TakeWanted(); }
 absl::StatusOr<LineSum> ShardMachine::SumLines(const LineRange& range) {
   return paxledger::SumLines(state_->shard, range);
 }
@@ -320,18 +339,20 @@ absl::StatusOr<SpendingWindows> ShardMachine::WindowsOf(const LedgerKey& account
   return ReadWindows(state_->shard, *found, at);
 }
 
-const Account* ShardMachine::FindAccount(const LedgerKey& key) {
-  const CachedAccount* found = FindCachedAccount(key);
+const Account* ShardMachine::FindAccount(std::string_view ledger, std::string_view id) {
+  state_->shard.accounts.Shrink();
+  const CachedAccount* found = state_->shard.accounts.Find(LedgerKeyIn(&state_->key, ledger, id));
   return found == nullptr ? nullptr : &found->account;
 }
 
-const CachedAccount* ShardMachine::FindCachedAccount(const LedgerKey& key) {
+std::optional<AccountRow> ShardMachine::FindAccountRow(const LedgerKey& key) {
   state_->shard.accounts.Shrink();
-  return state_->shard.accounts.Find(Key(key));
+  const CachedAccount* found = state_->shard.accounts.Find(Key(key));
+  return found == nullptr ? std::nullopt : std::optional(AccountRow{key, found->account, found->chain});
 }
 
-SettlementTable& ShardMachine::settlements() { return state_->shard.settlements; }
-StatementTable& ShardMachine::statements() { return state_->shard.statements; }
+const SettlementTable& ShardMachine::settlements() const { return state_->shard.settlements; }
+const StatementTable& ShardMachine::statements() const { return state_->shard.statements; }
 
 std::vector<InDoubt> ShardMachine::InDoubtOn(const LedgerKey& account) const {
   std::vector<InDoubt> in_doubt;
@@ -384,24 +405,30 @@ std::vector<TransactionRecord> ShardMachine::FindTransaction(const LedgerKey& ke
   return records;
 }
 
+std::optional<HoldOrigin> ShardMachine::FindHoldOrigin(const LedgerKey& key) const {
+  return state_->shard.follow_ups.FindOrigin(Key(key));
+}
+
 std::vector<AccountRow> ShardMachine::ListAccounts(std::string_view ledger, std::string_view prefix,
                                                    std::string_view after, size_t limit) {
   return paxledger::ListAccounts(state_->shard.shard, state_->engine, state_->shard.accounts, ledger, prefix,
                                  after, limit);
 }
 
-bool ShardMachine::PrepareListing() {
-  constexpr size_t kSortedPerTurn = 256;
-  return state_->shard.accounts.SortChanged(kSortedPerTurn);
-}
-
 AccountSnapshot ShardMachine::SnapshotAccounts(const AccountSnapshot::Range& range) const {
   return {state_->shard.shard, state_->engine, state_->shard.accounts, range};
 }
 
-ClassTotals& ShardMachine::class_totals() { return state_->shard.accounts.class_totals(); }
+const ClassTotals& ShardMachine::class_totals() const { return state_->shard.accounts.class_totals(); }
+const RecentChanges& ShardMachine::recent_changes() const { return state_->shard.recent; }
 
-RecentChanges& ShardMachine::recent_changes() { return state_->shard.recent; }
+ClassTotals::OfLedger& ShardMachine::TrackClassTotals(std::string_view ledger) {
+  return state_->shard.accounts.class_totals().Track(ledger, rules().Of(ledger).rules.chart);
+}
+
+void ShardMachine::WatchChanges(std::string_view ledger, LogTime now) {
+  state_->shard.recent.Watch(ledger, clock(), now);
+}
 
 std::vector<AccountRow> ShardMachine::ListAllAccounts(std::string_view after, size_t limit) {
   return paxledger::ListAllAccounts(state_->shard.shard, state_->engine, state_->shard.accounts, after,
@@ -465,7 +492,11 @@ void ShardMachine::OweEventsAfter(LogTime after) {
   state_->shard.outbox.Owe(after);
 }
 
-TransferTree& ShardMachine::tree() { return state_->shard.tree; }
+uint64_t ShardMachine::tree_size() const { return state_->shard.tree.size(); }
+
+absl::StatusOr<Digest> ShardMachine::Subtree(uint32_t level, uint64_t number) {
+  return state_->shard.tree.Subtree(level, number);
+}
 
 absl::StatusOr<uint64_t> ShardMachine::LeafOf(const LedgerLine& line) {
   absl::StatusOr<const EntryRow*> row = state_->shard.statements.Row(line.place.index);
@@ -580,8 +611,8 @@ std::vector<InDoubt> ShardMachine::DoubtsOf(const TransferIndex::Range& range) c
   return doubts;
 }
 
-HoldIndex& ShardMachine::holds() { return state_->shard.follow_ups.holds(); }
-DueQueue& ShardMachine::plans() { return state_->shard.follow_ups.plans(); }
+const HoldIndex& ShardMachine::holds() const { return state_->shard.follow_ups.holds(); }
+const DueQueue& ShardMachine::plans() const { return state_->shard.follow_ups.plans(); }
 const ChangeLog& ShardMachine::changes() const { return state_->shard.changes; }
 size_t ShardMachine::open_holds() const { return state_->shard.follow_ups.open_holds(); }
 

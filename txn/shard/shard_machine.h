@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -40,7 +41,6 @@
 
 namespace paxledger {
 
-struct CachedAccount;
 struct CommandView;
 
 struct ChangeResult {
@@ -106,6 +106,7 @@ struct TransactionRecord {
 
 /// The ledger of one shard on one replica: a fold over its journal (transactions.md rules 1-6, 8, 9, 16, 18), with accounts
 /// cached over the engine's kState table, the index of ids on disk, and checkpoints.
+/// Only entries change its tables. Other code gets them read-only, and changes what is local to the replica through the methods here.
 /// Owns:    its rows in kState and kTables. Borrows engine and observer.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#shard-state
@@ -140,12 +141,17 @@ class ShardMachine : public StateMachine {
   LogIndex lookups_checkpointed() const;
   /// Both are replaced when `generation` changes. A read of history that the catalog calls pruned may fail with kUnavailable; see
   /// HistoryReader.
-  ArchiveCatalog& archive();
-  LineSums& line_sums();
+  const ArchiveCatalog& archive() const;
+  const LineSums& line_sums() const;
+  /// See ArchiveCatalog::Prune and LineSums::TakeWanted.
+  void PruneHistory(LogIndex through, EngineBatch* batch);
+  std::vector<LineRange> TakeWantedLineSums();
   absl::StatusOr<LineSum> SumLines(const LineRange& range);
 
-  /// `FindVote` will be called soon for this id.
-  void PrefetchId(const LedgerKey& id);
+  /// `KnowsId` or `FindVote` will be called soon for this id.
+  void PrefetchId(std::string_view ledger, std::string_view id);
+  /// False: `FindVote` finds nothing for any try of the id.
+  bool KnowsId(std::string_view ledger, std::string_view id);
 
   LogTime clock() const;
   /// The time of the shard's first entry of level 7; 0: it has had none.
@@ -155,12 +161,13 @@ class ShardMachine : public StateMachine {
   /// The spending windows that a payment from the account would meet at `at`. The account exists, and has limits.
   absl::StatusOr<SpendingWindows> WindowsOf(const LedgerKey& account, LogTime at);
   /// nullptr: no such account. The pointer is good until the next call.
-  const Account* FindAccount(const LedgerKey& key);
-  /// The same with its ledger key and the chain of its lines.
-  const CachedAccount* FindCachedAccount(const LedgerKey& key);
+  const Account* FindAccount(const LedgerKey& key) { return FindAccount(key.ledger, key.id); }
+  const Account* FindAccount(std::string_view ledger, std::string_view id);
+  /// A copy, with the chain of its lines.
+  std::optional<AccountRow> FindAccountRow(const LedgerKey& key);
   /// Both are replaced when `generation` changes.
-  SettlementTable& settlements();
-  StatementTable& statements();
+  const SettlementTable& settlements() const;
+  const StatementTable& statements() const;
   /// Reservations in doubt on the account, oldest first.
   std::vector<InDoubt> InDoubtOn(const LedgerKey& account) const;
   /// Tries in doubt that would open accounts of the ledger whose ids begin with `prefix`.
@@ -171,15 +178,18 @@ class ShardMachine : public StateMachine {
   /// The records of an id, newest attempt only, one per digest. At its home the one that the id is bound to comes first, and
   /// all others are conflicts.
   std::vector<TransactionRecord> FindTransaction(const LedgerKey& key);
+  /// Of a transaction that is one open hold, if this shard has that in memory. It is much cheaper than `FindTransaction`.
+  std::optional<HoldOrigin> FindHoldOrigin(const LedgerKey& key) const;
   /// Accounts of `ledger` whose id is above `after` and starts with `prefix`, in order of id, without clearing accounts.
   std::vector<AccountRow> ListAccounts(std::string_view ledger, std::string_view prefix,
                                        std::string_view after, size_t limit);
-  /// The first list after many changes has to sort the changed accounts. This does a slice of that work. True: none is left.
-  bool PrepareListing();
   AccountSnapshot SnapshotAccounts(const AccountSnapshot::Range& range) const;
   /// Both are replaced when `generation` changes.
-  ClassTotals& class_totals();
-  RecentChanges& recent_changes();
+  const ClassTotals& class_totals() const;
+  const RecentChanges& recent_changes() const;
+  /// See ClassTotals::Track, with the ledger's chart, and RecentChanges::Watch.
+  ClassTotals::OfLedger& TrackClassTotals(std::string_view ledger);
+  void WatchChanges(std::string_view ledger, LogTime now);
   /// Accounts of all ledgers whose ledger keys are above `after`, in order of key, clearing accounts included.
   std::vector<AccountRow> ListAllAccounts(std::string_view after, size_t limit);
   /// What the entry at `index` did here, as docs/formats.md#statement-rows has it; empty: nothing.
@@ -204,8 +214,9 @@ class ShardMachine : public StateMachine {
   bool MayHaveNoticesOf(std::string_view ledger) const;
   /// See Outbox::Owe; it holds for states that are read later, too.
   void OweEventsAfter(LogTime after);
-  /// Committed transfers that debit accounts of this shard.
-  TransferTree& tree();
+  /// Of the TransferTree, which has the committed transfers that debit accounts of this shard.
+  uint64_t tree_size() const;
+  absl::StatusOr<Digest> Subtree(uint32_t level, uint64_t number);
   /// The number in the tree of the transfer that made a line, a debit.
   /// Errors: kDataLoss  a row is damaged or missing
   absl::StatusOr<uint64_t> LeafOf(const LedgerLine& line);
@@ -242,8 +253,8 @@ class ShardMachine : public StateMachine {
   /// Tries in doubt of transactions of the ledger whose home is this shard, and of other ledgers on its accounts here. No ledger: all.
   std::vector<InDoubt> DoubtsAtHome(std::string_view ledger) const;
   /// All three are replaced when `generation` changes.
-  HoldIndex& holds();
-  DueQueue& plans();
+  const HoldIndex& holds() const;
+  const DueQueue& plans() const;
   const ChangeLog& changes() const;
   size_t open_holds() const;
   /// The rows of the transfers that have these ledger keys.
@@ -253,11 +264,12 @@ class ShardMachine : public StateMachine {
                                                       size_t limit);
   const RulesTable& rules() const;
   /// It is replaced when `generation` changes.
-  FirstEntries& first_entries();
+  const FirstEntries& first_entries() const;
+  /// Gives FirstEntries the entry at its `unknown_until`: each Prepare, and then all its ledgers.
+  void NoteOlderPrepare(const CommandView& prepare);
+  void NoteOlderEntry(const std::set<std::string_view>& ledgers);
   /// No entry up to this one concerns the ledger.
-  JournalPosition PositionBefore(std::string_view ledger) {
-    return first_entries().Before(ledger, {applied(), clock()});
-  }
+  JournalPosition PositionBefore(std::string_view ledger);
   /// True only if this is the shard of a `together` ledger that no transaction across shards has named so far. This shard votes on every
   /// transaction of the ledger, so no other shard has a committed transfer, hold or scheduled transfer of it.
   bool IsLocalLedger(std::string_view ledger) const;

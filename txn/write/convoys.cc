@@ -29,17 +29,22 @@ bool IsOutcome(const Decision& decision) {
 }
 
 Try FirstTryOf(const TransactionOrder& order) {
-  return {LedgerKey{order.body.ledger, order.body.id}, order.digest, 1};
+  return {LedgerKey{std::string(order.body().ledger), order.body().fields.id}, order.digest, 1};
 }
 
 /// A vote that is recorded needs no entry to be told again.
-bool HasVotedHere(NodeContext& node, ShardId shard, const Try& of) {
-  return node.Hosts(shard) && node.machine(shard).FindVote(of).has_value();
+bool HasVotedHere(NodeContext& node, ShardId shard, const TransactionOrder& order) {
+  const TransactionRef body = order.body();
+  return node.Hosts(shard) && node.machine(shard).KnowsId(body.ledger, body.fields.id) &&
+         node.machine(shard).FindVote(FirstTryOf(order)).has_value();
 }
 
 }  // namespace
 
 struct Convoys::Member {
+  Member(TransactionOrder&& taken, int64_t patience, ShardId home_shard)
+      : order(std::move(taken)), patience_us(patience), home(home_shard) {}
+
   TransactionOrder order;
   int64_t patience_us = 0;
   ShardId home;
@@ -103,48 +108,29 @@ bool Convoys::Take(TransactionOrder& order) {
   convoy.votes_until_us = std::min({convoy.votes_until_us, order.deadline_us, order.began_us + patience_us});
   const bool first = seats_.emplace(order.digest, Seat{&convoy, convoy.members.size()}).second;
   Check(first, "a body is under way once at a gateway");
-  const ShardId home = is_spread ? ShardOfTransaction(order.body.ledger, order.body.id, node_.shards())
-                                 : order.participants.front();
+  const ShardId home = is_spread
+                           ? ShardOfTransaction(order.body().ledger, order.body().fields.id, node_.shards())
+                           : order.participants.front();
   auto tally = is_spread ? std::make_unique<Tally>(FirstTryOf(order), order.participants) : nullptr;
-  convoy.members.push_back({std::move(order), patience_us, home, std::move(tally)});
-  convoy.members.back().sent = !is_remote;
+  Member& member = convoy.members.emplace_back(std::move(order), patience_us, home);
+  member.tally = std::move(tally);
+  member.sent = !is_remote;
   ++convoy.seated;
   ++convoy.unanswered;
   return true;
 }
 
-bool Convoys::Send(TransactionOrder& order) {
-  return order.participants.size() > 1 ? SendPrepare(order) : SendExecute(order);
-}
-
-bool Convoys::SendExecute(TransactionOrder& order) {
-  const ShardId shard = order.participants.front();
-  Try of = FirstTryOf(order);
-  if (node_.Hosts(shard)) node_.machine(shard).PrefetchId(of.key);
-  TxnCommand command =
-      ExecuteCommand{std::move(of), std::move(order.body), order.after, node_.options().self};
-  const std::string encoded = EncodeTxnCommand(command);
-  order.body = std::move(std::get<ExecuteCommand>(command).body);
-  if (HasVotedHere(node_, shard, std::get<ExecuteCommand>(command).of)) return false;
-  return node_.Submit(shard, encoded, Urgency::kBulk, 0).ok();
-}
-
-bool Convoys::SendPrepare(TransactionOrder& order) {
-  Try of = FirstTryOf(order);
-  for (const ShardId shard : order.participants) {
-    if (node_.Hosts(shard)) node_.machine(shard).PrefetchId(of.key);
-  }
+bool Convoys::Send(const TransactionOrder& order) {
+  const BodyCommand command{order.body(), order.digest, 1, order.after, node_.options().self};
+  const bool is_spread = order.participants.size() > 1;
   std::vector<std::string> assets;
-  if (!ReadAssets(node_, order.body, &assets).empty()) return false;
-  TxnCommand command =
-      PrepareCommand{std::move(of),         order.participants, node_.WallOf(order.deadline_us),
-                     std::move(order.body), std::move(assets),  order.after,
-                     node_.options().self,  Decline{}};
-  const std::string encoded = EncodeTxnCommand(command);
-  auto& prepare = std::get<PrepareCommand>(command);
-  order.body = std::move(prepare.body);
-  const auto has_voted = [&](ShardId shard) { return HasVotedHere(node_, shard, prepare.of); };
+  if (is_spread && !ReadAssets(node_, command.body, &assets).empty()) return false;
+  const auto has_voted = [&](ShardId shard) { return HasVotedHere(node_, shard, order); };
   if (std::ranges::any_of(order.participants, has_voted)) return false;
+  const std::string_view encoded =
+      is_spread
+          ? EncodePrepare(command, order.participants, node_.WallOf(order.deadline_us), assets, &command_)
+          : EncodeExecute(command, &command_);
   if (!node_.Submit(order.participants.front(), encoded, Urgency::kBulk, 0).ok()) return false;
   // Rule 17: from here on it may commit. A command that is not taken counts as lost, and the coordinator sends it again.
   for (size_t i = 1; i < order.participants.size(); ++i)
@@ -204,7 +190,7 @@ Task<void> Convoys::AskAndSend(Convoy& convoy) {
   std::vector<LedgerKey> accounts;
   for (const Member& member : convoy.members) {
     if (!member.gone)
-      std::ranges::move(UnknownAssets(node_, member.order.body), std::back_inserter(accounts));
+      std::ranges::move(UnknownAssets(node_, member.order.body()), std::back_inserter(accounts));
   }
   if (!accounts.empty()) {
     std::sort(accounts.begin(), accounts.end());
@@ -280,7 +266,7 @@ void Convoys::OnTold(Convoy& convoy, ShardId shard, const ToldVotes& told) {
 
 bool Convoys::FindAssets(Member& member) {
   if (member.assets.has_value()) return true;
-  std::vector<std::string> assets = UnnamedAssets(node_, member.order.body);
+  std::vector<std::string> assets = UnnamedAssets(node_, member.order.body());
   if (std::ranges::any_of(assets, &std::string::empty)) return false;
   member.assets = std::move(assets);
   return true;
@@ -329,7 +315,7 @@ void Convoys::Respond(Convoy& convoy, Member& member, const Decision& decision) 
   TransactionOrder& order = member.order;
   TransactionResult result = ResultOf(decision);
   result.shards = member.gone ? std::exchange(order.participants, {}) : order.participants;
-  result.assets = member.assets.has_value() ? *std::move(member.assets) : UnnamedAssets(node_, order.body);
+  result.assets = member.assets.has_value() ? *std::move(member.assets) : UnnamedAssets(node_, order.body());
   result.replayed = member.made_by != node_.options().self;
   owner_.OnDecided(order, std::move(result));
 }

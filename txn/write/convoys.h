@@ -26,7 +26,7 @@ class Convoys : private VoteRelay {
   class Owner {
    public:
     virtual ~Owner() = default;
-    virtual void OnDecided(TransactionOrder& order, TransactionResult result) = 0;
+    virtual void OnDecided(const TransactionOrder& order, TransactionResult&& result) = 0;
     /// No shard has a reservation of the order any more.
     virtual void OnFinished() = 0;
     /// Its caller has no response yet. `sending` describes its first attempt; nullopt: nothing was sent.
@@ -56,10 +56,8 @@ class Convoys : private VoteRelay {
     Convoy* convoy;
     size_t number;
   };
-  /// All three return false if nothing was sent.
-  bool Send(TransactionOrder& order);
-  bool SendExecute(TransactionOrder& order);
-  bool SendPrepare(TransactionOrder& order);
+  /// False: nothing was sent.
+  bool Send(const TransactionOrder& order);
   Task<void> Follow(std::unique_ptr<Convoy> convoy);
   /// Asks the hosts what they know of a remote convoy's members, and then sends the commands of those that are new.
   Task<void> AskAndSend(Convoy& convoy);
@@ -88,6 +86,7 @@ class Convoys : private VoteRelay {
   std::unique_ptr<Convoy> gathering_;
   std::unique_ptr<Convoy> gathering_remote_;
   absl::flat_hash_map<Digest, Seat> seats_;
+  ByteBuffer command_;
 };
 
 }  // namespace paxledger

@@ -71,26 +71,11 @@ TransactionState StateOf(const absl::Status& not_submitted) {
 /// What is left of a call with many transactions.
 struct Coordinator::Waiting {
   std::shared_ptr<Batch> batch;
-  std::vector<Transaction> bodies;
   size_t next = 0;
   LogTime after;
   Deadline deadline;
   TimerId timer = 0;
   std::vector<Digest> digests{};  // of the first bodies
-
-  /// Hashes some of the following bodies at the same time, which is faster.
-  const Digest& DigestOf(size_t item, Sha256Batch& hasher) {
-    if (item < digests.size()) return digests[item];
-    for (size_t i = item, weight = 0;
-         i < bodies.size() && i - item < Sha256Batch::kFull && weight < limits::kBegunWeightPerTurn / 16;
-         ++i) {
-      weight += BatchPace::WeightOf(bodies[i]);
-      hasher.Add([&](ByteWriter& out) { WriteDigestInput(out, bodies[i]); });
-    }
-    digests.resize(item + hasher.size());
-    hasher.Finish(std::span(digests).subspan(item));
-    return digests[item];
-  }
 };
 
 /// One transaction on its way.
@@ -157,22 +142,17 @@ Coordinator::Coordinator(NodeContext& node, Settler& settler)
   }
 }
 
-void Coordinator::Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+void Coordinator::Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                           absl::AnyInvocable<void(std::vector<TransactionResult>)> done) {
   if (transactions.empty()) return done({});
-  auto batch = std::make_shared<Batch>();
-  batch->results.resize(transactions.size());
-  batch->answered.resize(transactions.size());
-  batch->open = transactions.size();
-  batch->done = std::move(done);
+  auto batch = std::make_shared<Batch>(std::move(transactions), std::move(done));
   // Who sends one must not wait for who sends thousands.
-  if (transactions.size() == 1 && !Fault("txn.single_waits_its_turn"))
-    return Start({batch, 0}, std::move(transactions[0]), after, deadline, 0);
+  if (batch->bodies.size() == 1 && !Fault("txn.single_waits_its_turn"))
+    return Start({batch, 0}, after, deadline, 0);
   deadline.monotonic_us = std::min(deadline.monotonic_us, node_.now_us() + limits::kRequestTimeoutMaxUs);
   batch->timeout_us = deadline.monotonic_us - node_.now_us();
-  waiting_transactions_ += transactions.size();
-  auto waiting = std::make_shared<Waiting>(
-      Waiting{std::move(batch), std::move(transactions), 0, after, deadline, TimerId{}});
+  waiting_transactions_ += batch->bodies.size();
+  auto waiting = std::make_shared<Waiting>(Waiting{std::move(batch), 0, after, deadline, TimerId{}});
   waiting->timer = node_.timers().Set(deadline.monotonic_us, [this] { GiveUpWaiting(); });
   waiting_.push_back(std::move(waiting));
   if (Fault("txn.turn_comes_later")) return StartSoon();
@@ -181,26 +161,45 @@ void Coordinator::Execute(std::vector<Transaction> transactions, LogTime after, 
 
 Task<TransactionResult> Coordinator::ExecuteOne(Transaction transaction, Decline decline, LogTime after,
                                                 Deadline deadline) {
+  Expansion only;
+  only.transaction = std::move(transaction);
+  only.decline = decline;
+  only.after = after;
+  return ExecuteAlone(std::move(only), nullptr, deadline);
+}
+
+Task<TransactionResult> Coordinator::ExecuteDerived(Expansion first, Expander expand, Deadline deadline) {
+  return ExecuteAlone(std::move(first), std::make_shared<const Expander>(std::move(expand)), deadline);
+}
+
+Task<TransactionResult> Coordinator::ExecuteAlone(Expansion first, std::shared_ptr<const Expander> expand,
+                                                  Deadline deadline) {
   const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
   const auto answer = [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); };
-  if (decline.any()) {
-    Start({std::make_shared<Batch>(Batch{{TransactionResult{}}, {0}, 1, answer}), 0}, std::move(transaction),
-          after, deadline, 0, decline);
+  TransactionBatch bodies = TransactionBatch::Of(std::move(first.transaction));
+  if (expand == nullptr && !first.decline.any()) {
+    Execute(std::move(bodies), first.after, deadline, answer);
   } else {
-    Execute({std::move(transaction)}, after, deadline, answer);
+    Start({std::make_shared<Batch>(std::move(bodies), answer), 0}, first.after, deadline, 0, first.decline,
+          std::move(expand));
   }
   std::vector<TransactionResult> results = co_await done;
   co_return std::move(results.front());
 }
 
-Task<TransactionResult> Coordinator::ExecuteDerived(Expansion first, Expander expand, Deadline deadline) {
-  const Completion<std::vector<TransactionResult>> done(*node_.ports().executor);
-  const auto answer = [done](std::vector<TransactionResult> results) { done.Set(std::move(results)); };
-  Start({std::make_shared<Batch>(Batch{{TransactionResult{}}, {0}, 1, answer}), 0},
-        std::move(first.transaction), first.after, deadline, 0, first.decline,
-        std::make_shared<const Expander>(std::move(expand)));
-  std::vector<TransactionResult> results = co_await done;
-  co_return std::move(results.front());
+void Coordinator::LookAhead(Waiting& call, size_t first) {
+  const TransactionBatch& bodies = call.batch->bodies;
+  for (size_t i = first, weight = 0;
+       i < bodies.size() && i - first < Sha256Batch::kFull && weight < limits::kBegunWeightPerTurn / 16;
+       ++i) {
+    const TransactionRef body = bodies[i];
+    weight += BatchPace::WeightOf(body.fields);
+    hasher_.Add([&](ByteWriter& out) { WriteDigestInput(out, body); });
+    const ShardId home = ShardOfTransaction(body.ledger, body.fields.id, node_.shards());
+    if (node_.Hosts(home)) node_.machine(home).PrefetchId(body.ledger, body.fields.id);
+  }
+  call.digests.resize(first + hasher_.size());
+  hasher_.Finish(std::span(call.digests).subspan(first));
 }
 
 // One from each in turn, so that a short batch is not held up by a long one.
@@ -215,16 +214,15 @@ void Coordinator::StartNext() {
     waiting_.pop_front();
     const size_t item = call->next++;
     --waiting_transactions_;
-    if (call->next < call->bodies.size()) {
+    if (call->next < call->batch->bodies.size()) {
       waiting_.push_back(call);
     } else {
       node_.timers().Cancel(call->timer);
     }
-    const Digest digest = call->DigestOf(item, hasher_);
-    Transaction& body = call->bodies[item];
-    const size_t weight = BatchPace::WeightOf(body);
+    if (item >= call->digests.size()) LookAhead(*call, item);
+    const size_t weight = BatchPace::WeightOf(call->batch->bodies[item].fields);
     weight_begun += weight;
-    Start({call->batch, item}, std::move(body), call->after, call->deadline, weight, {}, nullptr, &digest);
+    Start({call->batch, item}, call->after, call->deadline, weight, {}, nullptr, &call->digests[item]);
   }
   convoys_.Depart();
   starting_ = false;
@@ -252,8 +250,8 @@ void Coordinator::GiveUpWaiting() {
   std::erase_if(waiting_, [now_us](const auto& call) { return call->deadline.Passed(now_us); });
   for (const std::shared_ptr<Waiting>& call : late) {
     Mark("txn.given_up_before_its_turn");
-    waiting_transactions_ -= call->bodies.size() - call->next;
-    for (; call->next < call->bodies.size(); ++call->next) {
+    waiting_transactions_ -= call->batch->bodies.size() - call->next;
+    for (; call->next < call->batch->bodies.size(); ++call->next) {
       TransactionResult nothing = NothingHappened(TransactionState::kUnavailable);
       nothing.reason = "the request timed out before this item of the batch was started";
       outcomes_[static_cast<size_t>(nothing.state)]->Add();
@@ -263,9 +261,10 @@ void Coordinator::GiveUpWaiting() {
   waiting_gauge_.Set(static_cast<int64_t>(waiting_transactions_));
 }
 
-void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-                        Decline decline, std::shared_ptr<const Expander> expand, const Digest* known_digest) {
+void Coordinator::Start(Caller caller, LogTime after, Deadline deadline, size_t weight, Decline decline,
+                        std::shared_ptr<const Expander> expand, const Digest* known_digest) {
   const auto& [batch, item] = caller;
+  const TransactionRef body = batch->bodies[item];
   const Digest digest = known_digest != nullptr ? *known_digest : TransactionDigest(body);
   convoys_.Release(digest);
   auto it = running_.find(digest);
@@ -276,11 +275,12 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
   }
   if (deadline.Passed(now_us)) return batch->Answer(item, NothingHappened(TransactionState::kUnavailable));
 
-  const bool in_company = batch->results.size() > 1 && node_.options().convoys;
+  const bool in_company = batch->bodies.size() > 1 && node_.options().convoys;
   std::vector<ShardId> participants = Participants(body, node_.shards());
   const int64_t deadline_us = std::min(deadline.monotonic_us, now_us + limits::kRequestTimeoutMaxUs);
-  TransactionOrder order{std::move(caller), std::move(body), digest,  std::move(participants), after, now_us,
-                         deadline_us,       weight,          decline, std::move(expand)};
+  TransactionOrder order{
+      std::move(caller), digest,           std::move(participants), after, now_us, deadline_us, weight,
+      decline,           std::move(expand)};
   pace_.Begin(weight);
   ++in_flight_;
   if (!in_company || !convoys_.Take(order))
@@ -288,9 +288,10 @@ void Coordinator::Start(Caller caller, Transaction body, LogTime after, Deadline
 }
 
 std::unique_ptr<Coordinator::Run> Coordinator::NewRun(TransactionOrder order, std::optional<Sending> sent) {
-  Try of{LedgerKey{order.body.ledger, order.body.id}, order.digest, 1};
+  Transaction body = order.body().Own();
+  Try of{LedgerKey{body.ledger, body.id}, order.digest, 1};
   auto run = std::make_unique<Run>(node_, std::move(of), std::move(order.participants));
-  run->body = std::move(order.body);
+  run->body = std::move(body);
   run->after = order.after;
   run->decline = order.decline;
   run->expand = std::move(order.expand);
@@ -324,10 +325,10 @@ void Coordinator::NoteStep(Run& run, TryTimes::Step step) {
   run.times.Edit().steps.push_back(step);
 }
 
-void Coordinator::OnDecided(TransactionOrder& order, TransactionResult result) {
+void Coordinator::OnDecided(const TransactionOrder& order, TransactionResult&& result) {
   attempts_.Add();
-  const Caller caller = std::exchange(order.caller, {});
-  Count(order.body, result, 1, order.began_us, order.weight, caller.batch->timeout_us);
+  const Caller& caller = order.caller;
+  Count(order.body().ledger, result, 1, order.began_us, order.weight, caller.batch->timeout_us);
   caller.batch->Answer(caller.item, std::move(result));
 }
 
@@ -348,6 +349,7 @@ void Coordinator::OnLeftUnfinished(TransactionOrder order, Tally tally, uint32_t
   run->tally() = std::move(tally);
   run->result = DecidedResult(*run);
   run->answered = true;
+  run->first = {};
   node_.tasks().Spawn(FinishAfterConvoy(std::move(run), round));
 }
 
@@ -535,20 +537,11 @@ void Coordinator::ReleaseIfCutOff(Run& run) {
 
 void Coordinator::Send(Run& run, const std::vector<ShardId>& shards, uint32_t tries) {
   Tally& tally = run.tally();
-  std::string encoded;
-  if (run.alone()) {
-    TxnCommand command =
-        ExecuteCommand{tally.of(), std::move(run.body), run.after, node_.options().self, run.decline};
-    encoded = EncodeTxnCommand(command);
-    run.body = std::move(std::get<ExecuteCommand>(command).body);
-  } else {
-    TxnCommand command = PrepareCommand{
-        tally.of(), tally.participants(), run.wall_deadline_us, std::move(run.body), std::move(run.assets),
-        run.after,  node_.options().self, run.decline};
-    encoded = EncodeTxnCommand(command);
-    run.body = std::move(std::get<PrepareCommand>(command).body);
-    run.assets = std::move(std::get<PrepareCommand>(command).assets);
-  }
+  const BodyCommand command{run.body,  tally.of().digest,    tally.of().attempt,
+                            run.after, node_.options().self, run.decline};
+  const std::string_view encoded =
+      run.alone() ? EncodeExecute(command, &command_)
+                  : EncodePrepare(command, tally.participants(), run.wall_deadline_us, run.assets, &command_);
   run.unsent.clear();
   const Urgency urgency = run.weight > 0 ? Urgency::kBulk : Urgency::kNow;
   for (ShardId shard : shards) {
@@ -654,16 +647,11 @@ void Coordinator::AnswerBlocked(Run& run) {
 }
 
 std::string Coordinator::EncodeNextPrepare(Run& run) {
-  Try next = run.tally().decided_try();
-  ++next.attempt;
-  TxnCommand command = PrepareCommand{std::move(next),       run.tally().participants(),
-                                      run.wall_deadline_us,  std::move(run.body),
-                                      std::move(run.assets), run.after,
-                                      ReplicaId{},           run.decline};
-  std::string encoded = EncodeTxnCommand(command);
-  run.body = std::move(std::get<PrepareCommand>(command).body);
-  run.assets = std::move(std::get<PrepareCommand>(command).assets);
-  return encoded;
+  const Try aborted = run.tally().decided_try();
+  const BodyCommand next{run.body, aborted.digest, aborted.attempt + 1, run.after, ReplicaId{}, run.decline};
+  ByteBuffer encoded;
+  return std::string(
+      EncodePrepare(next, run.tally().participants(), run.wall_deadline_us, run.assets, &encoded));
 }
 
 std::vector<Blocker> Coordinator::BlockersHere(Run& run) {
@@ -725,7 +713,7 @@ Task<void> Coordinator::Linger(Run& run) {
   }
 }
 
-void Coordinator::Count(const Transaction& body, const TransactionResult& result, uint32_t attempts,
+void Coordinator::Count(std::string_view ledger, const TransactionResult& result, uint32_t attempts,
                         int64_t began_us, size_t weight, int64_t timeout_us) {
   if (result.state != TransactionState::kInDoubt) again_.OnAnswer();
   const int64_t now_us = node_.now_us();
@@ -741,7 +729,7 @@ void Coordinator::Count(const Transaction& body, const TransactionResult& result
     pace_.End(weight, began_us, now_us);
     StartSoon();
   }
-  if (body.ledger.starts_with('!')) return;  // what the cluster notes for itself is no payment
+  if (ledger.starts_with('!')) return;  // what the cluster notes for itself is no payment
   outcomes_[static_cast<size_t>(result.state)]->Add();
   latency_.Record(now_us - began_us);
   attempts_needed_[std::min(attempts, kAttemptsCounted) - 1]->Add();
@@ -749,7 +737,8 @@ void Coordinator::Count(const Transaction& body, const TransactionResult& result
 
 void Coordinator::Answer(Run& run, TransactionResult result) {
   run.answered = true;
-  Count(run.body, result, run.tally().of().attempt, run.began_us, run.weight, run.first.batch->timeout_us);
+  Count(run.body.ledger, result, run.tally().of().attempt, run.began_us, run.weight,
+        run.first.batch->timeout_us);
   run.result = result;
   if (run.times->began_us != 0) run.times.Edit().answered_us = node_.now_us();
   result.times = std::exchange(run.times, {});

@@ -4,6 +4,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
@@ -33,7 +34,7 @@ class Coordinator : private Convoys::Owner {
   Coordinator& operator=(const Coordinator&) = delete;
 
   /// See PaymentService::Execute.
-  void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+  void Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                absl::AnyInvocable<void(std::vector<TransactionResult>)> done);
   /// The same for one transaction, which the shards are to refuse if `decline` says so and its id has no outcome yet.
   Task<TransactionResult> ExecuteOne(Transaction transaction, Decline decline, LogTime after,
@@ -57,11 +58,14 @@ class Coordinator : private Convoys::Owner {
   enum class Collected : uint8_t { kSettled, kTimedOut, kNothingProposed };
 
   /// `weight`: in `pace_`; 0 of what does not wait for its turn.
-  void Start(Caller caller, Transaction body, LogTime after, Deadline deadline, size_t weight,
-             Decline decline = {}, std::shared_ptr<const Expander> expand = nullptr,
-             const Digest* known_digest = nullptr);
+  void Start(Caller caller, LogTime after, Deadline deadline, size_t weight, Decline decline = {},
+             std::shared_ptr<const Expander> expand = nullptr, const Digest* known_digest = nullptr);
+  Task<TransactionResult> ExecuteAlone(Expansion first, std::shared_ptr<const Expander> expand,
+                                       Deadline deadline);
   /// `sent`: its first attempt, by a convoy.
   std::unique_ptr<Run> NewRun(TransactionOrder order, std::optional<Sending> sent);
+  /// Hashes some bodies from `first` on at the same time, which is faster, and has their ids fetched from memory.
+  void LookAhead(Waiting& call, size_t first);
   void StartNext();
   void StartSoon();
   void GiveUpWaiting();
@@ -106,11 +110,11 @@ class Coordinator : private Convoys::Owner {
   void AnswerInDoubt(Run& run);
   void Leave(Run& run);
   /// Tells metrics and pace of an answer.
-  void Count(const Transaction& body, const TransactionResult& result, uint32_t attempts, int64_t began_us,
+  void Count(std::string_view ledger, const TransactionResult& result, uint32_t attempts, int64_t began_us,
              size_t weight, int64_t timeout_us);
 
   // Convoys::Owner
-  void OnDecided(TransactionOrder& order, TransactionResult result) override;
+  void OnDecided(const TransactionOrder& order, TransactionResult&& result) override;
   void OnFinished() override { --in_flight_; }
   void OnLeft(TransactionOrder order, std::optional<Sending> sending) override;
   void OnLateVote(const Digest& digest, ReplicaId made_by) override;
@@ -124,6 +128,7 @@ class Coordinator : private Convoys::Owner {
   size_t in_flight_ = 0;
   BatchPace pace_;
   Sha256Batch hasher_;
+  ByteBuffer command_;
   std::deque<std::shared_ptr<Waiting>> waiting_;  // who is next stands first
   size_t waiting_transactions_ = 0;
   bool starting_ = false;                           // `StartNext` runs, or will

@@ -15,7 +15,7 @@ bool DueScan::ShouldStart(const std::optional<DueQueue::Head>& head, int64_t now
   return now_us >= head_since_us_ + delay_us;
 }
 
-std::vector<std::string> DueScan::Next(DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
+std::vector<std::string> DueScan::Next(const DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
                                        absl::FunctionRef<bool(std::string_view)> skips) {
   constexpr int64_t kPauseUsMin = 200'000;
   constexpr int64_t kPauseUsMax = 10'000'000;

@@ -22,7 +22,7 @@ class DueScan {
   /// The ledger keys of up to `limit` transfers. Empty: nothing more is due for now.
   /// It leaves out the ledgers whose stored names `skips` is true of.
   std::vector<std::string> Next(
-      DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
+      const DueQueue& queue, LogTime now, int64_t now_us, size_t limit,
       absl::FunctionRef<bool(std::string_view)> skips = [](std::string_view) { return false; });
 
  private:

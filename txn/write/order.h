@@ -12,22 +12,31 @@
 #include "base/async/task.h"
 #include "base/digest.h"
 #include "ledger/payments/expansion.h"
-#include "ledger/transfer.h"
+#include "ledger/transaction_batch.h"
 #include "txn/context/write_requests.h"
 #include "txn/shard/command.h"
 
 namespace paxledger {
 
-/// The answers to one call of Coordinator::Execute, given to `done` when the last is there.
+/// One call of Coordinator::Execute. Its results are given to `done` when the last is there.
 struct CallAnswers {
+  using Done = absl::AnyInvocable<void(std::vector<TransactionResult>)>;
+  CallAnswers(TransactionBatch transactions, Done then)
+      : bodies(std::move(transactions)),
+        results(bodies.size()),
+        answered(bodies.size()),
+        open(bodies.size()),
+        done(std::move(then)) {}
+
+  const TransactionBatch bodies;
   std::vector<TransactionResult> results;
   std::vector<uint8_t> answered;
-  size_t open = 0;
-  absl::AnyInvocable<void(std::vector<TransactionResult>)> done;
+  size_t open;
+  Done done;
   int64_t timeout_us = 0;  // set if its transactions wait for their turn
 
   /// The first answer to an item counts.
-  void Answer(size_t item, TransactionResult result) {
+  void Answer(size_t item, TransactionResult&& result) {
     if (answered[item] != 0) return;
     answered[item] = 1;
     results[item] = std::move(result);
@@ -47,8 +56,9 @@ using Expander = std::function<Task<absl::StatusOr<Expansion>>()>;
 /// A transaction that a gateway has taken on.
 /// Units:   times are of the monotonic clock.
 struct TransactionOrder {
+  TransactionRef body() const { return caller.batch->bodies[caller.item]; }
+
   AnswerPlace caller;
-  Transaction body;
   Digest digest;
   std::vector<ShardId> participants;
   LogTime after;

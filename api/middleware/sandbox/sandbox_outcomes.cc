@@ -43,7 +43,7 @@ Task<std::optional<Executed>> ExecuteOrRepeat(ApiContext& context, std::vector<T
   for (size_t i = 0; i < executed->results.size(); ++i) {
     TransactionResult& result = executed->results[i];
     if (result.state != TransactionState::kConflict || !executed->differs_at[i].empty()) continue;
-    const Transaction& asked = executed->transactions[i];
+    const Transaction& asked = executed->transaction(i);
     const LedgerKey key{asked.ledger, asked.id};
     absl::StatusOr<TransferRead> read =
         co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), terms.deadline);
@@ -70,8 +70,9 @@ Task<std::optional<Executed>> ExecuteRefused(ApiContext& context, std::vector<Tr
   if (!executed.has_value()) co_return std::nullopt;
   std::vector<size_t> items;
   std::vector<Transaction> taken;
+  std::vector<Transaction> unstaged = executed->transactions.Own();
   for (size_t i = 0; i < executed->results.size(); ++i) {
-    Transaction& transaction = executed->transactions[i];
+    Transaction& transaction = unstaged[i];
     TransactionResult& result = executed->results[i];
     if (request.kind == Kind::kInDoubt && IsFinal(result)) result = InDoubt(context, transaction);
     TellStaged(UnstageRefusal(&transaction), &result);
@@ -79,23 +80,24 @@ Task<std::optional<Executed>> ExecuteRefused(ApiContext& context, std::vector<Tr
     items.push_back(i);
     taken.push_back(transaction);
   }
-  if (taken.empty()) co_return executed;
-  std::optional<Executed> again = co_await ExecuteOrRepeat(context, std::move(taken), terms);
+  std::optional<Executed> again = Executed{};
+  if (!taken.empty()) again = co_await ExecuteOrRepeat(context, std::move(taken), terms);
   if (!again.has_value()) co_return std::nullopt;
   for (size_t k = 0; k < items.size(); ++k) {
-    executed->transactions[items[k]] = std::move(again->transactions[k]);
+    unstaged[items[k]] = again->transaction(k);
     executed->results[items[k]] = std::move(again->results[k]);
     executed->differs_at[items[k]] = std::move(again->differs_at[k]);
   }
+  executed->transactions = std::move(unstaged);
   co_return executed;
 }
 
 /// As if they were lost on their way to the shards. One whose id is taken ends as it would without the request.
 Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Transaction> transactions,
                                           Terms terms) {
-  Executed executed{std::move(transactions), {}, {}};
-  executed.differs_at.resize(executed.transactions.size());
-  for (Transaction& transaction : executed.transactions) {
+  Executed executed;
+  executed.differs_at.resize(transactions.size());
+  for (Transaction& transaction : transactions) {
     const LedgerKey key{transaction.ledger, transaction.id};
     const absl::StatusOr<TransferRead> read =
         co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), terms.deadline);
@@ -114,10 +116,11 @@ Task<std::optional<Executed>> ExecuteLost(ApiContext& context, std::vector<Trans
     std::vector<Transaction> alone(1, transaction);
     std::optional<Executed> one = co_await ExecuteOrRepeat(context, std::move(alone), terms);
     if (!one.has_value()) co_return std::nullopt;
-    transaction = std::move(one->transactions.front());
+    transaction = one->transaction(0);
     executed.differs_at[executed.results.size()] = std::move(one->differs_at.front());
     executed.results.push_back(std::move(one->results.front()));
   }
+  executed.transactions = std::move(transactions);
   co_return executed;
 }
 
@@ -129,7 +132,7 @@ Task<std::optional<Executed>> ExecuteHidden(ApiContext& context, std::vector<Tra
     TransactionResult& result = executed->results[i];
     // A refusal that is told again may be a staged one, which no token of this body leads to.
     const bool is_old_refusal = result.state == TransactionState::kRefused && result.replayed;
-    if (IsFinal(result) && !is_old_refusal) result = InDoubt(context, executed->transactions[i]);
+    if (IsFinal(result) && !is_old_refusal) result = InDoubt(context, executed->transaction(i));
   }
   co_return executed;
 }
@@ -153,7 +156,7 @@ Task<std::optional<Executed>> ExecuteCall(ApiContext& context, const Call& call,
   std::optional<Executed> executed = co_await ExecuteAsAsked(context, call, std::move(transactions));
   if (!executed.has_value()) co_return std::nullopt;
   if (executed->results.size() == 1) {
-    NoteTries(call.trace, executed->transactions.front().id, executed->results.front());
+    NoteTries(call.trace, executed->transaction(0).id, executed->results.front());
   } else {
     NoteBatch(call.trace, executed->results);
   }

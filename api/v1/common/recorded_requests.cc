@@ -81,11 +81,11 @@ TransactionResult ResultOf(absl::StatusOr<TransactionResult> tried) {
   return result;
 }
 
-Task<std::optional<Results>> TryOutAll(ApiContext& context, std::vector<Transaction> transactions,
+Task<std::optional<Results>> TryOutAll(ApiContext& context, TransactionBatch transactions,
                                        Deadline deadline) {
   Results results;
   const auto try_out = [&](size_t i, auto done) {
-    context.service.TryOut(std::move(transactions[results.size() + i]), deadline, std::move(done));
+    context.service.TryOut(transactions[results.size() + i].Own(), deadline, std::move(done));
   };
   while (results.size() < transactions.size()) {
     const size_t count = std::min(limits::kBegunPerTurn, transactions.size() - results.size());
@@ -96,8 +96,8 @@ Task<std::optional<Results>> TryOutAll(ApiContext& context, std::vector<Transact
   co_return results;
 }
 
-Task<std::optional<Results>> ExecuteAll(ApiContext& context, std::vector<Transaction> transactions,
-                                        LogTime after, Deadline deadline) {
+Task<std::optional<Results>> ExecuteAll(ApiContext& context, TransactionBatch transactions, LogTime after,
+                                        Deadline deadline) {
   const size_t count = transactions.size();
   const int64_t began_us = context.clock.MonotonicMicros();
   context.intake.Begin(count);
@@ -112,8 +112,7 @@ Task<std::optional<Results>> ExecuteAll(ApiContext& context, std::vector<Transac
   co_return results;
 }
 
-Task<std::optional<Results>> ExecuteOnce(ApiContext& context, std::vector<Transaction> transactions,
-                                         Terms terms) {
+Task<std::optional<Results>> ExecuteOnce(ApiContext& context, TransactionBatch transactions, Terms terms) {
   if (terms.effect == Terms::Effect::kDryRun)
     return TryOutAll(context, std::move(transactions), terms.deadline);
   return ExecuteAll(context, std::move(transactions), terms.after, terms.deadline);
@@ -159,7 +158,7 @@ Task<std::optional<Executed>> SettleConflicts(ApiContext& context, Executed exec
   for (size_t i = 0; i < executed.results.size(); ++i) {
     if (executed.results[i].state != TransactionState::kConflict) continue;
     items.push_back(i);
-    asked.push_back(executed.transactions[i]);
+    asked.push_back(executed.transaction(i));
   }
   if (items.empty()) co_return executed;
   std::optional<std::vector<RecordedRequest>> recorded =
@@ -179,7 +178,9 @@ Task<std::optional<Executed>> SettleConflicts(ApiContext& context, Executed exec
     outcomes.push_back(std::move(found.outcome));
   }
   if (same.empty()) co_return executed;
-  for (size_t k = 0; k < same.size(); ++k) executed.transactions[same_items[k]] = same[k];
+  std::vector<Transaction> as_recorded = executed.transactions.Own();
+  for (size_t k = 0; k < same.size(); ++k) as_recorded[same_items[k]] = same[k];
+  executed.transactions = std::move(as_recorded);
   std::optional<Results> results = co_await ExecuteOnce(context, std::move(same), terms);
   if (!results.has_value()) co_return std::nullopt;
   for (size_t k = 0; k < same_items.size(); ++k) {

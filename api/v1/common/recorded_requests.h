@@ -9,7 +9,7 @@
 #include "api/v1/common/handlers.h"
 #include "base/async/task.h"
 #include "base/clock.h"
-#include "ledger/transfer.h"
+#include "ledger/transaction_batch.h"
 #include "txn/context/write_requests.h"
 
 namespace paxledger {
@@ -42,7 +42,9 @@ Terms TermsOf(const Call& call);
 
 /// Transactions on their way to their outcomes.
 struct Executed {
-  std::vector<Transaction> transactions;  // where it was the same request in other bytes, as it was recorded
+  const Transaction& transaction(size_t item) const { return transactions.items()[item]; }
+
+  TransactionBatch transactions;  // where it was the same request in other bytes, as it was recorded
   std::vector<TransactionResult> results;
   std::vector<std::vector<std::string>> differs_at;  // of those in conflict
 };

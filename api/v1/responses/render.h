@@ -86,7 +86,7 @@ HttpResponse RenderOpened(const OpenAccountRequest& request, const OpenAccountRe
 
 /// What was asked for by an item of a batch.
 struct PostedItem {
-  std::string id;
+  std::string_view id;
   TransferKind kind = TransferKind::kMove;
   std::vector<std::string>
       differs_at{};       // in conflict with what was recorded: where, as far as the client may know

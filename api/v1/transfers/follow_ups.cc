@@ -107,14 +107,12 @@ Task<HttpResponse> PostFollowUp(ApiContext& context, Call call) {
   if (!done->ok()) co_return ExpansionProblem(done->status(), call);
   FollowUpResult& sent = **done;
   Executed executed;
-  executed.transactions.push_back(std::move(sent.transaction));
+  executed.transactions = TransactionBatch::Of(std::move(sent.transaction));
   executed.results.push_back(std::move(sent.result));
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
-  TransferRead record{std::move(settled->transactions.front()),
-                      std::move(settled->results.front()),
-                      {},
-                      std::move(sent.originals)};
+  TransferRead record{
+      settled->transaction(0), std::move(settled->results.front()), {}, std::move(sent.originals)};
   HideOutcome(context, call, record.transaction, &record.result);
   NoteTries(call.trace, record.transaction.id, record.result);
   if (record.result.state == TransactionState::kConflict)

@@ -132,7 +132,11 @@ Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
   HoldOutcomes outcomes = co_await ResolvePermitted(context, call, batch.items);
   const std::vector<size_t> places = PlacesOf(batch.items.size(), batch.invalid);
   std::vector<PostedItem> items;
+  items.reserve(outcomes.size());
+  std::vector<Transaction> transactions;
+  transactions.reserve(outcomes.size());
   Executed executed;
+  executed.results.reserve(outcomes.size());
   for (size_t i = 0; i < outcomes.size(); ++i) {
     const absl::Status& status = outcomes[i].status();
     if (absl::IsCancelled(status)) co_return AbandonedProblem(call.path);
@@ -143,14 +147,15 @@ Task<HttpResponse> PostHolds(ApiContext& context, Call call) {
     FollowUpResult outcome = status.ok() ? *std::move(outcomes[i]) : NotSent(status);
     if (!call.permit.scopes().Has(Scope::kTransfersRead)) outcome.result.moved = 0;
     items.push_back({batch.items[i].id, batch.items[i].kind});
-    executed.transactions.push_back(std::move(outcome.transaction));
+    transactions.push_back(std::move(outcome.transaction));
     executed.results.push_back(std::move(outcome.result));
   }
+  executed.transactions = std::move(transactions);
   std::ranges::sort(batch.invalid, {}, &InvalidItem::index);
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
   NoteBatch(call.trace, settled->results);
-  co_return RenderExecutedBatch(call, "holds", std::move(items), batch.invalid, *std::move(settled));
+  co_return RenderExecutedBatch(call, "holds", std::move(items), batch.invalid, *settled);
 }
 
 }  // namespace paxledger

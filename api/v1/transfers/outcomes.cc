@@ -13,12 +13,13 @@
 namespace paxledger {
 
 HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
-                                 const std::vector<InvalidItem>& invalid, Executed executed) {
+                                 const std::vector<InvalidItem>& invalid, const Executed& executed) {
   const std::vector<size_t> places = PlacesOf(items.size(), invalid);
   for (size_t i = 0; i < items.size(); ++i) {
     if (executed.results[i].figures.any())
-      items[i].figures = FiguresOf({executed.transactions[i], executed.results[i], {}}, call.permit.scopes());
-    items[i].differs_at = MayKnow(call, std::move(executed.differs_at[i]));
+      items[i].figures = FiguresOf({executed.transaction(i), executed.results[i], {}}, call.permit.scopes());
+    if (executed.differs_at[i].empty()) continue;
+    items[i].differs_at = MayKnow(call, executed.differs_at[i]);
     for (std::string& pointer : items[i].differs_at)
       pointer = absl::StrCat("/", ToAbsl(array), "/", places[i], pointer);
   }

@@ -14,7 +14,7 @@ namespace paxledger {
 
 /// The response to a batch. `items` and `executed` are of the items that are not `invalid`. `array` is the name of the request's array.
 HttpResponse RenderExecutedBatch(const Call& call, std::string_view array, std::vector<PostedItem> items,
-                                 const std::vector<InvalidItem>& invalid, Executed executed);
+                                 const std::vector<InvalidItem>& invalid, const Executed& executed);
 
 /// For a request whose transfers could not be computed from the ledger's state. Nothing was sent.
 HttpResponse ExpansionProblem(const absl::Status& status, const Call& call);

@@ -113,7 +113,7 @@ std::optional<HttpResponse> RefuseGrown(const Transaction& transaction, const Ca
 
 TransferRead OnlyRecordOf(Executed* executed) {
   Check(executed->results.size() == 1, "every transaction has one result");
-  TransferRead record{std::move(executed->transactions.front()), std::move(executed->results.front()), {}};
+  TransferRead record{executed->transaction(0), std::move(executed->results.front()), {}};
   NameAssets(record.result, &record.transaction);
   ShowSettled(record.result, &record.transaction);
   return record;
@@ -188,11 +188,11 @@ Task<HttpResponse> PostFromSources(ApiContext& context, Call call, PostedWhole w
   if (!done.ok()) co_return ExpansionProblem(done.status(), call);
   if (HasOtherPersonalData(*done, sealed))
     co_return RenderConflict(ApiCode::kIdempotencyConflict, MayKnow(call, {"/transfers"}), call.path);
-  Executed executed{{std::move(done->transaction)}, {std::move(done->result)}, {}};
+  Executed executed{TransactionBatch::Of(std::move(done->transaction)), {std::move(done->result)}, {}};
   std::optional<Executed> settled = co_await SettleConflicts(context, std::move(executed), TermsOf(call));
   if (!settled.has_value()) co_return AbandonedProblem(call.path);
-  HideOutcome(context, call, settled->transactions.front(), &settled->results.front());
-  NoteTries(call.trace, settled->transactions.front().id, settled->results.front());
+  HideOutcome(context, call, settled->transaction(0), &settled->results.front());
+  NoteTries(call.trace, settled->transaction(0).id, settled->results.front());
   TransferRead record = OnlyRecordOf(&*settled);
   if (record.result.state == TransactionState::kRefused) {
     co_await ExplainDecline(context, call, &record);
@@ -256,15 +256,12 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
     if (problem.has_value()) co_return *std::move(problem);
     for (Transaction& transaction : batch.items) AddAuthor(context, call, &transaction);
   }
-  std::vector<PostedItem> items;
-  items.reserve(batch.items.size());
   uint32_t level = 1;
   for (Transaction& transaction : batch.items) {
     level = std::max(level, LevelOf(transaction));
     if (transaction.id.empty()) GiveId(MakeId(context, transaction), &transaction);
-    items.push_back({transaction.id, transaction.transfers.front().kind, {}, {}, IsSettlement(transaction)});
   }
-  if (items.empty()) co_return RenderPostedBatch(items, {}, batch.invalid, call.path);
+  if (batch.items.empty()) co_return RenderPostedBatch({}, {}, batch.invalid, call.path);
   if (level > 1) {
     std::optional<HttpResponse> refused = co_await AdmitAtLevel(context, call, level, &batch.items);
     if (refused.has_value()) co_return *std::move(refused);
@@ -273,7 +270,11 @@ Task<HttpResponse> PostTransfers(ApiContext& context, Call call) {
   LimitTime(*context.node.fleet(), batch.items.front().transfers.front().debit_account, call);
   std::optional<Executed> executed = co_await ExecuteCall(context, call, std::move(batch.items));
   if (!executed.has_value()) co_return AbandonedProblem(call.path);
-  co_return RenderExecutedBatch(call, "transfers", std::move(items), batch.invalid, *std::move(executed));
+  std::vector<PostedItem> items;
+  items.reserve(executed->results.size());
+  for (const Transaction& transaction : executed->transactions.items())
+    items.push_back({transaction.id, transaction.transfers.front().kind, {}, {}, IsSettlement(transaction)});
+  co_return RenderExecutedBatch(call, "transfers", std::move(items), batch.invalid, *executed);
 }
 
 }  // namespace paxledger

@@ -26,11 +26,11 @@ class ServiceWithoutHistory : public FakeService {
     report.archive.configured = announces_archive;
     done(std::move(report));
   }
-  void Execute(std::vector<Transaction> transactions, LogTime, Deadline,
+  void Execute(TransactionBatch transactions, LogTime, Deadline,
                Done<std::vector<TransactionResult>> done) override {
     std::vector<TransactionResult> results(transactions.size());
     for (size_t i = 0; i < results.size(); ++i) {
-      const bool is_new = transactions[i].id == "new";
+      const bool is_new = transactions[i].fields.id == "new";
       results[i].state = is_new ? TransactionState::kCommitted : TransactionState::kUnavailable;
       if (!is_new) results[i].Explain(Outage());
     }

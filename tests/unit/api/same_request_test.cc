@@ -87,10 +87,10 @@ TEST(IsOpenedAsMeant, KnowsAnAccountWhateverWasChangedSince) {
 /// Binds ids to bytes, as the shards do.
 class ByteBooks : public FakeService {
  public:
-  void Execute(std::vector<Transaction> transactions, LogTime, Deadline,
+  void Execute(TransactionBatch transactions, LogTime, Deadline,
                absl::AnyInvocable<void(std::vector<TransactionResult>)> done) override {
     std::vector<TransactionResult> results;
-    for (Transaction& transaction : transactions) {
+    for (Transaction& transaction : transactions.Own()) {
       const auto [at, is_new] = recorded_.try_emplace(transaction.id, transaction);
       TransactionResult& result = results.emplace_back();
       const bool is_same = TransactionDigest(at->second) == TransactionDigest(transaction);

@@ -104,6 +104,17 @@ TEST_F(CatchUpTest, ANodeFarBehindTakesASnapshotThenTheTailThenTheJournal) {
   Pay(5);
 }
 
+TEST_F(CatchUpTest, ASnapshotHasTheAccountsOfTheAccountLog) {
+  cluster_.edit_options = [](uint32_t, NodeOptions* options) { options->checkpoint_commands = 8; };
+  Restart(1);
+  Restart(2);
+  PayWithoutThird(60);
+  cluster_.StartNode(3);
+  ExpectThirdComesBack();
+  EXPECT_GE(cluster_.Hits("snapshot.rows_reread"), 1u);
+  EXPECT_EQ(cluster_.Hits("snapshot.begun_anew"), 0u);
+}
+
 TEST_F(CatchUpTest, ANodeALittleBehindFetchesEntries) {
   PayWithoutThird(10);
   cluster_.StartNode(3);

@@ -56,9 +56,8 @@ class TogetherLedgers : public testing::Test {
   }
   void OpenAccount(LedgerKey key) { Open(std::move(key), "USD/2"); }
   TransactionResult Pay(uint32_t via, Transaction transaction) {
-    auto results = Ask<std::vector<TransactionResult>>(via, &PaymentService::Execute,
-                                                       std::vector<Transaction>{std::move(transaction)},
-                                                       LogTime{}, Soon(via));
+    auto results = Ask<std::vector<TransactionResult>>(
+        via, &PaymentService::Execute, TransactionBatch::Of(std::move(transaction)), LogTime{}, Soon(via));
     return std::move(results.front());
   }
   static Transaction In(std::string ledger, std::string id, std::string credit_ledger = "") {

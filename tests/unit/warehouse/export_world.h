@@ -115,8 +115,10 @@ class MemoryDestination : public Destination {
       if (!checker.LinesMatchTransfers())
         status.Update(absl::DataLossError("a window has half of a transfer"));
       for (const ShardPosition& position : window.head.position.shards) {
-        TransferTree& tree = source.shards[position.shard.value].machine->tree();
-        const auto subtree = [&tree](uint32_t level, uint64_t number) { return tree.Subtree(level, number); };
+        ShardMachine& machine = *source.shards[position.shard.value].machine;
+        const auto subtree = [&machine](uint32_t level, uint64_t number) {
+          return machine.Subtree(level, number);
+        };
         const absl::StatusOr<Digest> root = checker.Root(position.shard.value, position.tree_size);
         status.Update(root.status());
         if (position.tree_size != 0 && root != merkle::Root(subtree, position.tree_size))

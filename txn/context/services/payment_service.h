@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "ledger/transaction_batch.h"
 #include "txn/context/ledger_requests.h"
 #include "txn/context/requests.h"
 
@@ -18,7 +19,7 @@ class PaymentService {
 
   /// Independent transactions, as if sent at the same moment; results in the order of the request.
   /// `after`: the time of a Consistency-Token that the effects are ordered after; 0: none.
-  virtual void Execute(std::vector<Transaction> transactions, LogTime after, Deadline deadline,
+  virtual void Execute(TransactionBatch transactions, LogTime after, Deadline deadline,
                        Done<std::vector<TransactionResult>> done) = 0;
   /// What `Execute` would answer now, without doing it: nothing is written (`dry_run`). What would be committed has no time.
   /// Errors: kDeadlineExceeded, kUnavailable

@@ -87,10 +87,14 @@ void IdBlockWriter::Add(std::string_view key, std::string_view now, std::string_
   const auto shared = static_cast<size_t>(std::ranges::mismatch(key, stem_).in1 - key.begin());
 
   ByteWriter out(&bytes_);
-  out.Varint(shared << kFlagBits | (uuid.has_value() ? kEndsInUuid : 0) | static_cast<uint64_t>(form));
-  out.Bytes(key.substr(shared));
-  if (uuid.has_value()) out.Raw({uuid->data(), uuid->size()});
-  out.Raw(digest);
+  out.Write(
+      ByteCursor::kVarintMax + ByteCursor::BytesMax(key) + sizeof(Uuid) + sizeof(Digest),
+      [&](ByteCursor& to) {
+        to.Varint(shared << kFlagBits | (uuid.has_value() ? kEndsInUuid : 0) | static_cast<uint64_t>(form));
+        to.Bytes(key.substr(shared));
+        if (uuid.has_value()) to.Fixed(*uuid);
+        to.Raw(digest);
+      });
   if (form == Form::kVerbatim) {
     out.Bytes(now);
     out.Bytes(before);

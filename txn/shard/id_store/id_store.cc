@@ -68,6 +68,17 @@ void IdStore::Prefetch(std::string_view key) const {
   }
 }
 
+bool IdStore::MayContain(std::string_view key) const {
+  const uint64_t fingerprint = IdFingerprint(head_.seed, key);
+  const RunFilter::Probe probe(fingerprint);
+  for (uint32_t depth = 0; depth < partitions_.size(); ++depth) {
+    for (const LoadedRun& loaded : PartitionOf(fingerprint, depth)) {
+      if (loaded.filter->MayContain(probe)) return true;
+    }
+  }
+  return false;
+}
+
 // A converted entry can stand in a later block than its successor, so all runs are searched.
 absl::StatusOr<std::string> IdStore::Find(std::string_view key) const {
   const uint64_t fingerprint = IdFingerprint(head_.seed, key);

@@ -36,7 +36,9 @@ class IdStore {
   /// The newest entry of an id, encoded. Empty if it has none.
   /// Errors: kDataLoss  a page or block is damaged or missing
   absl::StatusOr<std::string> Find(std::string_view key) const;
-  /// `Find` will be called soon.
+  /// False: `Find` finds nothing.
+  bool MayContain(std::string_view key) const;
+  /// One of the two will be called soon.
   void Prefetch(std::string_view key) const;
 
   /// The runs of the partition that has the most, if it has at least `count`.

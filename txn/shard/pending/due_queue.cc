@@ -18,10 +18,12 @@ std::string DuePlaceOf(std::string_view key, const FollowUp& transfer) {
   const PlanTries& plan = transfer.plan;
   const LogTime at = transfer.status == FollowUpStatus::kHeld ? transfer.expires_at : plan.next_at;
   std::string place;
+  place.reserve(kDuePlaceBytes + key.size());
   AppendBigEndian32(
       &place, plan.days.has_value() ? static_cast<uint32_t>(plan.days->first.value - kDateMin.value + 1) : 0);
   AppendBigEndian64(&place, plan.days.has_value() ? plan.tries : static_cast<uint64_t>(at.value));
-  return place.append(key);
+  place.append(key);
+  return place;
 }
 
 std::string FirstPlaceOfDay(std::string_view place) {
@@ -41,7 +43,7 @@ LogTime DueQueue::TimeOf(std::string_view ledger, std::string_view place) const 
       .TimeOfTry(static_cast<uint32_t>(order) + 1);
 }
 
-void DueQueue::SetDue(Ledgers::iterator ledger, LogTime due_at) {
+void DueQueue::SetDue(Ledgers::iterator ledger, LogTime due_at) const {
   by_time_.erase({ledger->second.due_at, ledger->first});
   ledger->second.due_at = due_at;
   by_time_.emplace(due_at, ledger->first);
@@ -50,7 +52,7 @@ void DueQueue::SetDue(Ledgers::iterator ledger, LogTime due_at) {
 void DueQueue::Apply(StoredKeySet::Change change, std::string_view key, const FollowUp& transfer) {
   const std::string name(LedgerOfKey(transfer.debit_account));
   std::string place = DuePlaceOf(key, transfer);
-  keys_.Apply(change, name + '\0' + place);
+  keys_.Apply(change, {name, kKeySeparator, place});
   if (change == StoredKeySet::Change::kRemove) return;
   const LogTime due_at = TimeOf(name, place);
   const auto [ledger, is_new] = ledgers_.try_emplace(name);
@@ -81,7 +83,7 @@ void DueQueue::Walk(const std::string& ledger, std::string from, LogTime now,
   }
 }
 
-std::string DueQueue::Refresh(Ledgers::iterator ledger, LogTime now) {
+std::string DueQueue::Refresh(Ledgers::iterator ledger, LogTime now) const {
   Head head{LogTime{INT64_MAX}, ""};
   Bounds& bounds = ledger->second;
   Walk(ledger->first, bounds.place, now, [&](std::string_view place) {
@@ -99,7 +101,7 @@ std::string DueQueue::Refresh(Ledgers::iterator ledger, LogTime now) {
   return std::move(head.place);
 }
 
-std::optional<DueQueue::Head> DueQueue::FindHead(LogTime now) {
+std::optional<DueQueue::Head> DueQueue::FindHead(LogTime now) const {
   constexpr size_t kLedgersPerLook = 256;
   for (size_t looked = 0; !by_time_.empty() && by_time_.begin()->first <= now; ++looked) {
     if (looked == kLedgersPerLook) return Head{now, ""};
@@ -120,7 +122,7 @@ std::vector<std::string> DueQueue::DueLedgers(LogTime now) const {
 }
 
 std::vector<std::string> DueQueue::Due(const std::string& ledger, LogTime now, size_t limit,
-                                       std::string* place) {
+                                       std::string* place) const {
   std::vector<std::string> due;
   const auto found = ledgers_.find(ledger);
   if (found == ledgers_.end() || (place->empty() && Refresh(found, now).empty())) return due;

@@ -34,11 +34,12 @@ class DueQueue {
     std::string place;  // changes when that transfer leaves its place
   };
   /// The transfer that has been due for the longest time. nullopt: none is due.
-  std::optional<Head> FindHead(LogTime now);
+  std::optional<Head> FindHead(LogTime now) const;
   /// Those that may have something due, in order.
   std::vector<std::string> DueLedgers(LogTime now) const;
   /// Up to `limit` transfers that are due, from `*place` on, which it advances. An empty place is the start.
-  std::vector<std::string> Due(const std::string& ledger, LogTime now, size_t limit, std::string* place);
+  std::vector<std::string> Due(const std::string& ledger, LogTime now, size_t limit,
+                               std::string* place) const;
 
   enum class Which : uint8_t { kAll, kWithoutDay };
   std::vector<std::string> List(std::string_view ledger, Which which) const;
@@ -55,17 +56,17 @@ class DueQueue {
   using Ledgers = std::map<std::string, Bounds, std::less<>>;
 
   LogTime TimeOf(std::string_view ledger, std::string_view place) const;
-  void SetDue(Ledgers::iterator ledger, LogTime due_at);
+  void SetDue(Ledgers::iterator ledger, LogTime due_at) const;
   /// Visits places from `from` on. Where `visit` returns false, it goes on with the next day, unless this one begins after `now`.
   void Walk(const std::string& ledger, std::string from, LogTime now,
             absl::FunctionRef<bool(std::string_view)> visit) const;
   /// Makes the ledger's bounds exact, or forgets a ledger that has nothing. Returns its earliest place.
-  std::string Refresh(Ledgers::iterator ledger, LogTime now);
+  std::string Refresh(Ledgers::iterator ledger, LogTime now) const;
 
   StoredKeySet keys_;
   const RulesTable& rules_;
-  Ledgers ledgers_;
-  std::set<std::pair<LogTime, std::string_view>> by_time_;  // points into `ledgers_`
+  mutable Ledgers ledgers_;
+  mutable std::set<std::pair<LogTime, std::string_view>> by_time_;  // points into `ledgers_`
 };
 
 }  // namespace paxledger

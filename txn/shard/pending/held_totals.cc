@@ -5,6 +5,7 @@
 
 #include "base/bytes.h"
 #include "ledger/group_totals.h"
+#include "txn/shard/tables/account_cache.h"
 
 namespace paxledger {
 
@@ -30,18 +31,27 @@ WideAmount HeldTotals::Stored(const std::string& key) const {
   return total;
 }
 
-WideAmount HeldTotals::Of(std::string_view account, Side side, Kind kind) const {
-  const std::string key = HeldTotalKey(account, side, kind);
+WideAmount HeldTotals::Of(const CachedAccount& account, Side side, Kind kind) const {
+  const std::string key = HeldTotalKey(account.key, side, kind);
   const auto found = changes_.recent.find(key);
-  return found == changes_.recent.end() ? Stored(key) : found->second.now;
+  const WideAmount of_row = found == changes_.recent.end() ? Stored(key) : found->second.now;
+  if (kind == Kind::kRefunds) return of_row;
+  return of_row + (side == Side::kDebit ? account.held->debits : account.held->credits);
 }
 
 void HeldTotals::Apply(StoredKeySet::Change change, std::string_view account, Side side, Kind kind,
                        Amount held) {
+  const WideAmount added = change == StoredKeySet::Change::kAdd ? WideAmount(held) : WideAmount{} - held;
+  if (CachedAccount* cached =
+          is_in_accounts_ && kind == Kind::kPayments ? accounts_.Find(account) : nullptr) {
+    accounts_.Touch(*cached);
+    HeldAmounts& amounts = cached->held.Edit();
+    return (side == Side::kDebit ? amounts.debits : amounts.credits).Add(added);
+  }
   const auto [row, is_new] = changes_.recent.try_emplace(HeldTotalKey(account, side, kind));
   Total& total = row->second;
   if (is_new) total.now = total.stored = Stored(row->first);
-  total.now = change == StoredKeySet::Change::kAdd ? total.now + held : total.now - held;
+  total.now.Add(added);
   if (total.now == total.stored) changes_.recent.erase(row);
 }
 

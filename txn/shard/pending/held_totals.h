@@ -10,18 +10,26 @@
 
 namespace paxledger {
 
+class AccountCache;
+struct CachedAccount;
+
 /// What the open holds on each side of an account add up to, without advices. The account's pending totals have only the net of legs that are held as one.
-/// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine. A damaged row stops the process.
+/// A total is the sum of a row of its own and of the account's HeldAmounts; either part can be negative. From format level 14, only pending
+/// refunds change such a row, so a payment reads none.
+/// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine and the accounts. A damaged row stops the process.
 /// Threads: the event loop.
 class HeldTotals {
  public:
-  HeldTotals(ShardId shard, Engine& engine)
-      : prefix_(StateRowKey(shard, StateRow::kHeldTotal, {})), engine_(engine) {}
+  HeldTotals(ShardId shard, Engine& engine, AccountCache& accounts)
+      : prefix_(StateRowKey(shard, StateRow::kHeldTotal, {})), engine_(engine), accounts_(accounts) {}
+
+  /// The shard applies an entry of level 14.
+  void KeepInAccounts() { is_in_accounts_ = true; }
 
   enum class Kind : uint8_t { kPayments, kRefunds };
 
+  WideAmount Of(const CachedAccount& account, Side side, Kind kind) const;
   /// `account` is a ledger key.
-  WideAmount Of(std::string_view account, Side side, Kind kind) const;
   void Apply(StoredKeySet::Change change, std::string_view account, Side side, Kind kind, Amount held);
 
   /// See RowChanges.
@@ -39,6 +47,8 @@ class HeldTotals {
 
   std::string prefix_;
   Engine& engine_;
+  AccountCache& accounts_;
+  bool is_in_accounts_ = false;
   RowChanges<Total> changes_;
 };
 

@@ -12,21 +12,18 @@ namespace paxledger {
 namespace {
 
 // The first byte of a key.
-constexpr char kByAccount = 'a';
-constexpr char kByCreditExpiry = 'c';
-constexpr char kByDebitExpiry = 'd';
-constexpr char kByForeignLedger = 'f';
-constexpr char kByNotice = 'n';
+constexpr std::string_view kByAccount = "a";
+constexpr std::string_view kByCreditExpiry = "c";
+constexpr std::string_view kByDebitExpiry = "d";
+constexpr std::string_view kByForeignLedger = "f";
+constexpr std::string_view kByNotice = "n";
 
-std::string Tagged(char tag, std::string_view name = {}) { return std::string(1, tag).append(name) + '\0'; }
-std::string ExpiryPrefix(std::string_view account, Side side) {
-  return Tagged(side == Side::kDebit ? kByDebitExpiry : kByCreditExpiry, account);
+std::string Tagged(std::string_view tag, std::string_view name = {}) {
+  return std::string(tag).append(name).append(kKeySeparator);
 }
+std::string_view ExpiryTag(Side side) { return side == Side::kDebit ? kByDebitExpiry : kByCreditExpiry; }
 
-std::string WithTime(std::string prefix, LogTime at) {
-  AppendBigEndian64(&prefix, static_cast<uint64_t>(at.value));
-  return prefix;
-}
+std::string WithTime(std::string prefix, LogTime at) { return prefix.append(KeyTime(at).view()); }
 
 }  // namespace
 
@@ -36,21 +33,20 @@ void HoldIndex::Apply(StoredKeySet::Change change, std::string_view key, const F
     const std::string_view account = side == Side::kDebit ? hold.debit_account : hold.credit_account;
     const std::string_view ledger = LedgerOfKey(account);
     if (ledger != owner && (side == Side::kDebit || ledger != LedgerOfKey(hold.debit_account)))
-      keys_.Apply(
-          change,
-          (Tagged(kByForeignLedger, ledger).append(key.substr(owner.size() + 1)) + '\0').append(owner));
+      keys_.Apply(change, {kByForeignLedger, ledger, kKeySeparator, key.substr(owner.size() + 1),
+                           kKeySeparator, owner});
     if (ShardOfAccount(ledger, account.substr(ledger.size() + 1), shards_) != shard_) continue;
-    keys_.Apply(change, Tagged(kByAccount, account).append(key));
+    keys_.Apply(change, {kByAccount, account, kKeySeparator, key});
     if (!hold.advice)
       totals_.Apply(change, account, side,
                     hold.payment.empty() ? HeldTotals::Kind::kPayments : HeldTotals::Kind::kRefunds,
                     hold.remaining);
     if (hold.expires_at == LogTime{}) continue;
-    keys_.Apply(change, WithTime(ExpiryPrefix(account, side), hold.expires_at).append(key));
+    keys_.Apply(change, {ExpiryTag(side), account, kKeySeparator, KeyTime(hold.expires_at).view(), key});
     if (side == Side::kDebit) expiries_.Apply(change, key, hold);
   }
   if (hold.notice_at == LogTime{}) return;
-  keys_.Apply(change, WithTime(Tagged(kByNotice), hold.notice_at).append(key));
+  keys_.Apply(change, {kByNotice, kKeySeparator, KeyTime(hold.notice_at).view(), key});
   if (change == StoredKeySet::Change::kAdd) next_notice_ = std::min(next_notice_, hold.notice_at);
 }
 
@@ -69,7 +65,7 @@ std::vector<LedgerKey> HoldIndex::Foreign(std::string_view ledger, const LedgerK
   return holds;
 }
 
-LogTime HoldIndex::NextNotice(LogTime before, LogTime now) {
+LogTime HoldIndex::NextNotice(LogTime before, LogTime now) const {
   constexpr LogTime kNever{INT64_MAX};
   if (!notice_backlog_.empty()) return before;
   if (next_notice_ <= std::max(before, now)) {
@@ -105,7 +101,7 @@ std::vector<std::string> HoldIndex::Overdue(std::string_view account, Side side,
                                             size_t limit) const {
   const LogTime from = side == Side::kDebit ? expiries_.Earliest(LedgerOfKey(account)) : LogTime{};
   if (from > at) return {};
-  const std::string prefix = ExpiryPrefix(account, side);
+  const std::string prefix = Tagged(ExpiryTag(side), account);
   const std::string begin = WithTime(prefix, from);
   std::vector<std::string> holds;
   keys_.ForEach(begin, WithTime(prefix, LogTime{at.value + 1}), [&](std::string_view key) {
@@ -115,14 +111,14 @@ std::vector<std::string> HoldIndex::Overdue(std::string_view account, Side side,
   return holds;
 }
 
-bool HoldIndex::RequestOverdue(std::string_view account, Side side, LogTime at) {
+bool HoldIndex::RequestOverdue(std::string_view account, Side side, LogTime at) const {
   constexpr size_t kUrgentAccountsMax = 512;
   if (Overdue(account, side, at, 1).empty()) return false;
   if (urgent_.size() < kUrgentAccountsMax) urgent_[{std::string(account), side}] = at;
   return true;
 }
 
-std::vector<std::string> HoldIndex::TakeUrgent() {
+std::vector<std::string> HoldIndex::TakeUrgent() const {
   constexpr size_t kUrgentHoldsMax = 512;
   std::vector<std::string> holds;
   for (const auto& [wanted, at] : urgent_)
@@ -132,7 +128,7 @@ std::vector<std::string> HoldIndex::TakeUrgent() {
   return holds;
 }
 
-std::vector<std::string> HoldIndex::RequestedBy(absl::FunctionRef<void()> vote) {
+std::vector<std::string> HoldIndex::RequestedBy(absl::FunctionRef<void()> vote) const {
   auto of_others = std::exchange(urgent_, {});
   vote();
   std::vector<std::string> holds = TakeUrgent();

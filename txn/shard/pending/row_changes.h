@@ -15,18 +15,21 @@
 namespace paxledger {
 
 /// The changes to rows of kState that are not on disk yet.
-template <class Change>
+template <class Change, class Map = std::map<std::string, Change, std::less<>>>
 struct RowChanges {
-  using Map = std::map<std::string, Change, std::less<>>;
   Map recent;   // since the last checkpoint began
   Map writing;  // by the checkpoint in progress
   typename Map::const_iterator next_row{};
   size_t rows_left = 0;
 
+  static std::string_view KeyAt(typename Map::const_iterator at) {
+    return {at->first.data(), at->first.size()};
+  }
+
   /// A checkpoint begins. Its changes stay in memory until `RowsWritten`.
   void BeginRows() {
     Check(writing.empty(), "one checkpoint at a time");
-    writing.swap(recent);
+    std::swap(writing, recent);
     next_row = writing.begin();
     rows_left = writing.size();
   }
@@ -40,7 +43,7 @@ struct RowChanges {
     constexpr size_t kFreedPerTurn = 1000;
     Check(rows_left == 0, "a checkpoint has all its rows");
     if (writing.size() > kFreedPerTurn) engine.Offload([freed = std::exchange(writing, {})] {}, [] {});
-    writing.clear();
+    writing = {};
   }
 
   /// Calls `visit(key, change, value)` for each key from `begin` and below `end`, in order, until it returns false. It gets the key's newest
@@ -51,18 +54,19 @@ struct RowChanges {
     if (begin >= end) return;
     const std::unique_ptr<EngineCursor> row =
         engine.Scan(Table::kState, prefix + std::string(begin), prefix + std::string(end));
-    auto newer = recent.lower_bound(begin);
-    auto older = writing.lower_bound(begin);
+    const typename Map::key_type first(begin.data(), begin.size());
+    auto newer = recent.lower_bound(first);
+    auto older = writing.lower_bound(first);
     for (;;) {
       if (!row->valid() && !row->status().ok()) StopOnDamage(row->status());
       const std::string_view stored = row->valid() ? row->key().substr(prefix.size()) : end;
       std::string_view key = stored;
-      if (older != writing.end() && older->first < key) key = older->first;
-      if (newer != recent.end() && newer->first < key) key = newer->first;
+      if (older != writing.end() && KeyAt(older) < key) key = KeyAt(older);
+      if (newer != recent.end() && KeyAt(newer) < key) key = KeyAt(newer);
       if (key == end) return;
       const Change* change = nullptr;
-      if (older != writing.end() && older->first == key) change = &(older++)->second;
-      if (newer != recent.end() && newer->first == key) change = &(newer++)->second;
+      if (older != writing.end() && KeyAt(older) == key) change = &(older++)->second;
+      if (newer != recent.end() && KeyAt(newer) == key) change = &(newer++)->second;
       if (!visit(key, change, change == nullptr ? row->value() : std::string_view())) return;
       if (key == stored) row->Next();
     }

@@ -18,6 +18,7 @@ namespace paxledger {
 namespace {
 constexpr uint8_t kVersion = 2;
 constexpr uint8_t kVersionWithLayout = 3;
+constexpr uint8_t kVersionWithAccountLog = 4;
 constexpr size_t kChecksumBytes = 8;
 
 absl::Status DamagedHead() { return absl::DataLossError("the head row of a shard is damaged"); }
@@ -39,9 +40,11 @@ absl::StatusOr<std::string_view> CheckedHead(ShardId shard, std::string_view row
 
 CheckpointHead ReadFirst(ByteReader& in) {
   const uint8_t version = in.U8();
-  if (version != kVersion && version != kVersionWithLayout) in.Fail();
+  if (version < kVersion || version > kVersionWithAccountLog) in.Fail();
   CheckpointHead head;
-  if (version == kVersionWithLayout) head.layout = HistoryLayout::Read(in);
+  if (version >= kVersionWithLayout) head.layout = HistoryLayout::Read(in);
+  if (version == kVersionWithAccountLog) head.account_blocks = {in.Varint(), in.Varint()};
+  if (head.account_blocks.first > head.account_blocks.end) in.Fail();
   head.applied = LogIndex{in.Varint()};
   head.clock = LogTime{in.I64()};
   head.journal = Digest::FromRaw(in.Raw(32));
@@ -55,7 +58,9 @@ Checkpoints::Checkpoints(ShardState& state, Engine& engine, uint32_t commands_be
       engine_(engine),
       commands_between_(commands_between),
       memory_(memory),
-      self_(std::make_shared<Checkpoints*>(this)) {}
+      self_(std::make_shared<Checkpoints*>(this)) {
+  state_.accounts.log().set_checkpoint_commands(commands_between);
+}
 
 Checkpoints::~Checkpoints() { SetCommands(0); }
 
@@ -84,8 +89,15 @@ std::string Checkpoints::EncodeState() const {
 void Checkpoints::AddHead() {
   std::string value;
   ByteWriter out(&value);
-  out.U8(history_ == nullptr ? kVersion : kVersionWithLayout);
+  const AccountBlocks blocks = state_.accounts.log().blocks();
+  const uint8_t without_log = history_ == nullptr ? kVersion : kVersionWithLayout;
+  out.U8(blocks.end == 0 ? without_log : kVersionWithAccountLog);
   if (history_ != nullptr) history_->layout().Write(out);
+  if (blocks.end != 0) {
+    batch_.Need(LevelOf(Feature::kAccountLog));
+    out.Varint(blocks.first);
+    out.Varint(blocks.end);
+  }
   out.Raw(frozen_state_);
   out.U64(HeadChecksum(state_.shard, value));
   batch_.Add(
@@ -144,7 +156,7 @@ absl::Status Checkpoints::Recover() {
   }
   if (absl::Status status = state_.outbox.Recover(); !status.ok()) return status;
   if (absl::Status status = state_.tree.Recover(); !status.ok()) return status;
-  if (absl::Status status = state_.accounts.Recover(); !status.ok()) return status;
+  if (absl::Status status = state_.accounts.Recover(decoded->account_blocks); !status.ok()) return status;
   if (absl::Status status = state_.rules.Recover(engine_); !status.ok()) return status;
   if (absl::Status status = state_.first_entries.Recover(engine_); !status.ok()) return status;
   if (absl::Status status = state_.follow_ups.Recover(); !status.ok()) return status;
@@ -167,10 +179,12 @@ void Checkpoints::AfterEntry(uint32_t commands) {
   SetCommands(commands_ + std::max(commands, 1u));
   ++entries_;
   if (IsActive(Feature::kHistory, state_.level)) history_allowed_ = true;
+  if (IsActive(Feature::kAccountLog, state_.level)) state_.accounts.log().Allow();
   if (running_) {
     MakeRows();
     // Faster than entries change rows, or each checkpoint would be larger than the one before.
     constexpr size_t kRowsPerCommand = 8;
+    state_.accounts.AddRows(size_t{2} * commands);
     state_.follow_ups.AddRows(kRowsPerCommand * commands, &batch_);
     state_.settlements.AddRows(kRowsPerCommand * commands, &batch_);
   }
@@ -192,8 +206,8 @@ bool Checkpoints::MayWait() const {
 bool Checkpoints::IsDue() const {
   constexpr uint32_t kEntriesBetween = 16'384;  // each is a read of the disk at the next start
   const bool converts = history_ == nullptr ? history_allowed_ && written_ : history_->wants_checkpoint();
-  return !over_ &&
-         (converts || (commands_ >= commands_between_ && !MayWait()) || entries_ >= kEntriesBetween);
+  return !over_ && (converts || state_.accounts.log().exceeds_memory() ||
+                    (commands_ >= commands_between_ && !MayWait()) || entries_ >= kEntriesBetween);
 }
 
 void Checkpoints::Request(absl::AnyInvocable<void()> done) {
@@ -295,6 +309,10 @@ absl::AnyInvocable<void()> Checkpoints::Then(void (Checkpoints::*step)()) {
 void Checkpoints::OnIngested() {
   // Behind all that the strand has to do meanwhile.
   if (!MakeRows()) return Confirm(Then(&Checkpoints::OnIngested));
+  state_.accounts.log().Ingest(Then(&Checkpoints::OnAccountsLogged));
+}
+
+void Checkpoints::OnAccountsLogged() {
   AddHead();
   WriteBatch();
 }

@@ -26,6 +26,7 @@ struct CheckpointHead {
   Digest journal;
   Digest state;
   std::optional<HistoryLayout> layout;  // from format level 11
+  AccountBlocks account_blocks;         // from format level 14
 };
 
 /// Writes a shard's state to disk now and then, while entries go on being applied, and reads it back. First
@@ -79,6 +80,7 @@ class Checkpoints {
   /// Some rows of the batch; true: the last.
   bool MakeRows();
   void OnIngested();
+  void OnAccountsLogged();
   void WriteBatch();
   void OnWritten();
   /// A callback that does nothing once this object is gone.

@@ -23,7 +23,7 @@ constexpr uint64_t kChainHasExempt = uint64_t{1} << 32;  // above PostingChain::
 constexpr int64_t kDeferredMark = (int64_t{1} << 57) + 1;  // over 4,000 years
 static_assert(LineKey::kDeferredRank >= limits::kDerivedTransfersMax);
 
-void WritePlaceBefore(ByteWriter& out, LogIndex index, PostingPlace place) {
+[[gnu::always_inline]] inline void WritePlaceBefore(ByteCursor& out, LogIndex index, PostingPlace place) {
   if (place.index.value == 0) return out.Varint(0);
   out.Varint(index.value - place.index.value + 1);
   out.Varint(place.slot);
@@ -43,12 +43,14 @@ void WritePosting(ByteWriter& out, LogIndex index, LogTime committed_at, const P
   const int64_t late_us = std::max<int64_t>(posting.older_until.value - committed_at.value, -1) +
                           (posting.deferred ? kDeferredMark : 0);
   const uint64_t flags = (posting.side == Side::kCredit ? kCreditFlag : 0) | (late_us >= 0 ? kLateFlag : 0);
-  out.Varint(uint64_t{posting.transfer} << 2 | flags);
-  if (late_us >= 0) out.Varint(static_cast<uint64_t>(late_us));
-  WriteAmount(out, posting.amount);
-  WritePlaceBefore(out, index, posting.previous);
-  WriteAmount(out, posting.debits_posted);
-  WriteAmount(out, posting.credits_posted);
+  out.Write(4 * ByteCursor::kVarintMax + 3 * ByteCursor::kTrimmedMax, [&](ByteCursor& to) {
+    to.Varint(uint64_t{posting.transfer} << 2 | flags);
+    if (late_us >= 0) to.Varint(static_cast<uint64_t>(late_us));
+    to.Trimmed(posting.amount);
+    WritePlaceBefore(to, index, posting.previous);
+    to.Trimmed(posting.debits_posted);
+    to.Trimmed(posting.credits_posted);
+  });
 }
 
 Posting ReadPosting(ByteReader& in, LogIndex index, LogTime committed_at) {
@@ -179,13 +181,15 @@ std::string EncodeEntryRow(LogIndex index, const EntryRow& row) {
   for (uint32_t n = 0; n < row.transactions.size(); ++n) {
     const PostedTransaction& transaction = row.transactions[n];
     Check(transaction.body_at <= index, "a body stands in the entry that commits it, or before");
-    out.Bytes(transaction.id);
-    out.Varint(static_cast<uint64_t>(transaction.committed_at.value));
-    out.Varint(index.value - transaction.body_at.value);
-    out.Varint(transaction.command);
     size_t end = next;
     while (end < row.postings.size() && row.postings[end].transaction == n) ++end;
-    out.Varint(end - next);
+    out.Write(ByteCursor::BytesMax(transaction.id) + 4 * ByteCursor::kVarintMax, [&](ByteCursor& to) {
+      to.Bytes(transaction.id);
+      to.Varint(static_cast<uint64_t>(transaction.committed_at.value));
+      to.Varint(index.value - transaction.body_at.value);
+      to.Varint(transaction.command);
+      to.Varint(end - next);
+    });
     for (; next < end; ++next) WritePosting(out, index, transaction.committed_at, row.postings[next]);
   }
   Check(next == row.postings.size(), "postings stand in the order of their transactions");
@@ -243,14 +247,16 @@ absl::StatusOr<EntryRow> DecodeEntryRow(LogIndex index, std::string_view bytes) 
 }
 
 void WritePostingChain(ByteWriter& out, const PostingChain& chain) {
-  out.Varint(chain.lines);
-  if (chain.lines == 0) return;
-  out.Varint(chain.newest.index.value);
-  out.Varint(chain.newest.slot);
-  out.Varint(static_cast<uint64_t>(chain.latest.value));
-  out.Varint(static_cast<uint64_t>(chain.indexed_until.value));
-  out.Varint(chain.unindexed | (chain.exempt != 0 ? kChainHasExempt : 0));
-  if (chain.exempt != 0) WriteAmount(out, chain.exempt);
+  out.Write(6 * ByteCursor::kVarintMax + ByteCursor::kTrimmedMax, [&chain](ByteCursor& to) {
+    to.Varint(chain.lines);
+    if (chain.lines == 0) return;
+    to.Varint(chain.newest.index.value);
+    to.Varint(chain.newest.slot);
+    to.Varint(static_cast<uint64_t>(chain.latest.value));
+    to.Varint(static_cast<uint64_t>(chain.indexed_until.value));
+    to.Varint(chain.unindexed | (chain.exempt != 0 ? kChainHasExempt : 0));
+    if (chain.exempt != 0) to.Trimmed(chain.exempt);
+  });
 }
 
 PostingChain ReadPostingChain(ByteReader& in) {

@@ -2,12 +2,13 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "absl/strings/string_view.h"
+#include "base/bulk/byte_arena.h"
+#include "base/bulk/hashed_key.h"
 
 namespace paxledger {
 
@@ -24,12 +25,12 @@ class PackedChanges {
   };
 
   /// nullptr: no change of `key`. Good until the next call of a function that is not const.
-  const Row* Find(std::string_view key) const;
+  const Row* Find(const HashedKey& key) const;
   /// Of a key that has changed already `before` stays as it was given first.
-  void Put(std::string_view key, std::string_view now, std::string_view before);
+  void Put(const HashedKey& key, std::string_view now, std::string_view before);
 
   /// `Find` will be asked soon.
-  void Prefetch(std::string_view key) const;
+  void Prefetch(const HashedKey& key) const { __builtin_prefetch(&slots_[key.hash & (slots_.size() - 1)]); }
 
   bool empty() const { return rows_.empty(); }
   size_t size() const { return rows_.size(); }
@@ -40,15 +41,7 @@ class PackedChanges {
   void Clear(size_t expected);
 
  private:
-  static constexpr size_t kPieceBytes = size_t{256} << 10;
-  static constexpr size_t kPiecesKept = 32;
   static constexpr size_t kSlotsMin = 16;
-  struct Piece {
-    std::unique_ptr<char[]> bytes;
-    size_t size = 0;
-  };
-
-  std::string_view Keep(std::string_view bytes);
 
   /// A place of the table, which is probed linearly.
   struct Slot {
@@ -63,9 +56,7 @@ class PackedChanges {
       rows_;  // as they came, which is nearly sorted where ids count up
   std::vector<Slot> slots_ = std::vector<Slot>(
       kSlotsMin);  // a power of two, half of them free at least: one cache line tells that a key is new
-  std::vector<Piece> pieces_;
-  size_t piece_ = 0;  // that is being filled...
-  size_t used_ = 0;   // ...so far
+  ByteArena bytes_;
 };
 
 }  // namespace paxledger

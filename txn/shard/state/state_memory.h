@@ -24,9 +24,9 @@ class MemoryPool {
   size_t taken() const { return static_cast<size_t>(taken_.value()); }
   size_t capacity() const { return bytes_; }
   size_t unused() const { return bytes_ - std::min(bytes_, taken()); }
-  bool HasRoom(size_t bytes) const {
-    return taken() + bytes <= bytes_ + (lender_ == nullptr ? 0 : lender_->unused());
-  }
+  /// With what it can borrow now.
+  size_t limit() const { return bytes_ + (lender_ == nullptr ? 0 : lender_->unused()); }
+  bool HasRoom(size_t bytes) const { return taken() + bytes <= limit(); }
 
  private:
   const size_t bytes_;
@@ -48,6 +48,9 @@ struct StateMemory {
   size_t run_filter_bytes = 0;
   /// Applied by all shards since their last checkpoints began. Likewise.
   uint64_t unsaved_commands = 0;
+  /// The parts of `accounts` that the account logs keep in memory, and that open holds take. Likewise.
+  size_t logged_account_bytes = 0;
+  size_t open_hold_bytes = 0;
   /// A shard is converting a page of its history. Likewise.
   bool converting = false;
 };

@@ -57,6 +57,7 @@ enum class TableRow : uint8_t {
   kIdBlock = 6,        // number of a block of the id store
   kIdPage = 7,         // number of a run, and of its page
   kIdFilter = 8,       // number of a run
+  kAccountBlock = 9,   // number of a block of the account log
 };
 
 /// Queues that a shard keeps in kQueues: shard, this byte, and the rows of the queue.

@@ -43,9 +43,11 @@ absl::Status StateRowsCheck::AddState(std::string_view key, std::string_view val
   switch (static_cast<StateRow>(key[kRowPrefixBytes - 1])) {
     case StateRow::kHead: {
       absl::StatusOr<CheckpointHead> head = Checkpoints::ReadHead(shard_, value);
-      if (head.ok()) head_ = *head;
-      if (head.ok() && head->layout.has_value()) store_.emplace(head->layout->ids);
-      return head.status();
+      if (!head.ok()) return head.status();
+      head_ = *head;
+      if (head->layout.has_value()) store_.emplace(head->layout->ids);
+      account_log_ = AccountLogCheck(shard_, head->account_blocks);
+      return absl::OkStatus();
     }
     case StateRow::kIdRun:
       return store_.has_value() ? store_->AddRun(value) : absl::OkStatus();

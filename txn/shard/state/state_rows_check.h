@@ -9,6 +9,7 @@
 #include "base/digest.h"
 #include "base/strong_id.h"
 #include "replication/core/state_machine.h"
+#include "txn/shard/account_log/account_log_check.h"
 #include "txn/shard/id_store/id_store_check.h"
 #include "txn/shard/state/checkpoint.h"
 #include "txn/shard/tables/id_filter.h"
@@ -25,6 +26,8 @@ class StateRowsCheck : public RowsCheck {
 
   // RowsCheck
   void Add(Table table, std::string_view key, std::string_view value) override;
+  bool wants_rows() const override { return status_.ok() && !account_log_.done(); }
+  void Reread(EngineReader& rows) override { status_ = account_log_.ReadBlock(rows, &digest_); }
   absl::Status End() const override;
 
   /// All ids that have a row; once.
@@ -39,6 +42,7 @@ class StateRowsCheck : public RowsCheck {
   IdFilter ids_;
   std::optional<CheckpointHead> head_;
   std::optional<IdStoreCheck> store_;
+  AccountLogCheck account_log_{shard_, {}};
   absl::Status status_;
 };
 

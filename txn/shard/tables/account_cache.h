@@ -12,26 +12,42 @@
 #include "absl/container/flat_hash_set.h"
 #include "absl/status/status.h"
 #include "absl/strings/string_view.h"
+#include "base/bulk/hashed_key.h"
 #include "base/digest.h"
 #include "base/strong_id.h"
+#include "base/wide_amount.h"
 #include "ledger/account.h"
 #include "ledger/checks.h"
 #include "replication/store/engine.h"
+#include "txn/shard/account_log/account_log.h"
 #include "txn/shard/books.h"
 #include "txn/shard/state/entry_row.h"
+#include "txn/shard/state/packed_table.h"
 #include "txn/shard/state/state_memory.h"
 #include "txn/shard/tables/class_totals.h"
-#include "txn/shard/tables/packed_accounts.h"
 
 namespace paxledger {
 
 struct OpenTry;
 
-/// An account in memory.
-struct CachedAccount {
-  std::string key;  // ledger key
+/// An account's part of HeldTotals. It is in no digest.
+struct HeldAmounts {
+  WideAmount debits;
+  WideAmount credits;
+  friend bool operator==(const HeldAmounts&, const HeldAmounts&) = default;
+};
+
+/// An account as its row holds it.
+struct StoredAccount {
   Account account;
   PostingChain chain;  // none for a clearing account
+  Boxed<HeldAmounts> held{};
+};
+
+/// An account in memory.
+struct CachedAccount : StoredAccount {
+  std::string key;  // ledger key
+  size_t hash = 0;  // of the key, while it is in the cache
   AssetBook* book = nullptr;
   std::vector<OpenTry*> reservations;  // tries that are Prepared here, oldest first
   uint32_t exact = 0;                  // legs of these that need the account to stay as it is
@@ -43,6 +59,7 @@ struct CachedAccount {
   bool dirty = false;      // changed since the last checkpoint began
   bool writing = false;    // in the checkpoint that is being written...
   bool row_due = false;    // ...and its row was not made yet
+  bool is_new = false;     // no checkpoint has made its row
   bool clearing = false;
   bool recent = true;  // for eviction: used since the hand passed
   /// It belongs to a try that opens it if it commits, and is not in the cache (accounting.md rule 2).
@@ -50,6 +67,11 @@ struct CachedAccount {
   uint32_t bytes = 0;        // of memory, about
   uint32_t group_epoch = 0;  // of ClassTotals, when `group` was looked up
   GroupTotals* group = nullptr;
+  size_t dirty_at = 0;  // its position among the dirty ones
+  LogPlace logged;
+  uint64_t changed_after = 0;  // the number of the last snapshot before its last change
+
+  bool newer_than_row() const { return dirty || writing || logged.any(); }
 };
 
 /// Asks the processor to fetch all of `object` from memory.
@@ -60,15 +82,24 @@ void PrefetchObject(const T* object) {
     __builtin_prefetch(reinterpret_cast<const char*>(object) + at);
 }
 
-/// An account as its row holds it.
-struct StoredAccount {
-  Account account;
-  PostingChain chain;
+class AccountCache;
+
+/// Encoded rows by ledger key.
+using AccountRows = absl::btree_map<std::string, std::string>;
+
+/// What an AccountSnapshot needs besides the rows of its moment. The cache adds an account that was newer than its row then, before that account
+/// changes or may leave memory.
+struct EarlierAccounts {
+  const AccountCache* cache = nullptr;  // null: it is gone
+  uint64_t number = 0;                  // of the snapshot, from 1
+  std::string begin;                    // of the ledger keys that are still to be read
+  std::string end;
+  AccountRows rows;
 };
 
-/// The accounts of one shard: a cache over the rows in kState, bounded by bytes for all shards of the node. Pinned are those that are newer than
-/// their row, those with reservations and clearing accounts; of the others, the ones not used lately are
-/// packed, and later forgotten.
+/// The accounts of one shard: a cache over the rows in kState and the account log, bounded by bytes for all shards of the node. Pinned are
+/// those with reservations, clearing accounts, and those that are newer than their rows and cannot be appended to the log. Of the others, the
+/// ones not used lately are packed. They are forgotten later, unless they have a live record in the log.
 /// Owns:    the accounts; a pointer stays good while the account is pinned, others until `EndEntry`.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#shard-state, #state-digest
@@ -82,28 +113,30 @@ class AccountCache {
   AccountCache& operator=(const AccountCache&) = delete;
 
   /// nullptr: no such account. Reads its row where it is not in memory; a damaged one stops the process.
-  CachedAccount* Find(std::string_view key);
+  CachedAccount* Find(const HashedKey& key);
+  /// The same, where `guess` is from `Guess` in this entry.
+  CachedAccount* Find(const HashedKey& key, CachedAccount* guess) {
+    if (guess == nullptr || guess->key != key.bytes) return Find(key);
+    guess->recent = true;
+    return guess;
+  }
   /// The same for a start, which a damaged row does not stop: a peer's state takes the place of this one.
   /// Errors: kDataLoss  its row is damaged
-  absl::StatusOr<CachedAccount*> Load(std::string_view key);
+  absl::StatusOr<CachedAccount*> Load(const HashedKey& key);
   /// `Find` will not read the disk.
-  bool IsInMemory(std::string_view key) const;
+  bool IsInMemory(const HashedKey& key) const;
   /// nullptr: not in memory, or packed.
-  CachedAccount* FindCached(std::string_view key) const;
-  /// `Find` by the parts of the key. It is fastest for the accounts of the last `Prefetch`, in their order.
-  CachedAccount* Find(std::string_view ledger, std::string_view id);
-  /// This account will be asked for soon.
-  void Expect(std::string_view ledger, std::string_view id);
-  /// Has the processor fetch the expected accounts that are in memory, side by side.
-  void Prefetch();
-  /// The same for these keys, one after another.
-  void Prefetch(std::span<const std::string> keys) const;
+  CachedAccount* FindCached(const HashedKey& key) const;
+  /// Has the processor fetch what `Guess` reads.
+  void Prefetch(size_t hash) const;
+  /// An unpacked account with that hash, or null. It does not read the account, but has the processor fetch it.
+  CachedAccount* Guess(size_t hash) const;
   /// Caches a row that is known to be current, unless the account is cached already. A damaged row is left for `Find` to report.
   void Offer(std::string_view key, std::string_view row);
   /// How many accounts came from the disk, and how many checkpoints were completed.
   uint64_t loads() const { return loads_; }
   uint64_t checkpoints() const { return checkpoints_; }
-  size_t changed() const { return dirty_.size(); }
+  size_t changed() const { return dirty_.size() + log_.appended_early(); }
   /// Opens an account that is not there, as part of the entry being applied.
   CachedAccount& Create(std::string_view key, Account account);
   /// The same for a provisional account, whose address stays good.
@@ -126,18 +159,22 @@ class AccountCache {
   /// Makes `count` more; true: that was all.
   bool AddRows(size_t count);
   void RowsWritten();
-  /// Loads the clearing accounts.
-  [[nodiscard]] absl::Status Recover();
+  AccountLog& log() { return log_; }
+  /// Loads the accounts of the log, and the clearing accounts.
+  [[nodiscard]] absl::Status Recover(AccountBlocks blocks = {});
 
-  /// Accounts that are newer than their rows and whose key is in [begin, end), in order of key.
-  std::vector<CachedAccount*> NewerThanRows(std::string_view begin, std::string_view end,
-                                            size_t limit = SIZE_MAX) const;
-  /// Sorts up to `limit` of those accounts ahead of that call. True: all are sorted.
-  bool SortChanged(size_t limit) const;
+  /// The first accounts from `begin` and below `end` that may have no row yet. An empty `end` is no limit.
+  AccountRows WithoutRows(std::string_view begin, std::string_view end, size_t limit = SIZE_MAX) const;
+  /// What the row of the account would be now. nullopt: the stored row is current, or the account has changed since that snapshot began.
+  /// Valid until the next call.
+  std::optional<std::string_view> NewerRow(const HashedKey& key, uint64_t snapshot) const;
+  /// Begins a snapshot of these ledger keys. It ends when the caller drops the result.
+  std::shared_ptr<EarlierAccounts> BeginSnapshot(std::string begin, std::string end);
   /// kDataLoss: not the row of an account.
   static absl::StatusOr<StoredAccount> DecodeRow(std::string_view value);
   /// Adds what a row is of the state digest.
   static absl::Status AddRow(std::string_view key, std::string_view value, MultisetDigest* digest);
+  static absl::Status RemoveRow(std::string_view key, std::string_view value, MultisetDigest* digest);
   size_t size() const { return accounts_.size(); }
   ClassTotals& class_totals() { return class_totals_; }
 
@@ -155,6 +192,7 @@ class AccountCache {
     size_t hash;
     std::optional<std::string_view> key;  // nullopt: any account with that hash
   };
+  struct WantedRecord : AccountLog::LiveRecord {};
   struct SlotHash {
     using is_transparent = void;
     size_t operator()(const auto& slot_or_wanted) const { return slot_or_wanted.hash; }
@@ -167,20 +205,38 @@ class AccountCache {
     bool operator()(const Slot& slot, const Wanted& wanted) const {
       return slot.hash == wanted.hash && (!wanted.key.has_value() || slot.account->key == *wanted.key);
     }
+    bool operator()(const Slot& slot, const WantedRecord& wanted) const {
+      return slot.hash == wanted.hash && slot.account->logged.IsAt(wanted.block, wanted.position);
+    }
   };
 
+  /// Changed accounts can go to the log before their checkpoint.
+  bool AppendsEarly() const { return log_.is_allowed() && rows_ == nullptr; }
+  size_t CountPinned() const;
   bool OverBound() const;
-  /// nullptr: it is not packed.
-  CachedAccount* Unpack(std::string_view key);
-  /// Of the account at the hand.
-  void Evict();
+  void MarkDirty(CachedAccount& account);
+  /// Moves some accounts whose rows are durable from `logged_` to `packed_`.
+  void ReleaseRetired(size_t count);
+  /// Moves the account with this key and value out of `table`.
+  absl::StatusOr<CachedAccount*> Unpack(PackedTable& table, const HashedKey& key, std::string_view packed);
+  /// Of the account at the hand. False: it has to stay.
+  bool Evict();
   /// Valid until `scratch_` is used again.
-  std::string_view EncodeRow(const CachedAccount& account, std::string_view suffix = {});
-  CachedAccount& Insert(std::string_view key, StoredAccount stored);
-  CachedAccount& Insert(std::unique_ptr<CachedAccount> owned);
+  std::string_view EncodeRow(const CachedAccount& account) const;
+  absl::StatusOr<CachedAccount*> InsertRow(const HashedKey& key, std::string_view row);
+  CachedAccount& Insert(std::unique_ptr<CachedAccount> owned, size_t hash);
+  CachedAccount& Open(std::unique_ptr<CachedAccount> owned);
   /// `elements_` has one for each account.
   void AddElements(std::span<const Touched> accounts);
+  void KeepForSnapshots(const CachedAccount& account);
+  void KeepForSnapshots(std::string_view key, uint64_t changed_after,
+                        absl::FunctionRef<std::string_view()> row);
+  /// Of a changed account: its record or its row.
   void AddRowOf(CachedAccount& account);
+  /// Of an unchanged account whose record is in a retired block.
+  void Retire(CachedAccount& account);
+  void PutRow(CachedAccount& account);
+  void Retire(const AccountLog::LiveRecord& record);
 
   ShardId shard_;
   size_t clean_max_;
@@ -188,26 +244,31 @@ class AccountCache {
   Books& books_;
   MultisetDigest& digest_;
   StateMemory* memory_;
-  PackedAccounts packed_;  // has none of `accounts_`
-  size_t bytes_ = 0;       // of `accounts_`
+  AccountLog log_;
+  // An account is in one of these three at most.
+  PackedTable logged_;  // newer than their rows, so they must stay
+  PackedTable packed_;  // equal their rows
   absl::flat_hash_set<Slot, SlotHash, SlotEqual> accounts_;
+  size_t bytes_ = 0;                  // of `accounts_`
   std::vector<CachedAccount*> ring_;  // all accounts, in the order in which the hand looks at them
   size_t hand_ = 0;
   size_t inserted_ = 0;  // since the last `Shrink`
   std::vector<Touched> touched_;
   std::vector<CachedAccount*> dirty_;
-  std::vector<CachedAccount*> writing_;
-  // The first accounts of those two, by key. Lists add the others, so that payments do not pay for the order.
-  mutable absl::btree_map<std::string_view, CachedAccount*> ordered_dirty_, ordered_writing_;
+  std::vector<CachedAccount*> writing_;  // null: it is in the log now
+  size_t appended_ = 0;                  // of those
+  std::vector<size_t> retiring_;  // the hashes of packed accounts whose rows the running checkpoint writes
+  std::vector<size_t> retired_;   // the same of durable checkpoints
+  absl::btree_map<std::string_view, CachedAccount*> new_dirty_,
+      new_writing_;              // those of them that have no row
   size_t rows_made_ = 0;         // of `writing_`, the first so many
   EngineBatch* rows_ = nullptr;  // takes them; null: all are made
   uint64_t loads_ = 0;
   uint64_t checkpoints_ = 0;
-  std::vector<size_t> expected_hashes_;
-  std::vector<CachedAccount*> expected_;  // guesses by hash, which `Find` verifies
-  size_t next_expected_ = 0;
+  std::vector<std::weak_ptr<EarlierAccounts>> snapshots_;
+  uint64_t snapshots_begun_ = 0;
   Sha256Batch elements_;
-  ByteBuffer scratch_;
+  mutable ByteBuffer scratch_;
   ClassTotals class_totals_;
 };
 

@@ -11,6 +11,11 @@
 
 namespace paxledger {
 
+/// Takes the first accounts from `rows` and `known`, in order of key. A row counts only if neither `known` nor AccountCache::NewerRow has its account.
+/// Errors: kDataLoss  a row is damaged
+absl::StatusOr<std::vector<AccountRow>> MergeAccountRows(EngineCursor& rows, const AccountCache& accounts,
+                                                         uint64_t snapshot, AccountRows* known, size_t limit);
+
 /// See ShardMachine::ListAccounts. Merges the rows with the accounts that are newer than their rows. A
 /// damaged row stops the process.
 std::vector<AccountRow> ListAccounts(ShardId shard, Engine& engine, const AccountCache& accounts,

@@ -5,44 +5,32 @@
 
 #include "ledger/encoding.h"
 #include "txn/shard/state/state_rows.h"
-#include "txn/shard/tables/account_cache.h"
+#include "txn/shard/tables/account_list.h"
 
 namespace paxledger {
 
-AccountSnapshot::AccountSnapshot(ShardId shard, Engine& engine, const AccountCache& accounts,
-                                 const Range& range)
-    : rows_(engine.Snapshot()) {
+AccountSnapshot::AccountSnapshot(ShardId shard, Engine& engine, AccountCache& accounts, const Range& range)
+    : shard_(shard), rows_(engine.Snapshot()) {
   std::string prefix;
   AppendLedgerKey(&prefix, range.ledger, range.prefix);
-  const std::string end = PrefixEnd(prefix);
   std::string begin;
   AppendLedgerKey(&begin, range.ledger, std::max(range.prefix, range.from));
-  next_row_ = StateRowKey(shard, StateRow::kAccount, begin);
-  end_row_ = StateRowKey(shard, StateRow::kAccount, end);
-  for (const CachedAccount* account : accounts.NewerThanRows(begin, end))
-    newer_.push_back({SplitLedgerKey(account->key), account->account, account->chain});
-  std::ranges::reverse(newer_);
+  earlier_ = accounts.BeginSnapshot(std::move(begin), PrefixEnd(prefix));
 }
 
 absl::StatusOr<std::vector<AccountRow>> AccountSnapshot::Next(size_t count) {
-  std::vector<AccountRow> found;
-  const std::unique_ptr<EngineCursor> rows =
-      rows_->Scan(Table::kState, std::min(next_row_, end_row_), end_row_);
-  while (found.size() < count && (rows->valid() || !newer_.empty())) {
-    LedgerKey key = rows->valid() ? SplitLedgerKey(rows->key().substr(kRowPrefixBytes)) : LedgerKey{};
-    if (!newer_.empty() && (!rows->valid() || newer_.back().key.id <= key.id)) {
-      if (newer_.back().key.id == key.id) rows->Next();
-      found.push_back(std::move(newer_.back()));
-      newer_.pop_back();
-      continue;
-    }
-    absl::StatusOr<StoredAccount> stored = AccountCache::DecodeRow(rows->value());
-    if (!stored.ok()) return stored.status();
-    found.push_back({std::move(key), std::move(stored->account), stored->chain});
-    rows->Next();
+  EarlierAccounts& earlier = *earlier_;
+  if (earlier.cache == nullptr) return absl::UnavailableError("the shard's state was replaced meanwhile");
+  const std::unique_ptr<EngineCursor> rows = rows_->Scan(
+      Table::kState, StateRowKey(shard_, StateRow::kAccount, std::min(earlier.begin, earlier.end)),
+      StateRowKey(shard_, StateRow::kAccount, earlier.end));
+  absl::StatusOr<std::vector<AccountRow>> found =
+      MergeAccountRows(*rows, *earlier.cache, earlier.number, &earlier.rows, count);
+  if (found.ok() && !found->empty()) {
+    earlier.begin.clear();
+    AppendLedgerKey(&earlier.begin, found->back().key.ledger, found->back().key.id);
+    earlier.begin.push_back('\0');
   }
-  if (!rows->status().ok()) return rows->status();
-  next_row_ = rows->valid() ? std::string(rows->key()) : end_row_;
   return found;
 }
 

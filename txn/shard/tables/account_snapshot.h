@@ -13,6 +13,7 @@
 namespace paxledger {
 
 class AccountCache;
+struct EarlierAccounts;
 
 /// A range of a ledger's accounts on one shard, as they were after one entry, however long it takes to read them.
 /// Threads: the node's strand.
@@ -24,17 +25,17 @@ class AccountSnapshot {
     std::string_view prefix{};
     std::string_view from{};
   };
-  AccountSnapshot(ShardId shard, Engine& engine, const AccountCache& accounts, const Range& range);
+  AccountSnapshot(ShardId shard, Engine& engine, AccountCache& accounts, const Range& range);
 
   /// Up to `count` more, in order of id; fewer only at the end.
-  /// Errors: kDataLoss  a row is damaged
+  /// Errors: kDataLoss     a row is damaged
+  ///         kUnavailable  the shard's state was replaced
   absl::StatusOr<std::vector<AccountRow>> Next(size_t count);
 
  private:
+  ShardId shard_;
   std::unique_ptr<EngineSnapshot> rows_;
-  std::string next_row_;
-  std::string end_row_;
-  std::vector<AccountRow> newer_;  // than their rows; descending
+  std::shared_ptr<EarlierAccounts> earlier_;
 };
 
 }  // namespace paxledger

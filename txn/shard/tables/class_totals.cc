@@ -17,7 +17,7 @@ ClassTotals::OfLedger& ClassTotals::Track(std::string_view ledger, Chart chart) 
   return ledgers_[std::string(ledger)] = OfLedger{std::move(chart), false, {}};
 }
 
-ClassTotals::OfLedger* ClassTotals::Find(std::string_view ledger) {
+const ClassTotals::OfLedger* ClassTotals::Find(std::string_view ledger) const {
   const auto found = ledgers_.find(ledger);
   return found == ledgers_.end() ? nullptr : &found->second;
 }
@@ -26,10 +26,11 @@ void ClassTotals::Changed(CachedAccount& account, const Totals* before) {
   if (std::exchange(account.group_epoch, epoch_) != epoch_) {
     const std::string_view ledger = LedgerOfKey(account.key);
     const std::string_view id = std::string_view(account.key).substr(ledger.size() + 1);
-    OfLedger* tracked = Find(ledger);
-    account.group = tracked == nullptr
-                        ? nullptr
-                        : &tracked->sums[ClassKey(tracked->chart, id, account.account.spec.asset)];
+    const auto tracked = ledgers_.find(ledger);
+    account.group =
+        tracked == ledgers_.end()
+            ? nullptr
+            : &tracked->second.sums[ClassKey(tracked->second.chart, id, account.account.spec.asset)];
   }
   if (account.group == nullptr) return;
   account.group->Add(GroupTotals::Of(account.account.totals));

@@ -38,7 +38,7 @@ class ClassTotals {
   /// Starts again from zero, and adds every later change of an account. Call it between entries.
   OfLedger& Track(std::string_view ledger, Chart chart);
   /// nullptr: the ledger is not tracked. Good until the next `Track` of it.
-  OfLedger* Find(std::string_view ledger);
+  const OfLedger* Find(std::string_view ledger) const;
 
   /// An entry has changed the account's totals from `before`; nullptr: it has opened the account.
   void Changed(CachedAccount& account, const Totals* before);

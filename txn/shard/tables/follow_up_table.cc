@@ -19,12 +19,9 @@ namespace {
 constexpr uint8_t kVersion = 1;
 constexpr uint8_t kFollowUpElement = 4;
 
-std::string EncodeFollowUp(const FollowUp& follow_up) {
-  std::string bytes;
-  ByteWriter out(&bytes);
+void WriteFollowUpRow(ByteWriter& out, const FollowUp& follow_up) {
   out.U8(kVersion);
   WriteFollowUp(out, follow_up);
-  return bytes;
 }
 
 absl::StatusOr<FollowUp> DecodeFollowUp(std::string_view bytes) {
@@ -35,13 +32,16 @@ absl::StatusOr<FollowUp> DecodeFollowUp(std::string_view bytes) {
   return follow_up;
 }
 
-std::string ElementBytes(std::string_view key, std::string_view row) {
-  std::string bytes;
-  ByteWriter out(&bytes);
+void WriteElementHead(ByteWriter& out, std::string_view key) {
   out.U8(kFollowUpElement);
   out.Bytes(key);
-  out.Raw(row);
-  return bytes;
+}
+
+auto ElementOf(std::string_view key, const FollowUp& follow_up) {
+  return [key, &follow_up](ByteWriter& out) {
+    WriteElementHead(out, key);
+    WriteFollowUpRow(out, follow_up);
+  };
 }
 
 FollowUp Opened(const Claim& claim, LogTime at) {
@@ -102,22 +102,62 @@ FollowUpStatus EndedBy(const Claim& claim, Amount posted) {
 
 }  // namespace
 
-const FollowUp* FollowUpTable::FindStored(std::string_view key) {
+const FollowUpTable::ChangedRow* FollowUpTable::FindChanged(std::string_view key) const {
   for (const auto* changed : {&changes_.recent, &changes_.writing}) {
-    if (const auto found = changed->find(key); found != changed->end()) return &found->second.row;
+    if (const auto found = changed->find(key); found != changed->end()) return &found->second;
   }
-  if (key != loaded_key_) {
-    loaded_key_ = key;
-    loaded_.reset();
-    for (const StateRow kind : {StateRow::kHold, StateRow::kFollowUp}) {
-      if (loaded_.has_value() || (kind == StateRow::kHold && open_holds_ == 0)) continue;
-      const absl::StatusOr<std::optional<std::string>> read =
-          engine_.Get(Table::kState, StateRowKey(shard_, kind, loaded_key_));
-      if (!read.ok()) StopOnDamage(read.status());
-      if (const std::optional<std::string>& row = *read) loaded_ = StoredFollowUp(*row);
-    }
+  return nullptr;
+}
+
+const FollowUpTable::ChangedRow* FollowUpTable::ReadRow(std::string_view key) {
+  if (const std::optional<OpenHoldCache::Hold> cached = cache_.Find(key))
+    return &(loaded_ = {StoredFollowUp(cached->row), {}, cached->origin});
+  for (const StateRow kind : {StateRow::kHold, StateRow::kFollowUp}) {
+    if (kind == StateRow::kHold && open_holds_ == 0) continue;
+    const absl::StatusOr<std::optional<std::string>> read =
+        engine_.Get(Table::kState, StateRowKey(shard_, kind, key));
+    if (!read.ok()) StopOnDamage(read.status());
+    const std::optional<std::string>& row = *read;
+    if (!row.has_value()) continue;
+    if (kind == StateRow::kHold) ++loads_;
+    return &(loaded_ = {StoredFollowUp(*row), {}});
   }
-  return loaded_.has_value() ? &*loaded_ : nullptr;
+  return nullptr;
+}
+
+const FollowUp* FollowUpTable::FindStored(std::string_view key) {
+  if (key != found_key_) {
+    found_key_ = key;
+    found_ = FindChanged(found_key_);
+    if (found_ == nullptr) found_ = ReadRow(found_key_);
+  }
+  return found_ == nullptr ? nullptr : &found_->row;
+}
+
+bool FollowUpTable::IsInMemory(std::string_view key) const {
+  return cache_.Find(key).has_value() || FindChanged(key) != nullptr;
+}
+
+void FollowUpTable::Offer(std::string_view key, std::string_view row) {
+  if (IsInMemory(key)) return;
+  ++loads_;
+  cache_.Put(key, {row, {}});
+}
+
+void FollowUpTable::NoteOrigin(std::string_view key, const HoldOrigin& origin) {
+  Check(key == found_key_ && found_ == last_put_, "an origin is noted right after its hold");
+  last_put_->origin = origin;
+}
+
+std::optional<HoldOrigin> FollowUpTable::FindOrigin(std::string_view key) const {
+  HoldOrigin origin;
+  // It never changes, so an older row serves as well.
+  if (const std::optional<OpenHoldCache::Hold> cached = cache_.Find(key)) {
+    origin = cached->origin;
+  } else if (const ChangedRow* changed = FindChanged(key)) {
+    origin = changed->origin;
+  }
+  return origin.body.entry == LogIndex{} ? std::nullopt : std::optional(origin);
 }
 
 const FollowUp* FollowUpTable::Find(std::string_view key) {
@@ -149,10 +189,10 @@ bool FollowUpTable::HasRowOf(std::string_view ledger) const {
 }
 
 void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
-  // An id commits only once (rule 5), so a new hold has no row to look for on disk.
+  // An id commits only once (rule 5), so a new hold has no row to look for.
   if (claim.kind == TransferKind::kHold && !claim.terms->reopens) {
-    loaded_key_ = claim.key;
-    loaded_.reset();
+    found_key_ = claim.key;
+    found_ = nullptr;
   }
   const FollowUp* found = Find(claim.key);
   FollowUp now;
@@ -161,12 +201,12 @@ void FollowUpTable::Apply(const Claim& claim, std::string_view by, LogTime at) {
     now.posted += claim.posted;
     return Put(claim.key, std::move(now));
   }
-  const FollowUp before = now;
   if (claim.terms->reopens) {
-    Check(before.remaining == 0, "a leg is reopened only while it holds nothing");
+    const Amount posted = now.posted;
+    Check(now.remaining == 0, "a leg is reopened only while it holds nothing");
     if (found != nullptr) Mark("order.leg_reopened");
     now = Opened(claim, at);
-    now.held = now.posted = before.posted;
+    now.held = now.posted = posted;
     now.remaining = 0;
   }
   const bool is_open = claim.terms->reopens || (found != nullptr && found->status == FollowUpStatus::kHeld);
@@ -228,19 +268,21 @@ bool FollowUpTable::RefusePlan(const Claim& claim, Outcome refusal, Lapse lapse)
 
 void FollowUpTable::Put(std::string_view key, FollowUp now) {
   const FollowUp* before = FindStored(key);
-  std::optional<StateRow> replaces;
+  const auto [changed, is_new] = changes_.recent.try_emplace(std::string(key));
+  Check(is_new || before != nullptr, "a hold or a plan is opened once");
   if (before != nullptr) {
-    digest_.Remove(ElementOf(key, *before));
+    digest_.RemoveWritten(ElementOf(key, *before));
     Index(StoredKeySet::Change::kRemove, key, *before);
-    replaces = RowKindOf(*before);
+    if (is_new) changed->second.replaces = RowKindOf(*before);
+    if (is_new) changed->second.origin = found_->origin;
   }
-  digest_.Add(ElementOf(key, now));
+  digest_.AddWritten(ElementOf(key, now));
   Index(StoredKeySet::Change::kAdd, key, now);
   if (keeps_plans_by_account_ && now.plan.due_at != LogTime{} &&
       (before == nullptr || before->status != now.status))
     IndexPlan(key, now);
-  changes_.recent.try_emplace(std::string(key), ChangedRow{{}, replaces}).first->second.row = std::move(now);
-  loaded_key_.clear();
+  changed->second.row = std::move(now);
+  found_ = last_put_ = &changed->second;
 }
 
 void FollowUpTable::Index(StoredKeySet::Change change, std::string_view key, const FollowUp& row) {
@@ -251,16 +293,14 @@ void FollowUpTable::Index(StoredKeySet::Change change, std::string_view key, con
   if (row.status != FollowUpStatus::kPlanned) return;
   plans_.Apply(change, key, row);
   if (stores_indexes_) return;
-  std::string place;
-  AppendBigEndian64(&place, static_cast<uint64_t>(row.plan.next_at.value));
-  plans_by_time_.Apply(change, place.append(key));
+  plans_by_time_.Apply(change, {KeyTime(row.plan.next_at).view(), key});
 }
 
 void FollowUpTable::IndexPlan(std::string_view key, const FollowUp& plan) {
   using enum StoredKeySet::Change;
   for (const std::string* account : {&plan.debit_account, &plan.credit_account})
     plans_by_account_.Apply(plan.status == FollowUpStatus::kPlanned ? kAdd : kRemove,
-                            (*account + '\0').append(key));
+                            {*account, kKeySeparator, key});
 }
 
 void FollowUpTable::IndexPlans() {
@@ -330,12 +370,11 @@ absl::flat_hash_map<std::string, FollowUp> FollowUpTable::AllLegs(std::string_vi
   return legs;
 }
 
-Digest FollowUpTable::ElementOf(std::string_view key, const FollowUp& follow_up) const {
-  return digest_.Element(ElementBytes(key, EncodeFollowUp(follow_up)));
-}
-
 void FollowUpTable::AddRow(std::string_view key, std::string_view value, MultisetDigest* digest) {
-  digest->Add(digest->Element(ElementBytes(key, value)));
+  digest->AddWritten([key, value](ByteWriter& out) {
+    WriteElementHead(out, key);
+    out.Raw(value);
+  });
 }
 
 size_t FollowUpTable::unwritten() {
@@ -367,7 +406,15 @@ bool FollowUpTable::AddRows(size_t budget, EngineBatch* batch) {
     const StateRow kind = RowKindOf(changed.row);
     if (const StateRow earlier = changed.replaces.value_or(kind); earlier != kind)
       batch->Add(EngineBatch::Delete{Table::kState, StateRowKey(shard_, earlier, key)});
-    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, kind, key), EncodeFollowUp(changed.row)});
+    scratch_.Clear();
+    ByteWriter out(&scratch_);
+    WriteFollowUpRow(out, changed.row);
+    batch->Add(EngineBatch::Put{Table::kState, StateRowKey(shard_, kind, key), std::string(scratch_.view())});
+    if (kind == StateRow::kHold) {
+      cache_.Put(key, {scratch_.view(), changed.origin});
+    } else if (changed.replaces == StateRow::kHold) {
+      cache_.Erase(key);
+    }
   });
   for (StoredKeySet* keys : KeySets()) keys->AddRows(&budget, batch);
   holds_.totals().AddRows(&budget, batch);
@@ -376,6 +423,8 @@ bool FollowUpTable::AddRows(size_t budget, EngineBatch* batch) {
 
 void FollowUpTable::RowsWritten() {
   changes_.RowsWritten(engine_);
+  found_key_.clear();
+  found_ = nullptr;
   for (StoredKeySet* keys : KeySets()) keys->RowsWritten();
   holds_.totals().RowsWritten();
 }
@@ -388,7 +437,7 @@ absl::Status FollowUpTable::Recover() {
   if (!count.has_value()) return RebuildIndexes();
   ByteReader in(*count);
   open_holds_ = in.Varint();
-  holds_.notice_backlog() = in.Raw(in.remaining());
+  holds_.set_notice_backlog(in.Raw(in.remaining()));
   if (!in.AtEnd()) return absl::DataLossError("the count of open holds is damaged");
   stores_indexes_ = true;
   count_row_ = *count;

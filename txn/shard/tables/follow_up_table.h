@@ -20,6 +20,7 @@
 #include "replication/store/engine.h"
 #include "txn/shard/pending/hold_index.h"
 #include "txn/shard/pending/key_set.h"
+#include "txn/shard/pending/open_hold_cache.h"
 #include "txn/shard/state/shard_values.h"
 
 namespace paxledger {
@@ -63,20 +64,22 @@ struct Claim {
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
-/// The follow-ups of one shard, by the ledger key of the transfer that was followed up. They are on disk, behind the engine's cache, for ever: a
+/// The follow-ups of one shard, by the ledger key of the transfer that was followed up. They are on disk for ever: a
 /// hold is resolved once, and a transfer reversed once.
 /// Owns:    its rows in kState, which a checkpoint writes. Borrows the engine.
 /// Threads: the node's strand.
 /// Format:  docs/formats.md#shard-state, #state-digest
 class FollowUpTable {
  public:
+  /// `memory` and `cached_max` are those of the OpenHoldCache.
   FollowUpTable(ShardId shard, uint32_t shards, Engine& engine, MultisetDigest& digest,
-                const RulesTable& rules)
+                const RulesTable& rules, AccountCache& accounts, StateMemory* memory, size_t cached_max)
       : shard_(shard),
         engine_(engine),
         digest_(digest),
         rules_(rules),
-        holds_(shard, shards, engine, rules),
+        cache_(memory, cached_max),
+        holds_(shard, shards, engine, rules, accounts),
         plans_(shard, StateRow::kPlanByDay, engine, rules),
         plans_by_time_(shard, StateRow::kPlanDue, engine),
         plans_by_account_(shard, StateRow::kPlanByAccount, engine) {}
@@ -87,6 +90,16 @@ class FollowUpTable {
 
   /// nullptr: none. Good until the next call. A damaged row stops the process.
   const FollowUp* Find(std::string_view key);
+  /// `Find` will not read the disk.
+  bool IsInMemory(std::string_view key) const;
+  /// Caches the row of an open hold that is known to be current, unless that is in memory already.
+  void Offer(std::string_view key, std::string_view row);
+  /// How many open holds came from the disk.
+  uint64_t loads() const { return loads_; }
+  /// Of the hold that the last `Apply` has opened.
+  void NoteOrigin(std::string_view key, const HoldOrigin& origin);
+  /// nullopt: it is not in memory.
+  std::optional<HoldOrigin> FindOrigin(std::string_view key) const;
   /// Whether any transfer of `ledger` has a row. Rows are never removed. A read error stops the process.
   bool HasRowOf(std::string_view ledger) const;
   /// What `claim` makes of the transfer; `by` is the id of its transaction.
@@ -129,8 +142,11 @@ class FollowUpTable {
   struct ChangedRow {
     FollowUp row;
     std::optional<StateRow> replaces;  // the kind of the transfer's earlier row
+    HoldOrigin origin{};
   };
 
+  const ChangedRow* FindChanged(std::string_view key) const;
+  const ChangedRow* ReadRow(std::string_view key);
   const FollowUp* FindStored(std::string_view key);
   void Put(std::string_view key, FollowUp now);
   void Index(StoredKeySet::Change change, std::string_view key, const FollowUp& row);
@@ -138,13 +154,14 @@ class FollowUpTable {
   absl::Status RebuildIndexes();
   /// Adds the rows of an open plan to `plans_by_account_`, or removes those of one that has ended.
   void IndexPlan(std::string_view key, const FollowUp& plan);
-  Digest ElementOf(std::string_view key, const FollowUp& follow_up) const;
 
   ShardId shard_;
   Engine& engine_;
   MultisetDigest& digest_;
   const RulesTable& rules_;
   RowChanges<ChangedRow> changes_;
+  OpenHoldCache cache_;  // counts only for keys that `changes_` lacks
+  uint64_t loads_ = 0;
   size_t open_holds_ = 0;
   HoldIndex holds_;
   DueQueue plans_;
@@ -152,9 +169,13 @@ class FollowUpTable {
   StoredKeySet plans_by_account_;
   bool keeps_plans_by_account_ = false;
   bool stores_indexes_ = false;
-  std::string count_row_;   // as it was last written
-  std::string loaded_key_;  // of the last read from disk
-  std::optional<FollowUp> loaded_;
+  std::string count_row_;  // as it was last written
+  // One command asks for the same transfer several times.
+  std::string found_key_;
+  const ChangedRow* found_ = nullptr;
+  ChangedRow* last_put_ = nullptr;
+  ChangedRow loaded_;  // from the cache or the disk
+  ByteBuffer scratch_;
   FollowUp rescheduled_;  // the last plan whose times `Find` derived
 };
 

@@ -18,9 +18,11 @@ constexpr uint8_t kIdElement = 3;
 constexpr size_t kLearntBytes = size_t{1} << 20;
 
 void WriteRecord(ByteWriter& out, const IdRecord& record) {
-  out.Raw(record.digest.view());
-  out.Varint(record.attempt);
-  out.Varint(record.body_at.value);
+  out.Write(sizeof(Digest) + 2 * ByteCursor::kVarintMax, [&record](ByteCursor& to) {
+    to.Fixed(record.digest);
+    to.Varint(record.attempt);
+    to.Varint(record.body_at.value);
+  });
   WriteDecision(out, record.decision);
 }
 
@@ -187,21 +189,22 @@ std::string IdIndex::ReadRow(std::string_view key) {
   return *std::move(version);
 }
 
-void IdIndex::Prefetch(std::string_view key) const {
+void IdIndex::Prefetch(const HashedKey& key) const {
   active_->Prefetch(key);
   frozen_->Prefetch(key);
-  if (has_store_) store_.Prefetch(key);
-  if (has_rows_) filter_.Prefetch(key);
+  if (has_store_) store_.Prefetch(key.bytes);
+  if (has_rows_) filter_.Prefetch(key.bytes);
 }
 
-const IdEntry* IdIndex::Find(std::string_view key) {
+const IdEntry* IdIndex::Find(const HashedKey& key) {
   const PackedChanges::Row* changed = active_->Find(key);
   if (changed == nullptr) changed = frozen_->Find(key);
   if (changed != nullptr) {
     loaded_ = Decoded(changed->now);
     return &loaded_;
   }
-  const std::string version = ReadStored(key);
+  if (!has_rows_ && !store_.MayContain(key.bytes)) return nullptr;
+  const std::string version = ReadStored(key.bytes);
   if (version.empty()) return nullptr;
   loaded_ = Decoded(version);
   return &loaded_;
@@ -225,33 +228,45 @@ absl::Status IdIndex::AddChange(std::string_view key, std::string_view now, std:
   return absl::OkStatus();
 }
 
-void IdIndex::Put(std::string_view key, const IdRecord& record, LogIndex made_by, RowHint hint) {
-  std::string row;
-  std::string_view before;
-  IdEntry entry;
-  if (const PackedChanges::Row* changed = active_->Find(key)) {
-    entry = Decoded(changed->now);
-  } else if (const PackedChanges::Row* frozen = frozen_->Find(key)) {
-    before = frozen->now;
-  } else if (hint == RowHint::kPossible) {
-    row = ReadStored(key);
-    before = row;
+void IdIndex::Put(const HashedKey& key, const IdRecord& record, LogIndex made_by, RowHint hint) {
+  const PackedChanges::Row* changed = active_->Find(key);
+  if (changed == nullptr) changed = frozen_->Find(key);
+  if (changed != nullptr) return PutBeside(key, record, made_by, changed->now);
+  if (hint == RowHint::kPossible) {
+    if (const std::string stored = ReadStored(key.bytes); !stored.empty())
+      return PutBeside(key, record, made_by, stored);
   }
-  if (!before.empty()) entry = Decoded(before);
-  digest_.AddWritten(ElementOf(key, record));
-  if (entry.records.empty()) {
-    if (!has_store_) filter_.Add(key);
-    return active_->Put(key, EncodeEntry(made_by, {&record, 1}, &scratch_), before);
-  }
+  if (!has_store_) filter_.Add(key.bytes);
+  scratch_.Clear();
+  ByteWriter entry(&scratch_);
+  entry.Varint(made_by.value);
+  entry.Varint(1);  // records
+  const size_t head_bytes = scratch_.size();
+  WriteRecord(entry, record);
+  const std::string_view encoded = scratch_.view().substr(head_bytes);
+  digest_.AddWritten([&](ByteWriter& out) {
+    out.Write(1 + ByteCursor::BytesMax(key.bytes) + encoded.size(), [&](ByteCursor& to) {
+      to.U8(kIdElement);
+      to.Bytes(key.bytes);
+      to.Raw(encoded);
+    });
+  });
+  active_->Put(key, scratch_.view(), {});
+}
+
+void IdIndex::PutBeside(const HashedKey& key, const IdRecord& record, LogIndex made_by,
+                        std::string_view current) {
+  IdEntry entry = Decoded(current);
+  digest_.AddWritten(ElementOf(key.bytes, record));
   const auto old = std::find_if(entry.records.begin(), entry.records.end(),
                                 [&](const IdRecord& known) { return known.digest == record.digest; });
   if (old == entry.records.end()) {
     entry.records.push_back(record);
   } else {
-    digest_.RemoveWritten(ElementOf(key, *old));
+    digest_.RemoveWritten(ElementOf(key.bytes, *old));
     *old = record;
   }
-  active_->Put(key, EncodeEntry(made_by, entry.records, &scratch_), before);
+  active_->Put(key, EncodeEntry(made_by, entry.records, &scratch_), current);
 }
 
 std::shared_ptr<const PackedChanges> IdIndex::FreezeChanges() {

@@ -54,12 +54,12 @@ class IdIndex {
 
   /// nullptr: the id has no record. Good until the next call of a function that is not const. A damaged row
   /// stops the process.
-  const IdEntry* Find(std::string_view key);
+  const IdEntry* Find(const HashedKey& key);
   /// `Find` will be asked soon.
-  void Prefetch(std::string_view key) const;
+  void Prefetch(const HashedKey& key) const;
   /// Adds `record` to the id, in place of one of the same digest, and to the state digest. `made_by` is the
   /// entry being applied.
-  void Put(std::string_view key, const IdRecord& record, LogIndex made_by, RowHint hint);
+  void Put(const HashedKey& key, const IdRecord& record, LogIndex made_by, RowHint hint);
 
   /// Begins a checkpoint of all changes since the last one, which stay in memory until `RowsWritten`. Until then the function that is
   /// returned appends their rows, sorted, and may do so on another thread. Null: there are none.
@@ -98,6 +98,8 @@ class IdIndex {
   static absl::StatusOr<std::string> EntryInRow(std::string_view row, LogIndex base);
 
  private:
+  /// `Put` for an id whose encoded entry is `current`.
+  void PutBeside(const HashedKey& key, const IdRecord& record, LogIndex made_by, std::string_view current);
   absl::Status LearnRows(std::string_view begin);
   /// The id's encoded entry on disk. Empty if it has none.
   std::string ReadStored(std::string_view key);

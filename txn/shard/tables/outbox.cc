@@ -1,6 +1,7 @@
 #include "txn/shard/tables/outbox.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <memory>
 #include <utility>
@@ -55,34 +56,33 @@ QueuePosition Outbox::Skip(const std::string& ledger, QueuePosition from) const 
 
 void Outbox::Add(std::string_view ledger, LogTime committed_at, LogIndex body_at, uint32_t command,
                  Amount moved) {
-  BeginEvent(ledger, committed_at, body_at, command);
-  ByteWriter out(&event_);
-  if (moved != 0) WriteAmount(out, moved);
-  EndEvent();
+  std::array<char, ByteCursor::kTrimmedMax> room{};
+  ByteCursor rest(room.data());
+  if (moved != 0) rest.Trimmed(moved);
+  AddEvent(ledger, committed_at, body_at, command, {room.data(), rest.at()});
 }
 
 void Outbox::AddNotice(std::string_view ledger, LogTime at, const Notice& notice, LogIndex body_at,
                        uint32_t command) {
-  BeginEvent(ledger, at, body_at, command);
-  ByteWriter out(&event_);
+  std::string rest;
+  ByteWriter out(&rest);
   WriteAmount(out, 0);
   WriteNotice(out, notice);
-  EndEvent();
+  AddEvent(ledger, at, body_at, command, rest);
   tells_refusal_ = tells_refusal_ || notice.type == EventType::kRefused;
 }
 
-void Outbox::BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command) {
+void Outbox::AddEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command,
+                      std::string_view rest) {
   if (ledgers_of_entry_.empty() || ledgers_of_entry_.back() != ledger) ledgers_of_entry_.emplace_back(ledger);
-  event_.Clear();
-  ByteWriter out(&event_);
+  char* const begin = event_.Room(ByteCursor::BytesMax(ledger) + 3 * ByteCursor::kVarintMax + rest.size());
+  ByteCursor out(begin);
   out.Bytes(ledger);
   out.Varint(static_cast<uint64_t>(at.value));
   out.Varint(body_at.value);
   out.Varint(command);
-}
-
-void Outbox::EndEvent() {
-  ByteWriter(&entry_).Bytes(event_.view());
+  out.Raw(rest);
+  ByteWriter(&entry_).Bytes({begin, out.at()});
   ++events_in_entry_;
 }
 

@@ -109,8 +109,9 @@ class Outbox {
     LogTime clock;
     LogTime closed;
   };
-  void BeginEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command);
-  void EndEvent();
+  /// `rest` follows the fields that every event has.
+  void AddEvent(std::string_view ledger, LogTime at, LogIndex body_at, uint32_t command,
+                std::string_view rest);
   absl::StatusOr<std::vector<Time>> ReadTimes(LogIndex from, size_t limit) const;
   absl::StatusOr<std::vector<QueueItem>> ReadItems(QueuePosition from, size_t limit) const;
 

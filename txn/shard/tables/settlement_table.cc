@@ -134,7 +134,7 @@ SettlementChange ReadSettlementChange(ByteReader& in) {
           ReadAmount(in)};
 }
 
-const std::string& SettlementTable::Get(const std::string& key) {
+const std::string& SettlementTable::Get(const std::string& key) const {
   for (const auto* changed : {&changes_.recent, &changes_.writing}) {
     if (const auto found = changed->find(key); found != changed->end()) return found->second;
   }
@@ -162,7 +162,7 @@ void SettlementTable::Scan(std::string_view begin, std::string_view end, Visit v
                  });
 }
 
-SettledAccount SettlementTable::Find(std::string_view account) {
+SettledAccount SettlementTable::Find(std::string_view account) const {
   return DecodeSettled(Get(SettlementKey(account, SettlementRow::kAccount)));
 }
 

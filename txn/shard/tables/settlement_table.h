@@ -60,7 +60,7 @@ class SettlementTable {
   SettlementTable(ShardId shard, Engine& engine, MultisetDigest& digest)
       : prefix_(StateRowKey(shard, StateRow::kSettlement, {})), engine_(engine), digest_(digest) {}
 
-  SettledAccount Find(std::string_view account);
+  SettledAccount Find(std::string_view account) const;
   /// The account's own lines that were committed at `at` or before. `settled` is its current state.
   LineTotals OwnLinesAt(std::string_view account, const SettledAccount& settled, LogTime at) const;
 
@@ -83,7 +83,7 @@ class SettlementTable {
 
  private:
   /// Empty: there is none. Valid until the next call.
-  const std::string& Get(const std::string& key);
+  const std::string& Get(const std::string& key) const;
   /// `before` is the row's value so far, or empty.
   void Put(std::string key, std::string_view before, std::string value);
   /// Visits the rows from `begin` and below `end`, until `visit(key, value)` returns false.
@@ -95,8 +95,8 @@ class SettlementTable {
   Engine& engine_;
   MultisetDigest& digest_;
   RowChanges<std::string> changes_;
-  std::string loaded_key_;  // of the last read from disk
-  std::string loaded_;
+  mutable std::string loaded_key_;  // of the last read from disk
+  mutable std::string loaded_;
 };
 
 }  // namespace paxledger

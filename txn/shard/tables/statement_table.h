@@ -37,7 +37,9 @@ class StatementTable {
   StatementTable(ShardId shard, Engine& engine, const ArchiveCatalog* archive = nullptr);
 
   /// The entry being applied commits a transaction; what is posted next is part of it.
-  void Begin(PostedTransaction transaction) { entry_.transactions.push_back(std::move(transaction)); }
+  void Begin(std::string_view id, LogTime committed_at, VotePosition body, Amount held) {
+    entry_.transactions.push_back({std::string(id), committed_at, body.entry, body.command, held});
+  }
   /// Command `command` of the entry being applied gave an account other settings, or was put off (EntryRow::changes).
   void Changed(uint32_t command) { entry_.changes.push_back(command); }
   /// `leg` of transfer `transfer` was posted to `account`, by the entry at `index` and `at`.

@@ -16,22 +16,29 @@ constexpr uint8_t kVersion = 1;
 constexpr uint8_t kLeafVersion = 1;
 
 // Whoever has a proof knows a ledger by the clients' name.
-void WriteLedgerKey(ByteWriter& out, std::string_view key) {
+[[gnu::always_inline]] inline void WriteLedgerKey(ByteCursor& out, std::string_view key) {
   const size_t zero = key.find('\0');
   out.Bytes(ClientsName(key.substr(0, zero)));
   out.Bytes(key.substr(zero + 1));
 }
 
-void WriteLeaf(ByteWriter& out, const TransferLeaf& leaf) {
-  out.U8(kLeafVersion);
-  WriteLedgerKey(out, leaf.transaction);
-  out.U32(leaf.transfer);
-  WriteLedgerKey(out, leaf.debit_account);
-  WriteLedgerKey(out, leaf.credit_account);
-  out.Bytes(leaf.asset);
-  out.U128(leaf.amount);
-  out.I64(leaf.committed_at.value);
-  out.Raw(leaf.body.view());
+void WriteLeaf(ByteWriter& writer, const TransferLeaf& leaf) {
+  constexpr size_t kFixedBytesMax =
+      1 + 7 * ByteCursor::kVarintMax + sizeof(uint32_t) + sizeof(Amount) + sizeof(int64_t) + sizeof(Digest);
+  const size_t text_bytes =
+      leaf.transaction.size() + leaf.debit_account.size() + leaf.credit_account.size() + leaf.asset.size();
+  // A key without a zero byte, which only a damaged row can have, is written twice.
+  writer.Write(kFixedBytesMax + 2 * text_bytes, [&leaf](ByteCursor& out) {
+    out.U8(kLeafVersion);
+    WriteLedgerKey(out, leaf.transaction);
+    out.Fixed(leaf.transfer);
+    WriteLedgerKey(out, leaf.debit_account);
+    WriteLedgerKey(out, leaf.credit_account);
+    out.Bytes(leaf.asset);
+    out.Fixed(leaf.amount);
+    out.Fixed(leaf.committed_at.value);
+    out.Fixed(leaf.body);
+  });
 }
 
 }  // namespace

@@ -173,7 +173,7 @@ void ReadLeg(ByteReader& in, AccountCache* accounts, OpenTry* t) {
   if (leg.leg.netted) leg.leg.covered = ReadAmount(in);
   if (flags & kLegIsFunded) leg.leg.funded = ReadAmount(in);
   leg.leg.side = static_cast<Side>(flags & 1);
-  if (leg.leg.side == Side::kDebit) leg.credit_account = std::string(in.Bytes());
+  if (leg.leg.side == Side::kDebit) leg.credit_account = in.Bytes();
   if (counterpart >= limits::kShardsMax || transfer >= limits::kDerivedTransfersMax ||
       (flags >= kLegIsFunded && leg.leg.funded == 0))
     in.Fail();
@@ -249,6 +249,15 @@ void WriteElement(ByteWriter& out, const OpenTry& opened) {
   WriteSettlementOf(out, opened);
 }
 
+void KeepCreditAccounts(OpenTry* t) {
+  size_t bytes = 0;
+  for (const ReservedLeg& leg : t->legs) bytes += leg.credit_account.size();
+  t->credit_accounts.resize(bytes);
+  ByteCursor out(t->credit_accounts.data());
+  for (ReservedLeg& leg : t->legs)
+    out.Raw(std::exchange(leg.credit_account, {out.at(), leg.credit_account.size()}));
+}
+
 /// Nothing that it writes changes while the try is open.
 auto ElementOf(const OpenTry& opened) {
   return [&opened](ByteWriter& out) { WriteElement(out, opened); };
@@ -298,6 +307,7 @@ OpenTry* TryTable::Find(std::string_view key, const Digest& digest) const {
 }
 
 OpenTry* TryTable::Claimant(std::string_view key) const {
+  if (claimants_.empty()) return nullptr;
   auto found = claimants_.find(ToAbsl(key));
   return found == claimants_.end() ? nullptr : found->second;
 }
@@ -339,6 +349,7 @@ absl::Status TryTable::AddRow(std::string_view value, MultisetDigest* digest) {
 OpenTry& TryTable::Enter(OpenTry&& opened) {
   OpenTry& entered = tries_.emplace_back(std::move(opened));
   entered.self = std::prev(tries_.end());
+  KeepCreditAccounts(&entered);
   earliest_deadline_us_ = std::min(earliest_deadline_us_, entered.deadline_us);
   OfId& of_id = by_id_[entered.key];
   Check(std::ranges::find(of_id, entered.digest, &OpenTry::digest) == of_id.end(),

@@ -32,7 +32,8 @@ struct ReservedLeg {
   Leg leg;
   /// The account stays as it is until the try is decided (transactions.md rule 6): its exact value was needed.
   bool exact = false;
-  std::string credit_account;  // of a debit: ledger key of the transfer's other account
+  /// Of a debit: the ledger key of the transfer's other account. It points into the ResolvedCommand, or into the try once that is recorded.
+  std::string_view credit_account;
 };
 
 /// An account that a try opens if it commits (accounting.md rule 2).
@@ -42,8 +43,17 @@ struct Opening {
   CachedAccount* account;
 };
 
+/// What an attempt that was voted Prepared does to this shard if it commits.
+struct Booking {
+  absl::InlinedVector<ReservedLeg, 2> legs;
+  std::vector<Opening> openings;
+  std::vector<Claim> claims;           // the try of a plan has its claim whatever the vote is
+  std::vector<Lookup> lookups;         // most of them only at the home of the id
+  Boxed<SettlementChange> settlement;  // on the shard of the settled account
+};
+
 /// A try in doubt: its vote is recorded and it is not finished here.
-struct OpenTry {
+struct OpenTry : Booking {
   uint64_t sequence = 0;  // age: of two, the lower was recorded first
   std::string key;        // ledger key of the id
   Digest digest;
@@ -59,15 +69,11 @@ struct OpenTry {
   std::vector<ShardId> participants;
   int64_t deadline_us = 0;
   LogIndex body_at;
-  uint32_t body_command = 0;                 // of the entry at `body_at`
-  ReplicaId made_by;                         // see Vote; no part of the state, so not known after a recovery
-  absl::InlinedVector<ReservedLeg, 2> legs;  // where Prepared
-  std::vector<Opening> openings;             // where Prepared
-  std::vector<Claim> claims;                 // where Prepared; of the try of a plan however the vote is
-  std::vector<Lookup> lookups;               // where Prepared, at the home of the id
-  Boxed<SettlementChange> settlement;        // where Prepared, on the shard of the settled account
-  bool id_row_possible = true;               // the index of ids may hold a record of the id
-  bool persisted = false;                    // a checkpoint holds its row
+  uint32_t body_command = 0;          // of the entry at `body_at`
+  ReplicaId made_by;                  // see Vote; no part of the state, so not known after a recovery
+  std::vector<char> credit_accounts;  // of its legs
+  bool id_row_possible = true;        // the index of ids may hold a record of the id
+  bool persisted = false;             // a checkpoint holds its row
   std::list<OpenTry>::iterator self;
 
   Try OfTry() const;

@@ -15,14 +15,6 @@
 namespace paxledger {
 namespace {
 
-absl::Status CheckAsSnapshot(TestShard& shard) {
-  const std::unique_ptr<RowsCheck> check = shard.machine->CheckRows();
-  for (const Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
-    for (const auto& [key, value] : shard.engine.rows(table)) check->Add(table, key, value);
-  }
-  return check->End();
-}
-
 class TwinShards {
  public:
   explicit TwinShards(uint64_t seed) : shard(ShardId{0}, 1, 8U << seed % 4), random_(seed) {
@@ -39,7 +31,7 @@ class TwinShards {
       for (uint64_t left = random_.Below(6); left > 0; --left) shard.engine.Pump();
       if (!random_.Chance(1, 12)) continue;
       shard.Crash();
-      EXPECT_EQ(CheckAsSnapshot(shard), absl::OkStatus());
+      EXPECT_EQ(shard.CheckRows(), absl::OkStatus());
       shard.Replay();
     }
   }
@@ -47,8 +39,8 @@ class TwinShards {
   void ExpectSameHistory() {
     for (LogIndex index{1}; index <= reference.machine->applied(); index = Next(index))
       ASSERT_EQ(shard.machine->ReadEntryRow(index), reference.machine->ReadEntryRow(index)) << index.value;
-    for (uint64_t leaf = 0; leaf < reference.machine->tree().size(); ++leaf)
-      ASSERT_EQ(shard.machine->tree().Subtree(0, leaf), reference.machine->tree().Subtree(0, leaf)) << leaf;
+    for (uint64_t leaf = 0; leaf < reference.machine->tree_size(); ++leaf)
+      ASSERT_EQ(shard.machine->Subtree(0, leaf), reference.machine->Subtree(0, leaf)) << leaf;
     for (uint64_t id = 0; id < ids_; ++id) ASSERT_EQ(Records(shard, id), Records(reference, id)) << id;
   }
 
@@ -102,7 +94,7 @@ TEST_P(HistoryConversion, ChangesNoResultWheneverTheShardCrashes) {
   twins.Run(120);
   EXPECT_TRUE(shard.engine.rows(Table::kHistory).empty())
       << "an older release must still be able to read everything";
-  ASSERT_GT(shard.machine->tree().size(), 256U) << "there is a full tile to convert";
+  ASSERT_GT(shard.machine->tree_size(), 256U) << "there is a full tile to convert";
   for (int round = 0; round < 8; ++round) {
     // A proposer that lags can still write an entry of the older level.
     shard.level = round == 1 ? LevelOf(Feature::kHistory) - 1 : LevelOf(Feature::kHistory);
@@ -113,7 +105,7 @@ TEST_P(HistoryConversion, ChangesNoResultWheneverTheShardCrashes) {
   shard.Crash();
   EXPECT_FALSE(shard.machine->ContinueConversion());
   twins.ExpectSameHistory();
-  EXPECT_EQ(CheckAsSnapshot(shard), absl::OkStatus());
+  EXPECT_EQ(shard.CheckRows(), absl::OkStatus());
   for (const auto& [key, value] : shard.engine.rows(Table::kTables))
     ASSERT_FALSE(KindOfRow(key) <= TableRow::kEntry || KindOfRow(key) == TableRow::kTile) << ToHex(key);
   for (const char* mark : {"history.rows_converted", "ids.runs_merged", "ids.partition_split"})
@@ -158,7 +150,7 @@ TEST(HistoryConversionOfAnIdleShard, WaitsForRoomAndSurvivesADamagedRow) {
 
   shard.CheckpointNow();
   EXPECT_FALSE(shard.machine->ContinueConversion());
-  EXPECT_EQ(CheckAsSnapshot(shard), absl::OkStatus());
+  EXPECT_EQ(shard.CheckRows(), absl::OkStatus());
 }
 
 // A read that waited for votes can resume while a snapshot replaces the shard's rows.
@@ -181,7 +173,7 @@ TEST(IdStoreInASnapshot, IsRejectedIfAnyRowIsAlteredOrMissing) {
     shard.Apply({Execute(Pay(absl::StrCat("pay-", id), "payer", "shop", 1))});
     shard.engine.PumpAll();
   }
-  ASSERT_EQ(CheckAsSnapshot(shard), absl::OkStatus());
+  ASSERT_EQ(shard.CheckRows(), absl::OkStatus());
   int tried = 0;
   for (const Table table : {Table::kState, Table::kTables, Table::kHistory}) {
     const auto rows = shard.engine.rows(table);
@@ -192,9 +184,9 @@ TEST(IdStoreInASnapshot, IsRejectedIfAnyRowIsAlteredOrMissing) {
       if (!of_store) continue;
       ++tried;
       shard.engine.rows(table)[key].back() ^= 1;
-      EXPECT_TRUE(absl::IsDataLoss(CheckAsSnapshot(shard))) << ToHex(key);
+      EXPECT_TRUE(absl::IsDataLoss(shard.CheckRows())) << ToHex(key);
       shard.engine.rows(table).erase(key);
-      EXPECT_TRUE(absl::IsDataLoss(CheckAsSnapshot(shard))) << ToHex(key);
+      EXPECT_TRUE(absl::IsDataLoss(shard.CheckRows())) << ToHex(key);
       shard.engine.rows(table)[key] = value;
     }
   }

@@ -20,8 +20,9 @@ namespace paxledger {
 class TestShard : public ShardObserver {
  public:
   explicit TestShard(ShardId shard = ShardId{0}, uint32_t shards = 1,
-                     uint32_t checkpoint_commands = 1'000'000, size_t cached_accounts_max = 1000)
-      : options_{shard, shards, "cluster", checkpoint_commands, cached_accounts_max} {
+                     uint32_t checkpoint_commands = 1'000'000, size_t cached_accounts_max = 1000,
+                     std::shared_ptr<StateMemory> memory = nullptr)
+      : options_{shard, shards, "cluster", checkpoint_commands, cached_accounts_max, std::move(memory)} {
     Start();
   }
 
@@ -73,6 +74,15 @@ class TestShard : public ShardObserver {
     const int ingested_tables = IsActive(Feature::kHistory, level) ? 2 : 1;
     for (int i = 0; i < ingested_tables; ++i) engine.Pump();
     Check(engine.pending() == 1, "the write of the head is pending");
+  }
+  /// What a peer would find if it got the rows as a snapshot.
+  absl::Status CheckRows() {
+    const std::unique_ptr<RowsCheck> check = machine->CheckRows();
+    for (const Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
+      for (const auto& [key, value] : engine.rows(table)) check->Add(table, key, value);
+    }
+    while (check->wants_rows()) check->Reread(engine);
+    return check->End();
   }
   /// The position of an entry's first command. Above level 1, a no-op that names the level comes before it.
   uint32_t first_command() const { return level > 1 ? 1 : 0; }

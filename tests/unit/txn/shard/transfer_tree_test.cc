@@ -168,10 +168,11 @@ TEST_F(TreeOfShard, HasEveryTransferThatDebitsHereAndNothingElse) {
   for (const std::string& account : accounts_) shard_.Apply({Open(account, Unlimited())});
   Random random(7);
   for (int i = 0; i < 700; ++i) Commit(Next(random));
-  TransferTree& tree = shard_.machine->tree();
-  ASSERT_EQ(tree.size(), leaves_.size());
-  ASSERT_GT(tree.size(), 300u);
-  EXPECT_EQ(*merkle::Root(Of(tree), tree.size()), NaiveRoot(leaves_, 0, leaves_.size()));
+  ShardMachine& machine = *shard_.machine;
+  ASSERT_EQ(machine.tree_size(), leaves_.size());
+  ASSERT_GT(machine.tree_size(), 300u);
+  const auto subtree = [&machine](uint32_t level, uint64_t number) { return machine.Subtree(level, number); };
+  EXPECT_EQ(*merkle::Root(subtree, machine.tree_size()), NaiveRoot(leaves_, 0, leaves_.size()));
   for (size_t leaf = 0; leaf < lines_.size(); leaf += 1 + leaf % 5) {
     const auto& [account, line] = lines_[leaf];
     const StatementRange range{line.committed_at, line.committed_at, LineOrder::kOldestFirst, std::nullopt,

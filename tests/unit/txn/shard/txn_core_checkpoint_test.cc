@@ -325,14 +325,6 @@ TEST(Checkpoint, StateDigestIsThatOfTheRows) {
   EXPECT_EQ(shard.machine->digests().state, DigestOfRows(shard));
 }
 
-absl::Status CheckRowsOf(TestShard& shard) {
-  std::unique_ptr<RowsCheck> check = shard.machine->CheckRows();
-  for (Table table : {Table::kState, Table::kQueues, Table::kTables, Table::kHistory}) {
-    for (const auto& [key, value] : shard.engine.rows(table)) check->Add(table, key, value);
-  }
-  return check->End();
-}
-
 // The rows of many accounts are made over several turns, in which entries go on changing them.
 void ChangeAccountsDuringACheckpoint(int accounts) {
   constexpr Amount kMoved = 7;
@@ -353,7 +345,7 @@ void ChangeAccountsDuringACheckpoint(int accounts) {
   const DigestsAtIndex before = shard.machine->digests();
   shard.Crash();
   EXPECT_EQ(shard.machine->digests().state, then.state);
-  EXPECT_TRUE(CheckRowsOf(shard).ok()) << CheckRowsOf(shard);
+  EXPECT_TRUE(shard.CheckRows().ok()) << shard.CheckRows();
   for (int i : {0, 1, accounts - 1}) {
     EXPECT_EQ(shard.machine->FindAccount({"main", account(i)})->totals, Totals()) << account(i);
   }
@@ -382,7 +374,9 @@ TEST(Checkpoint, RowsAreTheStateThatTheirHeadNames) {
     for (int i = 0; i < 60; ++i) shard.Apply(commands.Entry());
     shard.CheckpointNow();
     in_doubt += shard.machine->in_doubt();
-    EXPECT_TRUE(CheckRowsOf(shard).ok()) << CheckRowsOf(shard);
+    EXPECT_TRUE(shard.CheckRows().ok()) << shard.CheckRows();
+    // They empty the account log, whose records take the place of rows.
+    for (int i = 0; i < 4; ++i) shard.CheckpointNow();
     for (auto& [key, value] : shard.engine.rows(Table::kState)) {
       if (key[4] != 2) continue;
       absl::StatusOr<StoredAccount> stored = AccountCache::DecodeRow(value);
@@ -394,7 +388,7 @@ TEST(Checkpoint, RowsAreTheStateThatTheirHeadNames) {
       WritePostingChain(out, stored->chain);
       break;
     }
-    EXPECT_EQ(CheckRowsOf(shard).code(), absl::StatusCode::kDataLoss);
+    EXPECT_EQ(shard.CheckRows().code(), absl::StatusCode::kDataLoss);
   }
   EXPECT_GT(in_doubt, 0u);
 }
