@@ -31,6 +31,7 @@ SECTIONS = {
                      picture=("scale.svg", "CPU time of the busiest event loop per transfer")),
     "holds": Section("compare --rounds 2 --seconds 5 --only paxledger,postgresql,tigerbeetle --loads held", "--rounds 1 --seconds 1", 2,
                      peers=("PostgreSQL", "TigerBeetle")),
+    "instructions": Section("instructions", "--commands 8000", 5),
     "spread": Section(f"compare --spread --rounds 2 --seconds 3 --only paxledger,tigerbeetle {BATCHES}", "--rounds 1 --seconds 1", 3,
                       peers=("TigerBeetle",)),
     "million": Section(f"compare --accounts 10000,1000000 --memory-mib 1024 --rounds 1 --seconds 12 --only paxledger {BATCHES}",
