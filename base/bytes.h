@@ -91,7 +91,7 @@ class ByteReader {
       Fail();
       return {};
     }
-    const std::string_view taken(in_.data(), n);
+    const std::string_view taken(in_.data(), n);  // NOLINT(bugprone-suspicious-stringview-data-usage)
     in_.remove_prefix(n);
     return taken;
   }

@@ -150,8 +150,9 @@ TEST(WavesOf, RefundsOfAnOrderAndOfItsCaptureKeepTheirOrder) {
 }
 
 TEST(SettingsWithEndOf, ReachEveryEndThatACalendarCanHave) {
-  const auto at = [](int64_t minutes) {
-    return SettingsWithEndOf(Date{20'000}, {.zone = "", .shifts = {{Date{0}, minutes * 60'000'000}}});
+  const auto at = [](int minutes) {
+    return SettingsWithEndOf(Date{20'000},
+                             {.zone = "", .shifts = {{Date{0}, minutes * int64_t{60'000'000}}}});
   };
   EXPECT_EQ(at(-26 * 60), R"({"time_zone":"Etc/GMT-14","day_ends":"12:00"})");
   EXPECT_EQ(at(-13 * 60), R"({"time_zone":"Etc/GMT-14","day_ends":"01:00"})");

@@ -33,7 +33,8 @@ TEST(ByteCursor, WritesAndReadsVarintsOfEveryLength) {
         EXPECT_EQ(in.Varint(), value);
         EXPECT_TRUE(in.ok() && in.remaining() == rest.size());
         // One more byte of zero would be a second encoding.
-        std::string longer = expected + '\0' + rest;
+        std::string longer = expected;
+        longer.append(1, '\0').append(rest);
         longer[expected.size() - 1] = static_cast<char>(expected.back() | 0x80);
         ByteReader rejected(longer);
         rejected.Varint();

@@ -1,5 +1,7 @@
 #include "txn/shard/pending/key_set.h"
 
+#include "base/bytes.h"
+
 namespace paxledger {
 
 void StoredKeySet::Apply(Change change, std::initializer_list<std::string_view> parts) {
