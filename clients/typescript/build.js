@@ -10,7 +10,7 @@ import { execPath } from "node:process";
 const require = createRequire(import.meta.url);
 
 function tsc(...options) {
-  execFileSync(execPath, [require.resolve("typescript/bin/tsc"), ...options], { stdio: "inherit" });
+  execFileSync(execPath, ["node_modules/@typescript/native/bin/tsc", ...options], { stdio: "inherit" });
 }
 
 tsc("--outDir", "dist/esm", "--declarationDir", "dist/cjs");

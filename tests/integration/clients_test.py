@@ -359,11 +359,9 @@ class ClientsTest(unittest.TestCase):
                 with Door([POSTED], NOT_YET, str(folder / "node"), [], []) as ours, Door([POSTED], NOT_YET, str(folder / "printer"), [], []) as other:
                     return [self.pay_at(example, cluster, door.server_port, ["alice bob 1"], limit)[0] for door, limit in ((ours, 30), (other, 1))]
 
-            node = tuple(map(int, run(ROOT, "node", "--print", "process.versions.node").split(".")))
-            node_needs_root = not (node >= (22, 9) or (20, 18) <= node < (21,))
             for language, result in {language: pool.submit(outcomes, example) for language, example in programs.items()}.items():
                 with self.subTest(language):
-                    self.assertEqual(result.result(), ["not_done" if language == "TypeScript" and node_needs_root else "posted", "not_done"])
+                    self.assertEqual(result.result(), ["posted", "not_done"])
 
     def test_a_door_shows_the_contract_to_anybody(self):
         with Cluster(shards=1) as cluster:

@@ -5,7 +5,7 @@ export interface ClientOptions {
   endpoints: readonly string[];
   /** An API key or an access token; or what gives one, which is asked before each attempt. */
   token?: string | (() => string | Promise<string>) | undefined;
-  /** The CA certificates to trust, as PEM. By default, those of Node. Before Node 20.18 and 22.9, they must include the root CA. */
+  /** The CA certificates to trust, as PEM. By default, those of Node. */
   ca?: string | Buffer | undefined;
   /** PEM: a client certificate, and its key. */
   certificate?: string | Buffer | undefined;

@@ -108,7 +108,7 @@ export async function finishSignIn(): Promise<SignOn & { hash: string }> {
     const refresh = tokens.refresh_token ? { issuer: provider.issuer, token: tokens.refresh_token } : undefined;
     return { accessToken: tokens.access_token, refresh, name, hash: attempt.hash };
   } catch (thrown) {
-    if (thrown instanceof oauth.AuthorizationResponseError || thrown instanceof oauth.ResponseBodyError) throw new Error(`The provider responded: ${thrown.error_description ?? thrown.error}`);
+    if (thrown instanceof oauth.AuthorizationResponseError || thrown instanceof oauth.ResponseBodyError) throw new Error(`The provider responded: ${thrown.error_description ?? thrown.error}`, { cause: thrown });
     throw thrown;
   }
 }

@@ -17,6 +17,7 @@ interface FieldProps extends Pick<InputHTMLAttributes, "placeholder" | "maxLengt
 
 export function Field({ label, onInput, hint, wrong, focused, type = "text", ...rest }: FieldProps) {
   const id = useId();
+  const kind = { type } as { [Type in typeof type]: { type: Type } }[typeof type]; // Preact has separate attributes for each type.
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     if (!focused) return;
@@ -26,7 +27,7 @@ export function Field({ label, onInput, hint, wrong, focused, type = "text", ...
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input {...rest} type={type} id={id} ref={input} autocomplete="off" aria-invalid={Boolean(wrong)} aria-describedby={`${id}-hint`} onInput={(event) => onInput(event.currentTarget.value)} />
+      <input {...rest} {...kind} id={id} ref={input} autocomplete="off" aria-invalid={Boolean(wrong)} aria-describedby={`${id}-hint`} onInput={(event) => onInput(event.currentTarget.value)} />
       <p id={`${id}-hint`} class={wrong ? "hint bad" : "hint"} aria-live="polite">
         {wrong || hint}
       </p>

@@ -16,9 +16,9 @@ export function axisOf(element: HTMLElement): uPlot.Axis {
 }
 
 /** Draws into the element that gets the returned ref. `options` is called again when the number of series changes. */
-export function usePlot(options: (element: HTMLElement) => uPlot.Options, data: uPlot.AlignedData, changes: unknown[]): RefObject<HTMLDivElement> {
+export function usePlot(options: (element: HTMLElement) => uPlot.Options, data: uPlot.AlignedData, changes: unknown[]): RefObject<HTMLDivElement | null> {
   const canvas = useRef<HTMLDivElement>(null);
-  const plot = useRef<uPlot>();
+  const plot = useRef<uPlot>(undefined);
   useLayoutEffect(() => {
     const element = canvas.current as HTMLDivElement;
     const made = (plot.current = new uPlot(options(element), data, element));
