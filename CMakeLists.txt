@@ -1,15 +1,17 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(paxledger VERSION 0.10.0 LANGUAGES C CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 option(PAXLEDGER_FUZZ "Build the fuzz targets" OFF)
 option(PAXLEDGER_WERROR "Treat warnings as errors" OFF)
 option(PAXLEDGER_PRECOMPILE "Parse third-party headers once for all sources" OFF)
 option(PAXLEDGER_UNITY "Compile groups of sources as one translation unit: faster from scratch, slower after an edit" OFF)
 set(PAXLEDGER_COLD_OPTIONS "" CACHE STRING "Compiler options that trade speed for compile time, for the groups of sources marked COLD")
+include(ops/cmake/compiler.cmake)
 
 find_package(absl REQUIRED CONFIG)
 find_package(OpenSSL 3.0 REQUIRED)
@@ -25,8 +27,7 @@ add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-ma
 add_library(paxledger_options INTERFACE)
 target_include_directories(paxledger_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_options(paxledger_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wnon-virtual-dtor
-  $<$<BOOL:${PAXLEDGER_WERROR}>:-Werror>)
+  -Wall -Wextra -Wpedantic -Wconversion -Wnon-virtual-dtor ${PAXLEDGER_COMPILER_WARNINGS} $<$<BOOL:${PAXLEDGER_WERROR}>:-Werror>)
 target_compile_definitions(paxledger_options INTERFACE BOOST_ASIO_NO_DEPRECATED OPENSSL_SUPPRESS_DEPRECATED)
 
 include(ops/cmake/targets.cmake)

@@ -25,7 +25,7 @@ class Lint(unittest.TestCase):
             shutil.copy(os.path.join(ROOT, path), os.path.join(self.root, path))
         self.write("base/old.cc", HEAD + FAULTY.format(name="Old"))
         self.write("tests/old.py", "import os\n")
-        command = {"directory": self.root, "file": os.path.join(self.root, "base/old.cc"), "command": "clang++-19 -std=c++20 -I. -c base/old.cc"}
+        command = {"directory": self.root, "file": os.path.join(self.root, "base/old.cc"), "command": "g++ -std=c++23 -I. -c base/old.cc"}
         self.write("build/compile_commands.json", json.dumps([command]))
         self.write(".gitignore", "/build/\n")
         self.git("init", "--quiet")
@@ -97,7 +97,7 @@ class Lint(unittest.TestCase):
 
     def test_a_source_of_a_unity_file_is_read_alone(self):
         unit = os.path.join(self.root, "build/unity/base_1.cc")
-        self.write("build/compile_commands.json", json.dumps([{"directory": self.root, "file": unit, "command": f"clang++-19 -std=c++20 -c {unit}"}]))
+        self.write("build/compile_commands.json", json.dumps([{"directory": self.root, "file": unit, "command": f"g++ -std=c++23 -c {unit}"}]))
         self.write("build/unity.txt", f"{unit};{self.root}/base/old.cc\n")
         self.write("base/old.cc", HEAD + FAULTY.format(name="Old") + FAULTY.format(name="New"))
         self.assertIn("old.cc:10:19: error: 'number' used after it was moved", self.lint()[1])

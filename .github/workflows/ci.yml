@@ -51,6 +51,10 @@ jobs:
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      - name: Install GCC, CMake and Node.js
+        run: |
+          ops/install-toolchain /opt/toolchain
+          echo /opt/toolchain/bin >>"$GITHUB_PATH"
       - uses: actions/cache@v4
         with:
           path: ${{ env.CCACHE_DIR }}

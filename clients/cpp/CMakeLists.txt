@@ -1,5 +1,5 @@
 # The example, against the installed library.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(pay CXX)
 find_package(paxledger 0.10 REQUIRED)
 add_executable(pay pay.cc)

@@ -115,11 +115,11 @@ void RestoreReplacedAccounts(const Transaction& transaction, const Transfer& tra
   const std::optional<PaidFor>& replaced = transfer.extras->paid_for;
   if (!replaced.has_value()) return;
   const bool undoes = TypeOfTransfer(transfer) == TransferType::kRefundReversal;
-  (undoes ? leg->credit : leg->debit) = {std::string(replaced->LedgerOr(transaction.ledger)),
-                                         replaced->account};
+  (undoes ? leg->credit : leg->debit) =
+      LedgerKey{std::string(replaced->LedgerOr(transaction.ledger)), replaced->account};
   if (replaced->recipient.empty()) return;
-  (undoes ? leg->debit : leg->credit) = {std::string(replaced->RecipientLedgerOr(transaction.ledger)),
-                                         replaced->recipient};
+  (undoes ? leg->debit : leg->credit) =
+      LedgerKey{std::string(replaced->RecipientLedgerOr(transaction.ledger)), replaced->recipient};
 }
 
 bool NeedsPayersOfOrder(const TransferRead& follow_up) {

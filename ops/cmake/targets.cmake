@@ -15,12 +15,12 @@ function(paxledger_precompile name)
   file(CONFIGURE OUTPUT ${name}.cc CONTENT "")
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cc)
   target_link_libraries(${name} PRIVATE paxledger_options ${ARG_LIBS})
-  target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp" ${ARG_OPTIONS})
+  target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>" ${ARG_OPTIONS})
   target_precompile_headers(${name} PRIVATE ${ARG_HEADERS})
   # A precompiled header holds the path of its build tree. So it is never cached itself, and ccache hashes this file in its place. The
   # headers in it are still hashed, as dependencies of each object.
   set_target_properties(${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
-  file(CONFIGURE OUTPUT CMakeFiles/${name}.dir/cmake_pch.hxx.pch.sum CONTENT "${ARG_OPTIONS} ${ARG_HEADERS}\n")
+  file(CONFIGURE OUTPUT CMakeFiles/${name}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum CONTENT "${ARG_OPTIONS} ${ARG_HEADERS}\n")
 endfunction()
 
 # paxledger_sources(TARGET [PLANTED|COLD] source... [GROUP [PLANTED|COLD] source...]...)

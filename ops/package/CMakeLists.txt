@@ -25,6 +25,9 @@ if(DPKG_QUERY)
 endif()
 
 install(TARGETS ledgerd ledgerctl ledger-bench RUNTIME COMPONENT server)
+# A server's own libstdc++ can be older than the compiler's. Linking it statically would leave Debian's C++ libraries with a second copy.
+set_target_properties(ledgerd ledgerctl ledger-bench PROPERTIES INSTALL_RPATH $ORIGIN/../lib/paxledger)
+install(FILES ${PAXLEDGER_LIBSTDCXX} DESTINATION lib/paxledger RENAME libstdc++.so.6 COMPONENT server)
 install(FILES ${texts}/ledgerd.8 DESTINATION ${CMAKE_INSTALL_MANDIR}/man8 COMPONENT server)
 install(FILES ${texts}/ledgerctl.1 ${texts}/ledger-bench.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT server)
 install(FILES ${texts}/ledgerctl.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME ledgerctl COMPONENT server)

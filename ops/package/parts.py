@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Lists the parts of our programs as SPDX 2.3 (JSON): each Debian package whose library a program loads, or whose headers went into it,
-and each package of npm that is in the console.
+the C++ standard library that the package includes, and each package of npm that is in the console.
 
 usage: parts.py --version VERSION PROGRAM... > paxledger.spdx.json
 """
@@ -52,6 +52,12 @@ def describe(package: str) -> dict[str, object]:
     }
 
 
+def standard_library(version: str) -> dict[str, object]:
+    return {"SPDXID": "SPDXRef-bundled-libstdcxx", "name": "libstdc++", "versionInfo": version, "supplier": "NOASSERTION",
+            "downloadLocation": "https://gcc.gnu.org/", "filesAnalyzed": False, "licenseConcluded": "NOASSERTION",
+            "licenseDeclared": "GPL-3.0-or-later WITH GCC-exception-3.1", "copyrightText": "NOASSERTION"}
+
+
 def console_parts() -> list[dict[str, object]]:
     with open(CONSOLE_LOCK, encoding="utf-8") as file:
         locked = json.load(file)["packages"]
@@ -76,6 +82,7 @@ def main() -> None:
     parser.add_argument("programs", nargs="+")
     options = parser.parse_args()
     parts = [describe(package) for package in sorted(packages_of(options.programs))] + console_parts()
+    parts.append(standard_library(run("g++", "-dumpfullversion").strip()))
     digest = hashlib.sha256(json.dumps(parts).encode()).hexdigest()
     own = {"SPDXID": "SPDXRef-paxledger", "name": "paxledger", "versionInfo": options.version, "supplier": "NOASSERTION",
            "downloadLocation": "NOASSERTION", "filesAnalyzed": False, "licenseConcluded": "Apache-2.0", "licenseDeclared": "Apache-2.0",

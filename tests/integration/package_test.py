@@ -119,7 +119,7 @@ class PackageTest(unittest.TestCase):
                 file.write(f"cmake_minimum_required(VERSION 3.25)\nproject(outside CXX)\n{finding}\n"
                            "add_executable(outside main.cc)\ntarget_link_libraries(outside PRIVATE paxledger::client)\n")
             build = os.path.join(folder, "build")
-            for command in (["cmake", "-S", folder, "-B", build, f"-DCMAKE_PREFIX_PATH={self.prefix}", "-DCMAKE_CXX_COMPILER=clang++-19"],
+            for command in (["cmake", "-S", folder, "-B", build, f"-DCMAKE_PREFIX_PATH={self.prefix}"],
                             ["cmake", "--build", build, "--target", "outside", "--parallel", "2"]):
                 done = subprocess.run(command, capture_output=True, text=True, check=False)
                 self.assertEqual(done.returncode, 0, done.stdout + done.stderr)

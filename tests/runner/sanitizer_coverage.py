@@ -37,9 +37,9 @@ def lines_run(build: str, programs: list[str], folder: str) -> Lines:
     profiles, merged = glob.glob(os.path.join(folder, "*.profraw")), os.path.join(folder, "merged.profdata")
     if not profiles:
         return frozenset()
-    subprocess.run(["llvm-profdata-19", "merge", "--sparse", "--output", merged, *profiles], check=True)
+    subprocess.run(["llvm-profdata-22", "merge", "--sparse", "--output", merged, *profiles], check=True)
     report = subprocess.check_output(
-        ["llvm-cov-19", "export", "--format=lcov", "--skip-functions", "--skip-branches", "--num-threads=1", "--instr-profile", merged,
+        ["llvm-cov-22", "export", "--format=lcov", "--skip-functions", "--skip-branches", "--num-threads=1", "--instr-profile", merged,
          "--compilation-dir", build, "--ignore-filename-regex", f"^(/usr/include|{ROOT}/(tests|build))/",
          *(f"--object={build}/bin/{program}" for program in programs)], text=True, stderr=subprocess.DEVNULL)
     path, found = "", set()

@@ -448,9 +448,9 @@ void CoreExplorer::Follow(const State& state, uint32_t replica, Event event) {
     std::ranges::set_union(state.messages, taken.messages, std::back_inserter(after.messages));
   }
   if (event.kind == EventKind::kPropose) after.spent.proposed |= static_cast<uint8_t>(1U << event.what);
-  after.spent.crashes += event.kind == EventKind::kCrash;
-  after.spent.reads += event.kind == EventKind::kRead;
-  after.spent.hand_overs += event.kind == EventKind::kHandOver;
+  if (event.kind == EventKind::kCrash) ++after.spent.crashes;
+  if (event.kind == EventKind::kRead) ++after.spent.reads;
+  if (event.kind == EventKind::kHandOver) ++after.spent.hand_overs;
   if (!taken.silent || event.kind == EventKind::kHandOver) {
     CoreFacts facts = facts_[state.facts];
     if (event.kind == EventKind::kHandOver) {

@@ -205,8 +205,10 @@ Task<HttpResponse> GetApproval(ApiContext& context, Call call) {
 Task<HttpResponse> DecideApproval(ApiContext& context, Call call) {
   if (call.body.empty()) call.body = "{}";
   Ruling ruling;
-  const auto read = call.route == RouteId::kApprove ? ReadRuling<ApproveBody> : ReadRuling<DeclineBody>;
-  if (std::optional<HttpResponse> invalid = read(context, call, &ruling)) co_return *std::move(invalid);
+  std::optional<HttpResponse> invalid = call.route == RouteId::kApprove
+                                            ? ReadRuling<ApproveBody>(context, call, &ruling)
+                                            : ReadRuling<DeclineBody>(context, call, &ruling);
+  if (invalid.has_value()) co_return *std::move(invalid);
   for (int i = 0; i < kTries; ++i) {
     std::optional<HttpResponse> response = co_await TryToDecide(context, call, ruling);
     if (!response.has_value()) continue;

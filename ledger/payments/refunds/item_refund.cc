@@ -13,7 +13,7 @@
 namespace paxledger {
 namespace {
 
-using Signed = __int128;
+__extension__ using Signed = __int128;
 using Amounts = std::vector<Signed>;  // by leg or by line
 
 // All amounts of an order together stay below this, so that no sum here overflows.

@@ -12,7 +12,7 @@ namespace paxledger {
 /// other. Shares no code with `ledger/` or `txn/`: what both agree on was written twice.
 class LedgerModel {
  public:
-  using Money = __int128;  // signed, so that a balance below zero needs no care
+  __extension__ using Money = __int128;  // signed, so that a balance below zero needs no care
 
   struct Account {
     std::string asset;

@@ -44,7 +44,7 @@ class Unity(unittest.TestCase):
         subprocess.run([sys.executable, UNITY, folder, folder / "unit.cc", "first.cc", "second.cc"], check=True)
         self.assertNotIn(str(folder), (folder / "unit.cc").read_text(), "another checkout must get the same text")
         for sources in (["first.cc", "second.cc"], ["unit.cc"]):
-            subprocess.run(["clang++-19", "-o", "program", *sources], cwd=folder, check=True)
+            subprocess.run(["g++", "-o", "program", *sources], cwd=folder, check=True)
             self.assertEqual(subprocess.run([folder / "program"], check=False).returncode, 3 + 40 + 4 + 100 + 5, sources)
 
 

@@ -105,6 +105,7 @@ TEST_F(CatchUpTest, ANodeFarBehindTakesASnapshotThenTheTailThenTheJournal) {
 }
 
 TEST_F(CatchUpTest, ASnapshotHasTheAccountsOfTheAccountLog) {
+  if (!IsActive(Feature::kAccountLog, TestLevel())) GTEST_SKIP();
   cluster_.edit_options = [](uint32_t, NodeOptions* options) { options->checkpoint_commands = 8; };
   Restart(1);
   Restart(2);
