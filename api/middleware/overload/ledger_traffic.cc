@@ -35,22 +35,24 @@ void LedgerTraffic::Tick(int64_t now_us) {
 }
 
 std::vector<LedgerLoad> LedgerTraffic::Busiest() const {
-  absl::flat_hash_map<std::string_view, Counts> sums;
+  std::vector<LedgerLoad> busiest;
   for (const Interval& interval : intervals_) {
     for (const auto& [ledger, counts] : interval) {
-      Counts& sum = sums[ledger];
-      sum.requests += counts.requests;
-      sum.rejected += counts.rejected;
+      Counts sum;
+      for (const Interval& each : intervals_) {
+        const auto found = each.find(ledger);
+        if (found == each.end()) continue;
+        sum.requests += found->second.requests;
+        sum.rejected += found->second.rejected;
+      }
+      const auto place = std::ranges::partition_point(busiest, [&](const LedgerLoad& one) {
+        return std::tie(sum.requests, one.ledger) < std::tie(one.requests, ledger);
+      });
+      if (place == busiest.end() ? busiest.size() == kBusiestMax : place->ledger == ledger) continue;
+      busiest.insert(place, {ledger, sum.requests, sum.rejected});
+      if (busiest.size() > kBusiestMax) busiest.pop_back();
     }
   }
-  std::vector<std::pair<std::string_view, Counts>> all(sums.begin(), sums.end());
-  const auto last = all.begin() + std::min<std::ptrdiff_t>(std::ssize(all), kBusiestMax);
-  std::partial_sort(all.begin(), last, all.end(), [](const auto& a, const auto& b) {
-    return std::tie(b.second.requests, a.first) < std::tie(a.second.requests, b.first);
-  });
-  std::vector<LedgerLoad> busiest;
-  for (auto one = all.begin(); one != last; ++one)
-    busiest.push_back({std::string(one->first), one->second.requests, one->second.rejected});
   return busiest;
 }
 
