@@ -134,9 +134,14 @@ DiskTrust::Host Replica::State::TrustHost() {
   host.missed = [this] {
     std::set<ReplicaId> missed;
     for (const ShardReplica& shard : shards) {
-      if (!shard.hosted() || shard.log->forgotten().through <= shard.log->chosen()) continue;
+      if (!shard.hosted()) continue;
+      // The last index that it waited for may have added a member. It then asks all members again (consensus.md rule 23).
+      const bool is_decided = shard.log->forgotten().through <= shard.log->chosen();
+      if (is_decided && (shard.log->vouched() || !shard.log->member())) continue;
       for (ReplicaId member : shard.members().members) {
-        if (!peers.HeardLately(member)) missed.insert(member);
+        if (peers.HeardLately(member)) continue;
+        if (is_decided) Mark("disk.misses_a_member_after_a_change");
+        missed.insert(member);
       }
     }
     return std::vector<ReplicaId>(missed.begin(), missed.end());
