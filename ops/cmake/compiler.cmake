@@ -33,6 +33,10 @@ endif()
 
 # Debian's Abseil includes <ciso646>, which has a #warning.
 add_compile_options(-Wno-cpp)
+# It also uses <cstdint> without including it. The precompiled header has it.
+if(NOT PAXLEDGER_PRECOMPILE)
+  add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:SHELL:-include cstdint>")
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(PAXLEDGER_COMPILER_WARNINGS -Wshadow -Wsign-conversion)
 else()

@@ -97,7 +97,7 @@ class ConsoleDoorTest(unittest.TestCase):
             done = subprocess.run([sys.executable, os.path.join(ROOT, "api", "console_to_cc.py"), ROOT, out],
                                   env={"PATH": out}, capture_output=True, text=True, check=True)
             self.assertIn("no console", done.stderr)
-            subprocess.run(["g++", "-std=c++23", "-fsyntax-only", "-Wall", "-Wpedantic", "-Werror", "-I", ROOT,
+            subprocess.run(["g++", "-std=c++23", "-fsyntax-only", "-Wall", "-Wpedantic", "-Werror", "-Wno-cpp", "-I", ROOT,
                             os.path.join(out, "console_files.cc")], check=True)
 
 

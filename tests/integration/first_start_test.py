@@ -10,6 +10,7 @@ import unittest
 from manual_pages import BIN, ROOT, isolation, make_checkout
 
 CMAKE = f"""#!/bin/bash
+[[ $1 != --version ]] || echo "cmake version 4.4.0"
 [[ $1 == --build ]] || exit 0
 echo "build ${{2##*/}} ${{*:6}}" >>calls
 [[ ! -e broken-${{2##*/}} ]] || exit 1
@@ -77,6 +78,14 @@ class FirstStart(unittest.TestCase):
         done = self.run_in_checkout("ops/install-packages", "build", path=":" + os.environ["PATH"])
         self.assertRegex(self.read("calls"), r"apt-get .* python3-httpx python3-xxhash ", done.stderr)
         self.assertIn("/clients/typescript: npm ci ", self.read("calls"))
+
+    def test_an_old_compiler_is_named_before_anything_is_installed(self):
+        (self.checkout / "tools/g++").write_text("#!/bin/sh\necho 12.2.0\n")
+        (self.checkout / "tools/g++").chmod(0o755)
+        shutil.copy(ROOT / "ops/install-packages", self.checkout / "ops")
+        done = self.run_in_checkout("ops/install-packages", "server", path=":" + os.environ["PATH"])
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertIn("GCC 16 or later is required, but PATH has 12.2.0", done.stderr)
 
     def test_a_drill_installs_python_and_builds_its_programs(self):
         for program in pathlib.Path("/usr/bin").iterdir():

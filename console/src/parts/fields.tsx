@@ -17,7 +17,7 @@ interface FieldProps extends Pick<InputHTMLAttributes, "placeholder" | "maxLengt
 
 export function Field({ label, onInput, hint, wrong, focused, type = "text", ...rest }: FieldProps) {
   const id = useId();
-  const kind = { type } as { [Type in typeof type]: { type: Type } }[typeof type]; // Preact has separate attributes for each type.
+  const kind: { [Type in typeof type]: { type: Type } }[typeof type] = { type }; // Preact has separate attributes for each type.
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     if (!focused) return;

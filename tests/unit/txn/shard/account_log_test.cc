@@ -138,6 +138,9 @@ class AccountLogTest : public testing::Test {
  protected:
   AccountLogTest() { Marks::Install(&marks); }
   ~AccountLogTest() override { Marks::Install(nullptr); }
+  void SetUp() override {
+    if (!IsActive(Feature::kAccountLog, TestLevel())) GTEST_SKIP();
+  }
 
   Marks marks{1};
   Metrics metrics;

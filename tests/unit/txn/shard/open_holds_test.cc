@@ -48,6 +48,7 @@ void OpenAndHold(TestShard& shard, int holds) {
 }
 
 TEST(OpenHolds, AreHeldAndCapturedWithoutReadingTheDisk) {
+  if (!IsActive(Feature::kAccountLog, TestLevel())) GTEST_SKIP();
   TestShard shard;
   OpenAndHold(shard, 1);
   shard.CheckpointNow();
