@@ -221,6 +221,16 @@ class Advices(Bank):
             self.ask(outcome, "POST", "/transactions/through/capture", body, "cards")
         self.assertEqual(self.balance(), (0, 0))
 
+    def test_an_item_of_an_order_authorises_only_the_net_of_each_account(self):
+        self.ask(200, "PUT", "/approval-rules", {"amounts": {"EUR/2": "1000"}})
+        onward = {"debit_account": "c:1", "credit_account": "fees", "name": "onward", "share": {"of": "small", "amount": "9000"}}
+        self.ask(201, "POST", "/transactions", {"id": "through", "pending": True, "customer": {"pays": ["large", "small"]}, "transfers": [
+            pay(9000, "nostro", "c:1", name="large"), pay(100, "nostro", name="small"), onward]})
+        body = {"id": "part", "advice": True, "only": ["small"], "amount": "100"}
+        self.ask("approval_needed", "POST", "/transactions/through/capture", body, "cards")
+        self.ask(201, "POST", "/transactions/through/capture", {"id": "whole", "advice": True, "amount": "9100"}, "cards")
+        self.assertEqual(self.balance(), (0, 0))
+
     def test_the_audit_report_counts_advices_apart_from_forced_transfers(self):
         self.post(201, pay(5, id="chargeback", force=True))
         self.batch("transfers", [pay(1, advice=True)] * 3)

@@ -30,8 +30,9 @@ ApprovalPolicy::Result JudgeFollowUp(ApiContext& context, const Call& call, Foll
   if (!parsed.errors.empty() || SettleId(call, &request.id).has_value() ||
       (request.needs_id() && request.id.empty()) || !names_payment)
     return NeedsNoApproval();
-  // A capture by leg can take more from an account than the net of its order.
-  const bool may_force = request.may_force_amount() || (request.force && !request.amounts.empty());
+  // A part of an order can take more from an account than the net of the whole.
+  const bool may_force =
+      request.may_force_amount() || (request.force && route.of == FollowUpOf::kTransaction);
   if (RefuseBeyondRights(request, call).has_value() || (route.kind != TransferKind::kReverse && !may_force))
     return NeedsNoApproval();
   CompleteFollowUp(context, call, &request);
