@@ -95,8 +95,9 @@ struct FleetView {
   NodeEntry self;
   Directory directory;
   Settings settings;
-  bool is_closed =
-      false;  // by access.closed, which also holds for a node that runs with the default settings
+  // By access.closed and timers.paused, which also hold for a node that runs with the default settings.
+  bool is_closed = false;
+  bool timers_paused = false;
 };
 
 }  // namespace paxledger

@@ -78,7 +78,8 @@ void NodeFleet::Show() {
   };
   view->is_closed = is_on(Setting::kAccessClosed, kAccessClosedName);
   node_.ports().metrics->gauge("paxledger_access_closed").Set(view->is_closed ? 1 : 0);
-  node_.set_timers_paused(is_on(Setting::kTimersPaused, kTimersPausedName));
+  view->timers_paused = is_on(Setting::kTimersPaused, kTimersPausedName);
+  node_.set_timers_paused(view->timers_paused);
   node_.ports().metrics->gauge("paxledger_timers_paused").Set(node_.timers_paused() ? 1 : 0);
   node_.replica().Spare(options.default_settings ? std::set<ReplicaId>() : CordonedNodes(view->directory));
   std::lock_guard lock(mutex_);

@@ -154,7 +154,7 @@ Task<int64_t> LedgerEraser::RunOnce() {
 
 bool LedgerEraser::MayErase(const StoredStatus& stored) {
   // A restored cluster starts paused. Its deletion may have been undone after the restore point.
-  if (node_.fleet()->settings.Of(Setting::kTimersPaused) != 0) return false;
+  if (node_.fleet()->timers_paused) return false;
   if (node_.clock().WallMicros() < stored.status.erase_at_us) return false;
   if (stored.status.cleanup != Cleanup::kErasing) return true;
   const int64_t now_us = node_.clock().MonotonicMicros();

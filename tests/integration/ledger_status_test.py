@@ -332,6 +332,9 @@ class Deletion(StatusCase):
         before = len(subject_keys(self.cluster.folder))
         self.suspend()
         self.cluster.ledgerctl("cluster", "set", "timers.paused=on", "--at-once")
+        self.cluster.stop("dc3")
+        self.cluster.start("dc3", entry="run --default-settings")  # which does not end the pause
+        self.cluster.wait_ready()
         erase_at = datetime.datetime.fromisoformat(self.expect(200, "DELETE", SHOP)["erase_at"])
         time.sleep(max(0, erase_at.timestamp() + 3 - time.time()))  # some rounds of the worker that would erase
         self.expect(200, "PUT", SHOP + "/status", {"status": "suspended", "undelete": True})
