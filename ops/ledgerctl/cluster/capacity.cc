@@ -46,8 +46,8 @@ constexpr double kReadBytesPerPeer = 124;
 constexpr double kQuestionBytes = 250;
 // From each node to each other node.
 constexpr double kHeartbeatS = limits::kHeartbeatUs / 2e6;  // a heartbeat follows this much silence
-constexpr double kAcceptedHeartbeatsPerSecond = 5;          // on the connection that the peer dialled
-constexpr double kNoticesPerSecond = 2;                     // each lists all shards of its sender
+constexpr double kStandbyHeartbeatsPerSecond = 1e6 / limits::kHeartbeatUs;  // on the other connection
+constexpr double kNoticesPerSecond = 2;  // each lists all shards of its sender
 constexpr double kEmptyFrameBytes = 46;
 constexpr double kNoticeBytesPerShard = 28;
 
@@ -115,8 +115,8 @@ double LoopUs(const Demand& demand, const UnitCosts& costs, const Layout& layout
 
 /// Per second, from a node to one peer to which it also sends `messages` at random times.
 double IdleFrames(double messages) {
-  return std::exp(-(messages + kNoticesPerSecond) * kHeartbeatS) / kHeartbeatS +
-         kAcceptedHeartbeatsPerSecond + kNoticesPerSecond;
+  return std::exp(-(messages + kNoticesPerSecond) * kHeartbeatS) / kHeartbeatS + kStandbyHeartbeatsPerSecond +
+         kNoticesPerSecond;
 }
 
 double IdleUs(const UnitCosts& costs, const Layout& layout, double messages_per_link = 0) {
