@@ -20,8 +20,8 @@ struct RowMark {
   static constexpr size_t kBytes = 29;
   uint64_t kin = 0, says = 0;
   uint32_t day = 0;
-  uint32_t number = 0;  // which of the equal ones it is; of a row of this file, its line
-  uint32_t balance = 0;
+  uint32_t number = 0;   // which of the equal ones it is; of a row of this file, its line
+  uint32_t trait = 0;    // see TraitOf
   bool by_bank = false;  // its kin is not its own day and amount, but the bank's id or its batch
 
   std::string Encode() const {
@@ -31,7 +31,7 @@ struct RowMark {
     out.U64(says);
     out.U32(day);
     out.U32(number);
-    out.U32(balance);
+    out.U32(trait);
     out.U8(by_bank);
     return bytes;
   }
@@ -41,9 +41,15 @@ struct RowMark {
   }
 };
 
+/// What tells a row from an equal one: the balance after it, or else a time that its id leaves out. 0: nothing does.
+uint32_t TraitOf(const Payment& payment) {
+  if (payment.balance != 0 || payment.time_form != TimeForm::kOther) return payment.balance;
+  return ReadBigEndian32(Sha256(Cat(payment.at_us)).view());
+}
+
 std::vector<RowMark> MarksOf(const Payment& payment, uint64_t number) {
   std::vector<RowMark> marks = {{payment.kin, payment.says, static_cast<uint32_t>(payment.day),
-                                 static_cast<uint32_t>(number), payment.balance}};
+                                 static_cast<uint32_t>(number), TraitOf(payment)}};
   for (const uint64_t kin : {payment.bank, payment.batch}) {
     if (kin != 0) marks.push_back({kin, payment.says, marks[0].day, marks[0].number, 0, true});
   }
@@ -107,6 +113,41 @@ bool HasComposedIds(const File& file) {
          });
 }
 
+/// Numbers equal rows. Each keeps the number that an earlier import gave it, if its trait shows which that was, because equal rows with
+/// different times are different transfers. The others get the free numbers in the order of the file.
+class RowNumbers {
+ public:
+  void AddRow(const RowMark& row) {
+    if (row.trait != 0) ++traits_[{row.says, row.trait}].unnumbered;
+  }
+  bool HasRowLike(const RowMark& earlier) const { return traits_.contains({earlier.says, earlier.trait}); }
+  /// Its number is at most the count of the equal rows.
+  void AddEarlier(const RowMark& earlier) {
+    const auto found = traits_.find({earlier.says, earlier.trait});
+    if (found == traits_.end() || found->second.unnumbered == 0) return;
+    if (!kept_.emplace(earlier.says, earlier.number).second) return;
+    --found->second.unnumbered;
+    found->second.numbers.push_back(earlier.number);
+  }
+  /// `last_free`: the highest free number that one of the equal rows has got.
+  uint32_t Take(const RowMark& row, uint32_t* last_free) {
+    const auto found = traits_.find({row.says, row.trait});
+    if (found != traits_.end() && found->second.taken < found->second.numbers.size())
+      return found->second.numbers[found->second.taken++];
+    while (kept_.contains({row.says, ++*last_free})) continue;
+    return *last_free;
+  }
+
+ private:
+  struct Rows {
+    uint32_t unnumbered = 0;
+    uint32_t taken = 0;
+    std::vector<uint32_t> numbers;
+  };
+  absl::flat_hash_map<std::pair<uint64_t, uint32_t>, Rows> traits_;
+  absl::flat_hash_set<std::pair<uint64_t, uint32_t>> kept_;
+};
+
 void SetAside(Payment* payment, Standing standing, std::string_view cause, std::string_view why) {
   payment->standing = standing;
   payment->cause = cause;
@@ -121,7 +162,7 @@ struct PaymentList::Verdict {
   uint32_t first_line = 0;  // of the equal ones
   uint32_t rival_line = 0;  // of one of its kin that says something else
   uint32_t kin_gone = 0;    // rows of its kin that earlier imports had, and this file has not
-  uint32_t moved = 0;       // 1: the earlier ones all had other balances
+  uint32_t moved = 0;       // 1: the earlier ones all had other traits
 };
 
 PaymentList::PaymentList(const File& file)
@@ -179,30 +220,30 @@ void PaymentList::Forget() {
 
 void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
   struct Equals {
-    uint32_t now = 0, earlier = 0, first_line = 0, seen = 0;
-    bool had_balance = false, same_balance = false;
+    uint32_t now = 0, earlier = 0, first_line = 0, last_free = 0;
+    bool had_trait = false, same_trait = false;
   };
   struct Kin {
     uint32_t first_line = 0, other_line = 0, gone = 0, fresh = 0, day = 0;
   };
   absl::flat_hash_map<std::pair<uint64_t, uint64_t>, Equals> equals;
   absl::flat_hash_map<uint64_t, Kin> kins;
-  absl::flat_hash_set<std::pair<uint64_t, uint32_t>> balances;
+  RowNumbers numbers;
   ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
     Equals& same = equals[{mark.kin, mark.says}];
     Kin& kin = kins[mark.kin];
-    if (mark.balance != 0) balances.emplace(mark.says, mark.balance);
+    numbers.AddRow(mark);
     if (same.now++ == 0)
       same.first_line = (kin.first_line == 0 ? kin.first_line : kin.other_line) = mark.number;
   });
   ForMarks(recalled_.Reader(bucket), [&](const RowMark& mark) {
     const auto same = equals.find({mark.kin, mark.says});
     if (same != equals.end()) same->second.earlier = std::max(same->second.earlier, mark.number);
-    if (same != equals.end() && mark.balance != 0) {
-      same->second.had_balance = true;
-      same->second.same_balance |= balances.contains({mark.says, mark.balance});
+    if (same != equals.end() && mark.trait != 0) {
+      same->second.had_trait = true;
+      same->second.same_trait |= numbers.HasRowLike(mark);
     }
-    if (same != equals.end() && mark.number <= same->second.now) return;
+    if (same != equals.end() && mark.number <= same->second.now) return numbers.AddEarlier(mark);
     if (const auto kin = kins.find(mark.kin); kin != kins.end()) {
       ++kin->second.gone;
       kin->second.day = mark.by_bank ? UINT32_MAX : mark.day;
@@ -213,11 +254,13 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
   ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
     Equals& same = equals[{mark.kin, mark.says}];
     Kin& kin = kins[mark.kin];
-    kin.fresh += same.seen >= same.earlier;
+    // The marks of its bank id and of its batch are counted apart.
+    const uint32_t count = mark.by_bank ? ++same.last_free : numbers.Take(mark, &same.last_free);
+    kin.fresh += count > same.earlier;
     const uint32_t rival = kin.first_line == same.first_line ? kin.other_line : kin.first_line;
-    const uint32_t moved = same.had_balance && mark.balance != 0 && !same.same_balance;
+    const uint32_t moved = same.had_trait && mark.trait != 0 && !same.same_trait;
     std::string verdict;
-    for (uint32_t number : {++same.seen, same.earlier, same.first_line, rival, kin.gone, moved})
+    for (uint32_t number : {count, same.earlier, same.first_line, rival, kin.gone, moved})
       ByteWriter(&verdict).U32(number);
     verdicts->Add(mark.kin, verdict);
   });

@@ -204,6 +204,13 @@ bool RowReader::MovesBalance(const Row& row, const Number& amount) const {
          *row.balance == *balance_above_ - change_above_;
 }
 
+bool RowReader::StandsForAccount(const std::string& word, const Row& row) const {
+  const auto has_word = [&](size_t column) { return row.record.cells[column] == word; };
+  return file_.purpose == Purpose::kAccounts &&
+         std::ranges::any_of(file_.roles[kCredit].columns(), has_word) && SpeaksOfTotal(word) &&
+         NamesTotalOfRows(word) && (!HasDigit(word) || Holds(word, " "));
+}
+
 // The word alone proves nothing: TOTAL sells petrol.
 bool RowReader::IsNoTotal(Row* row) const {
   const Record& record = row->record;
@@ -228,7 +235,8 @@ bool RowReader::IsNoTotal(Row* row) const {
   if (has_day && !IsJustSummary(*word) &&
       (MovesBalance(*row, amount) || (has_reference && summary == Summary::kTotal && amount.sign() != 0)))
     return true;
-  const bool bare = !has_id && !has_day && (gaps || !id.empty() || !file_.roles[kDate].columns().empty());
+  const bool bare = StandsForAccount(*word, *row) ||
+                    (!has_id && !has_day && (gaps || !id.empty() || !file_.roles[kDate].columns().empty()));
   const bool in_its_place =
       summary == Summary::kBalanceOfADay || all_.rows == 0 || row->position >= file_.last_amount_at;
   if (summary != Summary::kTotal &&

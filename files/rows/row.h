@@ -101,6 +101,8 @@ class RowReader {
   bool IsNoFooter(Row* row);
   bool SkipTableOfTotals(Row* row) const;
   bool IsRow(Row* row);
+  /// Whether a file of balances has a word such as "Total" in place of the row's account.
+  bool StandsForAccount(const std::string& word, const Row& row) const;
   bool IsNoTotal(Row* row) const;
   bool IsNoTotalInOtherColumn(Row* row) const;
   bool IsNoListedSummary(Row* row) const;

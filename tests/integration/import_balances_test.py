@@ -94,11 +94,18 @@ class Tables(unittest.TestCase):
                                   ("account,balance\n1,3.00\n1,4.00\n", (), "more than one row"),
                                   ("account,balance\n1,3.00\n2,\n", (), "the amount is empty"),
                                   ("account,balance,name\n1,3.00,a\n2,4.00,b\n,9.00,Total\n", (), "9.00"),
+                                  ("account,balance\n1,3.00\n2,4.00\nTotal,9.00\n", (), "9.00"),
+                                  ("account,balance\nTOTAL,9.00\n1,3.00\n2,4.00\n", (), "9.00"),
                                   ("account,balance,day\n1,3.00,x\n", ("--take", "day=2020-01-15"), "this file has too"),
                                   ("account,balance\n1,3.00\n", ("--unmarked", "debit"), "into debts")):
             with self.subTest(text):
                 self.assertIn(said, self.move_in(text, *flags, code=2))
         self.assertEqual(self.balances(), {})
+
+    def test_a_total_is_no_account_although_rows_are_left_out(self) -> None:
+        self.move_in("account,balance,state\nsum1,3.00,open\n2,4.00,closed\nTotal,7.00,\n", "--accounts-mapping", self.file("skip = state=closed", "mapping"),
+                     rows="")
+        self.assertEqual(self.balances(), {"c:sum1": 300, "world": -300})
 
     def test_a_debt_is_booked_as_a_debit(self) -> None:
         self.open("c:2", limit=LIMITED)
@@ -119,6 +126,14 @@ class Tables(unittest.TestCase):
         self.ctl("period", "close", "2020-01-14")
         self.move_in("account,balance\n1,500\n")
         self.assertEqual(self.call("GET", "/transfers/fund-c:1")["effective_date"], "2020-01-15")
+
+    def test_a_closed_fund_date_uses_up_no_id(self) -> None:
+        self.move_in("account,balance\n1,500\n", "--fund-date", "2020-01-10")
+        self.ctl("period", "close", "2020-01-14")
+        self.move_in("account,balance\n1,500\n", "--fund-date", "2020-01-10")
+        self.assertIn("period_closed", self.move_in("account,balance\n2,7\n", "--fund-date", "2020-01-10", code=1))
+        self.move_in("account,balance\n2,7\n", "--fund-date", "2020-01-15")
+        self.assertEqual(self.balances()["world"], -50700)
 
     def test_compare_finds_turnover_and_holds(self) -> None:
         self.open("bank", "c:1", "c:2")
@@ -149,10 +164,21 @@ class Tables(unittest.TestCase):
         self.open("c:1")
         self.open("c:2", normal_side="debit")
         self.pay("c:2", "c:1", 300)
-        flags = ("--amount", "{balance}", "--direction", "{dr_cr}")
-        self.assertIn("--direction", self.compare("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags[:2], code=2))
-        self.assertEqual(len(self.differences("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags)), 2)
-        self.assertIn("2 balances agree", self.compare("account,balance,dr_cr\n1,3.00,CR\n2,3.00,DR\n", *flags))
+        for figure, agreement in (("--amount", "2 balances agree"), ("--available", "2 figures agree")):
+            flags = (figure, "{balance}", "--direction", "{dr_cr}")
+            self.assertIn("--direction", self.compare("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags[:2], code=2))
+            self.assertEqual(len(self.differences("account,balance,dr_cr\n1,3.00,DR\n2,3.00,CR\n", *flags)), 2)
+            self.assertIn(agreement, self.compare("account,balance,dr_cr\n1,3.00,CR\n2,3.00,DR\n", *flags))
+
+    def test_equal_rows_with_other_times_keep_their_ids_in_any_order(self) -> None:
+        self.cluster.ledgerctl("ledger", "set", self.ledger, "--time-zone", "Europe/Berlin", "--day-ends", "17:00")
+        self.open("a", "b")
+        for hours, new in (((12,), 1), ((18, 12), 1), ((9, 12, 12, 18), 2), ((18, 12, 9, 12), 0)):
+            rows = "".join(f",31.03.2025 {hour:02}:30:00 CEST,a,b,5\n" for hour in hours)
+            result = self.ctl("import", self.file(HEADER + rows), *ROWS, "--json")
+            self.assertEqual(result["accepted"] - result["already_there"], new)
+        lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
+        self.assertCountEqual([line["date"] for line in lines], 3 * ["2025-03-31"] + ["2025-04-01"])
 
     def test_rows_that_were_booked_without_their_time_replay(self) -> None:
         self.cluster.ledgerctl("ledger", "set", self.ledger, "--time-zone", "Europe/Berlin", "--day-ends", "17:00")

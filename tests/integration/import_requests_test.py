@@ -98,6 +98,11 @@ class RequestImport(unittest.TestCase):
         self.send([account("c:2"), transfer("more", "bank", "c:1", 100), *rejected])
         self.assertEqual(self.balances(), {"bank": -82, "c:1": 81, "c:2": 1})
 
+    def test_a_spending_limit_on_credits_leaves_the_id_free(self) -> None:
+        self.send([account("bank"), account("cash", normal_side="debit", spending={"month": "100"}),
+                   transfer("first", "bank", "cash", 60), transfer("second", "bank", "cash", 60)], code=5)
+        self.get("transfers/second", 404)
+
     def test_a_long_history_leaves_declined_ids_free_too(self) -> None:
         """From 1,000 payments on, most advices get no dry run of their own."""
         self.send([account("a"), account("b"), account("gone", status="closed"), account("dollars", asset="USD/2")])

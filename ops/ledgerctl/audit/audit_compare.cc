@@ -292,21 +292,23 @@ class Comparison {
   boost::json::array differences_;
 };
 
-/// `mapping` describes the balance. The columns that give its sign say nothing about the other figures.
+/// `mapping` describes the balance, or the available balance if it has no amount. The columns that give its sign say nothing about the
+/// other figures.
 absl::StatusOr<files::Mapping> MappingOfFigure(const Arguments& arguments, files::Mapping mapping,
                                                Figure figure) {
-  if (figure == kBalanceFigure) {
+  absl::Status set;
+  if (figure == kBalanceFigure || (figure == kAvailableFigure && !mapping.Has("amount"))) {
     std::string ignored(mapping.Get("ignore"));
     for (const Figure other : {kDebitsFigure, kCreditsFigure, kAvailableFigure}) {
       for (const std::string& column : files::Template::Names(arguments.Get(kFigureNames[other])))
         ignored += files::Cat(ignored.empty() ? "" : ",", column);
     }
-    const absl::Status set = ignored.empty() ? absl::OkStatus() : mapping.Set("ignore", ignored);
-    return set.ok() ? absl::StatusOr<files::Mapping>(mapping) : set;
+    if (!ignored.empty()) set = mapping.Set("ignore", ignored);
+  } else {
+    for (const char* option : {"amount", "amount-out", "direction", "unmarked"}) mapping.Forget(option);
+    for (const char* option : {"amount-out", "direction"}) mapping.Propose(option, "");
   }
-  for (const char* option : {"amount", "amount-out", "direction", "unmarked"}) mapping.Forget(option);
-  for (const char* option : {"amount-out", "direction"}) mapping.Propose(option, "");
-  const absl::Status set = mapping.Set("amount", arguments.Get(kFigureNames[figure]));
+  if (figure != kBalanceFigure) set.Update(mapping.Set("amount", arguments.Get(kFigureNames[figure])));
   return set.ok() ? absl::StatusOr<files::Mapping>(mapping) : set;
 }
 

@@ -37,6 +37,8 @@ struct BatchWork {
   absl::AnyInvocable<void(uint64_t retried)> on_tick;
 };
 
+inline constexpr size_t kTrialBatch = 1000;  // the most items that one request can try
+
 struct BatchLimits {
   size_t clients = 4;   // requests under way at once
   size_t batch = 1000;  // items in one; 1: each alone, without the batch call

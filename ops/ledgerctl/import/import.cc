@@ -37,7 +37,7 @@ uint64_t ImportResult::refused_total() const {
 }
 
 /// Accounts and fundings: each must end well, or the rows would mean something else than the user said.
-absl::Status Import::RunSetup(std::string what, BatchWork work) {
+absl::Status Import::RunSetup(std::string what, BatchWork work, Effect effect) {
   Progress progress(what, work.items);
   Complaints unknown;
   uint64_t done = 0;
@@ -53,6 +53,7 @@ absl::Status Import::RunSetup(std::string what, BatchWork work) {
   BatchLimits limits = limits_;
   limits.batch =
       std::max<size_t>(limits.batch, 2);  // a list is set up in batches even where rows go one by one
+  if (effect == Effect::kTry) limits.batch = std::min(limits.batch, kTrialBatch);
   BatchSender sender(client_, std::move(work), limits);
   absl::Status status = sender.Run();
   if (status.ok() && unknown.count() > 0) {
@@ -147,7 +148,7 @@ TransferFields Import::TransferOf(const ImportPlan::Funding& funding, std::strin
 
 /// A decline would use up the ids of the fundings, so a trial looks for a closed period first.
 std::string Import::OpenFundingDay() {
-  if (!options_.picks_fund_date || options_.fund_date.empty()) return options_.fund_date;
+  if (options_.fund_date.empty()) return "";
   TransferFields trial = TransferOf(plan_.fundings.front(), options_.fund_date);
   trial.id = "trial-of-fund-date";
   ClientRequest request{
@@ -165,11 +166,11 @@ std::string Import::BookedDayOf(const ImportPlan::Funding& funding) {
   return booked.ok() ? JsonText(*booked, "effective_date") : "";
 }
 
-absl::Status Import::SendFundings(const std::string& day, std::vector<uint32_t>* unfunded) {
+absl::Status Import::SendFundings(const std::string& day, Effect effect, std::vector<uint32_t>* unfunded) {
   const std::vector<uint32_t> sent = std::exchange(*unfunded, {});
   Complaints refusals;
   BatchWork work;
-  work.single_path = absl::StrCat(path_, "/transfers");
+  work.single_path = absl::StrCat(path_, effect == Effect::kTry ? "/trials" : "/transfers");
   work.array = "transfers";
   work.items = sent.size();
   work.order = RowOrder::Free(sent.size());
@@ -185,7 +186,7 @@ absl::Status Import::SendFundings(const std::string& day, std::vector<uint32_t>*
       refusals.Add(plan_.fundings[sent[item]].id, transfer.code);
     }
   };
-  if (absl::Status status = RunSetup("funding", std::move(work)); !status.ok()) return status;
+  if (absl::Status status = RunSetup("funding", std::move(work), effect); !status.ok()) return status;
   if (refusals.count() == 0) return absl::OkStatus();
   return absl::FailedPreconditionError(
       absl::StrCat(refusals.count(), " accounts cannot be funded: ", refusals.text()));
@@ -195,10 +196,14 @@ absl::Status Import::Fund() {
   if (plan_.fundings.empty()) return absl::OkStatus();
   std::vector<uint32_t> unfunded(plan_.fundings.size());
   std::iota(unfunded.begin(), unfunded.end(), 0U);
+  const std::string open_day = OpenFundingDay();
+  std::string day = options_.picks_fund_date ? open_day : options_.fund_date;
+  // On a closed day, only replays can succeed. Trials find those, and leave the other ids free.
+  const Effect effect = day == open_day ? Effect::kBook : Effect::kTry;
   // An earlier import may have booked the same balances with another day, or with none. Its transfers then replay.
-  std::set<std::string> tried;
-  for (std::string day = OpenFundingDay(); tried.insert(day).second;) {
-    if (absl::Status status = SendFundings(day, &unfunded); !status.ok() || unfunded.empty()) return status;
+  for (std::set<std::string> tried; tried.insert(day).second;) {
+    if (absl::Status status = SendFundings(day, effect, &unfunded); !status.ok() || unfunded.empty())
+      return status;
     if (options_.picks_fund_date)
       day = tried.contains("") ? BookedDayOf(plan_.fundings[unfunded.front()]) : "";
   }

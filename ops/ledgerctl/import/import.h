@@ -48,15 +48,18 @@ class Import {
   const ImportResult& result() const { return result_; }
 
  private:
-  absl::Status RunSetup(std::string what, BatchWork work);
+  enum class Effect : uint8_t { kBook, kTry };
+
+  absl::Status RunSetup(std::string what, BatchWork work, Effect effect = Effect::kBook);
   /// Why an account that exists with other settings cannot be used as it is. Empty: it can.
   absl::StatusOr<std::string> ObstacleToKeeping(const std::string& id);
   TransferFields TransferOf(const ImportPlan::Funding& funding, std::string_view day) const;
+  /// The day of the fundings, or the first open day if a closed period has it.
   std::string OpenFundingDay();
   /// Empty: it has none, or the key may not read it.
   std::string BookedDayOf(const ImportPlan::Funding& funding);
   /// `unfunded`: positions in the plan. Those whose ids belong to other transfers remain.
-  absl::Status SendFundings(const std::string& day, std::vector<uint32_t>* unfunded);
+  absl::Status SendFundings(const std::string& day, Effect effect, std::vector<uint32_t>* unfunded);
 
   Client& client_;
   const std::string path_;

@@ -198,7 +198,6 @@ class Window {
     return SendBatches(items, tries_ ? kTrialBatch : run_.limits.batch, std::move(work));
   }
 
-  static constexpr size_t kTrialBatch = 1000;
   const ImportRun& run_;
   bool tries_;
   ImportTerms terms_;

@@ -406,8 +406,10 @@ class WindowRun {
       const boost::json::object account = ParseJsonObject(read.response).value_or(boost::json::object());
       const std::string limit(JsonText(account, "limit"));
       const std::set<AccountUse::Check>& checks = uses[read.line.id].checks;
-      if ((checks.contains(kDebit) && (limit.starts_with("debits_") || account.contains("spending"))) ||
-          (checks.contains(kCredit) && limit.starts_with("credits_")))
+      const AccountUse::Check spends = JsonText(account, "normal_side") == "debit" ? kCredit : kDebit;
+      if ((checks.contains(kDebit) && limit.starts_with("debits_")) ||
+          (checks.contains(kCredit) && limit.starts_with("credits_")) ||
+          (checks.contains(spends) && account.contains("spending")))
         limited.insert(read.line.id);
     }
     return limited;
