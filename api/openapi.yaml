@@ -116,7 +116,7 @@ x-limits:
   request_timeout_min_us: {value: 50000, description: Shortest timeout in `Request-Timeout-Ms` (400)}
   request_timeout_max_us: {value: 60000000, description: Longest timeout in `Request-Timeout-Ms` (400)}
   connections_max: {value: 16384, description: "Client connections per node, by default. Fewer if the limit of open files is low (503)"}
-  requests_in_flight_max: {value: 2048, description: "Requests in progress per node, by default. As many again can wait for a delayed sandbox response (429)"}
+  requests_in_flight_max: {value: 2048, description: "Requests in progress per node. As many again can wait for a delayed sandbox response (429)"}
   body_bytes_in_flight_max: {value: 268435456, description: Total size of the request bodies over 64 KiB that are in progress at one node (429)}
 x-http-headers:
   request:

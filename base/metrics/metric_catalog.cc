@@ -11,7 +11,7 @@ constexpr MetricSpec kMetrics[] = {
     {"access_unread_seconds", "seconds",
      "Time since this node last refreshed the keys stored in the cluster"},
     {"accounts_changed_total", "accounts", "Updates to the limits, status or metadata of accounts"},
-    {"accounts_memory_bytes", "bytes", "Memory used by cached accounts"},
+    {"accounts_memory_bytes", "bytes", "Memory used by cached accounts and open holds"},
     {"accounts_opened_total", "accounts", "Accounts created through this node"},
     {"api_key_changes_total", "changes", "Times that the keys in the node file changed"},
     {"api_key_next_end_seconds", "seconds", "Unix time at which the next API key expires. 0 if none does"},

@@ -61,7 +61,7 @@ Examples:
 
 Usage: ledgerctl audit decide ID book [flags]
 
-This posts the suggested transfers with your key, which needs `transfers:write`, and reconciles the open items again.
+This posts the suggested transfers with your key, which needs `transfers:post`, and reconciles the open items again.
 A fee is booked only once. If several transfers fit a line, --all skips it: check it, and name it in --lines.
 
 Examples:
