@@ -150,9 +150,9 @@ class RegisterChecker {
     if (!sheet_.state.has_balances || !unproven.empty()) {
       const int64_t day = unproven.empty() ? sheet_.state.until_day : unproven.last;
       proof.status = CheckResult::Status::kNotPossible;
-      proof.reason = Cat("no balance proof: ",
-                         checkable.balance && !unproven.empty() ? "the file of " + DayText(day) : "the file",
-                         " has no balance");
+      proof.reason = checkable.balance && !unproven.empty()
+                         ? Cat("no balance proof: the file of ", DayText(day), " has no balance")
+                         : Cat("no balance proof: the file has ", checkable.lack_of_balance());
       if (chains_.empty()) proof.reason = "no balance proof: the register has no statement";
       awaits_statement = chains_.empty() || (awaits_statement && !unproven.empty());
       if (!awaits_statement || claims_.options.through == 0 || chains_.empty() ||

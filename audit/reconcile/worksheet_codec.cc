@@ -30,7 +30,7 @@ auto ClaimsFieldsOf(Value& v) {
   } else if constexpr (std::is_same_v<Type, FileFault>) {
     return std::tie(v.check, v.message, v.other, v.is_only_strict);
   } else if constexpr (std::is_same_v<Type, files::CheckableClaims>) {
-    return std::tie(v.account, v.rows, v.balance, v.has_earlier_balance);
+    return std::tie(v.account, v.rows, v.balance, v.has_earlier_balance, v.has_unusable_balance);
   } else if constexpr (std::is_same_v<Type, FileRecord>) {
     return std::tie(v.file, v.token, v.id, v.chain, v.has_period, v.statements, v.faults, v.checkable);
   } else if constexpr (std::is_same_v<Type, files::CheckResult>) {

@@ -297,10 +297,13 @@ std::vector<CheckResult> PossibleChecks(const CheckableClaims& claims) {
                        obstacle.empty() ? CheckResult::Status::kPassed : CheckResult::Status::kNotPossible,
                        std::string(obstacle)};
   };
-  const std::string_view no_balance = claims.balance ? "" : "the file has no balance";
+  const std::string no_balance = claims.balance ? "" : Cat("the file has ", claims.lack_of_balance());
+  const std::string no_totals = claims.has_unusable_balance && !claims.balance
+                                    ? no_balance
+                                    : "the file has neither totals nor two balances";
   return {
       unless(CheckName::kAccount, claims.account ? "" : "the file names no bank account"),
-      unless(CheckName::kComplete, claims.rows ? "" : "the file has neither totals nor two balances"),
+      unless(CheckName::kComplete, claims.rows ? "" : no_totals),
       unless(CheckName::kContinuous,
              !claims.balance || claims.has_earlier_balance ? no_balance : "no other statement has a balance"),
       unless(CheckName::kConsistent, no_balance)};

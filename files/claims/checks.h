@@ -54,7 +54,13 @@ struct CheckableClaims {
   bool account = false;
   bool rows = false;  // against totals, or against two balances
   bool balance = false;
-  bool has_earlier_balance = false;  // in the file itself, or in another
+  bool has_earlier_balance = false;   // in the file itself, or in another
+  bool has_unusable_balance = false;  // rows that moved it were rejected or left out
+
+  /// Follows "the file has", where `balance` is false.
+  std::string_view lack_of_balance() const {
+    return has_unusable_balance ? "balances that include rejected or excluded rows" : "no balance";
+  }
 };
 /// The checks up to `consistent`, each as passed or as not possible.
 std::vector<CheckResult> PossibleChecks(const CheckableClaims& claims);

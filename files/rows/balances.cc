@@ -123,6 +123,8 @@ Balances RunningBalance::End() const {
   const bool has_order =
       up_.gaps != down_.gaps || bottom_day_ != top_day_ || sum_.sign() != 0 || up_.first == down_.first;
   const bool is_whole = whole_ && !chain.took_alternative;
+  balances.has_unusable_balance =
+      !is_whole && (chain.first.has_value() || opening_.has_value() || closing_.has_value());
   if (is_whole && !has_order && !opening_.has_value() && !closing_.has_value())
     balances.if_reversed = up_.first;
   if (is_whole && chain.last.has_value() && (has_order || balances.if_reversed.has_value())) {
@@ -164,7 +166,8 @@ CheckableClaims Balances::Checkable() const {
   return {.account = std::ranges::any_of(statements, [](const Claims& one) { return !one.account.empty(); }),
           .rows = !statements.empty() && std::ranges::all_of(statements, confirms_rows),
           .balance = std::ranges::any_of(statements, has_balance),
-          .has_earlier_balance = std::ranges::count_if(statements, has_balance) > 1};
+          .has_earlier_balance = std::ranges::count_if(statements, has_balance) > 1,
+          .has_unusable_balance = has_unusable_balance};
 }
 
 }  // namespace paxledger::files

@@ -23,8 +23,9 @@ struct Balances {
   std::optional<Number> if_reversed{};
   std::optional<Day> first_day{}, last_day{};  // that the file names
   bool newest_first = false;
-  bool has_running_balance = false;  // and no closing balance of its own
-  bool has_later_balance = false;    // in place of a closing balance
+  bool has_running_balance = false;   // and no closing balance of its own
+  bool has_later_balance = false;     // in place of a closing balance
+  bool has_unusable_balance = false;  // as in CheckableClaims
   /// Those that no other file can resolve. Their numbers of statements mean nothing.
   std::vector<Failure> failures{};
   std::vector<std::string> findings{};  // their messages

@@ -110,6 +110,7 @@ Balances FileClaims::OfTable() {
     all.statements.push_back(std::move(one.statements.front()));
     all.failures.insert(all.failures.end(), one.failures.begin(), one.failures.end());
     all.newest_first = all.newest_first || one.newest_first;
+    all.has_unusable_balance = all.has_unusable_balance || one.has_unusable_balance;
   }
   // Otherwise the rows say so.
   if (file_.last_amount_at == 0 && !file_.currency.empty() && !file_.Code().empty() &&

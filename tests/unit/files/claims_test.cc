@@ -219,6 +219,20 @@ ImportChecks ImportAfter(const std::string& earlier, const std::string& bytes) {
   return list.checks();
 }
 
+TEST(Claims, ARejectedRowIsNamedAsTheReasonWhyBalancesAreNotChecked) {
+  const auto unchecked = [](const std::string& table) {
+    const File file = Open(table, "amount={amount}");
+    PaymentList list(file);
+    list.Settle(PaymentList::Doubts::kLeave);
+    return std::ranges::find(list.checks().results, CheckName::kComplete, &CheckResult::check)->reason;
+  };
+  EXPECT_EQ(unchecked("date,amount,balance\n2025-05-01,10,110\n2025-05-02,1,111\n2025-05-03,5,116\n"), "");
+  EXPECT_EQ(unchecked("date,amount,balance\n2025-05-01,10,110\n2025-05-02,1x,111\n2025-05-03,5,116\n"),
+            "the file has balances that include rejected or excluded rows");
+  EXPECT_EQ(unchecked("date,amount\n2025-05-01,10\n2025-05-02,1x\n2025-05-03,5\n"),
+            "the file has neither totals nor two balances");
+}
+
 TEST(Claims, AnImportIsComparedWithEarlierOnes) {
   const std::string first = Mt940("12030000/202051", 20);
   EXPECT_THAT(ImportAfter(first, first).findings, IsEmpty());
