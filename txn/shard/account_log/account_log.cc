@@ -26,6 +26,7 @@ size_t MemoryOfLogged(std::string_view key, std::string_view row) {
 AccountLog::~AccountLog() {
   if (memory_ == nullptr) return;
   memory_->logged_account_bytes -= live_bytes_;
+  memory_->unsaved_record_bytes -= unsaved_bytes_;
   if (open_block_.size() != 0) blocks_.pop_back();
   for (const Block& block : blocks_) memory_->accounts.GiveBack(block.hashes.size() * sizeof(size_t));
 }
@@ -36,8 +37,13 @@ bool AccountLog::IsShortOfMemory() const {
          memory_->logged_account_bytes + memory_->open_hold_bytes > memory_->accounts.limit() / 4 * 3;
 }
 
-bool AccountLog::exceeds_memory() const {
-  return live_ != 0 && memory_ != nullptr && memory_->logged_account_bytes > memory_->accounts.limit();
+// Each eviction appends a record, and one command can change a thousand accounts, so the number of commands does not bound the records.
+bool AccountLog::ExceedsMemory(uint32_t shards) const {
+  if (memory_ == nullptr) return false;
+  const size_t limit = memory_->accounts.limit();
+  if (live_ != 0 && memory_->logged_account_bytes > limit) return true;
+  return memory_->unsaved_record_bytes > limit / 8 &&
+         unsaved_bytes_ >= std::max(kBlockBytesMax, memory_->unsaved_record_bytes / shards);
 }
 
 void AccountLog::MakeLive(Block& block, LogPlace place, size_t hash) {
@@ -122,7 +128,11 @@ LogPlace AccountLog::Append(const HashedKey& key, std::string_view row) {
 void AccountLog::CloseBlock() {
   if (open_block_.size() == 0) return;
   blocks_.back().hashes.shrink_to_fit();
-  if (memory_ != nullptr) memory_->accounts.Take(blocks_.back().hashes.size() * sizeof(size_t));
+  unsaved_bytes_ += open_block_.size();
+  if (memory_ != nullptr) {
+    memory_->accounts.Take(blocks_.back().hashes.size() * sizeof(size_t));
+    memory_->unsaved_record_bytes += open_block_.size();
+  }
   AppendPackedRow(&closed_blocks_.emplace_back(),
                   NumberedRowKey(shard_, TableRow::kAccountBlock, next_block() - 1), open_block_.view());
   open_block_.Clear();
@@ -143,7 +153,8 @@ void AccountLog::EndRecords() {
   CloseBlock();
   end_ = next_block();
   frozen_blocks_ = std::exchange(closed_blocks_, {});
-  appended_early_ = 0;
+  if (memory_ != nullptr) memory_->unsaved_record_bytes -= unsaved_bytes_;
+  appended_early_ = unsaved_bytes_ = 0;
 }
 
 void AccountLog::Ingest(absl::AnyInvocable<void()> done) {

@@ -65,8 +65,9 @@ class AccountLog {
   void Allow() { is_allowed_ = true; }
   /// Of the last checkpoint, once it has all its records.
   AccountBlocks blocks() const { return {first_, end_}; }
-  /// The accounts of the node's logs do not fit into its memory, as after a snapshot from a larger node. Checkpoints shorten the log.
-  bool exceeds_memory() const;
+  /// A checkpoint should begin, because the node's logs take too much memory: with their accounts, as after a snapshot from a larger node,
+  /// or with records that are not stored yet. `shards`: at least as many as share the memory.
+  bool ExceedsMemory(uint32_t shards) const;
 
   /// Reads the blocks, newest first. `keep(key, row, place)` returns false if it has had that account already.
   /// Errors: kDataLoss  a block is damaged or missing
@@ -137,6 +138,7 @@ class AccountLog {
   size_t live_ = 0;
   size_t live_bytes_ = 0;
   size_t appended_early_ = 0;  // since `EndRecords`
+  size_t unsaved_bytes_ = 0;   // of `closed_blocks_`
   ByteBuffer open_block_;      // the last of `blocks_`; empty: it is closed
   PackedPieces closed_blocks_;
   PackedPieces frozen_blocks_;  // of the running checkpoint

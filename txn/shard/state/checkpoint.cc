@@ -206,7 +206,7 @@ bool Checkpoints::MayWait() const {
 bool Checkpoints::IsDue() const {
   constexpr uint32_t kEntriesBetween = 16'384;  // each is a read of the disk at the next start
   const bool converts = history_ == nullptr ? history_allowed_ && written_ : history_->wants_checkpoint();
-  return !over_ && (converts || state_.accounts.log().exceeds_memory() ||
+  return !over_ && (converts || state_.accounts.log().ExceedsMemory(state_.shards) ||
                     (commands_ >= commands_between_ && !MayWait()) || entries_ >= kEntriesBetween);
 }
 

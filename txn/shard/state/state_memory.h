@@ -51,6 +51,8 @@ struct StateMemory {
   /// The parts of `accounts` that the account logs keep in memory, and that open holds take. Likewise.
   size_t logged_account_bytes = 0;
   size_t open_hold_bytes = 0;
+  /// The records that the account logs have for their next checkpoints. Likewise.
+  size_t unsaved_record_bytes = 0;
   /// A shard is converting a page of its history. Likewise.
   bool converting = false;
 };

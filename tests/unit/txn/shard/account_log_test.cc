@@ -169,6 +169,7 @@ TEST_F(AccountLogTest, ShowsTheSameAccountsWithAnyAmountOfMemory) {
     LoggingShard(kib, {.accounts = 2'000, .checkpoint_commands = 256, .memory = memory}).Play(120);
     EXPECT_EQ(memory->accounts.taken(), 0U);
     EXPECT_EQ(memory->logged_account_bytes, 0U);
+    EXPECT_EQ(memory->unsaved_record_bytes, 0U);
   }
 }
 
@@ -187,6 +188,27 @@ TEST_F(AccountLogTest, WritesFewRowsOfBusyAccountsAndStaysShort) {
     EXPECT_LT(memory->accounts.taken(), memory->accounts.capacity() / 8 * 9);
   }
   EXPECT_LT(rewritten, size_t{60} * 2 * 256 / 4);
+}
+
+TEST_F(AccountLogTest, LargeTransactionsBringACheckpointForward) {
+  constexpr size_t kAccounts = 4'000;
+  constexpr size_t kLegs = 200;
+  const auto memory = std::make_shared<StateMemory>(size_t{1} << 20, 0, metrics);
+  LoggingShard twins(1, {.accounts = kAccounts, .checkpoint_commands = 256, .memory = memory});
+  const LogIndex before = twins.shard.machine->checkpointed();
+  for (size_t payout = 0; payout < 200; ++payout) {
+    Transaction body = Pay("payout-" + std::to_string(payout), "a0", "a1", 1);
+    body.transfers.resize(kLegs, body.transfers.front());
+    for (size_t leg = 0; leg < kLegs; ++leg) {
+      body.transfers[leg].id = DerivedTransferId(body.id, leg, kLegs);
+      body.transfers[leg].credit_account = LoggingShard::NameOf(1 + (payout * kLegs + leg) % (kAccounts - 1));
+    }
+    twins.Apply({Execute(body)});
+    twins.shard.engine.PumpAll();
+    ASSERT_LT(memory->unsaved_record_bytes, memory->accounts.capacity() / 2);
+  }
+  EXPECT_GT(twins.shard.machine->checkpointed(), before);
+  twins.CrashAndReplay();
 }
 
 TEST_F(AccountLogTest, IsEmptiedWhenTheShardBecomesQuiet) {
