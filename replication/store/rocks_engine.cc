@@ -734,7 +734,8 @@ absl::StatusOr<std::unique_ptr<RocksEngine>> RocksEngine::Open(RocksEngineOption
 }
 
 RocksEngine::RocksEngine(std::unique_ptr<State> state) : state_(std::move(state)) {}
-RocksEngine::~RocksEngine() = default;
+// Offloaded work reads through this object.
+RocksEngine::~RocksEngine() { state_->reader().Close(); }
 
 void RocksEngine::Write(EngineBatch batch, Durability durability, absl::AnyInvocable<void()> done) {
   state_->Add(std::move(batch), durability, std::move(done));

@@ -146,16 +146,21 @@ RocksReader::RocksReader(rocksdb::DB& db, std::vector<rocksdb::ColumnFamilyHandl
       executor_(executor),
       rows_read_(rows_read),
       thread_([this] { Loop(); }) {
-  worker_.Post([] { (void)pthread_setname_np(pthread_self(), "indexer"); });
+  worker_->Post([] { (void)pthread_setname_np(pthread_self(), "indexer"); });
 }
 
 RocksReader::~RocksReader() {
+  Close();
+  thread_.join();
+}
+
+void RocksReader::Close() {
   {
     std::lock_guard lock(mutex_);
     closed_ = true;
   }
   wake_.notify_all();
-  thread_.join();
+  worker_.reset();
 }
 
 absl::StatusOr<std::optional<std::string>> RocksReader::Get(const rocksdb::Snapshot* as_of, Table table,
@@ -216,7 +221,7 @@ void RocksReader::AwaitCompaction() {
 }
 
 void RocksReader::Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
-  worker_.Post([this, work = std::move(work), done = std::move(done)]() mutable {
+  worker_->Post([this, work = std::move(work), done = std::move(done)]() mutable {
     AwaitCompaction();
     std::exchange(work, nullptr)();
     executor_.Post(std::move(done));

@@ -4,6 +4,7 @@
 #include <deque>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -33,6 +34,8 @@ class RocksReader {
               const RangeDeletions& deletions, Executor& executor, Counter& rows_read);
   /// Carries out what was asked for.
   ~RocksReader();
+  /// Waits for the offloaded work that is running, which may still read, and drops the rest. Nothing may be asked for afterwards.
+  void Close();
 
   absl::StatusOr<std::optional<std::string>> Get(const rocksdb::Snapshot* as_of, Table table,
                                                  std::string_view key) const;
@@ -70,7 +73,7 @@ class RocksReader {
   std::deque<Request> requests_;  // guarded by mutex_
   bool closed_ = false;           // guarded by mutex_
   std::thread thread_;
-  WorkThread worker_;
+  std::optional<WorkThread> worker_{std::in_place};  // nullopt: closed
   WorkThread ahead_;  // payments wait for these reads, so they do not queue behind pages
 };
 

@@ -1,9 +1,11 @@
 #include "replication/store/rocks_reader.h"
 
+#include <chrono>
 #include <future>
 #include <limits>
 #include <memory>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "gtest/gtest.h"
@@ -29,6 +31,26 @@ TEST(RocksOptions, NoTableStopsWritesToWaitForCompaction) {
     EXPECT_EQ(family.options.level0_stop_writes_trigger, std::numeric_limits<int>::max()) << family.name;
     EXPECT_EQ(family.options.hard_pending_compaction_bytes_limit, 0U) << family.name;
   }
+}
+
+TEST_F(RocksEngineTest, OffloadedWorkCanReadWhileTheEngineCloses) {
+  ASSERT_TRUE(TryOpen().ok());
+  PutSynced(Table::kState, "key", "value");
+  constexpr int kReads = 200;
+  int found = 0;
+  std::promise<void> began;
+  engine_->Offload(
+      [&, &engine = *engine_] {
+        began.set_value();
+        for (int read = 0; read < kReads; ++read) {
+          std::this_thread::sleep_for(std::chrono::milliseconds(1));
+          found += engine.Get(Table::kState, "key").value_or(std::nullopt) == "value";
+        }
+      },
+      [] {});
+  began.get_future().wait();
+  engine_.reset();
+  EXPECT_EQ(found, kReads);
 }
 
 TEST_F(RocksEngineTest, IndexWorkWaitsWhileCompactionIsBehind) {
