@@ -103,8 +103,8 @@ class Tables(unittest.TestCase):
         self.assertEqual(self.balances(), {})
 
     def test_a_total_is_no_account_although_rows_are_left_out(self) -> None:
-        self.move_in("account,balance,state\nsum1,3.00,open\n2,4.00,closed\nTotal,7.00,\n", "--accounts-mapping", self.file("skip = state=closed", "mapping"),
-                     rows="")
+        self.move_in("account,balance,state\nsum1,3.00,open\n2,4.00,closed\nTotal,7.00,\n",
+                     "--accounts-mapping", self.file("skip = state=closed", "mapping"), rows="")
         self.assertEqual(self.balances(), {"c:sum1": 300, "world": -300})
 
     def test_a_debt_is_booked_as_a_debit(self) -> None:

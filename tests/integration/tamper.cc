@@ -119,6 +119,10 @@ std::string AccountRow(const StoredAccount& stored) {
   ByteWriter out(&row);
   WriteAccount(out, stored.account);
   WritePostingChain(out, stored.chain);
+  if (stored.held.any()) {
+    WriteWideAmount(out, stored.held->debits);
+    WriteWideAmount(out, stored.held->credits);
+  }
   return row;
 }
 
