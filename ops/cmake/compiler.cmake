@@ -31,6 +31,10 @@ if(PAXLEDGER_COLD_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYS
   list(APPEND PAXLEDGER_COLD_OPTIONS -munroll-only-small-loops -mvzeroupper)
 endif()
 
+# A libstdc++ that was built for an old glibc, as conda-forge's is, times the waits of condition variables by the wall clock. Setting that
+# clock back would then stall every thread that waits for its next round.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
+
 # Debian's Abseil includes <ciso646>, which has a #warning.
 add_compile_options(-Wno-cpp)
 # It also uses <cstdint> without including it. The precompiled header has it.

@@ -111,6 +111,18 @@ class Steps(WithClocks):
             self.await_alert(node, "ClockStepNotFollowed", firing=False)
         self.check_time_is_true(ledger)
 
+    def test_timeouts_do_not_depend_on_the_wall_clock(self):
+        """The kernel's clock stays behind the node's, as it is for a wait that began before the clock was set back."""
+        self.begin()
+        self.clocks.set(AHEAD)
+        unfinished = self.cluster.connect("dc1")
+        self.addCleanup(unfinished.close)
+        unfinished.request("POST", "/v1/ledgers", "{", {"Authorization": f"Bearer {KEY}", "Content-Type": "application/json", "Content-Length": "99"})
+        self.await_alert("dc1", "ClockStepNotFollowed")
+        code, seconds = self.cluster.stop("dc1")
+        self.assertEqual(code, 0)
+        self.assertLess(seconds, 9)
+
     def test_a_node_that_starts_ahead_or_behind_moves_nothing(self):
         ledger = self.begin_with_hold_and_schedule()
         for offset in (AHEAD, -AHEAD):
