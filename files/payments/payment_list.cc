@@ -20,9 +20,14 @@ struct RowMark {
   static constexpr size_t kBytes = 29;
   uint64_t kin = 0, says = 0;
   uint32_t day = 0;
-  uint32_t number = 0;   // which of the equal ones it is; of a row of this file, its line
-  uint32_t trait = 0;    // see TraitOf
+  uint32_t number = 0;  // which of the equal ones it is; of a row of this file, its line
+  uint32_t trait =
+      0;  // what tells it from an equal row: the balance after it, or else its time. 0: nothing does
   bool by_bank = false;  // its kin is not its own day and amount, but the bank's id or its batch
+  uint32_t time = 0;     // see TimeOf; only a row of this file has it
+
+  /// A row with a balance has a second mark for its time, because two equal rows can have equal balances.
+  bool IsOfTime() const { return by_bank && trait != 0; }
 
   std::string Encode() const {
     std::string bytes;
@@ -37,19 +42,20 @@ struct RowMark {
   }
   static RowMark Decode(std::string_view bytes) {
     ByteReader in(bytes);
-    return {in.U64(), in.U64(), in.U32(), in.U32(), in.U32(), in.U8() != 0};
+    return {in.U64(), in.U64(), in.U32(), in.U32(), in.U32(), in.U8() != 0, in.U32()};
   }
 };
 
-/// What tells a row from an equal one: the balance after it, or else a time that its id leaves out. 0: nothing does.
-uint32_t TraitOf(const Payment& payment) {
-  if (payment.balance != 0 || payment.time_form != TimeForm::kOther) return payment.balance;
-  return ReadBigEndian32(Sha256(Cat(payment.at_us)).view());
+/// The hash of a time that the row's id leaves out, or 0.
+uint32_t TimeOf(const Payment& payment) {
+  return payment.time_form == TimeForm::kOther ? ReadBigEndian32(Sha256(Cat(payment.at_us)).view()) : 0;
 }
 
 std::vector<RowMark> MarksOf(const Payment& payment, uint64_t number) {
+  const uint32_t time = TimeOf(payment);
   std::vector<RowMark> marks = {{payment.kin, payment.says, static_cast<uint32_t>(payment.day),
-                                 static_cast<uint32_t>(number), TraitOf(payment)}};
+                                 static_cast<uint32_t>(number), payment.balance != 0 ? payment.balance : time,
+                                 false, time}};
   for (const uint64_t kin : {payment.bank, payment.batch}) {
     if (kin != 0) marks.push_back({kin, payment.says, marks[0].day, marks[0].number, 0, true});
   }
@@ -113,26 +119,30 @@ bool HasComposedIds(const File& file) {
          });
 }
 
-/// Numbers equal rows. Each keeps the number that an earlier import gave it, if its trait shows which that was, because equal rows with
+/// Numbers equal rows. Each keeps the number that an earlier import gave it, if its time shows which that was, because equal rows with
 /// different times are different transfers. The others get the free numbers in the order of the file.
 class RowNumbers {
  public:
   void AddRow(const RowMark& row) {
-    if (row.trait != 0) ++traits_[{row.says, row.trait}].unnumbered;
+    if (row.time != 0) ++times_[{row.says, row.time}].unnumbered;
+    if (row.trait != row.time) balances_.emplace(row.says, row.trait);
   }
-  bool HasRowLike(const RowMark& earlier) const { return traits_.contains({earlier.says, earlier.trait}); }
+  bool HasRowLike(const RowMark& earlier) const {
+    return balances_.contains({earlier.says, earlier.trait}) ||
+           times_.contains({earlier.says, earlier.trait});
+  }
   /// Its number is at most the count of the equal rows.
   void AddEarlier(const RowMark& earlier) {
-    const auto found = traits_.find({earlier.says, earlier.trait});
-    if (found == traits_.end() || found->second.unnumbered == 0) return;
+    const auto found = times_.find({earlier.says, earlier.trait});
+    if (found == times_.end() || found->second.unnumbered == 0) return;
     if (!kept_.emplace(earlier.says, earlier.number).second) return;
     --found->second.unnumbered;
     found->second.numbers.push_back(earlier.number);
   }
   /// `last_free`: the highest free number that one of the equal rows has got.
   uint32_t Take(const RowMark& row, uint32_t* last_free) {
-    const auto found = traits_.find({row.says, row.trait});
-    if (found != traits_.end() && found->second.taken < found->second.numbers.size())
+    const auto found = times_.find({row.says, row.time});
+    if (found != times_.end() && found->second.taken < found->second.numbers.size())
       return found->second.numbers[found->second.taken++];
     while (kept_.contains({row.says, ++*last_free})) continue;
     return *last_free;
@@ -144,7 +154,8 @@ class RowNumbers {
     uint32_t taken = 0;
     std::vector<uint32_t> numbers;
   };
-  absl::flat_hash_map<std::pair<uint64_t, uint32_t>, Rows> traits_;
+  absl::flat_hash_map<std::pair<uint64_t, uint32_t>, Rows> times_;
+  absl::flat_hash_set<std::pair<uint64_t, uint32_t>> balances_;
   absl::flat_hash_set<std::pair<uint64_t, uint32_t>> kept_;
 };
 
@@ -176,7 +187,11 @@ PaymentList::PaymentList(const File& file)
     ++size_;
     payments_.AppendItem(payment.Encode());
     if (!IsJudged(payment)) return true;
-    for (const RowMark& mark : MarksOf(payment, payment.line)) rows_.Add(mark.kin, mark.Encode());
+    for (const RowMark& mark : MarksOf(payment, payment.line)) {
+      std::string bytes = mark.Encode();
+      ByteWriter(&bytes).U32(mark.time);
+      rows_.Add(mark.kin, bytes);
+    }
     if (!payment.counted) return true;
     sum_ += payment.says + payment.balance + file.rejects;
     const auto [first, last] = days_.value_or(std::pair(payment.day, payment.day));
@@ -244,6 +259,7 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
       same->second.same_trait |= numbers.HasRowLike(mark);
     }
     if (same != equals.end() && mark.number <= same->second.now) return numbers.AddEarlier(mark);
+    if (mark.IsOfTime()) return;
     if (const auto kin = kins.find(mark.kin); kin != kins.end()) {
       ++kin->second.gone;
       kin->second.day = mark.by_bank ? UINT32_MAX : mark.day;
@@ -293,7 +309,11 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
   }
   absl::StrAppend(&payment->id, "-", count);
   if (count > verdict.earlier && (payment->standing == Standing::kPayment || doubts == Doubts::kTake)) {
-    for (const RowMark& mark : MarksOf(*payment, count)) new_marks_.Append(mark.Encode());
+    for (const RowMark& mark : MarksOf(*payment, count)) {
+      new_marks_.Append(mark.Encode());
+      if (mark.time == 0 || mark.time == mark.trait) continue;
+      new_marks_.Append(RowMark{mark.kin, mark.says, mark.day, mark.number, mark.time, true}.Encode());
+    }
   }
 }
 

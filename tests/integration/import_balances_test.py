@@ -180,6 +180,18 @@ class Tables(unittest.TestCase):
         lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
         self.assertCountEqual([line["date"] for line in lines], 3 * ["2025-03-31"] + ["2025-04-01"])
 
+    def test_equal_rows_with_equal_balances_keep_their_ids(self) -> None:
+        self.cluster.ledgerctl("ledger", "set", self.ledger, "--time-zone", "Europe/Berlin", "--day-ends", "17:00")
+        self.open("a", "b")
+        day = [("30.03.2025 09:00", 1, 1), ("31.03.2025 12:30", 5, 6), ("31.03.2025 13:00", -5, 1), ("31.03.2025 18:30", 5, 6),
+               ("02.04.2025 09:00", 1, 7)]
+        for rows, new in ((day[3:], 2), (day, 3), (day, 0)):
+            text = "day,amount,balance\n" + "".join(f"{time}:00 CEST,{amount},{balance}\n" for time, amount, balance in rows)
+            result = self.ctl("import", self.file(text), "--debit", "a", "--credit", "b", *ROWS[4:], "--json")
+            self.assertEqual(result["accepted"] - result["already_there"], new)
+        lines = self.call("GET", "/accounts/b/postings?from_date=2025-01-01&until_date=2025-12-31")["data"]
+        self.assertCountEqual([line["date"] for line in lines], ["2025-03-30", "2025-03-31", "2025-03-31", "2025-04-01", "2025-04-02"])
+
     def test_rows_that_were_booked_without_their_time_replay(self) -> None:
         self.cluster.ledgerctl("ledger", "set", self.ledger, "--time-zone", "Europe/Berlin", "--day-ends", "17:00")
         self.open("a", "b")
