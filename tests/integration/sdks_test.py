@@ -45,7 +45,9 @@ class Features(unittest.TestCase):
         self.cluster = started(self, extra_config={"webhooks": {"loopback_for_tests": True}, "api_keys": keys})
 
     def drive(self, language, *words, given="", key=KEY):
-        done = subprocess.run([*self.drivers[language], *words], input=given, env=os.environ | settings(self.cluster) | {"PAXLEDGER_API_KEY": key},
+        # With one endpoint, a slow start causes no hedge, after which a rejected item is rightly unknown. hedging_test.py checks that.
+        own = {"PAXLEDGER_ENDPOINTS": f"https://127.0.0.1:{self.cluster.https['dc1']}", "PAXLEDGER_API_KEY": key}
+        done = subprocess.run([*self.drivers[language], *words], input=given, env=os.environ | settings(self.cluster) | own,
                               capture_output=True, encoding="utf-8", timeout=120, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.splitlines()
