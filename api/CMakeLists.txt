@@ -34,6 +34,8 @@ paxledger_library(api_core
     middleware/authentication/disclosure.cc)
 target_sources(api_core PRIVATE ${generated_headers} ${gen}/v1/requests/bodies.gen.cc)
 target_include_directories(api_core PUBLIC ${PROJECT_BINARY_DIR}/gen)
+# Debian's Boost.Beast uses std::aligned_storage, which C++23 deprecates. Clang reports that where a template is instantiated.
+target_compile_options(api_core PRIVATE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 target_link_libraries(api_core PUBLIC api_requests base_core ledger_core txn_core audit_proofs audit_signing services_guard services_state
   PRIVATE absl::flat_hash_map Boost::headers)
 
