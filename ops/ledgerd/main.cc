@@ -1,3 +1,4 @@
+#include <openssl/crypto.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -193,10 +194,16 @@ int Main(const std::vector<std::string>& words) {
   return static_cast<int>(RunNode(words[0] == "run" ? Entry::kRun : Entry::kRejoin, rest));
 }
 
+// Asio clears OpenSSL's error queue before each TLS operation. That frees 32 null pointers, and jemalloc takes its slow path for each.
+void FreeUnlessNull(void* memory, const char* /*file*/, int /*line*/) {
+  if (memory != nullptr) std::free(memory);
+}
+
 }  // namespace
 }  // namespace paxledger
 
 int main(int argc, char** argv) {
+  CRYPTO_set_mem_functions(nullptr, nullptr, paxledger::FreeUnlessNull);
   paxledger::OpenStandardStreams();
   // Whoever read what is written here may be gone: that is an error of the write, not the end of the process.
   ::signal(SIGPIPE, SIG_IGN);
