@@ -255,7 +255,7 @@ void BodyJudge::JudgeHoldChange(const CommandView& command, size_t i, Verdict* v
   const Leg change = verdict->changes[i] = ChangeOf(transfer, *hold, state_.level);
   if (located_.size() == 1) verdict->amount = change.amount;
   verdict->claims.push_back(ClaimOfChange(command, i, *hold, change));
-  // The ceiling of an advice is for what its hold did not authorise (orders.md rule 12).
+  // The ceiling of an advice is for what its hold did not authorise (orders.md rule 20).
   const std::optional<Amount>& max = command.body.submission->max_amount;
   if (MayCaptureLate(transfer) && max.has_value() &&
       change.amount - std::min(change.amount, hold->uncaptured()) > *max)
