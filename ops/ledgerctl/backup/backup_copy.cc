@@ -28,7 +28,8 @@ Usage: ledgerctl backup copy --from URL --identity FILE --scratch DIR --ledger N
 The copy has the same accounts, ids and balances on every business day, and new commit times. No other ledger changes.
 A leg in another ledger is booked against an account `copied:LEDGER:ASSET` of the copy, and the command prints those accounts.
 The copy stays suspended until you resume it, unless it is a sandbox. After an interruption, run the same command with the same DIR.
-Your key needs all scopes on the copy, and cluster:write. See docs/operating/copy-a-ledger.md.
+For a copy, DIR needs about twice the space of a node. Your key needs all scopes on the copy, and cluster:write.
+See docs/operating/copy-a-ledger.md.
 
 Examples:
   ledgerctl backup copy --from file:/mnt/backup --identity backup.key --scratch scratch --ledger main --as main-2
