@@ -17,6 +17,7 @@ PAGE = "docs/reference/benchmarks.md"
 TABLE = "| Load | Rate |\n| --- | --- |\n| new | |\n"
 COMPARISON = ("| Load | PaxLedger, transfers/s | Ratio to PostgreSQL | Ratio to TigerBeetle |\n| --- | --- | --- | --- |\n"
               "| single transfers, 64 in flight | 7 (6 to 8) | 1.5 | |\n| another load | 9 | 1.0 | 1.0 |\n")
+SETUP = rf"Measured with PaxLedger 7.8.9 \(format level 20\), `package` build, on {os.cpu_count()} cores .+\."
 
 
 def block(page, name):
@@ -25,9 +26,15 @@ def block(page, name):
 
 class Pages(unittest.TestCase):
     def test_each_section_has_a_block_and_a_script(self):
-        self.assertCountEqual(re.findall(r"<!-- publish (\S+) -->", (ROOT / PAGE).read_text(encoding="utf-8")), SECTIONS)
+        self.assertCountEqual(re.findall(r"<!-- publish (\S+) -->", (ROOT / PAGE).read_text(encoding="utf-8")), ["setup", *SECTIONS])
         for name, section in SECTIONS.items():
-            self.assertTrue((ROOT / "ops/bench" / section.command.split()[0]).is_file(), name)
+            self.assertTrue(os.access(ROOT / "ops/bench" / section.command.split()[0], os.X_OK), name)
+
+    def test_every_table_of_figures_is_in_a_block(self):
+        page = (ROOT / PAGE).read_text(encoding="utf-8")
+        for name in SECTIONS:
+            page = replace_block(page, name, [])
+        self.assertEqual([table[0][0] for table in parse_tables(page)], ["System"])
 
     def test_the_readme_has_the_figures_of_the_comparison(self):
         comparison = parse_tables(block((ROOT / PAGE).read_text(encoding="utf-8"), "comparison"))[0]
@@ -47,7 +54,7 @@ class Publish(unittest.TestCase):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.tree / name)
         for program in ("ledgerd", "ledgerctl", "ledger-bench"):
-            self.script(f"build/package/bin/{program}", "")
+            self.script(f"build/package/bin/{program}", "print('ledgerd 7.8.9 (commit 0123abc, format level 20)')")
         self.postgres_is_in(self.tree / "postgres")
         self.script("postgres/postgres", "print('postgres (PostgreSQL) 15.1 (Debian)')")
         self.tigerbeetle = self.script("tigerbeetle", "print('TigerBeetle version 0.17.1')")
@@ -77,17 +84,29 @@ class Publish(unittest.TestCase):
         self.script("ops/bench/growth", f"print({TABLE!r} + 'a remark\\n' + {TABLE!r}); open(sys.argv[-1], 'w').write('<svg/>')")
         self.publish("growth")
         self.assertRegex(block(self.read(), "growth"), r"^\n\n!\[.+\]\(growth.svg\)\n\n" + re.escape(f"{TABLE}\n{TABLE}\n") +
-                         rf"Command: `ops/bench/growth --transfers 10000000`.\nMachine: {os.cpu_count()} cores .+, `package` build.\n\n$")
+                         rf"Command: `ops/bench/growth --transfers 10000000`.\n{SETUP}\n\n$")
         self.assertEqual(self.read("docs/reference/growth.svg"), "<svg/>")
         self.assertEqual(replace_block(self.read(), "growth", []), replace_block(self.before, "growth", []))
 
     def test_the_comparison_names_its_peers_and_updates_the_readme(self):
         self.script("ops/bench/compare", f"assert sys.argv[-1] == {self.tigerbeetle!r}; print({COMPARISON!r}); print({TABLE!r})")
         self.publish("comparison", "--tigerbeetle", self.tigerbeetle)
-        self.assertIn("build, PostgreSQL 15.1, TigerBeetle 0.17.1.", block(self.read(), "comparison"))
+        self.assertIn("`, with PostgreSQL 15.1 and TigerBeetle 0.17.1.", block(self.read(), "comparison"))
         self.assertNotIn(str(self.tree), self.read())
         self.assertEqual(parse_tables(block(self.read("README.md"), "headline"))[0][1:],
                          [["single transfers, 64 in flight", "7", "1.5", "not measured"]])
+
+    def test_a_whole_run_names_its_setup_once_and_can_be_continued(self):
+        with open(self.tree / "ops/bench/sections.py", "a", encoding="utf-8") as file:
+            file.write("SECTIONS = {name: SECTIONS[name] for name in ('orders', 'reads')}\n")
+        self.script("ops/bench/orders", f"print({TABLE!r})")
+        self.script("ops/bench/reads", "sys.exit(1)")
+        self.publish(code=1)
+        self.script("ops/bench/reads", f"print({TABLE!r})")
+        self.publish("reads")
+        self.assertRegex(block(self.read(), "setup"), SETUP)
+        self.assertIn(TABLE, block(self.read(), "reads"))
+        self.assertEqual(self.read().count("7.8.9"), 1)
 
     def test_a_missing_peer_or_program_stops_it_before_the_first_benchmark(self):
         self.script("ops/bench/orders", f"print({TABLE!r})")

@@ -98,14 +98,15 @@ async function timed(browser, cluster, address, wanted) {
 async function measure(cluster, pages) {
   const { data: [sum] } = await cluster.must("GET", `${DEMO}/balances`);
   const booked = (await cluster.must("GET", "/v1/audit/tree-heads")).data.reduce((count, { tree_size }) => count + tree_size, 0);
-  console.log(`${sum.accounts} accounts, ${booked} transfers, ${rounds} rounds\npage | ms: median (least to most)`);
+  const size = `${sum.accounts.toLocaleString("en")} accounts and ${booked.toLocaleString("en")} transfers`;
+  console.log(`\n| Page of a ledger with ${size} | Loading time, ms |\n| --- | --- |`);
   const browser = await startBrowser();
   try {
     for (const [address, wanted] of Object.entries(pages)) {
       const runs = [];
       for (let round = 0; round < rounds; round++) runs.push(await timed(browser, cluster, address, wanted));
       runs.sort((a, b) => a - b);
-      console.log(`${address} | ${runs[rounds >> 1]} (${runs[0]} to ${runs.at(-1)})`);
+      console.log(`| \`${address}\` | ${runs[rounds >> 1]} (${runs[0]} to ${runs.at(-1)}) |`);
       if (runs[rounds >> 1] > 1000) process.exitCode = 1;
     }
   } finally {

@@ -7,7 +7,8 @@ from __future__ import annotations
 import re
 
 Table = list[list[str]]  # the heading and the rows, without the line between them
-HEADLINE_LOADS = ("single transfers, 1 in flight", "single transfers, 64 in flight", "batches of 1,000, 8 in flight", "batches of 8,190, 1 in flight")
+HEADLINE_LOADS = ("single transfers, 1 in flight", "single transfers, 64 in flight", "batches of 1,000, 8 in flight", "batches of 8,190, 1 in flight",
+                  "batches of 1,000, 8 in flight, held and captured")
 HEADLINE_COLUMNS = {"PaxLedger, transfers/s": "Transfers per second", "Ratio to PostgreSQL": "Ratio to PostgreSQL with a synchronous standby",
                     "Ratio to TigerBeetle": "Ratio to TigerBeetle"}
 

@@ -13,6 +13,7 @@ from typing import Any
 
 from contenders import PaxLedger, wait_idle
 from local_cluster import Cluster, free_ports, program, until  # type: ignore  # (contenders says where it is)
+from table_output import print_row
 
 
 def start_minio(ledger: PaxLedger, folder: str) -> str:
@@ -49,8 +50,7 @@ def timed(*command: str) -> tuple[float, str]:
 def check(what: str, *flags: str) -> None:
     seconds, output = timed(program("ledgerctl"), "backup", "verify", *flags, "--json")
     result = json.loads(output)
-    print(f"{what}: {seconds:.1f} s; {result['reread_bytes'] / 2**20:,.0f} MiB read again, "
-          f"{result['uploaded_bytes'] / 2**20:,.0f} MiB uploaded", flush=True)
+    print_row(what, f"{seconds:.1f} s; {result['reread_bytes'] / 2**20:,.0f} MiB read again, {result['uploaded_bytes'] / 2**20:,.0f} MiB uploaded")
 
 
 def restore(what: str, store: str, key: str, *flags: str, config: dict[str, Any] | None = None) -> None:
@@ -65,5 +65,4 @@ def restore(what: str, store: str, key: str, *flags: str, config: dict[str, Any]
         cluster.wait_ready(seconds=3600)
         cluster.open_account("after-the-restore")
         starting = time.monotonic() - began
-    print(f"{what}: serves after {finding + loading + starting:.1f} s "
-          f"(restore point {finding:.1f}, data {loading:.1f}, start {starting:.1f})", flush=True)
+    print_row(what, f"serves after {finding + loading + starting:.1f} s (restore point {finding:.1f}, data {loading:.1f}, start {starting:.1f})")

@@ -79,7 +79,7 @@ def longest_calls(calls: list[Call], episode: Episode, cluster: LinkedCluster) -
         if call.ended > episode.began and call.due < episode.ended + RECOVERY_S:
             group = f"{call.client}_{'faulty' if cluster.data_centres[call.home] == episode.node else 'healthy'}"
             longest[group] = max(longest[group], round(call.ended - call.due, 2))
-    return {"fault": episode.fault, "data_centre": episode.node, **longest}
+    return {"fault": episode.fault, "description": FAULTS[episode.fault].text, "data_centre": episode.node, **longest}
 
 
 def yearly(calls: list[Call], episodes: list[Episode], rates: dict[str, year.Rate], client: str) -> dict[str, Any]:
