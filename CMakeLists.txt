@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(paxledger VERSION 0.10.0 LANGUAGES C CXX)
+project(paxledger VERSION 0.11.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: PaxLedger
-  version: 0.10.0
+  version: 0.11.0
   summary: A transactional payment ledger, replicated across data centres.
   description: |
     PaxLedger books each transfer completely or not at all. Every data centre has a copy of the data and can serve any request. The data is split into parts

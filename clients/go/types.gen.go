@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the release of this library.
-const Version = "0.10.0"
+const Version = "0.11.0"
 
 // AcceptedClock is part of a response.
 type AcceptedClock struct {

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.paxledger</groupId>
   <artifactId>paxledger</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <name>PaxLedger client</name>
   <description>Client of PaxLedger, a transactional payment ledger: idempotent retries and failover between data centres</description>
   <licenses>

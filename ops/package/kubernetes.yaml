@@ -307,7 +307,7 @@ spec:
       serviceAccountName: paxledger-rollout
       containers:
         - name: rollout
-          image: paxledger:0.10.0
+          image: paxledger:0.11.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           command: [python3, /opt/paxledger/rollout.py, --account, /var/run/secrets/kubernetes.io/serviceaccount]
@@ -350,7 +350,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-a"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.10.0
+          image: paxledger:0.11.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]
@@ -414,7 +414,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-b"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.10.0
+          image: paxledger:0.11.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]
@@ -478,7 +478,7 @@ spec:
             nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: ["zone-c"]}]}]
       containers:
         - name: ledgerd
-          image: paxledger:0.10.0
+          image: paxledger:0.11.0
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           args: ["run","--config","/etc/paxledger/ledgerd.json"]

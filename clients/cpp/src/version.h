@@ -3,6 +3,6 @@
 
 namespace paxledger {
 
-inline constexpr char kClientVersion[] = "0.10.0";
+inline constexpr char kClientVersion[] = "0.11.0";
 
 }  // namespace paxledger

@@ -4,7 +4,7 @@
 from . import models, params
 from ._request import Route
 
-VERSION = "0.10.0"
+VERSION = "0.11.0"
 
 LIST_LEDGERS = Route(
     "GET", "/v1/ledgers", models.LedgerPage, None,

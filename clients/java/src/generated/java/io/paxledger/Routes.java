@@ -3,7 +3,7 @@ package io.paxledger;
 
 /** How each route is called and retried. */
 final class Routes {
-  static final String VERSION = "0.10.0";
+  static final String VERSION = "0.11.0";
   static final Route LIST_LEDGERS = new Route("GET", "/v1/ledgers",
       false, Route.Identity.ITSELF, Route.Shape.LIST, false, 3);
   static final Route CREATE_LEDGER = new Route("POST", "/v1/ledgers",
