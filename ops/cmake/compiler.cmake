@@ -31,11 +31,6 @@ if(PAXLEDGER_COLD_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYS
   list(APPEND PAXLEDGER_COLD_OPTIONS -munroll-only-small-loops -mvzeroupper)
 endif()
 
-# With its default limits, GCC stops inlining partway through a unity file, and then even calls the comparison of two string views.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  add_compile_options(--param=inline-unit-growth=150 --param=max-inline-insns-auto=30 --param=max-inline-insns-single=140 --param=early-inlining-insns=14)
-endif()
-
 # A libstdc++ that was built for an old glibc, as conda-forge's is, times the waits of condition variables by the wall clock. Setting that
 # clock back would then stall every thread that waits for its next round.
 add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
