@@ -55,8 +55,10 @@ void AccountLog::MakeLive(Block& block, LogPlace place, size_t hash) {
 }
 
 absl::Status AccountLog::Recover(AccountBlocks blocks,
+                                 absl::FunctionRef<void(std::span<const HashedKey>)> prefetch,
                                  absl::FunctionRef<bool(const HashedKey&, std::string_view, LogPlace)> keep) {
   AccountBlockReader reader;
+  std::vector<HashedKey> keys;
   first_ = retiring_block_ = blocks.first;
   for (oldest_ = end_ = blocks.end; oldest_ > first_;) {
     if (absl::Status read = reader.Read(engine_, shard_, --oldest_); !read.ok()) return read;
@@ -65,10 +67,13 @@ absl::Status AccountLog::Recover(AccountBlocks blocks,
     block.hashes.resize(reader.records().size());
     records_ += block.hashes.size();
     if (memory_ != nullptr) memory_->accounts.Take(block.hashes.size() * sizeof(size_t));
+    keys.clear();
+    for (const AccountBlockReader::Record& record : reader.records()) keys.emplace_back(record.key);
+    prefetch(keys);
     for (size_t position = block.hashes.size(); position-- > 0;) {
-      const auto& [name, row] = reader.records()[position];
-      const HashedKey key(name);
-      const LogPlace place(oldest_, position, MemoryOfLogged(name, row));
+      const HashedKey& key = keys[position];
+      const std::string_view row = reader.records()[position].row;
+      const LogPlace place(oldest_, position, MemoryOfLogged(key.bytes, row));
       if (keep(key, row, place)) MakeLive(block, place, key.hash);
     }
   }

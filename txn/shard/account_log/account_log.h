@@ -6,6 +6,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -70,8 +71,9 @@ class AccountLog {
   bool ExceedsMemory(uint32_t shards) const;
 
   /// Reads the blocks, newest first. `keep(key, row, place)` returns false if it has had that account already.
+  /// Before that, `prefetch` gets the keys of the whole block.
   /// Errors: kDataLoss  a block is damaged or missing
-  absl::Status Recover(AccountBlocks blocks,
+  absl::Status Recover(AccountBlocks blocks, absl::FunctionRef<void(std::span<const HashedKey>)> prefetch,
                        absl::FunctionRef<bool(const HashedKey&, std::string_view, LogPlace)> keep);
 
   /// False: the record was superseded.

@@ -478,17 +478,22 @@ void AccountCache::RowsWritten() {
 
 absl::Status AccountCache::Recover(AccountBlocks blocks) {
   absl::Status damage;
-  damage.Update(log_.Recover(blocks, [&](const HashedKey& key, std::string_view row, LogPlace place) {
-    if (logged_.Find(key).has_value() || FindCached(key) != nullptr) return false;
-    scratch_.Clear();
-    scratch_.Append(row);
-    scratch_.Append(PackedTail{{}, place}.view());
-    if (logged_.Add(key, scratch_.view())) return true;
-    const absl::StatusOr<CachedAccount*> unpacked = InsertRow(key, row);
-    if (unpacked.ok()) (*unpacked)->logged = place;
-    damage.Update(unpacked.status());
-    return true;
-  }));
+  const auto prefetch = [this](std::span<const HashedKey> keys) {
+    for (const HashedKey& key : keys) logged_.PrefetchSlot(key.hash);
+    for (const HashedKey& key : keys) logged_.PrefetchRow(key.hash);
+  };
+  damage.Update(
+      log_.Recover(blocks, prefetch, [&](const HashedKey& key, std::string_view row, LogPlace place) {
+        if (logged_.Find(key).has_value() || FindCached(key) != nullptr) return false;
+        scratch_.Clear();
+        scratch_.Append(row);
+        scratch_.Append(PackedTail{{}, place}.view());
+        if (logged_.Add(key, scratch_.view())) return true;
+        const absl::StatusOr<CachedAccount*> unpacked = InsertRow(key, row);
+        if (unpacked.ok()) (*unpacked)->logged = place;
+        damage.Update(unpacked.status());
+        return true;
+      }));
   if (!damage.ok()) return damage;
   std::string begin = StateRowKey(shard_, StateRow::kAccount, kClearingPrefix);
   std::unique_ptr<EngineCursor> rows = engine_.Scan(Table::kState, begin, PrefixEnd(begin));
