@@ -18,7 +18,7 @@ paxledger_library(files_core
   formats/spool.cc formats/table.cc formats/workbook.cc formats/xml.cc formats/zip.cc payments/payment.cc payments/payment_list.cc
   payments/imported_transfers.cc payments/posting.cc profiles/profile.cc rows/apply_profile.cc
   rows/checks/census.cc rows/checks/qualifier_columns.cc rows/checks/skipped_rows.cc rows/checks/summary_rows.cc rows/checks/unbooked_rows.cc
-  rows/checks/unused_columns.cc rows/file_claims.cc rows/own_account.cc payments/import_claims.cc
+  rows/checks/unused_columns.cc rows/file_claims.cc rows/own_account.cc payments/import_claims.cc payments/lacking_rows.cc
   rows/balances.cc rows/file.cc rows/footer.cc rows/header.cc rows/reader.cc rows/rejects.cc rows/roles.cc rows/row.cc
   rows/row_amounts.cc rows/row_selection.cc rows/survey.cc)
 target_sources(files_core PRIVATE $<TARGET_OBJECTS:files_built_in_profiles>)

@@ -22,6 +22,25 @@ AccountFingerprint AccountOf(const Balances& balances) {
   return account.empty() ? AccountFingerprint() : AccountFingerprint::Of(account);
 }
 
+ImportLikeness Compare(const AccountFingerprint& account, std::span<const Claims> earlier,
+                       const Balances& balances) {
+  if (!HasOneAccount(balances) || earlier.empty()) return {};
+  const AccountFingerprint own = AccountOf(balances);
+  ImportLikeness likeness;
+  if (!account.endings.empty() && !own.endings.empty())
+    likeness.account =
+        IsSameAccount(account, own) ? ImportLikeness::Account::kSame : ImportLikeness::Account::kOther;
+  // A swept account opens and closes every statement with the same balance, so the number counts too.
+  const auto has_edge = [&](const Claims& edge, auto balance) {
+    return (edge.*balance).has_value() && std::ranges::any_of(balances.statements, [&](const Claims& one) {
+             return one.*balance == edge.*balance && one.number == edge.number && one.page == edge.page;
+           });
+  };
+  likeness.same_start = has_edge(earlier.front(), &Claims::opening);
+  likeness.same_end = has_edge(earlier.back(), &Claims::closing);
+  return likeness;
+}
+
 }  // namespace
 
 std::string ImportedClaims::Encode(const Balances& balances) {
@@ -43,14 +62,16 @@ std::string ImportedClaims::Encode(const Balances& balances) {
   return bytes;
 }
 
-void ImportedClaims::Recall(std::string_view encoded) {
+ImportLikeness ImportedClaims::Recall(std::string_view encoded, const Balances& balances) {
   ByteReader in(encoded);
-  if (in.U8() != 1) return;
+  if (in.U8() != 1) return {};
   Import import{{in.U64()}, {}};
   for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left) import.account.endings.push_back(in.U64());
   for (uint64_t left = in.Varint(); left > 0 && in.ok(); --left)
     import.statements.emplace_back(ReadClaims(in)).file = imports_.size() + 1;
-  if (in.ok()) imports_.push_back(std::move(import));
+  if (!in.ok()) return {};
+  imports_.push_back(std::move(import));
+  return Compare(imports_.back().account, imports_.back().statements, balances);
 }
 
 void ImportedClaims::RecallBalance(Day first_day, Day last_day, uint64_t closing_hash) {
@@ -114,9 +135,11 @@ ImportChecks ImportedClaims::Check(const File& file, const Balances& balances) c
         continue;
       if (failure.cause == Failure::Cause::kConflict) {
         checks.is_correction = true;
-        checks.objection = failure.message +
-                           "; nothing was booked. Refund the payments that the bank has corrected, and then "
-                           "add --take-doubtful";
+        checks.objection =
+            failure.message +
+            "; nothing was booked. --take-doubtful books each row that has changed, even if only "
+            "its text differs. To list those rows, add it with --dry-run and --report. "
+            "Refund their earlier transfers before you book them";
       }
       failures.push_back(std::move(failure));
     }

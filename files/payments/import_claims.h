@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "files/claims/bank_account.h"
+#include "files/payments/lacking_rows.h"
 #include "files/rows/balances.h"
 
 namespace paxledger::files {
@@ -25,7 +26,8 @@ class ImportedClaims {
  public:
   /// What a later import gives to `Recall`.
   static std::string Encode(const Balances& balances);
-  void Recall(std::string_view encoded);
+  /// Returns how that import compares with the file of `balances`.
+  ImportLikeness Recall(std::string_view encoded, const Balances& balances);
   /// Of a statement of which only the days and a hash of the closing balance are known.
   void RecallBalance(Day first_day, Day last_day, uint64_t closing_hash);
   static uint64_t HashOf(const Number& balance);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <initializer_list>
+#include <limits>
 #include <vector>
 
 #include "absl/container/flat_hash_map.h"
@@ -25,6 +26,7 @@ struct RowMark {
       0;  // what tells it from an equal row: the balance after it, or else its time. 0: nothing does
   bool by_bank = false;  // its kin is not its own day and amount, but the bank's id or its batch
   uint32_t time = 0;     // see TimeOf; only a row of this file has it
+  uint32_t import = 0;   // its number in LackingRows; only a recalled mark has it
 
   /// A row with a balance has a second mark for its time, because two equal rows can have equal balances.
   bool IsOfTime() const { return by_bank && trait != 0; }
@@ -42,7 +44,7 @@ struct RowMark {
   }
   static RowMark Decode(std::string_view bytes) {
     ByteReader in(bytes);
-    return {in.U64(), in.U64(), in.U32(), in.U32(), in.U32(), in.U8() != 0, in.U32()};
+    return {in.U64(), in.U64(), in.U32(), in.U32(), in.U32(), in.U8() != 0, in.U32(), in.U32()};
   }
 };
 
@@ -212,6 +214,8 @@ std::string PaymentList::SeriesOf(std::string_view source) const {
 bool PaymentList::Recall(std::string_view marks) {
   const std::optional<RowMark> opening = BalanceMark(file_, balances_.opening);
   std::string claims;
+  std::vector<std::string_view> rows;
+  LackingRows::Days days{std::numeric_limits<Day>::max(), std::numeric_limits<Day>::min()};
   while (marks.size() >= RowMark::kBytes) {
     const std::string_view bytes = TakeBytes(&marks, RowMark::kBytes);
     const RowMark mark = RowMark::Decode(bytes);
@@ -219,18 +223,24 @@ bool PaymentList::Recall(std::string_view marks) {
       claims += bytes.substr(kClaimsKin.size(), kClaimsBytesInMark);
     } else if (opening.has_value() && mark.kin == opening->kin) {
       earlier_.RecallBalance(mark.number, mark.day, mark.says);
-    } else if (days_.has_value() &&
-               (mark.by_bank || (mark.day >= days_->first && mark.day <= days_->second))) {
-      recalled_.Add(mark.kin, bytes);
+    } else if (days_.has_value()) {
+      if (mark.by_bank || (mark.day >= days_->first && mark.day <= days_->second)) rows.push_back(bytes);
+      if (!mark.by_bank) days = {std::min<Day>(days.first, mark.day), std::max<Day>(days.second, mark.day)};
     }
   }
-  earlier_.Recall(claims);
+  const uint32_t import = lacking_.AddImport(earlier_.Recall(claims, balances_), days);
+  for (const std::string_view row : rows) {
+    std::string bytes(row);
+    for (const uint32_t field : {0U, import}) ByteWriter(&bytes).U32(field);
+    recalled_.Add(RowMark::Decode(row).kin, bytes);
+  }
   return marks.empty();
 }
 
 void PaymentList::Forget() {
   recalled_ = Buckets(payments_, file_.table.size());
   earlier_ = {};
+  lacking_ = {};
 }
 
 void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
@@ -239,11 +249,15 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
     bool had_trait = false, same_trait = false;
   };
   struct Kin {
-    uint32_t first_line = 0, other_line = 0, gone = 0, fresh = 0, day = 0;
+    uint32_t first_line = 0, other_line = 0, gone = 0, fresh = 0, day = 0, import = 0;
   };
   absl::flat_hash_map<std::pair<uint64_t, uint64_t>, Equals> equals;
   absl::flat_hash_map<uint64_t, Kin> kins;
   RowNumbers numbers;
+  const auto lack = [this](uint32_t import, Day day) {
+    short_days_.insert(day);
+    lacking_.AddLacking(import, day);
+  };
   ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
     Equals& same = equals[{mark.kin, mark.says}];
     Kin& kin = kins[mark.kin];
@@ -255,6 +269,7 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
     const auto same = equals.find({mark.kin, mark.says});
     if (same != equals.end()) same->second.earlier = std::max(same->second.earlier, mark.number);
     if (same != equals.end() && mark.trait != 0) {
+      lacking_.AddShared(mark.import);
       same->second.had_trait = true;
       same->second.same_trait |= numbers.HasRowLike(mark);
     }
@@ -263,8 +278,9 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
     if (const auto kin = kins.find(mark.kin); kin != kins.end()) {
       ++kin->second.gone;
       kin->second.day = mark.by_bank ? UINT32_MAX : mark.day;
+      kin->second.import = mark.import;
     } else if (!mark.by_bank) {
-      short_days_.insert(mark.day);
+      lack(mark.import, mark.day);
     }
   });
   ForMarks(rows_.Reader(bucket), [&](const RowMark& mark) {
@@ -282,15 +298,16 @@ void PaymentList::Judge(size_t bucket, Buckets* verdicts) {
   });
   // A row whose text was changed is not missing.
   for (const auto& [hash, kin] : kins) {
-    if (kin.gone > kin.fresh) short_days_.insert(kin.day);
+    if (kin.gone > kin.fresh && kin.day != UINT32_MAX) lack(kin.import, kin.day);
   }
 }
 
 void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment) {
   uint64_t count = verdict.count;
   const bool at_an_end = payment->day == days_->first || payment->day == days_->second;
-  const bool part_of_day = file_.rejects || (at_an_end && !checks_.is_correction &&
-                                             (verdict.moved != 0 || short_days_.contains(payment->day)));
+  const bool part_of_day =
+      file_.rejects || (at_an_end && !checks_.is_correction && !lacking_.FollowsCorrection(payment->day) &&
+                        (verdict.moved != 0 || short_days_.contains(payment->day)));
   if (verdict.earlier > 0 && !payment->distinct && part_of_day) {
     count += verdict.earlier;
     SetAside(payment, Standing::kDoubtful, "in_doubt",
@@ -301,6 +318,13 @@ void PaymentList::Count(const Verdict& verdict, Doubts doubts, Payment* payment)
              "an earlier import had a row with the same date, amount and accounts, or the same bank id, that "
              "is not in this file: this row may be a changed version of it, or list the same batch in "
              "another way");
+  } else if (count > verdict.earlier && lacking_.MayBeChanged(payment->day)) {
+    SetAside(
+        payment, Standing::kDoubtful, "in_doubt",
+        "this file lacks a row of an earlier import, so the bank has corrected the statement: this row may "
+        "replace that one. Reconcile the file to find the earlier transfer, and refund it first");
+    MarkFailed(CheckName::kConsistent, "the file lacks a row of an earlier import from inside its period",
+               &checks_.results);
   } else if (count > std::max(verdict.earlier, 1U) && payment->bank != 0 &&
              (file_.table.statements.empty() || file_.table.format == "OFX")) {
     // Elsewhere the payments of a batch share their entry's.
@@ -328,6 +352,8 @@ void PaymentList::Settle(Doubts doubts) {
     Judge(bucket, &verdicts);
     readers.push_back(verdicts.Reader(bucket));
   }
+  if (days_.has_value() && balances_.Checkable().rows && !balances_.has_unusable_balance && !file_.rejects)
+    lacking_.Settle(*days_);
   const auto next_verdict = [&](uint64_t kin) {
     ByteReader in(readers[verdicts.Of(kin)].NextItem().value_or(""));
     return Verdict{in.U32(), in.U32(), in.U32(), in.U32(), in.U32(), in.U32()};

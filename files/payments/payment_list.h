@@ -11,6 +11,7 @@
 #include "files/cells/text.h"
 #include "files/payments/buckets.h"
 #include "files/payments/import_claims.h"
+#include "files/payments/lacking_rows.h"
 #include "files/payments/payment.h"
 #include "files/rows/balances.h"
 
@@ -61,6 +62,7 @@ class PaymentList {
   Spool new_marks_;
   Balances balances_;
   ImportedClaims earlier_;
+  LackingRows lacking_;
   ImportChecks checks_;
   uint64_t size_ = 0, sum_ = 0;
   std::optional<std::pair<Day, Day>> days_;

@@ -54,14 +54,14 @@ std::string RowsOf(std::string_view format, const std::string& bytes) {
     return true;
   });
   ImportedClaims earlier;
-  earlier.Recall(ImportedClaims::Encode(balances));
+  earlier.Recall(ImportedClaims::Encode(balances), balances);
   for (const std::string& finding : earlier.Check(*file, balances).findings)
     Check(IsUtf8(finding), "a finding is UTF-8");
   return rows;
 }
 
 void CheckAnyClaims(std::string_view bytes) {
-  ImportedClaims().Recall(bytes);
+  ImportedClaims().Recall(bytes, Balances());
   std::vector<Claims> statements;
   for (ByteReader in(bytes); in.ok() && statements.size() < 8;) {
     Claims& claims = statements.emplace_back(ReadClaims(in));

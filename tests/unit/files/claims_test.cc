@@ -6,8 +6,10 @@
 
 #include <array>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "absl/strings/str_join.h"
@@ -243,6 +245,83 @@ TEST(Claims, AnImportIsComparedWithEarlierOnes) {
   EXPECT_THAT(page.findings, ElementsAre(HasSubstr("the next page is missing")));
   EXPECT_EQ(page.objection, "") << "its rows are right";
   EXPECT_THAT(TryImport(first, "asset=USD/2").Text(), HasSubstr("EUR"));
+}
+
+/// Imports the files in turn. Returns the amounts of the last one's rows that are booked anew, with `?` after those in doubt.
+std::string NewRowsOfLast(const std::vector<std::string>& downloads, ImportChecks* checks = nullptr) {
+  std::vector<std::string> marks;
+  std::set<std::string> booked;
+  std::string rows;
+  for (const std::string& bytes : downloads) {
+    const File file = Open(bytes, bytes.starts_with("date") ? "amount={amount}" : "");
+    PaymentList list(file);
+    for (const std::string& record : marks) EXPECT_TRUE(list.Recall(record));
+    list.Settle(PaymentList::Doubts::kLeave);
+    EXPECT_EQ(list.checks().objection, "");
+    list.ForNewMarks([&](std::string_view record) { return !marks.emplace_back(record).empty(); });
+    rows.clear();
+    list.ForEach(PaymentList::Order::kOfFile, [&](const Payment& row) {
+      const bool is_doubtful = row.standing == Standing::kDoubtful;
+      if (is_doubtful || booked.insert(row.id).second)
+        rows += Cat(static_cast<int64_t>(row.amount / 100), is_doubtful ? "? " : " ");
+      return true;
+    });
+    if (checks != nullptr) *checks = list.checks();
+  }
+  return rows;
+}
+
+/// `rows` are credits, each with its day of May 2025.
+std::string Statement(int number, int opening, const std::vector<std::pair<int, int>>& rows,
+                      std::string_view account = "4711") {
+  std::string text = Cat(":20:S\n:25:", account, "\n:28C:", number, "/1\n:60F:C2505", rows.front().first,
+                         "EUR", opening, ",\n");
+  for (const auto& [day, amount] : rows) {
+    text += Cat(":61:2505", day, "C", amount, ",NTRFNONREF\n");
+    opening += amount;
+  }
+  return Cat(text, ":62F:C2505", rows.back().first, "EUR", opening, ",\n");
+}
+
+TEST(CorrectedRows, AreInDoubtAlthoughNoClosingBalancesConflict) {
+  ImportChecks checks;
+  EXPECT_EQ(NewRowsOfLast({Statement(1, 0, {{12, 70}}), Statement(1, 0, {{12, 75}, {13, 4}})}, &checks),
+            "75? 4 ");
+  EXPECT_THAT(DescribeChecks(checks.results),
+              testing::Contains(testing::MatchesRegex("checks failed: .*consistent")));
+  EXPECT_EQ(NewRowsOfLast({Statement(1, 0, {{12, 70}, {12, 8}, {12, 30}}),
+                           Statement(1, 0, {{12, 60}, {12, 8}, {12, 40}})}),
+            "60? 40? ");
+  EXPECT_EQ(NewRowsOfLast({Statement(2, 9, {{12, 70}}), Statement(9, 0, {{11, 9}, {12, 75}, {13, 4}})}),
+            "9 75? 4 ");
+}
+
+TEST(CorrectedRows, AreFoundInTablesByTheRowsThatStayed) {
+  const std::string first = "date;amount;balance\n2025-05-05;9;9\n2025-05-06;70;79\n2025-05-08;2;81\n";
+  EXPECT_EQ(
+      NewRowsOfLast(
+          {first,
+           "date;amount;balance\n2025-05-05;9;9\n2025-05-06;75;84\n2025-05-08;2;86\n2025-05-09;4;90\n"}),
+      "75? 4 ");
+  EXPECT_EQ(
+      NewRowsOfLast({first, "date;amount;balance\n2025-05-05;9;9\n2025-05-06;75;84\n2025-05-08;2;86\n"}),
+      "75? ");
+  EXPECT_EQ(
+      NewRowsOfLast({first, "date;amount;balance\n2025-05-05;9;9\n2025-05-06;70;79\n2025-05-08;3;82\n"}),
+      "3? ");
+  EXPECT_EQ(
+      NewRowsOfLast({first, "date;amount;balance\n2025-05-05;9;9\n2025-05-07;70;79\n2025-05-08;2;81\n"}),
+      "70? ");
+}
+
+TEST(CorrectedRows, AreNotSeenInPartsOfADayOrInOtherAccounts) {
+  EXPECT_EQ(NewRowsOfLast({Statement(1, 0, {{12, 70}}), Statement(2, 70, {{12, 5}}),
+                           Statement(3, 75, {{12, 6}, {13, 4}})}),
+            "6 4 ");
+  EXPECT_EQ(NewRowsOfLast({Statement(2, 70, {{12, 5}}), Statement(1, 0, {{11, 30}, {12, 40}})}), "30 40 ");
+  EXPECT_EQ(NewRowsOfLast({"date;amount;balance\n2025-05-05;9;9\n2025-05-06;70;79\n2025-05-08;2;81\n",
+                           "date;amount;balance\n2025-05-04;1;501\n2025-05-06;3;504\n2025-05-09;5;509\n"}),
+            "1 3 5 ");
 }
 
 TEST(UnbookedRows, AreNotBooked) {
