@@ -179,7 +179,8 @@ void DateRefund(const Transfer& payment, LogTime paid_at, const RefundDating& da
 }
 
 /// A pending settlement is captured or voided as a whole (settlements.md rule 6).
-absl::Status CheckWholeSettlement(const FollowUpRequest& request, const Transfer& hold) {
+absl::Status CheckWholeSettlement(const FollowUpRequest& request, const Transaction& settlement) {
+  const Transfer& hold = settlement.transfers.front();
   constexpr std::string_view kWhole = "cannot be used for a settlement, which is captured in full or voided";
   constexpr std::string_view kAll =
       "must be the whole amount of the settlement: leave it out. If the bank paid less, capture it and "
@@ -190,10 +191,16 @@ absl::Status CheckWholeSettlement(const FollowUpRequest& request, const Transfer
   if (request.kind != TransferKind::kPost) return absl::OkStatus();
   if (request.keeps_rest) return InvalidField("final", kWhole);
   if (request.over_capture) return InvalidField("over_capture", kWhole);
-  if (hold.extras->as_one && (request.amount != 0 || !request.amounts.empty()))
-    return InvalidField(
-        request.amount != 0 ? "amount" : "transfers",
-        "cannot be used for a settlement with a fee, which is captured in full: leave it out");
+  if (hold.extras->as_one) {
+    if (!request.amounts.empty())
+      return InvalidField(
+          "transfers", "cannot be used for a settlement with a fee, which is captured in full: leave it out");
+    // An advice must state its amount.
+    const Amount whole = hold.amount + settlement.transfers.back().amount;
+    if (request.amount == 0 || request.amount == whole) return absl::OkStatus();
+    return InvalidField("amount", "must be the payout plus the fee, " + WideAmount(whole).Text() +
+                                      ", because a settlement is captured in full");
+  }
   if (request.amount != 0 && request.amount != hold.amount) return InvalidField("amount", kAll);
   for (const auto& [leg, amount] : request.amounts) {
     if (amount != hold.amount) return InvalidField("transfers", kAll);
@@ -305,7 +312,7 @@ absl::Status CheckFields(const FollowUpRequest& request, const TransferRead& rea
   // A declined settlement holds nothing, which is the better reason to give.
   if (original.amount_mode == AmountMode::kSettle && original.kind == TransferKind::kHold &&
       request.kind != TransferKind::kReverse && read.result.state == TransactionState::kCommitted)
-    return CheckWholeSettlement(request, original);
+    return CheckWholeSettlement(request, read.transaction);
   if (request.pending && (IsRefund(original) || IsPendingRefund(original)))
     return InvalidField("pending", "cannot be used to reverse a refund");
   // The shard of the account that was paid for has no row of the refund, so the body must say what comes back.

@@ -11,6 +11,7 @@
 #include "ledger/limits.h"
 #include "ledger/payments/holds/hold_expander.h"
 #include "ledger/payments/order_expander.h"
+#include "ledger/payments/payout_leg.h"
 #include "ledger/payments/refunds/capture_parts.h"
 #include "ledger/payments/refunds/order_limit.h"
 #include "ledger/payments/refunds/refund_expander.h"
@@ -97,7 +98,8 @@ absl::StatusOr<FollowUpRequest> RequestOn(const TransferRead& order, FollowUpReq
   const Transaction& target = order.transaction;
   const bool is_booked = order.result.state == TransactionState::kCommitted;
   const bool is_own_id = is_booked && request.of == target.id;
-  if (is_own_id && IsSettlement(target) && target.transfers.size() > 1) request.of_transaction = true;
+  if (is_own_id && target.transfers.size() > 1 && PayoutLegOf(target).has_value())
+    request.of_transaction = true;
   if (!is_booked || !IsDeclared(target)) {
     request.takes_others = false;
     if (request.only.empty() || !is_booked) return request;

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 from backups import Backup
-from business import day
+from business import day, when_indexed
 from cluster import Cluster, until
 import export_files
 from archive_setup import archive_config, keep_local
@@ -121,6 +121,22 @@ class DeclaredOrders(Seller):
 
     def test_in_a_spread_ledger(self):
         self.sell_return_and_pay_out("spread")
+
+    def test_the_id_of_a_settlement_with_a_fee_names_its_payout(self):
+        self.start("together")
+        self.ask(200, "PATCH", "", {"search": {"reference": True}})
+        self.settle("week", self.passed(self.pay("sale", 10_000, "alice", "shop")), fee=FEE, pending=True)
+        self.ask(200, "PATCH", "/accounts/shop", {"frozen": "both"})
+        error = self.act("week", "capture", "short", 400, advice=True, amount="9875")["errors"][0]
+        self.assertIn("the payout plus the fee, 10000", json.dumps(error))
+        paid = self.ask(201, "POST", "/transfers/week/capture", {"id": "paid", "advice": True, "amount": "10000"})
+        self.assertEqual((paid["amount"], self.balance("shop"), self.balance("fees")), ("9875", 0, 125))
+        self.ask(200, "PATCH", "/accounts/shop", {"frozen": "none"})
+        returned = self.ask(201, "POST", "/transfers/paid/refund", {"id": "back"})
+        self.assertEqual([returned["amount"], self.get("/transfers/back")["amount"], self.balance("shop")], ["9875", "9875", 10_000])
+        status, page = when_indexed(self.cluster, "dc1", f"/v1/ledgers/{self.ledger}/transfers?follows=paid")
+        self.assertEqual((status, sorted(one["amount"] for one in page["data"])), (200, ["125", "9875"]))
+        self.audit()
 
     def test_a_decline_does_not_call_a_kept_fee_refunded(self):
         self.start("together")

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/check.h"
 #include "base/status/cause.h"
+#include "ledger/payments/payout_leg.h"
 
 namespace paxledger {
 
@@ -214,7 +215,7 @@ HttpResponse RenderPosted(const TransferRead& record, std::string_view path, Sco
     return response;
   }
   std::string body;
-  AppendTransfer(&body, record, 0, may);
+  AppendTransfer(&body, record, PayoutLegOf(record.transaction).value_or(0), may);
   return RenderDone(result, std::move(body), path);
 }
 

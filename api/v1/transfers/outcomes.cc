@@ -9,6 +9,7 @@
 #include "api/v1/responses/render_extras.h"
 #include "base/status/cause.h"
 #include "ledger/payments/follow_up_bodies.h"
+#include "ledger/payments/payout_leg.h"
 
 namespace paxledger {
 
@@ -70,8 +71,7 @@ std::optional<size_t> FindTransfer(const Transaction& transaction, const std::st
   for (size_t i = 0; i < transaction.transfers.size(); ++i) {
     if (transaction.transfers[i].id == id) return i;
   }
-  // Whether a settlement has a fee, and so numbered legs, is not known when its id is chosen.
-  return IsSettlement(transaction) && id == transaction.id ? std::optional<size_t>(0) : std::nullopt;
+  return id == transaction.id ? PayoutLegOf(transaction) : std::nullopt;
 }
 
 }  // namespace paxledger

@@ -20,6 +20,7 @@
 #include "api/v1/transfers/annotations.h"
 #include "base/text/fields.h"
 #include "ledger/payments/order_terms.h"
+#include "ledger/payments/payout_leg.h"
 #include "ledger/transfer_type.h"
 #include "services/runtime/gather.h"
 #include "txn/shard/limits.h"
@@ -118,18 +119,20 @@ Task<FoundOrProblem> SearchTransfers(ApiContext& context, Call& call) {
     co_return *std::move(refused);
   absl::StatusOr<SearchPage> page;
   bool by_index = true;
-  if (call.route == RouteId::kListTransactions && IsLongId(request.filters.follows)) {
+  if (IsLongId(request.filters.follows)) {
+    const bool whole = call.route == RouteId::kListTransactions;
     const LedgerKey key{call.ledger, request.filters.follows};
     const absl::StatusOr<TransferRead> followed =
         co_await context.node.Ask(&PaymentService::ReadTransaction, key, std::string(), call.deadline);
     if (!followed.ok() && !absl::IsNotFound(followed.status()))
       co_return SearchProblem(followed.status(), call);
-    if (followed.ok() && HasCapturesOrStandby(*followed) && request.collection == Collection::kTransfers &&
-        request.place.edition == 0) {
+    if (whole && followed.ok() && HasCapturesOrStandby(*followed) &&
+        request.collection == Collection::kTransfers && request.place.edition == 0) {
       page = co_await ListFollowers(context, call, request);
       by_index = absl::IsInvalidArgument(page.status());  // it has too many
     }
-    if (followed.ok() && followed->transaction.transfers.size() > 1)
+    if (followed.ok() && followed->transaction.transfers.size() > 1 &&
+        (whole || PayoutLegOf(followed->transaction).has_value()))
       std::swap(request.filters.follows, request.filters.follows_legs_of);
   }
   if (by_index) page = co_await context.node.Ask(&HistoryService::Search, request, call.deadline);
