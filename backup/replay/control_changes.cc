@@ -199,10 +199,11 @@ Controls CompareStatus(const RowStates& states) {
   Controls found;
   if (last->copy_of != before.copy_of && last->copy_of != last->ledger &&
       (earlier != kActive || last->state == kActive)) {
-    found.push_back(
-        ByHand("link_copy", last->ledger, "",
-               absl::StrCat("the ledger is a copy of ", last->copy_of,
-                            ", and nothing stops both from running: set `copy_of` in its status")));
+    found.push_back(ByHand("link_copy", last->ledger, "",
+                           absl::StrCat("the ledger is a copy of ", last->copy_of,
+                                        ", and nothing stops both from running: suspend it with `copy_of` in "
+                                        "the body of PUT /v1/ledgers/",
+                                        last->ledger, "/status")));
   }
   if (earlier == last->state) return found;
   if (earlier == kActive) {
@@ -217,10 +218,10 @@ Controls CompareStatus(const RowStates& states) {
   if (last->state == kDeleted) {
     found.push_back(ByHand("delete_ledger", last->ledger, "", "the ledger is not deleted: delete it again"));
   } else if (earlier != kActive) {
-    found.push_back(
-        ByHand("resume_ledger", last->ledger, "",
-               absl::StrCat("the ledger is ", ToAbsl(LedgerStateName(earlier)), ", but was ",
-                            ToAbsl(LedgerStateName(last->state)), " at the end: change that, then resend")));
+    found.push_back(ByHand("resume_ledger", last->ledger, "",
+                           absl::StrCat("the ledger was ", ToAbsl(LedgerStateName(earlier)),
+                                        " at the restore point, and ", ToAbsl(LedgerStateName(last->state)),
+                                        " at the end: if you have not changed that, do so and resend")));
   }
   return found;
 }
@@ -345,6 +346,7 @@ void ControlHistory::Add(LedgerKey row, int64_t at_us, std::string_view value) {
   const bool is_first = at_us > after_us_.value_or(0) && kept.replaced.empty();
   if (is_first || keeps_all) kept.replaced.push_back({kept.value, at_us, kept.writes});
   kept.value = value;
+  kept.written_us = at_us;
 }
 
 std::vector<RecordedChange> ControlHistory::Take() {
@@ -352,7 +354,8 @@ std::vector<RecordedChange> ControlHistory::Take() {
   for (const auto& [key, row] : std::exchange(rows_, {})) {
     for (const Replaced& replaced : row.replaced) {
       for (RecordedChange& change : ComparisonOf(key)({key, replaced.value, row.value})) {
-        change.at_us = replaced.at_us;
+        // A ledger can be resumed and used before it gets its last status.
+        change.at_us = ComparisonOf(key) == CompareStatus ? row.written_us : replaced.at_us;
         change.version = key.ledger == kRecordRows ? 0 : replaced.by_write;
         all.push_back(std::move(change));
       }

@@ -36,6 +36,7 @@ class ControlHistory {
   };
   struct Row {
     std::string value;
+    int64_t written_us = 0;
     uint64_t writes = 0;
     uint64_t access_change = 0;  // see AccessChange::number
     std::vector<Replaced> replaced;

@@ -285,6 +285,12 @@ class ResendRun {
     const auto held = held_back_.find({change.ledger, change.subject});
     if (held != held_back_.end() && (change.kind == ListedKind::kSuspension || RestrictsPayments(change)))
       return changes_.Send(change, held->second);
+    // A later run could not book that payment, and would not repeat a suspension that was lifted for it.
+    if (change.kind == ListedKind::kSuspension && declined_.contains(change.ledger)) {
+      return changes_.Send(
+          change, absl::StrCat("the ledger stays active, because ", declined_[change.ledger],
+                               " was declined. Fix that or remove its row, and run this command again"));
+    }
     const absl::StatusOr<std::string> waits_for = missing_.WaitsFor(change);
     return waits_for.ok() ? changes_.Send(change, *waits_for) : waits_for.status();
   }

@@ -172,6 +172,20 @@ class Controls(Restores):
         for field in ("balances", "frozen"):
             self.assertEqual(*(api.must("GET", "/ledgers/shop/accounts/bank")[field] for api in (restored, self.api)))
 
+    def test_a_suspension_waits_for_an_earlier_payment_that_is_declined(self):
+        self.begin()
+        self.tenants("east", "west")
+        self.api.must("PUT", "/ledgers/east/status", {"status": "suspended"})
+        point = self.now()
+        self.api.must("PUT", "/ledgers/east/status", {"status": "active"})
+        until(lambda: self.pay("east", "across", credit_ledger="west")[0] == 201, 10, "the resumed ledger pays")
+        self.api.must("PUT", "/ledgers/west/status", {"status": "suspended"})
+        restored, path = self.restore(point), self.listed(point, "--all-ledgers")
+        self.assertIn("stays active, because across of ledger east was declined", self.resend(path, "--all-ledgers")["refused"][-1])
+        self.new.ledgerctl("ledger", "resume", "east")
+        self.assertEqual(self.resend(path, "--all-ledgers")["posted"], 1)
+        self.assertEqual(restored.must("GET", "/ledgers/west/status")["status"], "suspended")
+
     def test_advices_late_captures_and_a_forced_limit_pass_as_they_did(self):
         self.begin()
         self.tenants("shop")

@@ -63,6 +63,15 @@ TEST(ControlChanges, AResendFindsTheRowsOfAnyRestorePoint) {
   }
 }
 
+TEST(ControlChanges, ADeletionHasItsOwnTime) {
+  using enum LedgerState;
+  ControlHistory history(kRestorePoint);
+  int64_t at_us = kRestorePoint;
+  for (const LedgerState state : {kSuspended, kActive, kSuspended, kDeleted})
+    history.Add({"!access", "status:1"}, ++at_us, EncodeLedgerStatus({.ledger = "shop", .state = state}));
+  EXPECT_EQ(history.Take().back().at_us, at_us);
+}
+
 TEST(ControlChanges, WhatForbidsIsRepeatedAndWhatGrantsIsListed) {
   const std::string none = R"({"ledger":"shop","amounts":{},"periods":false})";
   const std::string rules = R"({"ledger":"shop","amounts":{},"periods":true})";
