@@ -75,7 +75,7 @@ def _sends_none(operation: Operation, field: Field) -> bool:
 
 def _checks_none(operation: Operation, field: Field) -> bool:
     """None is dropped, but may be a mistake. So the SDK must be able to tell it from an argument that was left out."""
-    names = ("id", "amount", "transfers") if operation.path.endswith(("/capture", "/refund")) else ("id",)
+    names = ("id", "amount", "transfers", "only") if operation.path.endswith(("/capture", "/refund")) else ("id",)
     return operation.identity == "id" and field.name in names
 
 

@@ -109,6 +109,17 @@ func namesNoLeg(body any) bool {
 	return false
 }
 
+// namesNoItem reports whether a capture or refund has an empty list in Only. JSON would leave it out, which means all items.
+func namesNoItem(body any) bool {
+	switch body := body.(type) {
+	case TransactionCapture:
+		return body.Only != nil && len(body.Only) == 0
+	case TransactionRefund:
+		return body.Only != nil && len(body.Only) == 0
+	}
+	return false
+}
+
 func (r *request) encode(strict bool) (*encoded, error) {
 	e := &encoded{callOptions: optionsOf(r.options), content: r.upload}
 	next := 0
@@ -140,6 +151,9 @@ func (r *request) encode(strict bool) (*encoded, error) {
 	}
 	if strict && namesNoLeg(r.body) {
 		invalid = errors.New("nothing was sent: Transfers is empty, which means the full amount; if you want that, leave it nil")
+	}
+	if namesNoItem(r.body) {
+		invalid = errors.New("nothing was sent: Only is empty; to act on all items, leave it nil")
 	}
 	if invalid != nil {
 		return e, invalid

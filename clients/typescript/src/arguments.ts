@@ -48,8 +48,8 @@ export class ArgumentChecks {
   /** `path` is that of the request, whose body or batch item `given` is. */
   body(path: string, given: unknown): void {
     expectKind(given, ["object"], "the body");
-    const body = given as { id?: unknown; amount?: unknown; rest?: unknown; void?: unknown; transfers?: object | null };
-    const inherited = ["amount", "transfers", "pending", "final", "execute_on"].find((name) => name in body && !Object.hasOwn(body, name));
+    const body = given as { id?: unknown; amount?: unknown; rest?: unknown; void?: unknown; only?: unknown; transfers?: object | null };
+    const inherited = ["amount", "transfers", "only", "pending", "final", "execute_on"].find((name) => name in body && !Object.hasOwn(body, name));
     if (inherited !== undefined) throw new TypeError(`${inherited} is inherited, so JSON would leave it out: pass a plain object; nothing was sent`);
     if ("id" in body) expectKind(body.id, ["string", "bigint", ...(this.strict ? [] : ["undefined", "null"])], "id");
     if (!/\/(capture|post|refund|reverse|holds\/batch)$/.test(path) || body.void !== undefined) return;
@@ -57,6 +57,8 @@ export class ArgumentChecks {
     if (typeof body.amount === "function") expectKind(body.amount, ["bigint"], "amount");
     const legs = Object.values(body.transfers ?? {});
     if (legs.includes(undefined)) return this.#report("a leg's amount is undefined, so the leg counts as not named");
+    const lacksItems = "only" in body && body.only === undefined && legs.length === 0;
+    if (lacksItems) return this.#report("only is undefined, which means all items. If you want that, leave it out");
     if (body.amount !== undefined || body.rest === true || legs.length > 0) return;
     const missing = "amount" in body ? "amount is undefined" : "transfers" in body ? "transfers is empty" : undefined;
     if (missing !== undefined) this.#report(`${missing}, which means the full amount. If you want that, leave it out`);

@@ -245,6 +245,7 @@ func main() {
 		printIfStopped(ledger.CancelTransfer(ctx, ""))
 		printIfStopped(strict.Ledger("").CancelTransfer(ctx, "t"))
 		printIfStopped(strict.Ledger("main").RefundTransaction(ctx, "t", paxledger.TransactionRefund{Transfers: map[string]*paxledger.Amount{}}))
+		printIfStopped(ledger.RefundTransaction(ctx, "t", paxledger.TransactionRefund{Only: []string{}}))
 	case "print":
 		config, token := must(paxledger.ConfigFromEnv()), must(client.CreateToken(ctx, paxledger.TokenRequest{}))
 		for _, one := range []any{client, ledger, config, &config, token, *token} {

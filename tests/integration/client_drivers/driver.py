@@ -106,7 +106,7 @@ async def mistakes(client):
     for call in (lambda: ledger.cancel_transfer(None), lambda: ledger.cancel_transfer(payment), lambda: ledger.refund_transfer("t", amount=None),
                  lambda: ledger.capture_transaction("t", transfers={}), lambda: ledger.post_transfer(id=None, **payment),
                  lambda: ledger.post_transfer(pending="false", **payment), lambda: client.ledger(None).post_transfer(**payment),
-                 lambda: ledger.post_transfers([{"id": None, **payment}]),
+                 lambda: ledger.post_transfers([{"id": None, **payment}]), lambda: ledger.refund_transaction("t", only=None, amount=5),
                  lambda: ledger.post_transfer(**payment, options=paxledger.RequestOptions(idempotency_key=""))):
         try:
             print("sent", await result(call()))

@@ -128,6 +128,7 @@ if (command === "batch") {
     () => strict.postTransfers([payment], { idempotencyKey: "k" }),
     () => strict.postTransfer(payment, { idempotencyKey: undefined }),
     () => strict.refundTransfer("t", { amount: undefined }),
+    () => strict.captureTransaction("t", { only: undefined }),
     () => strict.resolveHolds([{ id: "c", capture: "t", amount: undefined }]),
     () => strict.captureTransaction("t", { transfers: {} }),
     () => strict.refundTransaction("t", { transfers: { "t~0": undefined as never } }),

@@ -4050,7 +4050,7 @@ class LedgerOperations(SyncCaller):
         advice: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
-        only: Sequence[Text] | None = None,
+        only: Sequence[Text] | None | NotGiven = NOT_GIVEN,
         dry_run: bool | None = None,
         options: RequestOptions | None = None,
     ) -> models.Transaction:
@@ -4106,7 +4106,7 @@ class LedgerOperations(SyncCaller):
                 "advice": given(advice),
                 "transfers": transfers,
                 "others": given(others),
-                "only": given(only),
+                "only": only,
             },
         )
         return result
@@ -4224,7 +4224,7 @@ class LedgerOperations(SyncCaller):
         advice: bool | None = None,
         transfers: Mapping[str, Amount] | None | NotGiven = NOT_GIVEN,
         others: Literal["all", "none"] | None = None,
-        only: Sequence[Text] | None = None,
+        only: Sequence[Text] | None | NotGiven = NOT_GIVEN,
         keep: Sequence[Text] | None = None,
         paid_by: Mapping[str, Text] | None = None,
         over_refund: bool | None = None,
@@ -4295,7 +4295,7 @@ class LedgerOperations(SyncCaller):
                 "advice": given(advice),
                 "transfers": transfers,
                 "others": given(others),
-                "only": given(only),
+                "only": only,
                 "keep": given(keep),
                 "paid_by": given(paid_by),
                 "over_refund": given(over_refund),

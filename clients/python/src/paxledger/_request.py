@@ -138,9 +138,11 @@ def _drop_missing(route: Route, fields: dict[str, Any], strict: bool) -> None:
         del fields["id"]
     if not route.path.endswith(("/capture", "/refund")):
         return
-    missing = [name for name in ("amount", "transfers") if fields.get(name, "") in (None, {})]
-    if missing and not any(fields.get(name) for name in ("amount", "transfers", "rest")):
-        message = f"{missing[0]} is {fields[missing[0]]}, which means the full amount. If you want that, leave it out"
+    missing = [name for name in ("only", "amount", "transfers") if fields.get(name, "") in (None, {})]
+    lacks_items = "only" in missing and not fields.get("transfers")
+    if lacks_items or (missing and not any(fields.get(name) for name in ("amount", "transfers", "rest"))):
+        meaning = "all items" if lacks_items else "the full amount"
+        message = f"{missing[0]} is {fields[missing[0]]}, which means {meaning}. If you want that, leave it out"
         if strict:
             raise ValueError(f"{message}. Nothing was sent")
         _warn(f"{message}. With Client(strict=True), this is an error")
