@@ -28,7 +28,7 @@ absl::Status CheckUndelete(const LedgerStatus& current, const StatusRequest& req
     return absl::NotFoundError("the ledger is deleted, and the time to undo that is over");
   if (request.state == LedgerState::kSuspended && request.undeletes) return absl::OkStatus();
   return absl::NotFoundError(
-      R"(the ledger is deleted. To undo that, send "status": "suspended" with "undelete": true)");
+      R"(the ledger is deleted. To undo that, run `ledgerctl ledger undelete`, or send "status": "suspended" with "undelete": true)");
 }
 
 absl::Status CheckDelete(const LedgerStatus& current) {

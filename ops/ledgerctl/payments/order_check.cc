@@ -67,7 +67,8 @@ ExitCode CheckOrders(const Arguments& arguments, Client& client) {
   if (!arguments.Given("json") && warnings != 0) WriteTable(table);
   unchecked.Update(walked.status());
   if (!unchecked.ok()) return ReportFailure(kTransactionName, unchecked);
-  if (!arguments.Given("json") && warnings == 0) Say("No capture or refund breaks a guard.\n");
+  if (!arguments.Given("json") && warnings == 0)
+    Say("No capture or refund breaks a guard. Only the ledger %s was checked.\n", arguments.Get("ledger"));
   return warnings == 0 ? ExitCode::kOk : ExitCode::kDifference;
 }
 
