@@ -68,7 +68,8 @@ def _stand_alone(items: list[Any]) -> bool:
     names = {item.get("name") for item in items}
     shares = [item["share"] for item in items if "share" in item]
     begins_with_zero = "name" in items[0] and items[0].get("amount") in (0, "0")
-    return not begins_with_zero and all(names >= {share["of"], *share.get("less", ())} for share in shares)
+    bases = [[share["of"]] if isinstance(share["of"], str) else share["of"] for share in shares]
+    return not begins_with_zero and all(names >= {*base, *share.get("less", ())} for base, share in zip(bases, shares))
 
 
 def _smaller(value: Any, fixed: set[str]) -> Iterator[Any]:

@@ -109,7 +109,9 @@ def _matches(world: World, ledger: str, transfer: Transfer, name: str, value: st
             words = folded_words(fields.get("reference", ""))
             return all(any(word.startswith(prefix) for word in words) for prefix in folded_words(value))
         case "follows":
-            return transfer.ledger == ledger and transfer.follows is not None and transfer.follows.id == value
+            # The id of a settlement, or of what follows it, also names its legs.
+            followed = transfer.follows if transfer.ledger == ledger else None
+            return followed is not None and (followed.id == value or (followed.payout is not None and followed.transaction.id == value))
         case "subject":
             return transfer.ledger == ledger and fields.get("subject") == value
     return name == "scheduled"

@@ -106,10 +106,10 @@ def members(transfer: Transfer, is_own_ledger: bool) -> Json:
 
 
 def rejects(kind: str, target: Transfer, fields: Json) -> bool:
-    """A payout is paid in full or not at all. With a fee, its capture takes no amount."""
+    """A payout is paid in full or not at all. With a fee, an amount includes it, and no leg can be listed."""
     if not (target.settles and target.kind == "hold") or target.transaction.decline:
         return False
-    is_partial = fields.get("amount", target.amount) != target.amount or "final" in fields or "over_capture" in fields
+    whole = sum(leg.amount for leg in target.transaction.transfers)
+    is_partial = fields.get("amount", whole) != whole or "final" in fields or "over_capture" in fields
     is_partial = is_partial or any(int(amount) != target.amount for amount in fields.get("transfers", {}).values())
-    gives_amount_with_fee = target.as_one and not fields.keys().isdisjoint(("amount", "transfers"))
-    return kind == "adjust" or (kind == "post" and (is_partial or gives_amount_with_fee))
+    return kind == "adjust" or (kind == "post" and (is_partial or (target.as_one and "transfers" in fields)))
