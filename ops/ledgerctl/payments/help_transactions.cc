@@ -100,7 +100,7 @@ Examples:
 
 Usage: ledgerctl transaction check [flags]
 
-Releases up to 0.10.0 booked some requests that break a guard of their order. It exits with 5 if it finds one.
+The guards were not always enforced: see docs/releases.md. The command exits with 5 if it finds such a request.
 It reads all events of the ledger, or those of one account. See docs/guides/refunds.md.
 
 Examples:
