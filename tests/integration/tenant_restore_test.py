@@ -108,7 +108,7 @@ class SeededHistories(Restores):
                     for key in ((ledger, name), (row["debit_ledger"], row["debit_account"]), (row["credit_ledger"], row["credit_account"])):
                         named[key].add("declined")
         causes = {"balances": {"declined"}, "id": {"declined"}, "account": {"change_account"}, "period": {"close_period"},
-                  "webhook": {"create_webhook"}, "key": {"create_key"}, "approval": {"request_approval", "approve"}}
+                  "webhook": {"create_webhook"}, "key": {"create_key"}, "approval": {"request_approval", "approve"}, "status": {"suspend_ledger"}}
         unexplained = {key: (old.get(key), new.get(key)) for key in old.keys() | new.keys()
                        if old.get(key) != new.get(key) and not causes.get(key[1], set()) & named[key[0], key[2]]}
         self.assertEqual(unexplained, {}, declined)
