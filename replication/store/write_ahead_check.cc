@@ -15,6 +15,7 @@
 #include <map>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 #include "absl/status/statusor.h"
 #include "absl/strings/numbers.h"
@@ -34,19 +35,34 @@ constexpr size_t kHeaderBytes = 7;
 constexpr uint8_t kFirstType = 1;  // full, first, middle, last: we use neither recycled nor compressed logs
 constexpr uint8_t kLastType = 4;
 
-constexpr std::array<uint32_t, 256> MakeCrcTable() {
-  std::array<uint32_t, 256> table{};
-  for (uint32_t i = 0; i < 256; ++i) {
-    uint32_t crc = i;
-    for (int bit = 0; bit < 8; ++bit) crc = (crc >> 1) ^ ((crc & 1) != 0 ? 0x82f63b78u : 0);
-    table[i] = crc;
+constexpr size_t kCrcSlice = 8;
+/// Table n has the CRC of each byte followed by n zero bytes.
+constexpr auto kCrcTables = [] {
+  std::array<std::array<uint32_t, 256>, kCrcSlice> tables{};
+  for (uint32_t byte = 0; byte < 256; ++byte) {
+    uint32_t crc = byte;
+    for (auto& table : tables) {
+      for (int bit = 0; bit < 8; ++bit) crc = (crc >> 1) ^ ((crc & 1) != 0 ? 0x82f63b78u : 0);
+      table[byte] = crc;
+    }
   }
-  return table;
-}
-constexpr std::array<uint32_t, 256> kCrcTable = MakeCrcTable();
+  return tables;
+}();
 
 uint32_t ExtendCrc(uint32_t state, char byte) {
-  return (state >> 8) ^ kCrcTable[(state ^ static_cast<uint8_t>(byte)) & 0xff];
+  return (state >> 8) ^ kCrcTables[0][(state ^ static_cast<uint8_t>(byte)) & 0xff];
+}
+
+// A start checks the whole log, so this takes eight bytes in a step.
+uint32_t ExtendCrc(uint32_t state, std::string_view bytes) {
+  for (; bytes.size() >= kCrcSlice; bytes.remove_prefix(kCrcSlice)) {
+    const uint64_t before = std::exchange(state, 0);
+#pragma GCC unroll 8
+    for (size_t i = 0; i < kCrcSlice; ++i)
+      state ^= kCrcTables[kCrcSlice - 1 - i][((before >> (8 * i)) ^ static_cast<uint8_t>(bytes[i])) & 0xff];
+  }
+  for (const char byte : bytes) state = ExtendCrc(state, byte);
+  return state;
 }
 
 struct Header {
@@ -71,8 +87,9 @@ bool FitsSomeLength(std::string_view at, size_t shortest, size_t longest) {
   Header header = ReadHeader(at);
   if (!header.known_type()) return false;
   uint32_t state = ExtendCrc(~0u, static_cast<char>(header.type));
-  for (size_t length = 0;; ++length) {
-    if (length >= shortest && ~state == header.crc) return true;
+  state = ExtendCrc(state, at.substr(kHeaderBytes, shortest));
+  for (size_t length = shortest;; ++length) {
+    if (~state == header.crc) return true;
     if (length == longest) return false;
     state = ExtendCrc(state, at[kHeaderBytes + length]);
   }
