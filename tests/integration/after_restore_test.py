@@ -189,6 +189,7 @@ class AfterRestore(unittest.TestCase):
             new.start(entry=entry)
             self.assert_closed_from_the_start(new, credentials)
         self.assertEqual((len(receiver.heard), silent.heard, new.metric("dc3", "paxledger_access_closed")), (heard, [], 1))
+        self.assertIn("dc3: the cluster is closed", new.ledgerctl("doctor", check=False).stdout)
 
         new.ledgerctl("cluster", "set", "access.closed=", "--at-once")
         until(lambda: {self.outcome(new, name, one) for name in names for one in credentials} == {"ok"}, 30, "all credentials work")

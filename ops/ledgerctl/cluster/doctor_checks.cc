@@ -67,6 +67,8 @@ constexpr ThresholdCheck kThresholdChecks[] = {
     {"archive_unreadable", "archive_reads_failing", 0, 0,
      "a read of archived history failed in the last minute",
      "read the cause with `ledgerctl archive status`"},
+    {"cluster_closed", "access_closed", 0, 0, "the cluster is closed, so the node rejects clients",
+     "when the restore is finished, run `ledgerctl cluster set access.closed= --at-once`"},
     {"clock_off", "clock_alarm", 0, 0, "the clock differs from the other nodes by more than 500 ms",
      "correct it, for example with `chronyc makestep`"},
     {"spans_rejected", R"(spans_total{end="refused"})", 0, 0,
