@@ -66,7 +66,7 @@ Examples:
 constexpr char kExitCodes[] = R"(
 Exit codes:
   0  every row was booked, was already booked, or is not a payment
-  1  the cluster rejected a request, or a file could not be read or written
+  1  the cluster rejected a request, a file could not be read or written, or a failed check stopped the import
   2  the command line is wrong, or the file is ambiguous and needs another flag
   3  the outcome of some rows is not known: run the command again
   4  no node could process the request
