@@ -64,6 +64,14 @@ class Configurations(ClientCase):
         self.check(haproxy)
 
 
+class Delaying(Forwarding):
+    do_POST = Forwarding.do_PUT
+
+    def respond(self, status, data, headers):
+        time.sleep(self.server.delay)
+        super().respond(status, data, headers)
+
+
 class Clients(ClientCase):
     def setUp(self):
         self.start()
@@ -92,6 +100,19 @@ class Clients(ClientCase):
             self.assertEqual(self.attempt(program("ledgerctl"), "account", "get", "bank", endpoints=dead).returncode, 4)
             for language, driver in self.sdks.items():
                 self.assertIn("nothing was done", self.attempt(*driver, "accounts", "b", endpoints=dead).stderr, language)
+
+    def test_a_slow_endpoint_is_preferred_to_a_proxy_without_its_node(self):
+        slow = self.enterContext(LossyProxy(self.cluster, "dc1"))
+        slow.RequestHandlerClass, slow.delay = Delaying, 0.4
+        dead = self.gateway(f"location / {{ proxy_pass https://127.0.0.1:{free_ports(1)[0]}; }}")
+        endpoints = f"{dead},https://127.0.0.1:{slow.server_port}"
+        paid = self.pay_with_each(3, endpoints=endpoints)
+        self.assertLessEqual(self.log.read_text().count('"POST'), len(self.examples) + 1)
+        # Around the 60 ms that ledgerctl waits for a response, and then for a probe.
+        delays = (0.06, 0.1, 0.14, 0.18)
+        for slow.delay in delays:
+            self.output(program("ledgerctl"), "transfer", "create", "--debit=bank", "--credit=shop", "--amount=0.01", endpoints=endpoints)
+        self.assertEqual(self.cluster.balance("dc1", "shop"), paid + len(delays))
 
     def test_only_the_requested_data_counts(self):
         exports = [[*driver, "export"] for driver in self.sdks.values()] + [[program("ledgerctl"), "audit", "export", "--format", "csv"]]

@@ -172,13 +172,26 @@ std::optional<size_t> Client::Pool::UpEndpoint(size_t wished, int64_t now_us, st
   for (size_t index = 0; index < endpoints_.size(); ++index) {
     const DoorWatch& watch = endpoints_[index]->watch;
     const DoorList::Rank rank = doors_.RankOf(index);
-    if (index == but || rank == DoorList::Rank::kGone || (!watch.up() && !watch.Rested(now_us))) continue;
+    if (index == but || rank == DoorList::Rank::kGone) continue;
+    // A proxy without its node fails at once, and would use up a call's faults while a slow node rests.
+    if (!watch.up() && (!watch.Rested(now_us) || (endpoints_[index]->is_foreign && MayReachNode()))) continue;
     const bool spared = watch.up() && random_.Between(0, 999) >= watch.SharePerThousand(now_us);
     const std::tuple worth(!watch.up(), watch.up() && rank == DoorList::Rank::kLastResort, spared,
                            index != wished, rank, random_.Next(), index);
     if (!best.has_value() || worth < *best) best = worth;
   }
   return best.has_value() ? std::optional(std::get<6>(*best)) : std::nullopt;
+}
+
+/// Whether some endpoint is known neither as a proxy without its node nor as absent.
+bool Client::Pool::MayReachNode() const {
+  for (size_t index = 0; index < endpoints_.size(); ++index) {
+    const Endpoint& endpoint = *endpoints_[index];
+    if (doors_.RankOf(index) != DoorList::Rank::kGone && !endpoint.is_foreign &&
+        endpoint.trouble.outlook == Outlook::kMayPass)
+      return true;
+  }
+  return false;
 }
 
 /// Asks a door whether it serves: one in use that has been silent for long, or one out of use.
@@ -431,8 +444,10 @@ void Client::Pool::Judge(CallPtr call, const ClientConnection& from, ClientRespo
   answer.replayed = response.replayed;
   answer.endpoint = from.endpoint;
   const bool is_foreign = IsForeign(*call, response, answer);
-  if (DoorWatch& watch = endpoints_[from.endpoint]->watch; is_foreign && !watch.probing())
-    watch.Refused(NowMicros());
+  Endpoint& endpoint = *endpoints_[from.endpoint];
+  // A 5xx from /readyz has no problem document that would tell a node from a proxy.
+  if (call != endpoint.probe || answer.http_status < 500) endpoint.is_foreign = is_foreign;
+  if (is_foreign && !endpoint.watch.probing()) endpoint.watch.Refused(NowMicros());
   const bool has_failed =
       answer.http_status >= 500 && call->request.method != HttpMethod::kGet && !SaysRetryable(answer.body);
   if (is_foreign || has_failed) return TakeFault(std::move(call), std::move(answer));

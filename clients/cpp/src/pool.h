@@ -76,7 +76,8 @@ class Client::Pool : public ClientConnection::Owner {
     std::vector<ClientConnection*> idle;  // the last one used last
     size_t opening = 0;
     bool is_pump_posted = false;
-    CallPtr probe;  // under way; null: none
+    bool is_foreign = false;  // its last response was a proxy's own error or page
+    CallPtr probe;            // under way; null: none
     DoorWatch watch;
     Shedding shedding;
     DoorTrouble trouble;  // why the last connection could not be opened; none since one could
@@ -97,6 +98,7 @@ class Client::Pool : public ClientConnection::Owner {
   void FollowDoors(int64_t now_us);
   void LearnDoors(const ClientAnswer& answer);
   size_t NextInTurn(std::optional<size_t> but);
+  bool MayReachNode() const;
   void Dispatch(CallPtr call);
   bool IsShed(ClientCall& call, int64_t now_us);
   void HoldBack(CallPtr call, int64_t now_us);
