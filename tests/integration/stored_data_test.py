@@ -11,13 +11,13 @@ import unittest
 
 from books import MAIN, Books, missing
 from cluster import ROOT, Cluster
+from stored_carts import StoredCarts
 from stored_orders import CHECKER
-from stored_payouts import StoredPayouts
 
 LASTING = ["/transfers/pay-1", "/transfers/hold-1", "/transfers/refused", "/transactions/both"]
 
 
-class StoredData(Books, StoredPayouts, unittest.TestCase):
+class StoredData(Books, StoredCarts, unittest.TestCase):
     def open(self, archive):
         """Its nodes listen elsewhere, and have certificates of today."""
         cluster = self.cluster
@@ -62,6 +62,8 @@ class StoredData(Books, StoredPayouts, unittest.TestCase):
                     self.continue_orders(before["orders"])
                 if "payouts" in before:
                     self.continue_payouts(before["payouts"])
+                if "carts" in before:
+                    self.continue_carts(before["carts"])
                 self.cluster.ledgerctl("audit", "run")
 
 
