@@ -47,6 +47,20 @@ class Unity(unittest.TestCase):
             subprocess.run(["g++", "-o", "program", *sources], cwd=folder, check=True)
             self.assertEqual(subprocess.run([folder / "program"], check=False).returncode, 3 + 40 + 4 + 100 + 5, sources)
 
+    def test_the_path_of_the_checkout_may_recur_in_that_of_a_source(self):
+        """As in /src/clients/cpp/src."""
+        root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        inner = pathlib.Path(f"clients{root}")
+        (root / inner).mkdir(parents=True)
+        for name in ("first.cc", "second.cc"):
+            (root / inner / name).touch()
+        (root / "ops").symlink_to(UNITY.parents[1])
+        (root / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 4.4)\nproject(sample CXX)\ninclude(ops/cmake/targets.cmake)\n"
+                                             f"add_library(paxledger_options INTERFACE)\npaxledger_library(both {inner}/first.cc {inner}/second.cc)\n")
+        for words in (["-G", "Ninja", "-B", "build", "-DPAXLEDGER_UNITY=ON"], ["--build", "build", "--target", "both_unity"]):
+            subprocess.run(["cmake", *words], cwd=root, check=True, stdout=subprocess.DEVNULL)
+        self.assertIn(f'"{inner}/second.cc"', (root / "build/unity/both_1.cc").read_text())
+
 
 if __name__ == "__main__":
     unittest.main()
