@@ -56,7 +56,8 @@ class Unity(unittest.TestCase):
             (root / inner / name).touch()
         (root / "ops").symlink_to(UNITY.parents[1])
         (root / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 4.4)\nproject(sample CXX)\ninclude(ops/cmake/targets.cmake)\n"
-                                             f"add_library(paxledger_options INTERFACE)\npaxledger_library(both {inner}/first.cc {inner}/second.cc)\n")
+                                             "add_library(paxledger_options INTERFACE)\n"
+                                             f"paxledger_library(both {inner}/first.cc {inner}/second.cc)\n")
         for words in (["-G", "Ninja", "-B", "build", "-DPAXLEDGER_UNITY=ON"], ["--build", "build", "--target", "both_unity"]):
             subprocess.run(["cmake", *words], cwd=root, check=True, stdout=subprocess.DEVNULL)
         self.assertIn(f'"{inner}/second.cc"', (root / "build/unity/both_1.cc").read_text())
