@@ -345,6 +345,8 @@ class DeclaredRefund {
       return refund;
     }
     if (amount == 0 && request_.amounts.empty() && std::ranges::count(all, 0) == std::ssize(all)) {
+      if (!request_.keep.empty() && std::ranges::max(paid.All()) == 0)
+        return InvalidField("keep", "leaves nothing to refund");
       refund.decline = Outcome::kAlreadyReversed;
       return refund;
     }

@@ -70,6 +70,7 @@ class RefundExpander final : public OrderExpander {
   struct Asked {
     std::vector<Amount> amounts;            // for each leg
     Outcome decline = Outcome::kCommitted;  // of the whole request
+    std::optional<size_t> unpaid_leg{};     // see FirstOfUnpaid
   };
 
   absl::Status Expand(const OrderFlow& flow) override {
@@ -93,6 +94,7 @@ class RefundExpander final : public OrderExpander {
     const absl::StatusOr<Asked> asked =
         follows_rules ? AskByRules(flow.terms()) : AskByScaling(flow, all, payers);
     if (!asked.ok()) return asked.status();
+    if (asked->unpaid_leg.has_value()) return Declined(Outcome::kNotPosted, order_, *asked->unpaid_leg);
     if (asked->decline != Outcome::kCommitted) {
       const LegPayment named = follows_rules ? FirstOfChosenItem(first->front()) : first->front();
       return Declined(asked->decline, *named.read, named.number);
@@ -114,9 +116,22 @@ class RefundExpander final : public OrderExpander {
     return otherwise;
   }
 
+  /// The first selected leg, if none of them has a payment.
+  std::optional<size_t> FirstOfUnpaid(const std::vector<bool>& selected) const {
+    std::optional<size_t> first;
+    for (size_t i = selected.size(); i-- > 0;) {
+      if (!selected[i]) continue;
+      if (!payments_[i].empty()) return std::nullopt;
+      first = i;
+    }
+    return first;
+  }
+
   absl::StatusOr<Asked> AskByRules(const OrderTerms& terms) {
     absl::StatusOr<std::vector<bool>> selected = SelectedLegs(terms);
     if (!selected.ok()) return selected.status();
+    if (const std::optional<size_t> leg = FirstOfUnpaid(*selected))
+      return Asked{{}, Outcome::kNotPosted, leg};
     absl::StatusOr<ItemRefund> refund =
         RefundItems(request_, order_.transaction, terms, {leg_totals_, *std::move(selected), options_.kept});
     if (!refund.ok()) return refund.status();

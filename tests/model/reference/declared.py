@@ -45,11 +45,15 @@ class DeclaredOrder:
     def refund(self, shown: Amounts) -> Amounts | Decline:
         """`shown` counts only for how an `amount` is rounded."""
         paid, refunded = flows.paid(self._order), flows.paid(self._order, "refunded")
+        if "only" in self._fields and not any(paid[leg] for leg in self._items):
+            return Decline("not_posted")
         left = {leg: paid[leg] - refunded[leg] for leg in paid}
         room = self._room(left)
         listed = {self._by_name[name]: int(amount) for name, amount in self._fields.get("transfers", {}).items()}
         whole, amount = self._follow(left, room, room | listed), self._fields.get("amount", 0)
         if not amount and not listed and not any(whole.values()):
+            if "keep" in self._fields and not any(self._follow(paid, self._room(paid), self._room(paid)).values()):
+                return whole  # A refund of nothing is invalid.
             return Decline("already_reversed", self._details(paid, left, 0))
         if any(part > room[leg] for leg, part in listed.items()):
             return Decline("refund_exceeds_payment", {"refundable": ANYTHING})
