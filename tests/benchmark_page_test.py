@@ -17,7 +17,7 @@ PAGE = "docs/reference/benchmarks.md"
 TABLE = "| Load | Rate |\n| --- | --- |\n| new | |\n"
 COMPARISON = ("| Load | PaxLedger, transfers/s | Ratio to PostgreSQL | Ratio to TigerBeetle |\n| --- | --- | --- | --- |\n"
               "| single transfers, 64 in flight | 7 (6 to 8) | 1.5 | |\n| another load | 9 | 1.0 | 1.0 |\n")
-SETUP = rf"Measured with PaxLedger 7.8.9 \(format level 20\), `package` build, on {os.cpu_count()} cores .+\."
+SETUP = rf"Measured with PaxLedger 7.8.9, `package` build, on {os.cpu_count()} cores .+\."
 
 
 def block(page, name):
