@@ -83,7 +83,9 @@ class DeclaredOrders(Seller):
         self.ask(201, "POST", "/transactions", {"id": "cart", "pending": True, **CART})
         first = self.act("cart", "capture", "first", only=["rug"], final=False)
         self.assertEqual(amounts(first), {"rug": 4000, "rug-fee": 200, "tax": 280, "coupon": 400})
+        self.act("cart", "refund", "too-early", (422, "not_posted"), only=["lamp"])
         before = self.passed(self.act("cart", "capture", "second"))
+        self.act("cart", "refund", "too-early", (422, "not_posted"), only=["lamp"])  # A retry gets the recorded decline.
         self.refund("first~0", (409, "order_declared"), id="by-leg")
         self.act("first", "refund", "by-capture", (409, "order_declared"))
 
