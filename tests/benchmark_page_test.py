@@ -40,6 +40,10 @@ class Pages(unittest.TestCase):
         comparison = parse_tables(block((ROOT / PAGE).read_text(encoding="utf-8"), "comparison"))[0]
         self.assertEqual(parse_tables(block((ROOT / "README.md").read_text(encoding="utf-8"), "headline")), [headline(comparison)])
 
+    def test_the_page_builds_every_program_that_a_section_needs(self):
+        targets = re.search(r"--preset package --target (.+)", (ROOT / PAGE).read_text(encoding="utf-8"))[1].split()
+        self.assertCountEqual(targets, {program.removesuffix(".so") for section in SECTIONS.values() for program in section.programs})
+
     def test_wrong_markers_are_rejected(self):
         begin, end = "<!-- publish a -->\n", "<!-- end a -->\n"
         for page in ("", begin, end + begin, begin + end + begin + end, begin + "<!-- publish b -->\n" + end):

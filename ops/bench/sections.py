@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 BATCHES = "--loads 'of 1,000, 8 in flight$'"
+DISK_SHIM = "paxledger_disk_shim.so"
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ SECTIONS = {
                        "--accounts 100,1000 --seconds 1", 2, (0, 2)),
     "little-memory": Section("growth --transfers 10000000 --accounts 100000 --memory-mib 512", "--transfers 1000000", 7, (0, 1)),
     "simulated-nodes": Section("simulated-nodes", "--nodes-per-dc 2 --shards 12", 2, programs=("ledger-sim",)),
-    "distance": Section("distance --seconds 3", "--seconds 1", 2, (0, 1), needs_root=True),
+    "distance": Section("distance --seconds 3", "--seconds 1", 2, (0, 1), needs_root=True, programs=(DISK_SHIM,)),
     "orders": Section("orders --seconds 2", "--seconds 1", 1),
     "settlements": Section("settlements", "--accounts 1000", 6),
     "reads": Section("reads --seconds 6", "--seconds 1 --rates 200", 1),
