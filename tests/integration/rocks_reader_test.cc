@@ -12,6 +12,7 @@
 #include "replication/store/rocks_options.h"
 #include "rocksdb/listener.h"
 #include "tests/integration/rocks_engine_fixture.h"
+#include "txn/shard/pending/row_changes.h"
 
 namespace paxledger {
 namespace {
@@ -51,6 +52,23 @@ TEST_F(RocksEngineTest, OffloadedWorkCanReadWhileTheEngineCloses) {
   began.get_future().wait();
   engine_.reset();
   EXPECT_EQ(found, kReads);
+}
+
+TEST_F(RocksEngineTest, WrittenRowsAreFreedBeforeTheNextCheckpointWhileIndexWorkWaits) {
+  ASSERT_TRUE(TryOpen().ok());
+  std::promise<void> may_continue;
+  engine_->Offload([waited = may_continue.get_future()] { waited.wait(); }, [] {});
+  constexpr size_t kRows = 5000;
+  const auto change = std::make_shared<int>();
+  RowChanges<std::shared_ptr<int>> changes;
+  for (size_t row = 0; row < kRows; ++row) changes.recent[std::to_string(row)] = change;
+  changes.BeginRows();
+  size_t budget = kRows;
+  changes.AddRows(&budget, [](const auto&, const auto&) {});
+  changes.RowsWritten(*engine_);
+  Ingest(Table::kTables, {{"key", "value"}});
+  EXPECT_EQ(change.use_count(), 1);
+  may_continue.set_value();
 }
 
 TEST_F(RocksEngineTest, IndexWorkWaitsWhileCompactionIsBehind) {

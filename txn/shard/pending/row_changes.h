@@ -42,7 +42,12 @@ struct RowChanges {
   void RowsWritten(Engine& engine) {
     constexpr size_t kFreedPerTurn = 1000;
     Check(rows_left == 0, "a checkpoint has all its rows");
-    if (writing.size() > kFreedPerTurn) engine.Offload([freed = std::exchange(writing, {})] {}, [] {});
+    // Freed in the queue of the next checkpoint, so they cannot pile up. `Offload` can wait for as long as compactions are behind.
+    if (writing.size() > kFreedPerTurn) {
+      engine.IngestPacked(
+          Table::kState, [freed = std::exchange(writing, {})] { return PackedPieces(); },
+          [](const absl::Status&) {});
+    }
     writing = {};
   }
 
