@@ -77,6 +77,9 @@ class RewrittenJournal(unittest.TestCase):
         self.rewrite("dc3")
         for name in self.cluster.names:
             until(lambda name=name: self.comparison(name)["agreement"] == "journals_differ", 20, f"{name} says so")
+        # A node also says so when it has heard only one peer. It knows that its own journal is the wrong one once it has heard both.
+        itself = self.cluster.call("dc3", "GET", "/v1/audit/status")[1]["replica"]
+        until(lambda: self.comparison("dc3")["divergence"]["replicas"] == [itself], 20, "dc3 finds that it differs from the majority")
         report = json.loads(self.cluster.ledgerctl("audit", "report", "--json", check=False).stdout)
         self.assertEqual(report["verdict"], "fail")
         found = [f for f in report["findings"] if f["check"] == "replicas_agree"]
