@@ -188,6 +188,7 @@ class Engine : public EngineReader {
   /// Sees what `Get` sees now.
   virtual std::unique_ptr<EngineSnapshot> Snapshot() = 0;
   /// Runs `work` on a worker thread, and then `done`. `work` may read rows. It must own all else that it uses, because it can outlive its caller.
+  /// It can wait for as long as compactions are behind, so callers must bound what they queue.
   virtual void Offload(absl::AnyInvocable<void()> work, absl::AnyInvocable<void()> done) {
     work();
     Write({}, Durability::kLazy, std::move(done));
