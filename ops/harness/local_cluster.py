@@ -15,7 +15,7 @@ import tempfile
 import time
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
-BIN = os.environ.get("PAXLEDGER_BIN", os.path.join(ROOT, "build", "release", "bin"))
+BIN = os.path.abspath(os.environ.get("PAXLEDGER_BIN", os.path.join(ROOT, "build", "release", "bin")))  # programs also start in other folders
 KEY = "integration-test-key"
 RESPONSE_CHECKS = []  # `Cluster.call` passes each response to these functions
 SANITIZER_REPORT = re.compile(r"((ERROR|WARNING): \w+Sanitizer|runtime error): .{0,12000}", re.DOTALL)
