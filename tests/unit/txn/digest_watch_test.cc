@@ -344,6 +344,23 @@ TEST_F(DigestWatchTest, NoStateIsReplacedBecauseTheJournalsDiffer) {
   EXPECT_TRUE(cluster_.RunUntil([&] { return cluster_.node(3).Hosts(kShard); }));
 }
 
+TEST_F(DigestWatchTest, TwoJournalsThatDifferAreReportedAndTheThirdDecides) {
+  Kill(3);
+  FlipInHeadOn(3, Checksums::kMadeAnew);
+  Start(3);
+  cluster_.Kill(2);
+  Pay(3);
+  auto differs = [&](uint32_t id) { return ComparisonAt(id).agreement == Agreement::kJournalsDiffer; };
+  ASSERT_TRUE(cluster_.RunUntil([&] { return differs(1) && differs(3); }));
+  EXPECT_THAT(ComparisonAt(3).divergence->odd, ElementsAre(ReplicaId{1}));
+  EXPECT_TRUE(cluster_.node(1).Hosts(kShard) && cluster_.node(3).Hosts(kShard)) << "either could be right";
+
+  cluster_.StartNode(2);
+  ASSERT_TRUE(cluster_.RunUntil([&] { return ComparisonAt(3).divergence->odd == std::vector{kThird}; }));
+  EXPECT_FALSE(cluster_.node(3).Hosts(kShard));
+  EXPECT_TRUE(cluster_.node(1).Hosts(kShard));
+}
+
 TEST_F(DigestWatchTest, AStateThatIsKnownToBeWrongIsSoAfterARestart) {
   AlterOn(3, Account(1));
   Start(3);
