@@ -30,7 +30,6 @@ SECTIONS = {
                       picture=("growth.svg", "Transfers per second for each million transfers")),
     "scale": Section("scale", "--nodes 1,2 --seconds 1", 3, (0, 1),
                      picture=("scale.svg", "CPU time of the busiest event loop per transfer")),
-    "instructions": Section("instructions", "--commands 8000", 5),
     "spread": Section(f"compare --spread --rounds 2 --seconds 3 --only paxledger,tigerbeetle {BATCHES}", "--rounds 1 --seconds 1", 3,
                       peers=("TigerBeetle",)),
     "million": Section(f"compare --accounts 10000,1000000 --memory-mib 1024 --rounds 1 --seconds 12 --only paxledger {BATCHES}",
