@@ -60,6 +60,8 @@ class Publish(unittest.TestCase):
         for program in ("ledgerd", "ledgerctl", "ledger-bench"):
             self.script(f"build/package/bin/{program}", "print('ledgerd 7.8.9 (commit 0123abc, format level 20)')")
         self.postgres_is_in(self.tree / "postgres")
+        with open(self.tree / "ops/bench/contenders.py", "a", encoding="utf-8") as file:
+            file.write("def wait_idle(): print('the disk is idle', file=sys.stderr)\n")
         self.script("postgres/postgres", "print('postgres (PostgreSQL) 15.1 (Debian)')")
         self.tigerbeetle = self.script("tigerbeetle", "print('TigerBeetle version 0.17.1')")
         self.before = self.read()
@@ -105,7 +107,7 @@ class Publish(unittest.TestCase):
             file.write("SECTIONS = {name: SECTIONS[name] for name in ('orders', 'reads')}\n")
         self.script("ops/bench/orders", f"print({TABLE!r})")
         self.script("ops/bench/reads", "sys.exit(1)")
-        self.publish(code=1)
+        self.assertEqual(self.publish(code=1).count("the disk is idle"), 2)
         self.script("ops/bench/reads", f"print({TABLE!r})")
         self.publish("reads")
         self.assertRegex(block(self.read(), "setup"), SETUP)

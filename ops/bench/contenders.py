@@ -490,7 +490,7 @@ def bytes_of(folder: str) -> int:
 
 
 def wait_idle(seconds: float = 3) -> None:
-    """Waits until no disk sync has stalled for `seconds`, so that one contender's cleanup does not count against the next.
+    """Waits until no disk sync has stalled for `seconds`, so that the cleanup after one measurement does not count against the next.
 
     A virtual machine can stall every few seconds, for half a minute after a large process has ended.
     """

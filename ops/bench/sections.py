@@ -39,7 +39,7 @@ SECTIONS = {
     "distance": Section("distance --seconds 3", "--seconds 1", 2, (0, 1), needs_root=True, programs=(DISK_SHIM,)),
     "orders": Section("orders --seconds 2", "--seconds 1", 1),
     "settlements": Section("settlements", "--accounts 1000", 6),
-    "reads": Section("reads --seconds 6", "--seconds 1 --rates 200", 1),
+    "reads": Section("reads --seconds 6 --rates 200 800", "--seconds 1 --rates 200", 1),
     "indexes": Section("indexes cost --rounds 1", "--transfers 10000", 2),
     "first-index": Section("indexes build --accounts 100000 --transfers 1000000 --data-centres 1", "--accounts 100 --transfers 10000", 3),
     "search": Section("search --data-centres 1", "--small 1000 --large 2000 --rounds 20", 8),
