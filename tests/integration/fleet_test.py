@@ -16,6 +16,17 @@ PAYMENT = {"debit_account": "a", "credit_account": "b", "amount": "1"}
 TRANSFERS = "/v1/ledgers/main/transfers"
 
 
+def plan(*flags):
+    return json.loads(subprocess.run([program("ledgerctl"), "capacity", "--json", *flags], capture_output=True, check=True).stdout)
+
+
+def published(section, row):
+    """The numbers in a row of the benchmark page."""
+    block = Path(ROOT, "docs/reference/benchmarks.md").read_text(encoding="utf-8").split(f"<!-- publish {section} -->")[1]
+    cells = re.search(rf"^\| {row}[^|]*(.*)", block, re.MULTILINE)[1]
+    return [float(number.replace(",", "")) for number in re.findall(r"\d[\d,.]*", cells)]
+
+
 class Announcing(Cluster):
     def config(self, name):
         config = super().config(name)
@@ -220,20 +231,11 @@ class Fleet(unittest.TestCase):
         self.assertEqual([name for name, most in bounds.items() if series[name] > most], [])
 
     def test_capacity_grows_with_what_is_asked(self):
-        def plan(*flags):
-            return json.loads(subprocess.run([program("ledgerctl"), "capacity", "--json", *flags], capture_output=True, check=True).stdout)
-        small = plan("--transfers", "10", "--years", "1", "--accounts", "1")
+        small = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--disk-bytes", "205")
         self.assertEqual((small["clusters"], small["nodes"]), (1, 3))
         self.assertAlmostEqual(small["disk_tb_per_node"], 10 * 31_557_600 * 205 / 0.7 / 1e12, places=6)
-        tenants = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--ledgers", "1e4", "--open-holds", "5e6")
-        self.assertAlmostEqual(tenants["memory_gib_per_node"] - small["memory_gib_per_node"], 0.4, delta=0.15)
-        self.assertAlmostEqual(tenants["disk_tb_per_node"] - small["disk_tb_per_node"], 0.005, delta=0.002)
-        platform = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--ledgers", "1e4", "--api-keys", "1e5", "--webhooks", "2e4",
-                        "--event-streams", "1e4")
-        measured_mib = 1715 - 62  # benchmarks.md, "Tenants": at the limits, and with few ledgers
-        self.assertAlmostEqual(1024 * (platform["memory_gib_per_node"] - small["memory_gib_per_node"]) / measured_mib, 1, delta=0.1)
         archived = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--archive", "--keep-local-days", "10",
-                        "--archived-disk-bytes", "40", "--archive-bytes", "100")
+                        "--disk-bytes", "205", "--archived-disk-bytes", "40", "--archive-bytes", "100")
         self.assertAlmostEqual(archived["disk_tb_per_node"], 10 * (864_000 * 205 + (31_557_600 - 864_000) * 40) / 0.7 / 1e12, places=6)
         self.assertAlmostEqual(archived["archive_tb"], 10 * 31_557_600 * 100 / 1e12, places=6)
         indexed = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--archive", "--keep-local-days", "0",
@@ -249,6 +251,31 @@ class Fleet(unittest.TestCase):
             self.assertEqual(plan(*part, "--years", "10")["nodes_per_data_centre"], nodes)
         for wrong in ("1,000", "nan", "-1"):
             self.assertRaises(subprocess.CalledProcessError, plan, "--transfers", wrong)
+
+    def test_the_default_sizes_cover_the_benchmarks(self):
+        load = ["--transfers", "10", "--years", "1", "--accounts", "1"]
+        base, transfers = plan(*load), 10 * 31_557_600
+        archived = plan(*load, "--archive", "--keep-local-days", "0")
+
+        def disk(planned):
+            return planned["disk_tb_per_node"] * 1e12 * 0.7
+
+        def memory_of_each(flag):
+            return (plan(*load, flag, "1e4")["memory_gib_per_node"] - base["memory_gib_per_node"]) * 2**30 / 1e4
+
+        few, many, _ = published("tenants", "memory of a node")
+        for name, planned, measured in [
+                ("transfer", disk(base) / transfers, published("little-memory", "Disk bytes")[-1]),
+                ("archived transfer", disk(archived) / transfers, published("archive", "disk on dc3")[0]),
+                ("archive", archived["archive_tb"] * 1e12 / transfers, published("archive", "size in the archive")[0]),
+                ("backup", base["backup_tb"] * 1e12 / transfers, published("restore", "size of the backup")[0]),
+                ("hold", (disk(plan(*load, "--open-holds", "1e9")) - disk(base)) / 1e9, published("open-holds", "disk for each hold")[0]),
+                ("ledger", memory_of_each("--ledgers"), (many - few) * 2**20 / 9900),
+                ("key", memory_of_each("--api-keys"), published("tenant-memory", "key")[0]),
+                ("webhook", memory_of_each("--webhooks"), published("tenant-memory", "webhook")[0]),
+                ("stream", memory_of_each("--event-streams"), published("tenant-memory", "event stream")[0])]:
+            with self.subTest(name):
+                self.assertTrue(measured <= round(planned) <= 1.3 * measured, f"{planned:.0f} bytes are planned, and {measured:.0f} measured")
 
 
 if __name__ == "__main__":

@@ -25,10 +25,10 @@ constexpr double kAccountsShare = 0.75 * 3 / 8;
 constexpr double kFiltersShare = 0.75 / 8;
 // From docs/reference/benchmarks.md, "Tenants".
 constexpr double kLedgerMemoryBytes = 44'000;  // on every node
-constexpr double kKeyMemoryBytes = 2'200;
-constexpr double kWebhookMemoryBytes = 13'000;
-constexpr double kStreamMemoryBytes = 93'000;  // on the node that serves it
-constexpr double kOpenHoldDiskBytes = 656;
+constexpr double kKeyMemoryBytes = 3'000;
+constexpr double kWebhookMemoryBytes = 12'000;
+constexpr double kStreamMemoryBytes = 105'000;  // on the node that serves it
+constexpr double kOpenHoldDiskBytes = 720;
 constexpr double kMemoryGibMin = 2;
 constexpr double kShardsPerNode = 12;
 constexpr double kShardsMin = 96;  // the default of `ledgerd setup`

@@ -30,16 +30,16 @@ struct Demand {
 struct UnitCosts {
   double single_cpu_us = 164;  // of all nodes together; a read is taken to cost as much
   double batched_cpu_us = 34;
-  double disk_bytes = 205;          // of one node
-  double archived_disk_bytes = 57;  // what stays on a node
-  double archive_bytes = 111;
+  double disk_bytes = 225;          // of one node
+  double archived_disk_bytes = 70;  // what stays on a node
+  double archive_bytes = 113;
   double backup_bytes = 78;
   double single_wire_bytes = 1345;  // between data centres
   double batched_wire_bytes = 155;
   double account_bytes = 600;  // of memory
   // What a time zone, search and a chart add.
   double index_cpu_us = 17;  // of one node
-  double index_bytes = 272;  // of one node, also for an archived transfer
+  double index_bytes = 291;  // of one node, also for an archived transfer
   // CPU time of event loops. ops/bench/scale measures these on your machine.
   double single_loop_us = 46;  // of a node that hosts the shard
   double batched_loop_us = 12;
