@@ -234,6 +234,13 @@ class Fleet(unittest.TestCase):
         small = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--disk-bytes", "205")
         self.assertEqual((small["clusters"], small["nodes"]), (1, 3))
         self.assertAlmostEqual(small["disk_tb_per_node"], 10 * 31_557_600 * 205 / 0.7 / 1e12, places=6)
+        tenants = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--disk-bytes", "205", "--ledgers", "1e4", "--open-holds", "5e6")
+        self.assertAlmostEqual(tenants["memory_gib_per_node"] - small["memory_gib_per_node"], 0.4, delta=0.15)
+        self.assertAlmostEqual(tenants["disk_tb_per_node"] - small["disk_tb_per_node"], 0.005, delta=0.002)
+        platform = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--ledgers", "1e4", "--api-keys", "1e5", "--webhooks", "2e4",
+                        "--event-streams", "1e4")
+        measured_mib = 1722 - 59  # from `ops/bench/tenants limits`: at the limits, and with few ledgers
+        self.assertAlmostEqual(1024 * (platform["memory_gib_per_node"] - small["memory_gib_per_node"]) / measured_mib, 1, delta=0.1)
         archived = plan("--transfers", "10", "--years", "1", "--accounts", "1", "--archive", "--keep-local-days", "10",
                         "--disk-bytes", "205", "--archived-disk-bytes", "40", "--archive-bytes", "100")
         self.assertAlmostEqual(archived["disk_tb_per_node"], 10 * (864_000 * 205 + (31_557_600 - 864_000) * 40) / 0.7 / 1e12, places=6)
